@@ -90,8 +90,9 @@ impl Login {
         config.keepalives_retries(3);
         config.tcp_user_timeout(Duration::from_secs(30));
         // A process that stands still in a transaction may hold messages: others get them as soon as those of a lease.
+        // No JIT: to a batch even a table of one row looks dear enough to compile its statement, anew for each call.
         config.options(format!(
-            "-c role={} -c search_path={} -c statement_timeout={}s -c idle_in_transaction_session_timeout=20s",
+            "-c role={} -c search_path={} -c statement_timeout={}s -c idle_in_transaction_session_timeout=20s -c jit=off",
             self.role,
             self.schema,
             STATEMENT_TIMEOUT.as_secs()
