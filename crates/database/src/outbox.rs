@@ -53,7 +53,7 @@ const RECORD_AND_SEND: &str = recorded!(
      unsent AS (
          INSERT INTO outbox (event_id, recorded_at)
          SELECT event_id, recorded_at FROM recorded
-         WHERE NOT EXISTS (SELECT FROM sent WHERE sent.event_id = recorded.event_id AND sent.is_durable))
+         WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
      SELECT DISTINCT queue FROM sent"
 );
 

@@ -24,18 +24,18 @@ use crate::transport::TransportError;
 const LEASE: Duration = Duration::from_secs(20);
 
 /// Before every message.
-const BEGINNING: i64 = 0;
+pub(super) const BEGINNING: i64 = 0;
 
 const RECEIVE: &str = "SELECT id, exchange, routing_key, body, attempts, deliveries, traceparent FROM messaging.receive($1, $2, $3, $4, $5)";
 /// Messages and their idempotency records in one statement.
 const TAKE: &str = "WITH taken AS MATERIALIZED (SELECT * FROM messaging.take($1, $2, $4)),
      fresh AS (
          INSERT INTO idempotency_records (event_id, service_name, action, result)
-         SELECT event_id, $3, min(event_type), '\"applied\"' FROM taken GROUP BY event_id ORDER BY event_id
+         SELECT event_id, $3, event_type, '\"applied\"' FROM taken ORDER BY event_id
          ON CONFLICT (event_id, service_name) DO NOTHING
          RETURNING event_id)
-     SELECT taken.id, taken.event_id, routing_key, body, traceparent, fresh.event_id IS NOT NULL AS is_fresh
-     FROM taken LEFT JOIN fresh USING (event_id) ORDER BY taken.id";
+     SELECT id, event_id, routing_key, body, traceparent, event_id IN (SELECT event_id FROM fresh) AS is_fresh
+     FROM taken ORDER BY id";
 const ACK: &str = "SELECT messaging.ack($1, $2, $3)";
 const RELEASE: &str = "SELECT messaging.release($1, $2)";
 const DELAY: &str = "SELECT messaging.retry_later($1, $2, $3, $4, $5)";
@@ -283,7 +283,7 @@ fn give_up(mark: &mut LowWater<i64>, walk: Walk<i64>, error: &database::Error) {
     }
 }
 
-fn found(rows: &[Row], max: usize) -> Found<i64> {
+pub(super) fn found(rows: &[Row], max: usize) -> Found<i64> {
     Found::new(rows.len(), max, last_of(rows))
 }
 

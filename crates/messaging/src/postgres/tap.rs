@@ -1,6 +1,6 @@
 //! A short-lived queue that one process reads.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use events::Envelope;
 use events::topology::{EVENTS, Exchange};
@@ -8,20 +8,22 @@ use tokio::sync::mpsc;
 use tokio_util::sync::{CancellationToken, DropGuard};
 use uuid::Uuid;
 
+use super::receiver::{BEGINNING, found};
 use super::{PostgresTransport, SWEEP};
+use crate::low_water::LowWater;
 use crate::transport::{Tapped, TransportError};
 
 /// Events that a tap holds for a slow listener; more wait in its queue.
 const TAPPED_AHEAD: usize = 1000;
 /// Events read at once.
-const BATCH: i32 = 500;
+const BATCH: u16 = 500;
 
 const OPEN: &str = "SELECT messaging.open_tap($1, $2, $3)";
 /// Transactions that have begun to write and may still commit are before this point.
 const HORIZON: &str = "SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS horizon";
 /// Have all of them ended?
 const IS_REACHED: &str = "SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= $1 AS is_reached";
-const DRAIN: &str = "SELECT body FROM messaging.drain($1, $2) ORDER BY id";
+const DRAIN: &str = "SELECT id, body FROM messaging.drain($1, $2, $3) ORDER BY id";
 
 /// A short-lived queue of this process. A task of its own empties it, so that dropping
 /// [`PostgresTap::next`] half-way loses nothing.
@@ -109,15 +111,20 @@ impl Pipe {
         if self.tell.send(Tapped::Gap).await.is_err() {
             return Ok(());
         }
+        let mut low_water = LowWater::new(Instant::now());
         loop {
-            let rows = self.transport.database.read().await?.query(DRAIN, &[&self.queue, &BATCH]).await?;
+            let db = self.transport.database.read().await?;
+            let walk = low_water.begin(Instant::now());
+            let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &walk.from.unwrap_or(BEGINNING)]).await?;
+            drop(db);
+            low_water.end(walk, found(&rows, usize::from(BATCH)), Instant::now());
             // Only the durable queues park what cannot be read.
             for envelope in rows.iter().filter_map(|row| Envelope::parse(row.get::<_, &str>("body").as_bytes()).ok()) {
                 if self.tell.send(Tapped::Event(Box::new(envelope))).await.is_err() {
                     return Ok(());
                 }
             }
-            if rows.len() < usize::try_from(BATCH).unwrap_or(usize::MAX) {
+            if rows.len() < usize::from(BATCH) {
                 // No hint: look nevertheless.
                 if tokio::time::timeout(SWEEP, wake.notified()).await.is_err() {
                     self.transport.sweep().await?;

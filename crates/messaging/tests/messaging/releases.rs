@@ -17,6 +17,7 @@ struct Former {
     client: Client,
     take: Statement,
     receive: Statement,
+    drain: Statement,
     lease: Uuid,
 }
 
@@ -27,7 +28,8 @@ impl Former {
         let take = client.prepare("SELECT event_id FROM messaging.take($1, $2)").await.expect("prepare");
         let receive = "SELECT id, body, attempts, deliveries FROM messaging.receive($1, $2, $3, $4)";
         let receive = client.prepare(receive).await.expect("prepare");
-        Former { client, take, receive, lease: Uuid::new_v4() }
+        let drain = client.prepare("SELECT body FROM messaging.drain($1, $2)").await.expect("prepare");
+        Former { client, take, receive, drain, lease: Uuid::new_v4() }
     }
 
     async fn take(&self) -> Vec<EventId> {
@@ -35,6 +37,11 @@ impl Former {
         let taken = self.client.query(&self.take, &[&orders().name(), &10_i32]).await.expect("take");
         self.client.batch_execute("COMMIT").await.expect("commit");
         taken.iter().map(|row| row.get("event_id")).collect()
+    }
+
+    async fn drain(&self) -> Vec<String> {
+        let drained = self.client.query(&self.drain, &[&orders().name(), &10_i32]).await.expect("drain");
+        drained.iter().map(|row| row.get("body")).collect()
     }
 
     async fn receive(&self) -> Vec<String> {
@@ -65,5 +72,8 @@ async fn gets_everything(former: &Former, shop: &Harness) {
     shop.publish_raw(Exchange::Products, PRODUCTS, &[body(&published[0])]).await;
     assert_eq!(former.take().await, [sent[0].envelope.event_id]);
     assert_eq!(former.receive().await, [body(&published[0])]);
+    let watched = drafts(1);
+    shop.record(&watched).await;
+    assert_eq!(former.drain().await, [body(&watched[0])]);
     assert_eq!((former.take().await, former.receive().await), (vec![], vec![]));
 }

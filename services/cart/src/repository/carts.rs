@@ -101,7 +101,7 @@ database::statements! {
          unsent AS (
              INSERT INTO outbox (event_id, recorded_at)
              SELECT event_id, recorded_at FROM recorded
-             WHERE NOT EXISTS (SELECT FROM sent WHERE sent.event_id = recorded.event_id AND sent.is_durable))
+             WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
          SELECT id, created_at, ARRAY(SELECT DISTINCT queue FROM sent) AS queues FROM cart");
     SAVE = "UPDATE carts SET user_id = $2, status = $3, total = $4, currency = $5, version = $6, order_id = $7,
                 updated_at = now(), abandoned_at = NULL
