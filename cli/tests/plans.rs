@@ -111,7 +111,9 @@ async fn run(owner: &Client, script: &[&str]) {
 
 /// The statements of all services, by schema; what consumers, operators and upkeep ask is asked of each.
 fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
-    let everywhere = [&operations::statements(), database::idempotency::ALL, database::maintenance::ALL].concat();
+    let everywhere =
+        [&operations::statements(), database::idempotency::ALL, database::maintenance::ALL, service::idempotency::ALL]
+            .concat();
     let with_operations = |schema, own: Vec<_>| (schema, [own, everywhere.clone()].concat());
     vec![
         with_operations(users::SCHEMA, users::statements()),
@@ -212,14 +214,54 @@ fn skipped(schema: &str, node: &Value, first_columns: &BTreeMap<String, String>,
     }
 }
 
+/// Gives the owner the settings of a real batch.
+async fn plan_as_batches_do(database: &TestDatabase, owner: &Client) {
+    const SET: &str = "SELECT string_agg(format('SET %I = %L', name, setting), ';') FROM pg_settings
+        WHERE source = 'session' AND category LIKE 'Query Tuning%'";
+    let orders = database.database(orders::SERVICE, orders::SCHEMA);
+    let settings = orders.write_batch(|tx| Box::pin(tx.query_one(SET, &[]))).await.expect("ask a batch");
+    run(owner, &[settings.get(0)]).await;
+}
+
+/// The most rows that any step of a plan expects to get from a table.
+fn most_rows_read(node: &Value) -> f64 {
+    let own = node["Plan Rows"].as_f64().filter(|_| node["Relation Name"].is_string()).unwrap_or(0.0);
+    node["Plans"].as_array().into_iter().flatten().map(most_rows_read).fold(own, f64::max)
+}
+
+/// No statement over columns of keys joins them with so many rows, planned as in a batch.
+async fn assert_batches_read_less_than(rows: f64, database: &TestDatabase, owner: &Client) {
+    plan_as_batches_do(database, owner).await;
+    let mut wholes = Vec::new();
+    for (schema, statements) in statements() {
+        run(owner, &[&format!("SET search_path = {schema}")]).await;
+        for (name, sql) in statements.into_iter().filter(|(_, sql)| sql.contains("unnest(") && sql.contains("::uuid[]"))
+        {
+            if most_rows_read(&plan(owner, sql, None).await) >= rows {
+                wholes.push(format!("{schema} {name}"));
+            }
+        }
+    }
+    assert!(wholes.is_empty(), "statements that read a whole table to find their keys: {wholes:?}");
+}
+
+/// To find ten keys among a few hundred rows the server would rather join them with all of these, and keeps that plan for
+/// a batch of one.
+#[tokio::test]
+async fn no_batch_of_a_young_shop_joins_its_keys_with_a_whole_table() {
+    let (database, owner) = uncounted(300).await;
+    run(&owner, &["ANALYZE"]).await;
+    assert_batches_read_less_than(300.0, &database, &owner).await;
+}
+
 /// A statement is planned while its table is small, and the plan stays until the table is next counted, a few thousand
 /// orders later: on the first busy day a plan that is bad for many rows costs more than all else.
 #[tokio::test]
 async fn no_statement_of_a_young_shop_reads_an_index_from_end_to_end() {
-    let (_database, owner) = uncounted(300).await;
+    let (database, owner) = uncounted(300).await;
     let first_columns = first_columns(&owner).await;
     assert_eq!(first_columns.get("public.facts_pkey").map(String::as_str), Some("generation"));
-    owner.batch_execute("SET enable_seqscan = off").await.expect("as in batches");
+    plan_as_batches_do(&database, &owner).await;
     let mut skipping: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (schema, statements) in statements() {
         owner.batch_execute(&format!("SET search_path = {schema}")).await.expect("set");
@@ -239,7 +281,7 @@ async fn no_statement_of_a_young_shop_reads_an_index_from_end_to_end() {
 
 #[tokio::test]
 async fn no_statement_reads_the_whole_of_a_big_table() {
-    let (_database, owner) = grown().await;
+    let (database, owner) = grown().await;
     let big = big(&owner).await;
     for table in ["orders.orders", "catalog.products", "users.users", "cart.carts", "payments.payments", "public.facts"]
     {
@@ -274,4 +316,5 @@ async fn no_statement_reads_the_whole_of_a_big_table() {
         wholes.iter().partition(|(statement, _)| ALLOWED.iter().any(|(allowed, _)| allowed == statement));
     assert!(others.is_empty(), "statements that read all of something big: {others:#?}");
     assert_eq!(allowed.len(), ALLOWED.len(), "not needed any more? {ALLOWED:?}, but found {allowed:?}");
+    assert_batches_read_less_than(BIG, &database, &owner).await;
 }

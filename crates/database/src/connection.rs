@@ -30,12 +30,13 @@ pub(crate) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 ///
 /// The statements of batches find rows by their keys, however many keys there are and however few rows the tables had
 /// when they were last counted: one plan for all of them, which follows the indexes. Left to itself the server plans
-/// anew for every number of keys, or keeps a plan that reads a table whole because it was small.
+/// anew for every number of keys, or keeps a plan that reads a table whole because it was small. Forbidden that, it
+/// reads an index whole instead, unless each entry has a price.
 ///
 /// They wait for a lock much longer than any work of ours holds one, and not as long as an operator may who builds an
 /// index: all of a batch waits for the one that is locked out, and finds out by going one by one.
 const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
-    SET LOCAL enable_seqscan = off; SET LOCAL lock_timeout = '5s'";
+    SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
 
 /// Connections that rest are opened anew when a server would not write, if they are older than this.
 const REOPENED_AFTER: Duration = Duration::from_secs(5);
@@ -78,7 +79,7 @@ pub struct Connection {
     in_flight: AtomicU32,
     phase: Mutex<Phase>,
     /// Nothing follows the work of the transaction, so that its last statements may take the COMMIT with them.
-    ends_with_the_work: bool,
+    ends_with_the_work: AtomicBool,
     /// A statement has.
     failed: AtomicBool,
     /// The server would not write, and may have become a standby: others may write by now.
@@ -103,7 +104,7 @@ impl Connection {
             tls,
             in_flight: AtomicU32::new(0),
             phase: Mutex::new(Phase::Outside),
-            ends_with_the_work: false,
+            ends_with_the_work: AtomicBool::new(false),
             failed: AtomicBool::new(false),
             read_only: AtomicBool::new(false),
             kept: Mutex::default(),
@@ -302,8 +303,17 @@ impl Connection {
     }
 
     /// Nothing follows the work of this transaction.
-    pub(crate) fn set_ends_with_the_work(&mut self) {
-        self.ends_with_the_work = true;
+    pub(crate) fn set_ends_with_the_work(&self) {
+        self.ends_with_the_work.store(true, Ordering::Relaxed);
+    }
+
+    /// Runs a part of the work that more will follow: what it takes for its [last](Connection::last) statements does not
+    /// commit.
+    pub async fn before_more<T>(&self, part: impl Future<Output = T>) -> T {
+        let ends = self.ends_with_the_work.swap(false, Ordering::Relaxed);
+        let outcome = part.await;
+        self.ends_with_the_work.store(ends, Ordering::Relaxed);
+        outcome
     }
 
     /// Runs statements in this order, all on their way at once; what each of them returns.
@@ -313,12 +323,12 @@ impl Connection {
     }
 
     /// Runs the last statements of a transaction's work, all on their way at once; where nothing follows the work (a
-    /// consumer's batch), the COMMIT goes with them in the same round trip, and any later statement is refused.
+    /// batch), the COMMIT goes with them in the same round trip, and any later statement is refused.
     ///
     /// Whatever is wrong has to be an error of a statement, for then the COMMIT rolls back: what the statements return
     /// comes too late to change one's mind.
     pub async fn last(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
-        if !self.ends_with_the_work {
+        if !self.ends_with_the_work.load(Ordering::Relaxed) {
             return self.all(commands).await;
         }
         self.prepare_all(commands).await?;

@@ -1,10 +1,11 @@
-//! One transaction for many callers.
+//! One transaction, or one read, for many callers.
 //!
 //! Whoever comes while a batch is under way is part of the next one, with all others who came meanwhile. So batches grow
 //! with load and vanish without it: a caller who is alone waits for nobody.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use tokio::sync::oneshot;
 use tracing::{Instrument, Span};
@@ -17,6 +18,9 @@ const BATCH: usize = 100;
 /// Callers who wait, at most: some seconds' worth. Whoever comes then is refused at once.
 const MOST_WAITING: usize = 5_000;
 
+/// A read that takes longer may have met a connection that is dead: the next one begins beside it.
+const READ_PATIENCE: Duration = Duration::from_millis(250);
+
 /// How a batch is tried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Attempt {
@@ -24,6 +28,15 @@ pub enum Attempt {
     Together,
     /// Then, each of those left out, or of a batch that failed, in a transaction of its own.
     Alone,
+}
+
+/// What the work does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// It is finished whoever goes away, and the next batch waits for that.
+    Write,
+    /// It is cancelled when all of its callers have gone, and keeps the next batch waiting for [`READ_PATIENCE`] at most.
+    Read,
 }
 
 /// How work for several callers may fail.
@@ -43,6 +56,7 @@ pub struct Gathering<I, A, E>(Arc<Inner<I, A, E>>);
 
 struct Inner<I, A, E> {
     work: Box<Work<I, A, E>>,
+    kind: Kind,
     waiting: Mutex<Waiting<I, A, E>>,
 }
 
@@ -81,8 +95,16 @@ where
     /// `work` is given up to a hundred items in one transaction of its own; if it fails, nothing of it may be kept but what
     /// it finds again when it is tried again.
     pub fn new(work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static) -> Self {
+        Gathering::of(Kind::Write, work)
+    }
+
+    /// As [`Gathering::new`], for work of either kind.
+    pub(crate) fn of(
+        kind: Kind,
+        work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static,
+    ) -> Self {
         let waiting = Mutex::new(Waiting { callers: VecDeque::new(), is_at_work: false });
-        Gathering(Arc::new(Inner { work: Box::new(work), waiting }))
+        Gathering(Arc::new(Inner { work: Box::new(work), kind, waiting }))
     }
 
     /// The answer to this item. The work is detached: a caller that goes away tears nothing, and one that goes before its
@@ -133,17 +155,39 @@ where
                 return;
             }
             // In a task of its own: should the work panic, the next batch goes on. Its callers are told.
-            if let Err(error) = tokio::spawn(Arc::clone(&self).serve(callers)).await {
-                tracing::error!(%error, "work for several callers was aborted");
+            tokio::select! {
+                served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
+                    if let Err(error) = served {
+                        tracing::error!(%error, "work for several callers was aborted");
+                    }
+                }
+                () = tokio::time::sleep(READ_PATIENCE), if self.kind == Kind::Read => {}
             }
         }
     }
 
-    async fn serve(self: Arc<Self>, callers: Vec<Caller<I, A, E>>) {
+    /// The work for these callers; `None` if it was cancelled.
+    async fn attempt(&self, callers: &mut [Caller<I, A, E>], attempt: Attempt) -> Option<Answers<A, E>> {
         let items = callers.iter().map(|caller| caller.item.clone()).collect();
         // Log lines about one caller carry its correlation id; those about several carry nobody's.
-        let span = if let [one] = callers.as_slice() { one.span.clone() } else { Span::none() };
-        let answers = (self.work)(items, Attempt::Together).instrument(span).await;
+        let span = if let [one] = callers { one.span.clone() } else { Span::none() };
+        let work = (self.work)(items, attempt).instrument(span);
+        let all_have_gone = async {
+            for caller in callers {
+                caller.answer.closed().await;
+            }
+        };
+        match self.kind {
+            Kind::Write => Some(work.await),
+            Kind::Read => tokio::select! {
+                answers = work => Some(answers),
+                () = all_have_gone => None,
+            },
+        }
+    }
+
+    async fn serve(self: Arc<Self>, mut callers: Vec<Caller<I, A, E>>) {
+        let Some(answers) = self.attempt(&mut callers, Attempt::Together).await else { return };
         let mut answers = match answers {
             Ok(answers) => answers.into_iter(),
             Err(error) if error.is_everybodys() => {
@@ -164,8 +208,8 @@ where
         }
     }
 
-    async fn serve_alone(self: Arc<Self>, caller: Caller<I, A, E>) {
-        let answers = (self.work)(vec![caller.item.clone()], Attempt::Alone).instrument(caller.span.clone()).await;
+    async fn serve_alone(self: Arc<Self>, mut caller: Caller<I, A, E>) {
+        let Some(answers) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
         let answer = answers.and_then(|mut answers| answers.pop().flatten().unwrap_or(Err(E::from(Error::Ended))));
         caller.tell(answer);
     }

@@ -12,14 +12,15 @@
 //! shopper's cart or token to the next. So only a key that nobody else comes up with ([`IdempotencyKey::is_random`])
 //! will do. Any other is refused: whoever sends one counts on it.
 
+mod earlier;
 mod gathering;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName, StatusCode};
-use database::{BoxFuture, Connection, Database, Row};
+use database::{BoxFuture, Command, Connection, Database};
 use events::CorrelationId;
 use futures_util::future::join3;
 use serde::de::DeserializeOwned;
@@ -34,6 +35,7 @@ use uuid::Uuid;
 use crate::caller::Caller;
 use crate::error::{Error, ErrorBody, FieldError};
 
+pub use earlier::EarlierAnswers;
 pub use gathering::{Requests, gathering};
 
 /// Carries the key of a request.
@@ -54,13 +56,15 @@ const NAMESPACE: Uuid = Uuid::from_u128(0x5c1b_7a3e_6f0d_4b52_9d8e_2a47_c39e_10f
 database::statements! {
     /// Waits while the same key is in flight elsewhere. Sets its time limit first: columns are computed in order.
     LOCK = "SELECT set_config('lock_timeout', '5s', true), pg_advisory_xact_lock($1)";
-    /// A statement of its own, since it has to see what the lock was waiting for.
-    FIND = "SELECT result FROM idempotency_records
-        WHERE event_id = $1 AND service_name = $2 AND created_at > now() - interval '24 hours'";
     /// Waits for nobody.
     LOCK_FREE = "SELECT lock FROM unnest($1::bigint[]) AS wanted (lock) WHERE pg_try_advisory_xact_lock(lock)";
-    FIND_EACH = "SELECT event_id, result FROM idempotency_records
-        JOIN unnest($1::uuid[], $2::text[]) AS wanted (event_id, service_name) USING (event_id, service_name)
+    /// A statement of its own, since it has to see what a lock was waiting for. Key by key, which `LIMIT` sees to: in a join
+    /// the server may read all records of a day. `(SELECT $1)` hides their number, for each of which it would plan anew.
+    FIND = "SELECT position, result
+        FROM unnest((SELECT $1::uuid[]), (SELECT $2::text[])) WITH ORDINALITY AS wanted (event_id, service_name, position)
+        CROSS JOIN LATERAL (
+            SELECT result, created_at FROM idempotency_records
+            WHERE event_id = wanted.event_id AND service_name = wanted.service_name LIMIT 1) AS found
         WHERE created_at > now() - interval '24 hours'";
     /// Replaces at most records past their 24 h that are not pruned yet.
     STORE = "INSERT INTO idempotency_records (event_id, service_name, action, result)
@@ -168,8 +172,11 @@ struct Keyed {
     body_hash: String,
 }
 
+/// What a record is found by: its `event_id` and its service.
+type RecordKey = (Uuid, &'static str);
+
 /// The column `result`. The answer is text, not a JSON object: jsonb would reorder its fields.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct Stored {
     body_hash: String,
     status: u16,
@@ -264,20 +271,6 @@ fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str
     }
 }
 
-/// The answer of an earlier run, if there is one: for operations that ask another service before their transaction, so
-/// that a repetition is answered even while that service is away. Does not wait for a run in flight: [`write`] does.
-///
-/// Errors: as [`write`]; the inner result is the answer.
-pub async fn answered<T: DeserializeOwned>(
-    database: &Database,
-    operation: &Operation,
-) -> Result<Option<Result<T, Error>>, Error> {
-    let Some(keyed) = &operation.keyed else { return Ok(None) };
-    let db = database.read().await?;
-    let found = db.query_opt(FIND, &[&keyed.event_id, &operation.service]).await?;
-    stored(found)?.map(|stored| replay(&stored, keyed)).transpose()
-}
-
 /// Runs `effect` in one detached transaction, at most once per idempotency key; without a key it is a plain
 /// [`Database::write`].
 ///
@@ -297,7 +290,7 @@ where
 ///
 /// The outer error rolls the transaction back; the inner result is the answer to the request, a kept refusal
 /// among them, and has to be committed.
-pub async fn once<T, F>(tx: &Connection, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
+async fn once<T, F>(tx: &Connection, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
 where
     F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, Error>>,
     T: Serialize + DeserializeOwned,
@@ -325,15 +318,17 @@ struct Record {
     result: Stored,
 }
 
+/// The last of a transaction's work.
 async fn keep(tx: &Connection, records: &[Record]) -> Result<(), Error> {
     if records.is_empty() {
         return Ok(());
     }
-    let ids: Vec<Uuid> = records.iter().map(|record| record.event_id).collect();
-    let services: Vec<&str> = records.iter().map(|record| record.service).collect();
-    let actions: Vec<&str> = records.iter().map(|record| record.action.as_str()).collect();
-    let results: Vec<Json<&Stored>> = records.iter().map(|record| Json(&record.result)).collect();
-    tx.execute(STORE, &[&ids, &services, &actions, &results]).await?;
+    let store = Command::new(STORE)
+        .column(records, |record| record.event_id)
+        .column(records, |record| record.service)
+        .column(records, |record| record.action.as_str())
+        .column(records, |record| Json(&record.result));
+    tx.last(&[store]).await?;
     Ok(())
 }
 
@@ -344,13 +339,13 @@ fn is_replayed_alike<T: Serialize + DeserializeOwned>(text: &serde_json::Result<
 }
 
 /// Takes the key's lock, begins the effect's savepoint, and finds the answer of an earlier run; one round trip.
-async fn claim(tx: &Connection, service: &str, keyed: &Keyed) -> Result<Option<Stored>, Error> {
+async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<Option<Stored>, Error> {
     // Prepared before, the three are sent in this order: the search comes after the lock.
     tx.prepare(LOCK).await?;
     tx.prepare(FIND).await?;
     let (locked, found, begun) = join3(
         tx.query_one(LOCK, &[&keyed.lock]),
-        tx.query_opt(FIND, &[&keyed.event_id, &service]),
+        find_each(tx, &[(keyed.event_id, service)]),
         tx.batch_execute(BEGIN_EFFECT),
     )
     .await;
@@ -363,15 +358,19 @@ async fn claim(tx: &Connection, service: &str, keyed: &Keyed) -> Result<Option<S
     }
     let found = found?;
     begun?;
-    stored(found)
+    Ok(found.into_values().next())
 }
 
-fn stored(found: Option<Row>) -> Result<Option<Stored>, Error> {
-    found
-        .map(|row| row.try_get::<_, Json<Stored>>("result"))
-        .transpose()
-        .map(|json| json.map(|Json(stored)| stored))
-        .map_err(Error::internal)
+/// The answers that are kept under these keys.
+async fn find_each(db: &Connection, keys: &[RecordKey]) -> Result<HashMap<RecordKey, Stored>, Error> {
+    let find = Command::new(FIND).column(keys, |(id, _)| *id).column(keys, |(_, service)| *service);
+    let mut found = HashMap::new();
+    for row in db.run(&find).await? {
+        let position = usize::try_from(row.get::<_, i64>("position")).map_err(Error::internal)?;
+        let Json(stored) = row.try_get("result").map_err(Error::internal)?;
+        found.insert(keys[position - 1], stored);
+    }
+    Ok(found)
 }
 
 fn replay<T: DeserializeOwned>(stored: &Stored, keyed: &Keyed) -> Result<Result<T, Error>, Error> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use database::{Connection, Database};
+use database::{Connection, Database, Lookup};
 use events::ProductId;
 use moka::sync::Cache;
 use products_client::{Product, ProductsApi};
@@ -22,6 +22,7 @@ const CACHED_FOR: Duration = Duration::from_secs(60);
 pub struct Catalogue {
     database: Database,
     api: Arc<dyn ProductsApi>,
+    table: Lookup<ProductId, ProductCopy, Error>,
     cache: Cache<ProductId, Arc<ProductCopy>>,
 }
 
@@ -29,7 +30,8 @@ impl Catalogue {
     /// A copy in `database`; `api` is asked about what it does not know.
     pub fn new(database: Database, api: Arc<dyn ProductsApi>) -> Catalogue {
         let cache = Cache::builder().max_capacity(CACHED).time_to_live(CACHED_FOR).build();
-        Catalogue { database, api, cache }
+        let table = Lookup::new(database.clone(), |db, ids| Box::pin(products::find_each(db, ids)));
+        Catalogue { database, api, table, cache }
     }
 
     /// A product, perhaps in an older version; `None` if there is none, deleted or never there. Not to be
@@ -38,22 +40,21 @@ impl Catalogue {
         if let Some(copy) = self.cache.get(&id) {
             return Ok(Some(copy).filter(|copy| !copy.deleted));
         }
-        let db = self.database.read().await?;
-        let known = self.reread(&db, id).await?;
-        drop(db);
-        match known {
-            Some(copy) => Ok(Some(copy).filter(|copy| !copy.deleted)),
+        match self.table.find(id).await? {
+            Some(copy) => Ok(Some(self.remember(copy)).filter(|copy| !copy.deleted)),
             None => self.ask(caller, id).await,
         }
     }
 
     /// The newest version that the table knows; deleted products too.
     pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
-        let copy = products::find(db, id).await?.map(Arc::new);
-        if let Some(copy) = &copy {
-            self.cache.insert(id, Arc::clone(copy));
-        }
-        Ok(copy)
+        Ok(products::find(db, id).await?.map(|copy| self.remember(copy)))
+    }
+
+    fn remember(&self, copy: ProductCopy) -> Arc<ProductCopy> {
+        let copy = Arc::new(copy);
+        self.cache.insert(copy.id, Arc::clone(&copy));
+        copy
     }
 
     /// Drops what is in memory of these products.
@@ -68,13 +69,12 @@ impl Catalogue {
         else {
             return Ok(None);
         };
-        let copy = Arc::new(copy_of(product));
-        let row = ProductCopy::clone(&copy);
+        let copy = copy_of(product);
+        let row = copy.clone();
         self.database
             .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &[row]).await?) }))
             .await?;
-        self.cache.insert(id, Arc::clone(&copy));
-        Ok(Some(copy))
+        Ok(Some(self.remember(copy)))
     }
 }
 

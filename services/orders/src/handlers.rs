@@ -36,7 +36,7 @@ impl OrdersApi for Orders {
             let operation = Operation::new(SERVICE, "POST /orders", StatusCode::ACCEPTED, caller, None, &input)?;
             // Before the cart: once that checks out an order follows, whatever this key was used for. And what was answered
             // once needs no cart to be answered again.
-            if let Some(answer) = Box::pin(idempotency::answered(&self.database, &operation)).await? {
+            if let Some(answer) = self.earlier_answers.to(&operation).await? {
                 return answer;
             }
             // The cart decides, once per cart and key; asked before our transaction, never inside it.
@@ -54,8 +54,7 @@ impl OrdersApi for Orders {
 
     async fn order(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
         caller.user()?;
-        let db = self.database.read().await?;
-        let order = repository::order(&db, id).await?.ok_or_else(not_found)?;
+        let order = self.by_id.find(id).await?.ok_or_else(not_found)?;
         own(caller, order.user_id)?;
         Ok(order)
     }

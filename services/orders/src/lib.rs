@@ -19,9 +19,12 @@ use std::time::Duration;
 
 use cart_client::CartApi;
 use database::migrate::{MigrateError, Migrations};
-use database::{Database, OldRows};
+use database::{Database, Lookup, OldRows};
+use events::OrderId;
 use include_dir::{Dir, include_dir};
+use orders_client::Order;
 use placement::Placements;
+use service::idempotency::EarlierAnswers;
 
 pub use api::router;
 pub use consumers::consumers;
@@ -105,6 +108,8 @@ pub struct Orders {
     cart: Arc<dyn CartApi>,
     addresses: OldRows,
     placements: Placements,
+    earlier_answers: EarlierAnswers,
+    by_id: Lookup<OrderId, Order, service::Error>,
     config: OrdersConfig,
 }
 
@@ -113,6 +118,8 @@ impl Orders {
     pub fn new(database: Database, cart: Arc<dyn CartApi>, config: OrdersConfig) -> Arc<Orders> {
         let addresses = privacy::addresses(config.addresses_kept_days);
         let placements = placement::gathering(database.clone(), config.reservation_deadline);
-        Arc::new(Orders { database, cart, placements, addresses, config })
+        let earlier_answers = EarlierAnswers::new(database.clone());
+        let by_id = Lookup::new(database.clone(), |db, ids| Box::pin(async { Ok(repository::by_id(db, ids).await?) }));
+        Arc::new(Orders { database, cart, placements, earlier_answers, by_id, addresses, config })
     }
 }

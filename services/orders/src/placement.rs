@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Answers, Connection, Database};
-use events::CartCheckoutInitiated;
+use events::{CartCheckoutInitiated, OrderId};
 use orders_client::Order;
 use service::Error;
 use service::idempotency::{self, Requests};
@@ -23,11 +23,13 @@ pub fn gathering(database: Database, patience: Duration) -> Placements {
 /// An order that its event has stored before, or a copy of this request, is answered as it is by now.
 async fn place(db: &Connection, checkouts: Vec<CartCheckoutInitiated>, patience: Duration) -> Answers<Order, Error> {
     let stored = repository::insert(db, &checkouts, patience).await?;
+    let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();
+    let others = repository::by_id(db, &others).await?;
     let mut answers = Vec::with_capacity(checkouts.len());
     for checkout in checkouts {
         answers.push(Some(match stored.get(&checkout.order_id) {
             Some(at) => Ok(model::placed(checkout, *at)),
-            None => Ok(repository::order(db, checkout.order_id).await?.ok_or_else(not_found)?),
+            None => Ok(others.get(&checkout.order_id).cloned().ok_or_else(not_found)?),
         }));
     }
     Ok(answers)

@@ -119,6 +119,7 @@ database::statements! {
     RELEASE_HOLDS = "UPDATE inventory_reservations SET status = 'released', released_at = now()
         WHERE order_id = ANY ($1) AND status IN ('held', 'committed')";
     ORDER = concat!("SELECT ", order_columns!(), " FROM orders WHERE id = $1");
+    BY_ID = concat!("SELECT ", order_columns!(), " FROM orders WHERE id = ANY ($1)");
     ORDERS = concat!("SELECT ", order_columns!(), " FROM orders
         WHERE ($1::uuid IS NULL OR user_id = $1) AND ($2::text IS NULL OR status = $2) AND ($3::uuid IS NULL OR id < $3)
           AND ($5::uuid[] IS NULL OR id = ANY ($5))
@@ -329,9 +330,19 @@ pub fn release_holds(orders: &[OrderId]) -> Option<Command<'_>> {
 
 /// One order with its items.
 pub async fn order(db: &Connection, id: OrderId) -> Result<Option<Order>, Error> {
-    let params: [&(dyn ToSql + Sync); 1] = [&id];
-    let (row, items) = tokio::try_join!(db.query_opt(ORDER, &params), db.query(ITEMS_OF_ONE, &params))?;
-    row.map(|row| order_from(&row, items.iter())).transpose()
+    Ok(by_id(db, &[id]).await?.remove(&id))
+}
+
+/// Those of these orders that exist, with their items; one round trip.
+pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, Order>, Error> {
+    // Items last: an order that is found has them by then.
+    let commands = match ids {
+        [] => return Ok(HashMap::new()),
+        [id] => [ORDER, ITEMS_OF_ONE].map(|sql| Command::new(sql).with(id)),
+        _ => [BY_ID, ITEMS].map(|sql| Command::new(sql).with(ids)),
+    };
+    let rows = db.all(&commands).await?;
+    Ok(orders_from(&rows[0], &rows[1])?.into_iter().map(|order| (order.id, order)).collect())
 }
 
 /// Orders of a user (or everybody's), newest first, with their items.
@@ -376,12 +387,15 @@ pub async fn orders_of_users(
 
 async fn with_items(db: &Connection, rows: &[Row]) -> Result<Vec<Order>, Error> {
     let ids: Vec<OrderId> = rows.iter().map(|row| row.get("id")).collect();
-    let items = db.query(ITEMS, &[&ids]).await?;
+    orders_from(rows, &db.query(ITEMS, &[&ids]).await?)
+}
+
+fn orders_from(rows: &[Row], items: &[Row]) -> Result<Vec<Order>, Error> {
     let mut of_orders: HashMap<OrderId, Vec<&Row>> = HashMap::with_capacity(rows.len());
-    for item in &items {
+    for item in items {
         of_orders.entry(item.try_get("order_id")?).or_default().push(item);
     }
-    rows.iter().zip(&ids).map(|(row, id)| order_from(row, of_orders.remove(id).unwrap_or_default())).collect()
+    rows.iter().map(|row| order_from(row, of_orders.remove(&row.get("id")).unwrap_or_default())).collect()
 }
 
 fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result<Order, Error> {

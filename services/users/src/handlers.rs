@@ -336,7 +336,7 @@ impl UsersApi for Users {
         let id = caller.user()?.user_id;
         let operation = Operation::new(SERVICE, "POST /close-account", StatusCode::NO_CONTENT, caller, None, &input)?;
         // Once closed, there is no password left to ask for.
-        if let Some(answer) = idempotency::answered(&self.database, &operation).await? {
+        if let Some(answer) = self.earlier_answers.to(&operation).await? {
             return answer;
         }
         let Some(password) = input.password else { return self.close_guest(caller, operation).await };

@@ -19,6 +19,7 @@ use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
 use service::TokenKeys;
+use service::idempotency::EarlierAnswers;
 use tokio_util::sync::CancellationToken;
 
 pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
@@ -56,6 +57,7 @@ pub fn consumers(_service: &Arc<Users>) -> Vec<messaging::Consumer> {
 /// The users service. Implements [`users_client::UsersApi`]: who calls, may they, then the work.
 pub struct Users {
     database: Database,
+    earlier_answers: EarlierAnswers,
     keys: TokenKeys,
     hasher: Hasher,
     config: UsersConfig,
@@ -65,7 +67,8 @@ impl Users {
     /// Puts the service together and starts its hashing threads; they end when it is dropped.
     pub fn new(database: Database, keys: TokenKeys, config: UsersConfig) -> Arc<Users> {
         let hasher = Hasher::start(&config);
-        Arc::new(Users { database, keys, hasher, config })
+        let earlier_answers = EarlierAnswers::new(database.clone());
+        Arc::new(Users { database, earlier_answers, keys, hasher, config })
     }
 }
 

@@ -7,7 +7,7 @@ use futures_util::future::join_all;
 use tokio::sync::Semaphore;
 
 #[derive(Debug, Clone, thiserror::Error, PartialEq)]
-enum Refusal {
+pub enum Refusal {
     #[error("the server is away")]
     Away,
     #[error("{0} spoils every batch")]

@@ -4,6 +4,7 @@ mod cancellation;
 mod fresh;
 mod gathering;
 mod idempotency;
+mod lookup;
 mod migrations;
 mod outbox;
 mod partitions;

@@ -145,3 +145,32 @@ async fn work_that_never_opens_its_transaction_leaves_nothing_behind() {
     assert_eq!(nothing.expect("nothing to commit"), 7);
     assert_eq!(noted(&database).await, [0; 0]);
 }
+
+#[tokio::test]
+async fn a_part_that_more_follows_is_taken_back_with_the_rest() {
+    let (_db, database) = one_connection().await;
+    let write = |second| {
+        database.write_opening(move |tx| {
+            Box::pin(async move {
+                open(tx).await?;
+                tx.before_more(tx.last(&[note(1)])).await?;
+                tx.last(&[note(second)]).await?;
+                Ok::<_, Error>(tx.execute(NOTE, &[&3]).await)
+            })
+        })
+    };
+    write(1).await.expect_err("twice the same note");
+    assert_eq!(noted(&database).await, [0; 0]);
+    assert!(matches!(write(2).await, Ok(Err(Error::Ended))), "the very last statements have committed");
+    assert_eq!(noted(&database).await, [1, 2]);
+}
+
+/// PostgreSQL comes with JIT turned on, and compiles for each call what it takes for dear.
+#[tokio::test]
+async fn no_batch_is_compiled_whatever_the_server_prefers() {
+    let (db, database) = one_connection().await;
+    let as_it_comes = "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET jit = on', current_database()); END $$";
+    db.owner().await.batch_execute(as_it_comes).await.expect("the owner may");
+    let jit = database.write_batch(|tx| Box::pin(tx.query_one("SHOW jit", &[]))).await.expect("ask");
+    assert_eq!(jit.get::<_, &str>("jit"), "off");
+}

@@ -1,15 +1,13 @@
 //! Requests of many callers in one transaction, each with one effect and one answer per key.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::sync::Arc;
 
-use database::{Answers, Attempt, BoxFuture, Command, Connection, Database, Gathering};
+use database::{Answers, Attempt, BoxFuture, Connection, Database, Gathering, ToSql};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use tokio_postgres::types::Json;
-use uuid::Uuid;
 
-use super::{FIND_EACH, LOCK_FREE, Operation, Stored, keep, replay, write};
+use super::{FIND, LOCK_FREE, Operation, RecordKey, find_each, keep, replay, write};
 use crate::error::Error;
 
 /// Requests of many callers: what each of them is, and what it asks for.
@@ -55,7 +53,7 @@ where
                 return database.write_opening(move |tx| effect(tx, items, attempt)).await;
             }
             let each = async move |tx: &Connection| each_once(tx, &operations, items, &*effect).await;
-            database.write_batch(move |tx| Box::pin(async move { each(tx).await })).await
+            database.write_opening(move |tx| Box::pin(async move { each(tx).await })).await
         })
     })
 }
@@ -75,7 +73,7 @@ where
     let new: Vec<I> = new.map(|(item, _)| item).collect();
     let mut made = match new.as_slice() {
         [] => Vec::new(),
-        _ => effect(tx, new, Attempt::Together).await?,
+        _ => tx.before_more(effect(tx, new, Attempt::Together)).await?,
     }
     .into_iter();
     let mut answers = Vec::with_capacity(operations.len());
@@ -95,26 +93,21 @@ where
     Ok(answers)
 }
 
-/// Takes the locks that are free, then looks for answers of earlier runs; one round trip.
+/// Opens the transaction, takes the locks that are free, then looks for answers of earlier runs; one round trip.
 async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation]) -> Result<Vec<Standing<T>>, Error> {
     let keyed = || operations.iter().filter_map(|operation| Some((operation.service, operation.keyed.as_ref()?)));
     let locks: Vec<i64> = keyed().map(|(_, keyed)| keyed.lock).collect();
-    let (services, ids): (Vec<&str>, Vec<Uuid>) = keyed().map(|(service, keyed)| (service, keyed.event_id)).unzip();
-    // In this order: the search has to see what others wrote under the locks.
-    let mut rows = tx
-        .all(&[Command::new(LOCK_FREE).with(locks), Command::new(FIND_EACH).with(ids).with(services)])
-        .await?
-        .into_iter();
-    let (free, found) = (rows.next().unwrap_or_default(), rows.next().unwrap_or_default());
-    let mut free: HashSet<i64> = free.iter().map(|row| row.get("lock")).collect();
-    let mut answers = HashMap::with_capacity(found.len());
-    for row in found {
-        let Json(stored) = row.try_get::<_, Json<Stored>>("result").map_err(Error::internal)?;
-        answers.insert(row.get::<_, Uuid>("event_id"), stored);
-    }
+    let keys: Vec<RecordKey> = keyed().map(|(service, keyed)| (keyed.event_id, service)).collect();
+    // Prepared before, they are sent in this order: the search has to see what others wrote under the locks.
+    tx.prepare(LOCK_FREE).await?;
+    tx.prepare(FIND).await?;
+    let params: [&(dyn ToSql + Sync); 1] = [&locks];
+    let (free, answers) = tokio::join!(biased; tx.open_with(LOCK_FREE, &params), find_each(tx, &keys));
+    let mut free: HashSet<i64> = free?.iter().map(|row| row.get("lock")).collect();
+    let answers = answers?;
     let standing = |operation: &Operation| {
         let Some(keyed) = &operation.keyed else { return Standing::New };
-        match answers.get(&keyed.event_id) {
+        match answers.get(&(keyed.event_id, operation.service)) {
             Some(stored) => Standing::Answered(replay(stored, keyed).flatten()),
             // Whoever comes twice in a batch has the lock twice, and is carried out once.
             None if free.remove(&keyed.lock) => Standing::New,

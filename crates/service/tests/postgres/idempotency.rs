@@ -168,16 +168,17 @@ async fn a_key_that_others_may_choose_too_is_refused_where_only_it_tells_callers
 async fn an_answer_is_looked_up_without_running_anything() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
-    let answered = async |name: &str| idempotency::answered::<Thing>(&shop.database, &operation(&caller, name)).await;
+    let earlier = idempotency::EarlierAnswers::new(shop.database.clone());
+    let answered = async |name: &str| earlier.to::<Thing>(&operation(&caller, name)).await;
     assert_eq!(answered("glass").await, Ok(None));
     let made = shop.make(&caller, "glass").await.unwrap();
     assert_eq!(answered("glass").await, Ok(Some(Ok(made))));
     assert_eq!(answered("cup").await.unwrap_err().code, "idempotency_key_reused");
     let refused = keyed(&user(), "key");
     let error = shop.make(&refused, "glass").await.unwrap_err();
-    let again = idempotency::answered::<Thing>(&shop.database, &operation(&refused, "glass")).await;
+    let again = earlier.to::<Thing>(&operation(&refused, "glass")).await;
     assert_eq!(again.unwrap().unwrap().unwrap_err().code, error.code);
-    let without = idempotency::answered::<Thing>(&shop.database, &operation(&user(), "glass")).await;
+    let without = earlier.to::<Thing>(&operation(&user(), "glass")).await;
     assert_eq!((without, shop.runs()), (Ok(None), 2));
 }
 

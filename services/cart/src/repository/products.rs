@@ -1,6 +1,8 @@
 //! The copy of the catalogue.
 
-use database::{Command, Connection};
+use std::collections::HashMap;
+
+use database::{Command, Connection, Row};
 use events::{Currency, Money, ProductId};
 use service::Error;
 
@@ -8,6 +10,8 @@ use crate::model::ProductCopy;
 
 database::statements! {
     FIND = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products WHERE product_id = $1";
+    FIND_EACH = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products
+         WHERE product_id = ANY($1)";
     /// Only newer versions are written: events come in any order.
     PUT = "INSERT INTO products (product_id, name, sku, price, currency, image_url, version, deleted)
          SELECT product_id, name, sku, price, currency, image_url, version, deleted
@@ -22,17 +26,26 @@ database::statements! {
 
 /// What is known of a product; deleted ones too.
 pub async fn find(db: &Connection, id: ProductId) -> Result<Option<ProductCopy>, Error> {
-    let Some(row) = db.query_opt(FIND, &[&id]).await? else { return Ok(None) };
+    Ok(find_each(db, &[id]).await?.remove(&id))
+}
+
+/// The same of several.
+pub async fn find_each(db: &Connection, ids: &[ProductId]) -> Result<HashMap<ProductId, ProductCopy>, Error> {
+    let command = if let [id] = ids { Command::new(FIND).with(id) } else { Command::new(FIND_EACH).with(ids) };
+    db.run(&command).await?.iter().map(|row| copy_from(row).map(|copy| (copy.id, copy))).collect()
+}
+
+fn copy_from(row: &Row) -> Result<ProductCopy, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
-    Ok(Some(ProductCopy {
-        id,
+    Ok(ProductCopy {
+        id: row.get("product_id"),
         name: row.get("name"),
         sku: row.get("sku"),
         price: Money::from_decimal(row.get("price"), currency).map_err(Error::internal)?,
         image_url: row.get("image_url"),
         version: row.get("version"),
         deleted: row.get("deleted"),
-    }))
+    })
 }
 
 /// Writes what is newer than what is known. Each product once.

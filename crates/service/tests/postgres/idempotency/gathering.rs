@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use database::Command;
 use service::idempotency::Requests;
 
 use super::*;
@@ -16,8 +17,8 @@ fn gathering(shop: &Shop) -> Requests<String, Thing> {
             let whole: Vec<&String> = names.iter().filter(|name| *name != "cracked").collect();
             let sql =
                 "INSERT INTO things (name) SELECT * FROM unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING id, name";
-            let made: HashMap<String, i64> =
-                tx.query(sql, &[&whole]).await?.iter().map(|row| (row.get("name"), row.get("id"))).collect();
+            let rows = tx.last(&[Command::new(sql).with(whole)]).await?;
+            let made: HashMap<String, i64> = rows[0].iter().map(|row| (row.get("name"), row.get("id"))).collect();
             let answer = |name: String| match made.get(&name) {
                 Some(id) => Some(Ok(Thing { id: *id, name })),
                 None if name == "cracked" => Some(Err(Error::unavailable("out of clay"))),
@@ -120,4 +121,13 @@ async fn nobody_waits_for_another_ones_copy_in_flight() {
     let (copy, jug) = tokio::join!(copy, others);
     assert_eq!(jug.unwrap().name, "jug");
     assert_eq!(copy, first.await.unwrap(), "the copy waits, and is told the same");
+}
+
+#[tokio::test]
+async fn an_effect_is_not_kept_without_its_answer() {
+    let shop = shop().await;
+    let no_answers = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
+    shop.test.owner().await.batch_execute(no_answers).await.unwrap();
+    ask(&gathering(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
+    assert_eq!(shop.count("things").await, 0);
 }
