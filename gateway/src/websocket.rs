@@ -16,7 +16,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::IntoResponse;
 use futures_util::stream::{self, BoxStream, SelectAll};
-use futures_util::{FutureExt, StreamExt};
+use futures_util::{FutureExt, SinkExt, StreamExt};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use service::{AddressLimit, Caller, Error};
@@ -179,6 +179,9 @@ fn is_allowed_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> bool {
     headers.get(ORIGIN).is_none_or(|origin| allowed.contains(origin) || is_own_origin(headers))
 }
 
+/// Messages between two flushes, at most: then the client is heard again.
+const TOLD_AT_ONCE: usize = 8;
+
 /// Something of an operation, with its id.
 enum Output {
     Result(Box<Response>),
@@ -234,7 +237,7 @@ impl Connection {
                         return Err(Close::SILENT);
                     }
                     unanswered_pings += 1;
-                    send(socket, Message::Ping(axum::body::Bytes::new())).await?;
+                    in_time(socket.feed(Message::Ping(axum::body::Bytes::new()))).await?;
                 }
                 message = socket.recv() => {
                     unanswered_pings = 0;
@@ -250,14 +253,21 @@ impl Connection {
                     }
                 }
                 Some((id, output)) = self.outputs.next(), if !self.outputs.is_empty() => {
-                    // Streams end with the process: told so, the client would not come back for them.
-                    if draining.is_cancelled() {
-                        return Err(Close::GOING_AWAY);
-                    }
                     self.tell(socket, &id, output).await?;
+                    self.tell_what_is_at_hand(socket).await?;
                 }
             }
+            in_time(socket.flush()).await?;
         }
+    }
+
+    /// An order ends with three messages at once: they leave in one packet.
+    async fn tell_what_is_at_hand(&mut self, socket: &mut WebSocket) -> Result<(), Close> {
+        for _ in 1..TOLD_AT_ONCE {
+            let Some((id, output)) = self.outputs.next().now_or_never().flatten() else { break };
+            self.tell(socket, &id, output).await?;
+        }
+        Ok(())
     }
 
     async fn hear(&mut self, socket: &mut WebSocket, text: &str) -> Result<(), Close> {
@@ -348,6 +358,10 @@ impl Connection {
 
     /// Passes on what an operation yielded. One that could not begin ends with `error`, others with `complete`.
     async fn tell(&mut self, socket: &mut WebSocket, id: &str, output: Output) -> Result<(), Close> {
+        // Streams end with the process: told so, the client would not come back for them.
+        if self.gateway.shutdown.is_draining() {
+            return Err(Close::GOING_AWAY);
+        }
         let response = match output {
             Output::Result(response) => response,
             Output::End => {
@@ -374,16 +388,17 @@ async fn expiry(caller: &Caller) {
     tokio::time::sleep(Duration::from_secs(u64::try_from(left).unwrap_or(0))).await;
 }
 
+/// Leaves with the next flush.
 async fn say(socket: &mut WebSocket, message: &Outgoing<'_>) -> Result<(), Close> {
     let json = serde_json::to_string(message).map_err(|error| {
         tracing::error!(%error, "a message does not serialise");
         Close::INTERNAL
     })?;
-    send(socket, Message::Text(json.into())).await
+    in_time(socket.feed(Message::Text(json.into()))).await
 }
 
-async fn send(socket: &mut WebSocket, message: Message) -> Result<(), Close> {
-    match timeout(SEND_TIMEOUT, socket.send(message)).await {
+async fn in_time(sending: impl Future<Output = Result<(), axum::Error>>) -> Result<(), Close> {
+    match timeout(SEND_TIMEOUT, sending).await {
         Ok(Ok(())) => Ok(()),
         Ok(Err(error)) => {
             tracing::debug!(%error, "a WebSocket is gone");
