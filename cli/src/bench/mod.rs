@@ -8,6 +8,7 @@ mod fixture;
 mod growth;
 mod journey;
 mod line;
+mod pgbench;
 mod profile;
 mod reference;
 mod report;
@@ -24,6 +25,7 @@ use serde::Serialize;
 use servers::Progress;
 
 use self::fixture::Market;
+use self::pgbench::Pgbench;
 use self::report::Report;
 use self::shop::{Profiling, Shop};
 use self::statistics::Measured;
@@ -152,27 +154,16 @@ impl Bench<'_> {
     async fn measure(&self) -> Result<Report> {
         let shop = &mut self.start(NEW, self.options.profile.into()).await?;
         let market = Market::open(shop, self.progress).await?;
-        let loads = self.options.loads();
-        let pgbench_tps = match loads.iter().any(|load| load.scenario == Scenario::Checkout) {
-            true => {
-                self.progress.step("running pgbench, the reference");
-                let tps = shop.pgbench().await?;
-                if tps.is_none() {
-                    self.progress.step("there is no reference: pgbench is not installed");
-                }
-                tps
-            }
-            false => None,
-        };
-        let mut report = Report::new(self.options.transport, pgbench_tps);
+        let mut report = Report::new(self.options.transport);
         if self.options.profile {
             profile::begin(shop).await?;
         }
-        for load in loads {
+        for load in self.options.loads() {
             if load.scenario == Scenario::Outbox {
                 shop.track_commits().await?;
             }
             let runs = match load.scenario {
+                Scenario::Checkout => self.beside_pgbench(shop, &market, &load).await?,
                 Scenario::Growth => self.compare(shop, &market, &load).await?,
                 _ => self.repeat(shop, &market, &load).await?,
             };
@@ -189,6 +180,25 @@ impl Bench<'_> {
         for run in 1..=self.options.runs {
             self.tell(load, run);
             runs.push(scenarios::run(shop, market, load, self.options.length()).await?);
+        }
+        Ok(runs)
+    }
+
+    /// In turn with its reference: a shared machine changes its speed from one minute to the next.
+    async fn beside_pgbench(&self, shop: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
+        self.progress.step("preparing pgbench, the reference");
+        let Some(pgbench) = Pgbench::prepare(&shop.postgres()).await? else {
+            self.progress.step("there is no reference: pgbench is not installed");
+            return self.repeat(shop, market, load).await;
+        };
+        // Or what has filled its tables is written in the middle of a run.
+        shop.execute("CHECKPOINT").await?;
+        let mut runs = Vec::new();
+        for run in 1..=self.options.runs {
+            self.tell(load, run);
+            let reference_rate = Some(pgbench.rate().await?);
+            runs.push(Measured { reference_rate, ..scenarios::run(shop, market, load, self.options.length()).await? });
+            shop.rest().await;
         }
         Ok(runs)
     }

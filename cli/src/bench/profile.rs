@@ -2,18 +2,20 @@
 
 use serde::Serialize;
 
+use super::pgbench;
 use super::shop::Shop;
 use crate::error::{Error, Result};
 
 /// Statements that are told.
 const MOST: i64 = 25;
 
-/// Each, and all together, which comes first.
-const TOP: &str = "SELECT 'all statements' AS text, sum(calls)::bigint AS calls, sum(total_exec_time) AS total_ms
-        FROM pg_stat_statements
+/// Each, and all together, which comes first; without those of the reference.
+const TOP: &str = "WITH ours AS (
+        SELECT * FROM pg_stat_statements WHERE dbid NOT IN (SELECT oid FROM pg_database WHERE datname = $2))
+    SELECT 'all statements' AS text, sum(calls)::bigint AS calls, sum(total_exec_time) AS total_ms FROM ours
     UNION ALL SELECT * FROM (
         SELECT regexp_replace(left(query, 140), '\\s+', ' ', 'g'), calls, total_exec_time
-        FROM pg_stat_statements ORDER BY total_exec_time DESC LIMIT $1) AS costliest";
+        FROM ours ORDER BY total_exec_time DESC LIMIT $1) AS costliest";
 /// The shop is new: all orders were placed while statements were counted, those of the warm-up among them. Where nothing is
 /// ordered, a cart is a journey; where nothing changes, everything is one.
 const JOURNEYS: &str = "SELECT CASE WHEN EXISTS (SELECT FROM orders.orders) THEN (SELECT count(*) FROM orders.orders)
@@ -46,7 +48,7 @@ pub async fn begin(shop: &Shop) -> Result<()> {
 pub async fn end(shop: &Shop) -> Result<Vec<Statement>> {
     let owner = shop.owner().await?;
     let journeys: i64 = owner.query_one(JOURNEYS, &[]).await.map_err(|error| unavailable(&error))?.get("journeys");
-    let rows = owner.query(TOP, &[&MOST]).await.map_err(|error| unavailable(&error))?;
+    let rows = owner.query(TOP, &[&MOST, &pgbench::DATABASE]).await.map_err(|error| unavailable(&error))?;
     let per_journey = |figure: f64| figure / journeys.max(1) as f64;
     Ok(rows
         .iter()

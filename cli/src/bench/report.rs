@@ -14,7 +14,7 @@ use crate::terminal;
 pub struct Report {
     transport: Transport,
     cores: usize,
-    /// Reference of the same session: `pgbench -N -M prepared -c 32 -s 20`, transactions per second.
+    /// The median of `pgbench -N -M prepared -c 32 -s 20` beside the runs of `checkout`, transactions per second.
     pgbench_tps: Option<f64>,
     runs: Vec<Run>,
     /// What SQL took, the costliest first, if that was asked for.
@@ -32,19 +32,17 @@ struct Run {
 
 impl Report {
     /// Nothing measured yet.
-    pub fn new(transport: Transport, pgbench_tps: Option<f64>) -> Report {
+    pub fn new(transport: Transport) -> Report {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        Report { transport, cores, pgbench_tps, runs: Vec::new(), profile: Vec::new() }
+        Report { transport, cores, pgbench_tps: None, runs: Vec::new(), profile: Vec::new() }
     }
 
     /// Adds the runs of a load.
     pub fn add(&mut self, load: &Load, runs: Vec<Measured>) {
-        self.runs.extend(runs.into_iter().map(|measured| match load.scenario {
-            Scenario::Checkout => {
-                Run { load: *load, measured: Measured { reference_rate: self.pgbench_tps, ..measured } }
-            }
-            _ => Run { load: *load, measured },
-        }));
+        self.runs.extend(runs.into_iter().map(|measured| Run { load: *load, measured }));
+        let checkouts = self.runs.iter().filter(|run| run.load.scenario == Scenario::Checkout);
+        let mut references = checkouts.filter_map(|run| run.measured.reference_rate).peekable();
+        self.pgbench_tps = references.peek().is_some().then(|| spread(references).0);
     }
 
     /// Adds what SQL took.
@@ -78,7 +76,7 @@ impl Report {
     pub fn print_table(&self) -> Result<()> {
         let mut text = format!("\n{} cores, transport {:?}, full durability", self.cores, self.transport);
         if let Some(tps) = self.pgbench_tps {
-            text += &format!(", pgbench -N in the same session {tps:.0} tps");
+            text += &format!(", pgbench -N in turn with checkout {tps:.0} tps");
         }
         text += "\n\n| scenario | goal | per second | of its reference | p50 ms | p99 ms | errors | CPU ms each: shop / database / \
                  broker / load | MB: shop / database / broker / load |\n|---|---|---|---|---|---|---|---|---|\n";

@@ -5,7 +5,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use payments::StripeConfig;
-use servers::{PostgresBinaries, Progress};
+use servers::{PostgresServer, Progress};
 use service::Env;
 use tokio::process::Command;
 use tokio_postgres::Client;
@@ -17,9 +17,6 @@ use crate::error::{Error, Result};
 use crate::session;
 use crate::terminal;
 use crate::wire::{self, Settings};
-
-/// The database that pgbench gets for itself.
-const REFERENCE_DATABASE: &str = "pgbench";
 
 /// A shop that nobody asks uses less, in processor seconds per second.
 const RESTING: f64 = 0.2;
@@ -156,32 +153,9 @@ impl Shop {
         }
     }
 
-    /// The reference of the same run: small transactions of pgbench on the same server, per second.
-    /// `None` where pgbench is not installed.
-    pub async fn pgbench(&self) -> Result<Option<f64>> {
-        let installed = PostgresBinaries::all();
-        let mut programs = installed.iter().map(|binaries| binaries.program("pgbench"));
-        let Some(program) = programs.find(|file| file.is_file()) else { return Ok(None) };
-        let postgres = self.folder.postgres();
-        postgres.create_database(REFERENCE_DATABASE).await?;
-        let url = postgres.url(REFERENCE_DATABASE)?;
-        let failed = |said: &[u8]| {
-            let said = String::from_utf8_lossy(said);
-            Error::failed(format!("pgbench, which checkout is held against, failed: {said}"), "Run this again")
-        };
-        let mut told = Vec::new();
-        for arguments in ["-i -q -s 20", "-N -M prepared -c 32 -j 2 -T 5 -s 20"] {
-            let mut command = Command::new(&program);
-            command.args(arguments.split(' ')).arg(&url).stdin(Stdio::null());
-            let output = command.output().await.map_err(Error::system("starting pgbench"))?;
-            if !output.status.success() {
-                return Err(failed(&output.stderr));
-            }
-            told = output.stdout;
-        }
-        let text = String::from_utf8_lossy(&told);
-        let tps = text.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());
-        tps.map(Some).ok_or_else(|| failed(&told))
+    /// Its database server.
+    pub fn postgres(&self) -> PostgresServer {
+        self.folder.postgres()
     }
 }
 

@@ -11,7 +11,7 @@ use super::resources::Parts;
 pub struct Measured {
     /// Completed per second.
     pub rate: f64,
-    /// What the rate is held against, measured in the same run or session; per second.
+    /// What the rate is held against, measured in the same run; per second.
     pub reference_rate: Option<f64>,
     /// Half were faster.
     pub p50_ms: f64,
@@ -40,10 +40,8 @@ pub fn percentile(sorted: &[Duration], share: f64) -> f64 {
 pub fn spread(figures: impl Iterator<Item = f64>) -> (f64, f64, f64) {
     let mut sorted: Vec<f64> = figures.collect();
     sorted.sort_by(f64::total_cmp);
-    match (sorted.first(), sorted.get(sorted.len() / 2), sorted.last()) {
-        (Some(least), Some(median), Some(greatest)) => (*median, *least, *greatest),
-        _ => (0.0, 0.0, 0.0),
-    }
+    let Some(last) = sorted.len().checked_sub(1) else { return (0.0, 0.0, 0.0) };
+    (sorted[last / 2].midpoint(sorted[last.div_ceil(2)]), sorted[0], sorted[last])
 }
 
 #[cfg(test)]
@@ -61,5 +59,6 @@ mod tests {
     #[test]
     fn the_median_lies_between_the_extremes() {
         assert_eq!(spread([3.0, 1.0, 2.0].into_iter()), (2.0, 1.0, 3.0));
+        assert_eq!(spread([4.0, 1.0].into_iter()), (2.5, 1.0, 4.0));
     }
 }

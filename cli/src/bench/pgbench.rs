@@ -1,0 +1,52 @@
+//! What `checkout` is held against: small transactions of pgbench, on the same server.
+
+use std::path::PathBuf;
+use std::process::Stdio;
+
+use servers::{PostgresBinaries, PostgresServer};
+use tokio::process::Command;
+
+use crate::error::{Error, Result};
+
+/// The database that pgbench gets for itself.
+pub const DATABASE: &str = "pgbench";
+
+/// pgbench, with its tables filled.
+pub struct Pgbench {
+    program: PathBuf,
+    url: String,
+}
+
+impl Pgbench {
+    /// Fills its tables anew; `None` where it is not installed.
+    pub async fn prepare(postgres: &PostgresServer) -> Result<Option<Pgbench>> {
+        let installed = PostgresBinaries::all();
+        let mut programs = installed.iter().map(|binaries| binaries.program("pgbench"));
+        let Some(program) = programs.find(|file| file.is_file()) else { return Ok(None) };
+        postgres.create_database(DATABASE).await?;
+        let pgbench = Pgbench { program, url: postgres.url(DATABASE)? };
+        pgbench.run("-i -q -s 20").await?;
+        Ok(Some(pgbench))
+    }
+
+    /// Transactions per second, measured now.
+    pub async fn rate(&self) -> Result<f64> {
+        let told = self.run("-N -M prepared -c 32 -j 2 -T 5 -s 20").await?;
+        let tps = told.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());
+        tps.ok_or_else(|| failed(&told))
+    }
+
+    async fn run(&self, arguments: &str) -> Result<String> {
+        let mut command = Command::new(&self.program);
+        command.args(arguments.split(' ')).arg(&self.url).stdin(Stdio::null());
+        let output = command.output().await.map_err(Error::system("starting pgbench"))?;
+        if !output.status.success() {
+            return Err(failed(&String::from_utf8_lossy(&output.stderr)));
+        }
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    }
+}
+
+fn failed(said: &str) -> Error {
+    Error::failed(format!("pgbench, which checkout is held against, failed: {said}"), "Run this again")
+}
