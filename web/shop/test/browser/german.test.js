@@ -60,7 +60,7 @@ test('a German word finds the department that the catalogue calls otherwise', as
   await page.getByRole('option', { name: /Wein$/ }).click()
   await heading(page, 'Wein')
   await page.goto('/products?q=rotwein')
-  await page.getByRole('main').getByRole('link', { name: 'Wein', exact: true }).click()
+  await page.getByRole('main').getByRole('paragraph').getByRole('link', { name: 'Wein', exact: true }).click()
   await heading(page, 'Wein')
   await leave()
 })
