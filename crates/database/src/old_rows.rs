@@ -11,6 +11,18 @@ use crate::{Connection, Database, Error};
 /// Nothing is urgent here.
 const EVERY: Duration = Duration::from_secs(24 * 60 * 60);
 
+/// SQL for the least UUIDv7 of so many days ago, by the database's clock. `$days` is SQL, too, such as `"$1"`.
+#[macro_export]
+macro_rules! first_id_days_ago {
+    ($days:literal) => {
+        concat!(
+            "rpad(lpad(to_hex((extract(epoch FROM now() - make_interval(days => ",
+            $days,
+            ")) * 1000)::bigint), 12, '0'), 32, '0')::uuid"
+        )
+    };
+}
+
 /// The old rows of a table, in the order of their ids, which are UUIDv7: that of time. It needs no index of its own.
 ///
 /// A walk begins where the one before found the first row that could not be done yet; what lies before is done and never

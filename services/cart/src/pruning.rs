@@ -11,10 +11,9 @@ const BATCH: i64 = 500;
 
 database::statements! {
     /// A checkout that is not decided waits. A cart that came back, or that became another order, stays.
-    PRUNE_CHECKOUTS = "WITH page AS MATERIALIZED (
+    PRUNE_CHECKOUTS = concat!("WITH page AS MATERIALIZED (
             SELECT id, status = 'started' AS waits FROM saga_states
-            WHERE id > $1 AND id < rpad(lpad(to_hex((extract(epoch FROM now() - make_interval(days => $2)) * 1000)::bigint),
-                                             12, '0'), 32, '0')::uuid
+            WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), "
             ORDER BY id LIMIT 1000),
         decided AS (
             DELETE FROM saga_states USING page WHERE saga_states.id = page.id AND status <> 'started'
@@ -24,7 +23,7 @@ database::statements! {
             WHERE carts.id = decided.cart_id AND carts.order_id = decided.order_id AND carts.status = 'ordered')
         SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
                (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits,
-               (SELECT count(*) FROM decided) AS done";
+               (SELECT count(*) FROM decided) AS done");
     PRUNE_ABANDONED = "DELETE FROM carts WHERE id = ANY(ARRAY(
             SELECT id FROM carts WHERE status = 'abandoned' AND abandoned_at < now() - make_interval(days => $1)
             ORDER BY abandoned_at LIMIT $2 FOR UPDATE SKIP LOCKED))";

@@ -8,12 +8,11 @@ use crate::Orders;
 database::statements! {
     /// What is kept of an address has the shape of one, so that everybody can still read it. An order that still has to
     /// go somewhere waits.
-    FORGET = "WITH page AS MATERIALIZED (
+    FORGET = concat!("WITH page AS MATERIALIZED (
             SELECT id, shipping_address IS NOT NULL
                 AND status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') AS waits
             FROM orders
-            WHERE id > $1 AND id < rpad(lpad(to_hex((extract(epoch FROM now() - make_interval(days => $2)) * 1000)::bigint),
-                                             12, '0'), 32, '0')::uuid
+            WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), "
             ORDER BY id LIMIT 1000),
         forgotten AS (
             UPDATE orders SET shipping_address = NULL, cancel_reason = NULL FROM page
@@ -30,7 +29,7 @@ database::statements! {
             WHERE order_id = forgotten.id AND event = 'OrderCancelled' AND detail IS NOT NULL)
         SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
                (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits,
-               (SELECT count(*) FROM forgotten) AS done";
+               (SELECT count(*) FROM forgotten) AS done");
 }
 
 /// The addresses of orders placed more than so many days ago.
