@@ -1,5 +1,6 @@
 //! What every transport promises, as one suite that each of them runs, and what is PostgreSQL's own.
 
+mod backlog;
 mod company;
 mod conformance;
 mod dead_letters;
