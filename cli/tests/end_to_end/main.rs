@@ -20,6 +20,7 @@ mod messages;
 mod operations;
 mod paging;
 mod personal_data;
+mod pruning;
 mod published;
 mod reports;
 mod security;

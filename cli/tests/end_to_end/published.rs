@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use service::Role;
 use testkit::{Heard, Outsider, eventually};
 
+use crate::pruning;
 use crate::support::client::http;
 use crate::support::{Shop, Transport};
 
@@ -17,7 +18,7 @@ const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
 async fn an_outsider_hears_every_event_in_its_published_shape() {
-    let shop = Shop::in_one_process(Transport::Rabbit).await;
+    let shop = Shop::over(Transport::Rabbit, pruning::SETTINGS, None).await;
     let answer = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("an answer");
     let document: Value = answer.json().await.expect("JSON");
     let broker = shop.broker.as_ref().expect("over RabbitMQ");
@@ -72,7 +73,7 @@ fn fits(reference: &str, value: &Value, document: &Value) {
 }
 
 /// All that can happen in a shop: sales, one shipped, one declined, one cancelled, one of what is not there, a refund that
-/// was booked by mistake, and a cart that is left.
+/// was booked by mistake, a cart that is left, and an order that is kept no longer.
 async fn live(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let (tea, gone) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pu-erh", "9", 0).await);
@@ -110,8 +111,10 @@ async fn live(shop: &Shop) {
     let mistaken = json!({"paymentId": booked["id"], "refundId": booked["refunds"][0]["id"], "reason": "not sent"});
     change("takeBackRefund", mistaken).await;
     buy(&tea, "pm_card_chargeDeclined", "COMPENSATED").await;
-    buy(&gone, "pm_card_visa", "COMPENSATED").await;
+    let sold_out = buy(&gone, "pm_card_visa", "COMPENSATED").await;
     let cancelled = buy(&tea, "pm_card_visa", "CONFIRMED").await;
     change("cancelOrder", json!({"id": cancelled, "reason": "by mistake"})).await;
     shopper.order_in(&cancelled, &["CANCELLED"], SOON).await;
+    let owner = shop.database.owner().await;
+    owner.batch_execute(&pruning::aged(&sold_out)).await.expect("a year passes");
 }

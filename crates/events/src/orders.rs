@@ -1,6 +1,6 @@
 //! What orders publishes: what became of an order, and what it asks others to do.
 //!
-//! Every payload carries `statuses`, the states that the order passed through in this change, oldest
+//! Every step carries `statuses`, the states that the order passed through in this change, oldest
 //! first: a live view can show each of them, also the passing ones.
 
 use chrono::{DateTime, Utc};
@@ -224,3 +224,33 @@ pub struct OrderDelivered {
     pub statuses: Vec<OrderStatus>,
 }
 event!(OrderDelivered, Orders, "order.delivered", "order", order_id);
+
+/// The order is long over, and the shop keeps it no longer. What it bought stays sold.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OrderDeleted {
+    /// The order.
+    pub order_id: OrderId,
+    /// Else it was undone, and has given its stock back.
+    #[schema(examples(true))]
+    pub was_shipped: bool,
+}
+event!(OrderDeleted, Orders, "order.deleted", "order", order_id);
+
+impl OrderDeleted {
+    /// No order is deleted sooner after it was placed.
+    pub const EARLIEST_DAYS: i32 = 365;
+
+    /// Is the order so old that it may have been deleted? Then a message that would begin it, such as a replayed dead
+    /// letter, must not be applied: nothing tells any more that it was. Clocks may be a day apart.
+    pub fn may_have_happened(order_id: OrderId) -> bool {
+        order_id.placed_at().is_some_and(|at| (Utc::now() - at).num_days() >= (Self::EARLIEST_DAYS - 1).into())
+    }
+}
+
+impl OrderId {
+    /// When it was made, which is at the checkout; `None` if it does not say.
+    pub fn placed_at(self) -> Option<DateTime<Utc>> {
+        let (seconds, nanos) = self.uuid().get_timestamp()?.to_unix();
+        DateTime::from_timestamp(seconds.cast_signed(), nanos)
+    }
+}

@@ -120,6 +120,7 @@ events! {
     ReopenRequested,
     OrderShipped,
     OrderDelivered,
+    OrderDeleted,
     PaymentProcessed,
     PaymentFailed,
     PaymentRefunded,
@@ -190,7 +191,12 @@ pub const QUEUES: &[Queue] = &[
     queue(
         "products",
         Exchange::Orders,
-        &[OrderPlaced::ROUTING_KEY, OrderConfirmed::ROUTING_KEY, ReleaseRequested::ROUTING_KEY],
+        &[
+            OrderPlaced::ROUTING_KEY,
+            OrderConfirmed::ROUTING_KEY,
+            ReleaseRequested::ROUTING_KEY,
+            OrderDeleted::ROUTING_KEY,
+        ],
     ),
     queue("payments", Exchange::Orders, &[PaymentRequested::ROUTING_KEY, RefundRequested::ROUTING_KEY]),
     queue(

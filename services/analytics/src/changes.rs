@@ -114,6 +114,7 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
         StockReservationFailed::TYPE => envelope.decode::<StockReservationFailed>().map(drop),
         StockReleased::TYPE => envelope.decode::<StockReleased>().map(drop),
         OrderPlaced::TYPE => envelope.decode::<OrderPlaced>().map(drop),
+        OrderDeleted::TYPE => envelope.decode::<OrderDeleted>().map(drop),
         PaymentRequested::TYPE => envelope.decode::<PaymentRequested>().map(drop),
         RefundRequested::TYPE => envelope.decode::<RefundRequested>().map(drop),
         ReleaseRequested::TYPE => envelope.decode::<ReleaseRequested>().map(drop),

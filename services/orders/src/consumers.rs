@@ -6,8 +6,8 @@ use async_trait::async_trait;
 use database::Connection;
 use events::topology::QUEUES;
 use events::{
-    CartCheckoutInitiated, CartReopened, Envelope, Event, PaymentFailed, PaymentProcessed, PaymentRefunded,
-    RefundReturned, StockReleased, StockReservationFailed, StockReserved,
+    CartCheckoutInitiated, CartReopened, Envelope, Event, OrderDeleted, PaymentFailed, PaymentProcessed,
+    PaymentRefunded, RefundReturned, StockReleased, StockReservationFailed, StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
 
@@ -51,6 +51,10 @@ impl Handler for SagaHandler {
         for (step, outcome) in batch.steps.iter().zip(&decided.outcomes) {
             match outcome {
                 Outcome::Done | Outcome::Illegal => {}
+                Outcome::Unknown if OrderDeleted::may_have_happened(step.order_id) => {
+                    let reason = format!("order {} is not known here, and old enough to be deleted", step.order_id);
+                    return Err(HandlerError::Reject(reason));
+                }
                 Outcome::Unknown => {
                     return Err(HandlerError::Retry(format!("order {} is not known here", step.order_id)));
                 }
@@ -71,7 +75,9 @@ impl Batch {
             CartCheckoutInitiated::TYPE => {
                 let event: CartCheckoutInitiated = envelope.decode()?;
                 let order_id = event.order_id;
-                self.checkouts.push(event);
+                if !OrderDeleted::may_have_happened(order_id) {
+                    self.checkouts.push(event);
+                }
                 step(order_id, Input::CheckoutInitiated)
             }
             CartReopened::TYPE => step(envelope.decode::<CartReopened>()?.order_id, Input::CartReopened),

@@ -18,9 +18,7 @@ pub(crate) fn tell(order_id: OrderId, state: &State) {
 
 /// Seconds since this id was made; `None` if it does not say when.
 fn since(order_id: OrderId) -> Option<f64> {
-    let (seconds, nanos) = order_id.uuid().get_timestamp()?.to_unix();
-    let begun = chrono::DateTime::from_timestamp(i64::try_from(seconds).ok()?, nanos)?;
-    (Utc::now() - begun).to_std().ok().map(|age| age.as_secs_f64())
+    (Utc::now() - order_id.placed_at()?).to_std().ok().map(|age| age.as_secs_f64())
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use axum::http::StatusCode;
 use database::Connection;
 use database::audit::{self, Action, Operator, Subject};
-use events::{Address, OrderId, OrderStatus, UserId};
+use events::{Address, OrderDeleted, OrderId, OrderStatus, UserId};
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderFilter, OrdersApi, OrdersOfUser, PlaceOrder,
     Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
@@ -47,6 +47,10 @@ impl OrdersApi for Orders {
                 language,
             };
             let snapshot = self.cart.checkout(caller, input.cart_id, checkout).await?;
+            // A cart that never heard of its order's end answers the same for ever.
+            if OrderDeleted::may_have_happened(snapshot.order_id) {
+                return self.order(caller, snapshot.order_id).await;
+            }
             self.placements.ask((operation, snapshot)).await
         })
         .await

@@ -8,6 +8,7 @@ mod letters;
 mod model;
 mod placement;
 mod privacy;
+mod pruning;
 mod reconciliation;
 mod repository;
 mod runner;
@@ -60,7 +61,7 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Every SQL statement, by name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [repository::ALL, repository::sagas::ALL, reconciliation::ALL, privacy::ALL].concat()
+    [repository::ALL, repository::sagas::ALL, reconciliation::ALL, privacy::ALL, pruning::ALL].concat()
 }
 
 /// How long sagas wait.
@@ -78,6 +79,9 @@ pub struct OrdersConfig {
     pub watch_interval: Duration,
     /// An order that is over keeps its address for so long.
     pub addresses_kept_days: i32,
+    /// An order that is over is deleted so long after it was placed, [`events::OrderDeleted::EARLIEST_DAYS`] at least.
+    /// `None`: never.
+    pub kept_days: Option<i32>,
     /// How often a piece of all orders is compared with their payments.
     pub reconcile_interval: Duration,
     /// Deadlines count once messages have come in for so long; less where deadlines are short.
@@ -95,6 +99,7 @@ impl Default for OrdersConfig {
             undo_patience_max: Duration::from_secs(5 * 60),
             watch_interval: Duration::from_secs(1),
             addresses_kept_days: 180,
+            kept_days: None,
             reconcile_interval: Duration::from_secs(60),
             hearing_time: Duration::from_secs(30),
             sends_letters: false,

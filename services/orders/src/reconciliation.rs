@@ -1,7 +1,8 @@
 //! Holds orders against their payments: money that is missing, and money that was kept.
 //!
 //! Both are told by two services that each are right by themselves, so nobody else would notice. The comparison goes
-//! round through all orders, a bounded piece at a time, and looks at what differed again in every round.
+//! round through all orders, a bounded piece at a time, and looks at what differed again in every round. What
+//! agrees may be [deleted](crate::pruning), if it is old enough.
 
 mod repository;
 
@@ -9,13 +10,14 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use chrono::{TimeDelta, Utc};
-use events::{OrderId, OrderStatus};
-use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi};
+use events::{OrderDeleted, OrderId, OrderStatus};
+use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, RefundStatus};
 use service::{Caller, Error, TokenKeys};
 use tokio_util::sync::CancellationToken;
 
 pub(crate) use repository::ALL;
 
+use crate::pruning::QUIET_DAYS;
 use crate::repository::first_id_of;
 use crate::{Orders, SERVICE};
 
@@ -75,6 +77,15 @@ impl Kept {
     }
 }
 
+/// Nothing has moved for long, nothing is under way, and no refund failed without one that followed it.
+fn is_at_rest(payment: &Payment) -> bool {
+    let last_refund = payment.refunds.iter().max_by_key(|refund| refund.updated_at);
+    payment.updated_at < Utc::now() - TimeDelta::days(QUIET_DAYS.into())
+        && !matches!(payment.status, PaymentStatus::Pending | PaymentStatus::Authorized)
+        && payment.refunds.iter().all(|refund| refund.status != RefundStatus::Pending)
+        && last_refund.is_none_or(|refund| refund.status == RefundStatus::Succeeded)
+}
+
 /// How far the comparison has come, and what differed.
 #[derive(Default)]
 struct Books {
@@ -101,7 +112,7 @@ pub async fn reconcile(
             tokio::time::sleep(service.config.reconcile_interval).await;
         }
     };
-    // It only reads, so it may end anywhere.
+    // It may end anywhere: a write goes on by itself.
     shutdown.run_until_cancelled(rounds).await;
 }
 
@@ -140,7 +151,12 @@ impl Books {
             let limit = i64::try_from(MAX_ORDERS).unwrap_or(i64::MAX);
             let orders = repository::ended(&db, after, limit).await?;
             drop(db);
-            self.compare(&orders, payments, caller).await?;
+            let mut settled = self.compare(&orders, payments, caller).await?;
+            settled.retain(|id| OrderDeleted::may_have_happened(*id));
+            let deleted = service.prune(settled).await?;
+            if deleted > 0 {
+                tracing::info!(orders = deleted, "old orders are deleted");
+            }
             after = orders.last().map(|(id, _)| *id).filter(|_| orders.len() == MAX_ORDERS);
             if after.is_none() {
                 break;
@@ -150,20 +166,23 @@ impl Books {
         Ok(after)
     }
 
+    /// Notes what differs. Returns the orders whose money is settled.
     async fn compare(
         &mut self,
         orders: &[(OrderId, OrderStatus)],
         payments: &dyn PaymentsApi,
         caller: &Caller,
-    ) -> Result<(), Error> {
+    ) -> Result<Vec<OrderId>, Error> {
         let ids: Vec<OrderId> = orders.iter().map(|(id, _)| *id).collect();
         let found = payments.payments_of_orders(caller, &ids).await?;
-        let of_order: HashMap<OrderId, (PaymentStatus, Kept)> =
-            found.into_iter().map(|payment| (payment.order_id, (payment.status, Kept::of(&payment)))).collect();
+        let of_order: HashMap<OrderId, &Payment> = found.iter().map(|payment| (payment.order_id, payment)).collect();
+        let mut settled = Vec::new();
         for (order_id, status) in orders {
-            let payment = of_order.get(order_id).copied();
+            let whole = of_order.get(order_id).copied();
+            let payment = whole.map(|payment| (payment.status, Kept::of(payment)));
             let Some(difference) = Difference::between(*status, payment) else {
                 self.differing.remove(order_id);
+                settled.extend(whole.is_none_or(is_at_rest).then_some(*order_id));
                 continue;
             };
             if self.differing.len() < MOST_DIFFERING && self.differing.insert(*order_id, difference) != Some(difference)
@@ -173,7 +192,7 @@ impl Books {
             }
         }
         metrics::counter!("reconciliation_orders_total").increment(orders.len() as u64);
-        Ok(())
+        Ok(settled)
     }
 }
 

@@ -1,4 +1,4 @@
-//! What orders asks of the stock: hold, commit, give back. A whole batch in one transaction.
+//! What orders asks of the stock: hold, commit, give back, forget. A whole batch in one transaction.
 //!
 //! Three round trips, however many orders: lock what is known of them, lock the products in the order of their ids,
 //! decide ([`Ledger`]), write everything and record the answers.
@@ -12,8 +12,8 @@ use cache::Backend;
 use database::{Connection, outbox};
 use events::topology::QUEUES;
 use events::{
-    DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderId, OrderPlaced, ProductId, ReleaseRequested,
-    ReservationId,
+    DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId,
+    ReleaseRequested, ReservationId,
 };
 use messaging::{Consumer, Handler, HandlerError};
 
@@ -44,9 +44,14 @@ struct OrderEvents {
 #[async_trait]
 impl Handler for OrderEvents {
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
-        let requests = batch.iter().map(request).collect::<Result<Vec<_>, _>>()?;
-        let order_ids: BTreeSet<OrderId> = requests.iter().map(Request::order_id).collect();
+        let (deletions, batch): (Vec<_>, Vec<_>) = batch.iter().partition(|envelope| envelope.is::<OrderDeleted>());
+        let deleted = deletions.into_iter().map(Envelope::decode).collect::<Result<Vec<OrderDeleted>, _>>()?;
+        let requests = batch.iter().copied().map(request).collect::<Result<Vec<_>, _>>()?;
+        let order_ids: BTreeSet<OrderId> =
+            requests.iter().map(Request::order_id).chain(deleted.iter().map(|order| order.order_id)).collect();
         let orders = stock::lock_orders(tx, &Vec::from_iter(order_ids)).await?;
+        refuse_revivals(&requests, &orders)?;
+        refuse_lost_releases(&deleted, &orders)?;
         let product_ids = products_of(&requests, &orders);
         let shelf = match product_ids.as_slice() {
             [] => Shelf::default(),
@@ -65,16 +70,18 @@ impl Handler for OrderEvents {
             let products = changes.moves.iter().map(|(id, _)| product_tag(id));
             tx.keep_until_end(self.cache.changing(products.chain([STOCK]).collect()).await);
         }
-        let write = (!changes.is_empty()).then(|| stock::write(&changes)).into_iter().collect();
-        outbox::record_with(tx, write, &answers).await.map_err(|error| match error.constraint() {
+        let write = (!changes.is_empty()).then(|| stock::write(&changes));
+        let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
+        let commands = write.into_iter().chain(forget).collect();
+        outbox::record_with(tx, commands, &answers).await.map_err(|error| match error.constraint() {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica decides about the same order".to_owned()),
             _ => error.into(),
         })
     }
 
-    /// That a hold has become a sale changes nothing that anybody sees.
+    /// That a hold has become a sale, or goes, changes nothing that anybody sees.
     fn is_awaited(&self, routing_key: &str) -> bool {
-        routing_key != OrderConfirmed::ROUTING_KEY
+        ![OrderConfirmed::ROUTING_KEY, OrderDeleted::ROUTING_KEY].contains(&routing_key)
     }
 }
 
@@ -89,6 +96,29 @@ fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
     }
     let ReleaseRequested { order_id, cart_id, .. } = envelope.decode()?;
     Ok(Request::Release(order_id, cart_id))
+}
+
+/// An undone order still has stock only if this database fell back to an older state. That must not pass for sold.
+fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
+    let has_stock = |order: &OrderStock| matches!(order.standing, Standing::Held(_) | Standing::Committed(_));
+    let mut undone = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
+    match undone.find(|id| known.get(id).is_some_and(has_stock)) {
+        Some(id) => {
+            Err(HandlerError::Reject(format!("order {id} was undone, but its stock never came back: count it")))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Nobody would ever give back what is held for an order that was deleted.
+fn refuse_revivals(requests: &[Request], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
+    let mut placed = requests.iter().filter(|request| matches!(request, Request::Place(_))).map(Request::order_id);
+    match placed.find(|id| !known.contains_key(id) && OrderDeleted::may_have_happened(*id)) {
+        Some(id) => {
+            Err(HandlerError::Reject(format!("order {id} is old enough to be deleted: nothing is held for it")))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Every product that the batch can touch, in the order of their ids.

@@ -2,8 +2,8 @@
 //!
 //! A product's stock moves in three ways. An admin sets or adjusts it ([`handlers`]); an order holds it, and the
 //! hold is committed or given back ([`consumers`], decided by [`model::stock`]). What was received is the sum of
-//! `inventory_history.change`; what is held or sold are the open lines of `inventory_reservations`; `stock_quantity`
-//! is what can be sold now. Available + held + sold = received, always.
+//! `inventory_history.change`; what is held or sold are the open lines of `inventory_reservations`, and `past_sales`
+//! for orders that were deleted; `stock_quantity` is what can be sold now. Available + held + sold = received, always.
 //!
 //! A hold that is past its time is given back by its saga, never by us: see [`background`].
 
@@ -42,7 +42,7 @@ pub const SCHEMA: &str = "catalog";
 
 /// Its tables, besides those that every schema has.
 pub const TABLES: &[&str] =
-    &["categories", "products", "pictures", "inventory_history", "order_holds", "inventory_reservations"];
+    &["categories", "products", "pictures", "inventory_history", "order_holds", "inventory_reservations", "past_sales"];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use analytics::AnalyticsConfig;
 use cart::CartConfig;
 use database::maintenance::Retention;
-use events::Currency;
+use events::{Currency, OrderDeleted};
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PaymentsConfig, StripeConfig};
@@ -143,11 +143,23 @@ fn orders(env: &Env) -> Result<OrdersConfig, ConfigError> {
         undo_patience: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.undo_patience)?,
         undo_patience_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.undo_patience_max)?,
         addresses_kept_days: whole(env, "ORDERS_ADDRESSES_KEPT_DAYS", default.addresses_kept_days, 1)?,
+        kept_days: orders_kept_days(env)?,
         watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
         reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,
         hearing_time: default.hearing_time,
         sends_letters: env.get("SMTP_URL").is_some(),
     })
+}
+
+fn orders_kept_days(env: &Env) -> Result<Option<i32>, ConfigError> {
+    let (variable, least, most) = ("ORDERS_KEPT_DAYS", OrderDeleted::EARLIEST_DAYS, 36_500);
+    let expected = format!("a whole number from {least} to {most}, or nothing to keep orders for ever");
+    match env.parse::<i32>(variable, &expected)? {
+        Some(days) if !(least..=most).contains(&days) => {
+            Err(ConfigError::invalid(variable, days.to_string(), expected))
+        }
+        days => Ok(days),
+    }
 }
 
 fn payments(env: &Env) -> Result<PaymentsConfig, ConfigError> {
@@ -273,6 +285,7 @@ mod tests {
             ("CART_CURRENCY", "euro"),
             ("EVENTS_KEPT_DAYS", "9999999999"),
             ("GRAPHQL_MAX_DEPTH", "0"),
+            ("ORDERS_KEPT_DAYS", "364"),
             ("REQUEST_TIMEOUT_S", "315360001"),
         ] {
             let error = refusal(&[(variable, value)]);

@@ -12,6 +12,7 @@ mod paging;
 mod parallel;
 mod placing;
 mod privacy;
+mod pruning;
 mod races;
 mod saga;
 mod support;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use database::{Command, Connection, Row};
-use events::{OrderId, ProductId, RefusedLine, StockLine};
+use events::{OrderDeleted, OrderId, ProductId, RefusedLine, StockLine};
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
@@ -60,6 +60,13 @@ database::statements! {
             released_at = CASE later.status WHEN 'released' THEN now() END
         FROM unnest($16::uuid[], $17::text[]) AS later (order_id, status)
         WHERE r.order_id = later.order_id AND r.status IN ('held', 'committed')";
+    /// What a shipped order still holds was sold, even if that news got lost.
+    FORGET = "WITH holds AS (DELETE FROM order_holds WHERE order_id = ANY($1)),
+        lines AS (DELETE FROM inventory_reservations WHERE order_id = ANY($1) RETURNING product_id, quantity, status)
+        INSERT INTO past_sales (product_id, quantity)
+        SELECT product_id, sum(quantity) FROM lines WHERE status IN ('held', 'committed')
+        GROUP BY product_id ORDER BY product_id
+        ON CONFLICT (product_id) DO UPDATE SET quantity = past_sales.quantity + excluded.quantity";
     /// Sets or adjusts what can be sold, and says so in the history.
     ADJUST = "WITH before AS (
             SELECT id, stock_quantity FROM products WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE),
@@ -180,6 +187,11 @@ pub fn write(changes: &Changes) -> Command<'_> {
         .column(&lines, |(_, _, hold, _)| hold.expires_at)
         .column(changed, |(order_id, _)| *order_id)
         .column(changed, |(_, order)| status(&order.standing))
+}
+
+/// Deletes the holds of these orders, which are locked, and keeps the sum of what they bought.
+pub fn forget(deleted: &[OrderDeleted]) -> Command<'_> {
+    Command::new(FORGET).column(deleted, |order| order.order_id)
 }
 
 fn refusal(standing: &Standing) -> Option<Json<&[RefusedLine]>> {

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use events::{Draft, OrderId, StockRefusal, StockReleased, StockReservationFailed, StockReserved};
 use products_client::{Precondition, Product, ProductsApi, UpdateProduct};
-use testkit::{eventually, publish_to_postgres};
+use testkit::{eventually, id_of_days_ago, publish_to_postgres};
 
 use crate::support::{Order, SOON, Shop, euros, stock};
 
@@ -312,4 +312,48 @@ async fn a_hold_past_its_time_is_reported_and_kept() {
     assert_eq!(shop.stock_of(tea.id).await, stock(5, 0, 0));
     let sql = "SELECT status FROM catalog.inventory_reservations";
     assert_eq!(shop.owner.query_one(sql, &[]).await.unwrap().get::<_, &str>("status"), "expired");
+}
+
+#[tokio::test]
+async fn the_holds_of_deleted_orders_go_and_what_they_bought_stays_sold() {
+    let shop = Shop::listening(1).await;
+    let tea = shop.product("TEA", 100).await;
+    let [sold, unheard, undone, refused, kept] = [(); 5].map(|()| Order::new());
+    let wishes = [(sold, 1), (unheard, 2), (undone, 4), (refused, 200), (kept, 8)];
+    for batch in [
+        wishes.iter().map(|(order, quantity)| order.placed(&[(&tea, *quantity)])).collect(),
+        vec![sold.confirmed(), undone.release()],
+        vec![sold.deleted_shipped(), undone.deleted_undone(), refused.deleted_undone(), kept.confirmed()],
+        vec![unheard.deleted_shipped(), sold.deleted_shipped(), Order::new().deleted_undone()],
+    ] {
+        shop.tell(batch).await;
+        shop.settle().await;
+    }
+    assert_eq!(shop.stock_of(tea.id).await, stock(89, 0, 11));
+    let left = "SELECT order_id FROM catalog.order_holds UNION SELECT order_id FROM catalog.inventory_reservations";
+    assert_eq!(shop.owner.query_one(left, &[]).await.unwrap().get::<_, OrderId>(0), kept.id);
+    assert_eq!(shop.dead().await, 0);
+}
+
+#[tokio::test]
+async fn nothing_is_held_for_an_order_that_may_have_been_deleted() {
+    let shop = Shop::listening(1).await;
+    let tea = shop.product("TEA", 5).await;
+    let [late, too_late] = [300, 365].map(|days| Order { id: OrderId(id_of_days_ago(days)), ..Order::new() });
+    shop.tell(vec![late.placed(&[(&tea, 1)]), too_late.placed(&[(&tea, 2)])]).await;
+    shop.settle().await;
+    assert_eq!(shop.stock_of(tea.id).await, stock(4, 1, 0));
+    assert_ne!(shop.dead().await, 0);
+}
+
+#[tokio::test]
+async fn stock_that_an_undone_order_never_gave_back_does_not_pass_for_sold() {
+    let shop = Shop::listening(1).await;
+    let (tea, order) = (shop.product("TEA", 5).await, Order::new());
+    for news in [order.placed(&[(&tea, 2)]), order.deleted_undone()] {
+        shop.tell(vec![news]).await;
+        shop.settle().await;
+    }
+    assert_eq!(shop.stock_of(tea.id).await, stock(3, 2, 0));
+    assert_ne!(shop.dead().await, 0);
 }

@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 use cache::Backend;
 use database::{Database, outbox};
 use events::{
-    CartId, CorrelationId, Currency, Draft, Event, Money, OrderConfirmed, OrderId, OrderLine, OrderPlaced, ProductId,
-    ReleaseRequested, UserId,
+    CartId, CorrelationId, Currency, Draft, Event, Money, OrderConfirmed, OrderDeleted, OrderId, OrderLine,
+    OrderPlaced, ProductId, ReleaseRequested, UserId,
 };
 use messaging::{Relay, Transport};
 use products::{Products, ProductsConfig};
@@ -108,7 +108,8 @@ impl Shop {
         let sql = "SELECT (SELECT stock_quantity::bigint FROM catalog.products WHERE id = $1) AS available,
             (SELECT coalesce(sum(change), 0)::bigint FROM catalog.inventory_history WHERE product_id = $1) AS received,
             coalesce(sum(quantity) FILTER (WHERE status = 'held'), 0)::bigint AS held,
-            coalesce(sum(quantity) FILTER (WHERE status = 'committed'), 0)::bigint AS sold
+            coalesce(sum(quantity) FILTER (WHERE status = 'committed'), 0)::bigint
+                + coalesce((SELECT quantity FROM catalog.past_sales WHERE product_id = $1), 0) AS sold
             FROM catalog.inventory_reservations WHERE product_id = $1";
         let row = self.owner.query_one(sql, &[&id]).await.unwrap();
         let stock = Stock { available: row.get("available"), held: row.get("held"), sold: row.get("sold") };
@@ -249,6 +250,14 @@ impl Order {
             cart_id: self.cart_id,
             statuses: Vec::new(),
         })
+    }
+
+    pub fn deleted_shipped(&self) -> Draft {
+        self.draft(&OrderDeleted { order_id: self.id, was_shipped: true })
+    }
+
+    pub fn deleted_undone(&self) -> Draft {
+        self.draft(&OrderDeleted { order_id: self.id, was_shipped: false })
     }
 
     fn draft<E: Event>(&self, event: &E) -> Draft {

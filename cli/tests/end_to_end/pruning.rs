@@ -1,0 +1,72 @@
+//! Old orders go with their holds, unless money is owed for them.
+
+use std::time::Duration;
+
+use serde_json::json;
+use service::Role;
+use testkit::{eventually, id_of_days_ago};
+use tokio_postgres::Client;
+
+use crate::support::{Shop, oracle};
+
+const SOON: Duration = Duration::from_secs(60);
+
+/// Of a shop that keeps orders for a year, and looks at them all the time.
+pub const SETTINGS: &[(&str, &str)] = &[("ORDERS_KEPT_DAYS", "365"), ("ORDERS_RECONCILE_INTERVAL_S", "1")];
+
+/// SQL by which an order and its payment are more than a year old. An id tells its age, so it gets an older one, everywhere.
+pub fn aged(order: &str) -> String {
+    let (old, then) = (id_of_days_ago(366), "now() - interval '366 days'");
+    format!(
+        "SET session_replication_role = replica;
+         UPDATE orders.orders SET id = '{old}', created_at = {then}, updated_at = {then} WHERE id = '{order}';
+         UPDATE payments.payments SET updated_at = {then} WHERE order_id = '{order}';
+         DO $$ DECLARE part regclass; BEGIN
+             FOR part IN SELECT oid FROM pg_class JOIN pg_attribute ON attrelid = oid
+                 WHERE relkind = 'r' AND attname = 'order_id'
+             LOOP EXECUTE format('UPDATE %s SET order_id = %L WHERE order_id = %L', part, '{old}', '{order}'); END LOOP;
+         END $$;"
+    )
+}
+
+async fn until_left(owner: &Client, orders: i64, past_sales: i64) {
+    let sql = "SELECT ARRAY[(SELECT count(*) FROM orders.orders), (SELECT count(*) FROM catalog.order_holds),
+        coalesce((SELECT quantity FROM catalog.past_sales), 0)]";
+    eventually(SOON, || async {
+        let left: Vec<i64> = owner.query_one(sql, &[]).await.expect("count").get(0);
+        if left == [orders, orders, past_sales] { Ok(()) } else { Err(format!("orders, holds, past sales: {left:?}")) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn an_old_order_goes_once_its_money_is_settled() {
+    let shop = Shop::with_settings(SETTINGS, None).await;
+    let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
+    let tea = admin.create_product("Sencha", "1.00", 50).await;
+    let shipped = async |quantity| {
+        let order = shopper.checkout(&shopper.cart_with(&tea, quantity).await, "pm_card_visa").await;
+        shopper.order_in(&order, &["CONFIRMED"], SOON).await;
+        let ship = "mutation($id: ID!) { shipOrder(input: {id: $id}) { userErrors { code } } }";
+        admin.graphql(ship, json!({ "id": order })).await;
+        order
+    };
+    let [settled, unpaid, owed, touched] = [shipped(1).await, shipped(2).await, shipped(4).await, shipped(8).await];
+    oracle::holds(&shop, 0, SOON).await;
+
+    let owner = shop.database.owner().await;
+    let year = [&settled, &unpaid, &owed, &touched].map(|order| aged(order)).concat();
+    let troubles = format!(
+        "UPDATE payments.payments SET status = 'declined', captured = 0 WHERE id = '{unpaid}';
+         INSERT INTO payments.refunds (id, payment_id, amount, currency, reason, status)
+             VALUES (gen_random_uuid(), '{owed}', 1, 'EUR', 'broken', 'failed');
+         UPDATE payments.payments SET updated_at = now() WHERE id = '{touched}'"
+    );
+    owner.batch_execute(&(year + &troubles)).await.expect("a year passes");
+    until_left(&owner, 3, 1).await;
+
+    let mended = "UPDATE payments.refunds SET status = 'succeeded';
+        UPDATE payments.payments SET status = 'captured', captured = amount, updated_at = now() - interval '31 days'";
+    owner.batch_execute(mended).await.expect("all is settled");
+    until_left(&owner, 0, 15).await;
+}

@@ -1,0 +1,76 @@
+//! Old orders go, and do not come back.
+
+use events::{OrderId, OrderStatus};
+use orders::OrdersConfig;
+use orders_client::OrdersApi;
+use testkit::id_of_days_ago;
+
+use crate::support::{Checkout, Shop, refusal};
+
+async fn keeping_for_400_days() -> Shop {
+    let shop = Shop::closed(OrdersConfig { kept_days: Some(400), ..OrdersConfig::default() }).await;
+    shop.consume(&shop.orders);
+    shop
+}
+
+/// All orders were placed, and last changed, so many days ago. Returns their ids.
+async fn aged(shop: &Shop, placed_days: i32, changed_days: i32) -> Vec<OrderId> {
+    let sql = "UPDATE orders.orders
+        SET created_at = now() - make_interval(days => $1), updated_at = now() - make_interval(days => $2) RETURNING id";
+    shop.owner.query(sql, &[&placed_days, &changed_days]).await.unwrap().iter().map(|row| row.get(0)).collect()
+}
+
+#[tokio::test]
+async fn only_orders_that_are_old_and_over_are_deleted_and_each_is_told_once() {
+    use OrderStatus::{Cancelled, Cancelling, Compensated, Confirmed, Delivered, Failed, Pending, Shipped};
+    let shop = keeping_for_400_days().await;
+    let mut over = Vec::new();
+    for status in [Shipped, Delivered, Compensated, Cancelled] {
+        over.push(shop.order_in(status).await);
+    }
+    for status in [Pending, Confirmed, Failed, Cancelling] {
+        shop.order_in(status).await;
+    }
+    for (placed_days, changed_days, deleted) in [(401, 29, 0), (399, 399, 0), (401, 31, 4), (401, 401, 0)] {
+        assert_eq!(shop.orders.prune(aged(&shop, placed_days, changed_days).await).await.unwrap(), deleted);
+    }
+    for (it, was_shipped) in over.iter().zip([true, true, false, false]) {
+        assert_eq!(refusal(shop.orders.order(&shop.admin, it.id()).await), "order_not_found");
+        assert_eq!(shop.types_told(it).await.iter().filter(|told| *told == "OrderDeleted").count(), 1);
+        assert_eq!(shop.told(it).await.last().unwrap().1["payload"]["was_shipped"], was_shipped);
+    }
+    assert_eq!(shop.number("SELECT count(*) FROM orders.saga_states").await, 4);
+}
+
+#[tokio::test]
+async fn an_order_whose_saga_takes_a_step_is_left_for_the_next_time() {
+    let shop = keeping_for_400_days().await;
+    shop.order_in(OrderStatus::Shipped).await;
+    let old = aged(&shop, 401, 401).await;
+    shop.owner.batch_execute("BEGIN; SELECT FROM orders.saga_states FOR NO KEY UPDATE").await.unwrap();
+    assert_eq!(shop.orders.prune(old.clone()).await.unwrap(), 0);
+    shop.owner.batch_execute("COMMIT").await.unwrap();
+    assert_eq!(shop.orders.prune(old).await.unwrap(), 1);
+}
+
+#[tokio::test]
+async fn a_checkout_whose_order_may_have_been_deleted_makes_no_new_one() {
+    let shop = Shop::open().await;
+    let (mut late, mut too_late) = (Checkout::new(), Checkout::new());
+    late.0.order_id = OrderId(id_of_days_ago(300));
+    too_late.0.order_id = OrderId(id_of_days_ago(365));
+    shop.tell(vec![late.initiated(), too_late.initiated()]).await;
+    let too_late = shop.cart_of(too_late);
+    let asked_again = shop.orders.place(&shop.user(too_late.0.user_id), too_late.input()).await;
+    assert_eq!(refusal(asked_again), "order_not_found");
+    assert_eq!(shop.status(&late).await, OrderStatus::CartValidated);
+    assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 1);
+    assert_eq!(shop.dead().await, 2, "both of its copies");
+}
+
+#[tokio::test]
+async fn orders_are_kept_for_ever_unless_the_shop_says_otherwise() {
+    let shop = Shop::open().await;
+    shop.order_in(OrderStatus::Delivered).await;
+    assert_eq!(shop.orders.prune(aged(&shop, 10_000, 10_000).await).await.unwrap(), 0);
+}
