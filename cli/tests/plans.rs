@@ -2,7 +2,8 @@
 //!
 //! Every statement that the services list is planned, for whatever parameters may come, on a shop of a few thousand
 //! orders, products and users whose statistics say that it has a million of each. (Their pages are not multiplied: to the
-//! planner, reading such a table from end to end looks cheaper than it would be.) `PLAN_ROWS=1000000` loads them all.
+//! planner, reading such a table from end to end looks cheaper than it would be.) `PLAN_ROWS=1000000` loads them all,
+//! as `.ci/run` does.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -28,9 +28,8 @@ database::statements! {
     UPDATE = concat!("UPDATE categories SET name = $2, description = $3, updated_at = now()
          WHERE id = $1 RETURNING ", columns!());
     /// The products' copy of the name. They are locked in the order of their ids, as sales lock them.
-    RENAME_IN_PRODUCTS = "WITH locked AS (
-            SELECT id FROM products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE)
-         UPDATE products p SET category_name = $2 FROM locked WHERE p.id = locked.id";
+    RENAME_IN_PRODUCTS = "UPDATE products SET category_name = $2 WHERE id = ANY (ARRAY(
+            SELECT id FROM products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE))";
     /// How many products are in one.
     COUNT_PRODUCTS = "SELECT count(*) FROM products WHERE category_id = $1 AND deleted_at IS NULL";
     /// Takes one out.
