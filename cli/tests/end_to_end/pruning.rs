@@ -59,13 +59,14 @@ async fn an_old_order_goes_once_its_money_is_settled() {
     let troubles = format!(
         "UPDATE payments.payments SET status = 'declined', captured = 0 WHERE id = '{unpaid}';
          INSERT INTO payments.refunds (id, payment_id, amount, currency, reason, status)
-             VALUES (gen_random_uuid(), '{owed}', 1, 'EUR', 'broken', 'failed');
+             VALUES (gen_random_uuid(), '{owed}', 2, 'EUR', 'broken', 'failed'),
+                    (gen_random_uuid(), '{owed}', 1, 'EUR', 'late', 'succeeded');
          UPDATE payments.payments SET updated_at = now() WHERE id = '{touched}'"
     );
     owner.batch_execute(&(year + &troubles)).await.expect("a year passes");
     until_left(&owner, 3, 1).await;
 
-    let mended = "UPDATE payments.refunds SET status = 'succeeded';
+    let mended = "UPDATE payments.refunds SET amount = 2;
         UPDATE payments.payments SET status = 'captured', captured = amount, updated_at = now() - interval '31 days'";
     owner.batch_execute(mended).await.expect("all is settled");
     until_left(&owner, 0, 15).await;

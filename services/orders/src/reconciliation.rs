@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use chrono::{TimeDelta, Utc};
 use events::{OrderDeleted, OrderId, OrderStatus};
-use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, RefundStatus};
+use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
 use service::{Caller, Error, TokenKeys};
 use tokio_util::sync::CancellationToken;
 
@@ -21,7 +21,7 @@ use crate::pruning::QUIET_DAYS;
 use crate::repository::first_id_of;
 use crate::{Orders, SERVICE};
 
-/// Pages of [`MAX_ORDERS`] orders in one walk, of which there are two in a round.
+/// Pages of [`MAX_ORDERS`] orders in one walk, of which there are two or three in a round.
 const PAGES: u32 = 50;
 /// Orders that differ, remembered at most: with more, what is wrong is not an order.
 const MOST_DIFFERING: usize = 1_000;
@@ -77,13 +77,23 @@ impl Kept {
     }
 }
 
-/// Nothing has moved for long, nothing is under way, and no refund failed without one that followed it.
+/// Nothing has moved for long, nothing is under way, and no refund is owed.
 fn is_at_rest(payment: &Payment) -> bool {
-    let last_refund = payment.refunds.iter().max_by_key(|refund| refund.updated_at);
+    let makes_up = |later: &Refund, failed: &Refund| {
+        later.status == RefundStatus::Succeeded
+            && later.created_at >= failed.updated_at
+            && later.amount.minus(failed.amount).is_ok_and(|more| !more.is_negative())
+    };
+    let is_over = |refund: &Refund| match refund.status {
+        RefundStatus::Pending => false,
+        RefundStatus::Succeeded => true,
+        RefundStatus::Failed => {
+            Kept::of(payment) == Kept::Nothing || payment.refunds.iter().any(|later| makes_up(later, refund))
+        }
+    };
     payment.updated_at < Utc::now() - TimeDelta::days(QUIET_DAYS.into())
         && !matches!(payment.status, PaymentStatus::Pending | PaymentStatus::Authorized)
-        && payment.refunds.iter().all(|refund| refund.status != RefundStatus::Pending)
-        && last_refund.is_none_or(|refund| refund.status == RefundStatus::Succeeded)
+        && payment.refunds.iter().all(is_over)
 }
 
 /// How far the comparison has come, and what differed.
@@ -93,6 +103,8 @@ struct Books {
     all: Option<OrderId>,
     /// Through those of the last day: what is wrong there can still be stopped.
     latest: Option<OrderId>,
+    /// Through those that are old enough to be deleted, if any are.
+    oldest: Option<OrderId>,
     differing: BTreeMap<OrderId, Difference>,
 }
 
@@ -120,16 +132,22 @@ impl Books {
     async fn round(&mut self, service: &Orders, payments: &dyn PaymentsApi, keys: &TokenKeys) -> Result<(), Error> {
         let caller = Caller::of_service(SERVICE, keys)?;
         let known: Vec<OrderId> = self.differing.keys().copied().collect();
-        for orders in known.chunks(MAX_ORDERS) {
+        for ids in known.chunks(MAX_ORDERS) {
             let db = service.database.read().await?;
-            let orders = repository::among(&db, orders).await?;
+            let orders = repository::among(&db, ids).await?;
             drop(db);
+            // What is gone was found in order by another process.
+            self.differing.retain(|id, _| !ids.contains(id) || orders.iter().any(|(found, _)| found == id));
             self.compare(&orders, payments, &caller).await?;
         }
         let a_day_ago = OrderId(first_id_of(Utc::now() - TimeDelta::days(1)));
         self.latest = self.walk(service, payments, &caller, self.latest.or(Some(a_day_ago))).await?;
         // Until where the other begins.
         self.all = self.walk(service, payments, &caller, self.all).await?.filter(|after| *after < a_day_ago);
+        if let Some(days) = service.config.kept_days {
+            let kept = OrderId(first_id_of(Utc::now() - TimeDelta::days(days.into())));
+            self.oldest = self.walk(service, payments, &caller, self.oldest).await?.filter(|after| *after < kept);
+        }
         for kind in Difference::ALL {
             let count = self.differing.values().filter(|difference| **difference == kind).count();
             metrics::gauge!("reconciliation_differences", "kind" => kind.as_str()).set(count as f64);
