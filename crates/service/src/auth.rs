@@ -16,6 +16,8 @@ use crate::config::{ConfigError, Env};
 use crate::error::Error;
 use crate::vouching::{Voucher, keyed, sign};
 
+mod hs256;
+
 /// Who signs tokens.
 pub const ISSUER: &str = "prost-users-service";
 
@@ -137,6 +139,7 @@ impl TokenKeys {
                 return Err(ConfigError::secret(variable, "at least 32 bytes, e.g. from `openssl rand -hex 32`"));
             }
         }
+        hs256::install();
         let mut validation = Validation::new(Algorithm::HS256);
         validation.leeway = 0;
         validation.set_issuer(&[ISSUER]);

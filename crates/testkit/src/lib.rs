@@ -27,6 +27,7 @@ mod shared;
 mod stripe;
 mod template;
 mod test_database;
+mod tokens;
 
 pub use broker::TestBroker;
 pub use encrypted::{Identity, TlsFront};
@@ -44,3 +45,4 @@ pub use raw::{
 pub use shared::{redis_url, shared_folder, stop_shared_servers};
 pub use stripe::StripePeer;
 pub use test_database::{TestDatabase, connect, foundation_with, prepare_all};
+pub use tokens::{HmacAlgorithm, signed_token, token_with_header};

@@ -4,10 +4,10 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use chrono::Utc;
 use events::UserId;
-use jsonwebtoken::{Algorithm, EncodingKey, Header, encode};
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use service::{Claims, Role};
+use testkit::{HmacAlgorithm as Algorithm, signed_token as signed, token_with_header};
 use uuid::Uuid;
 
 use crate::support::shop::{JWT_SECRET, SERVICES};
@@ -26,17 +26,13 @@ fn claims() -> Claims {
     Claims::new(id, format!("{id}@example.com"), id.to_string(), Role::Admin)
 }
 
-fn signed(algorithm: Algorithm, secret: &str, claims: &Value) -> String {
-    encode(&Header::new(algorithm), claims, &EncodingKey::from_secret(secret.as_bytes())).expect("sign")
-}
-
 /// A header of our choice before good claims, signed as HS256 with this secret, or with nothing.
 fn headed(header: &Value, secret: Option<&str>) -> String {
+    if let Some(secret) = secret {
+        return token_with_header(header, Algorithm::HS256, secret, &claims());
+    }
     let part = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
-    let message = format!("{}.{}", part(header), part(&json!(claims())));
-    let key = |secret: &str| EncodingKey::from_secret(secret.as_bytes());
-    let sign = |secret| jsonwebtoken::crypto::sign(message.as_bytes(), &key(secret), Algorithm::HS256).expect("sign");
-    format!("{message}.{}", secret.map(sign).unwrap_or_default())
+    format!("{}.{}.", part(header), part(&json!(claims())))
 }
 
 /// Each bad in one way, and otherwise an admin's.

@@ -3,18 +3,14 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use events::UserId;
-use jsonwebtoken::{Algorithm, EncodingKey, Header, encode};
 use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};
+use testkit::{HmacAlgorithm as Algorithm, signed_token as signed};
 
 use crate::support::{Answer, PREVIOUS, SECRET, get_with, token};
 
 fn claims() -> Claims {
     Claims::new(UserId::new(), "ann@example.com", "ann", Role::User)
-}
-
-fn signed(algorithm: Algorithm, secret: &str, claims: &impl serde::Serialize) -> String {
-    encode(&Header::new(algorithm), claims, &EncodingKey::from_secret(secret.as_bytes())).unwrap()
 }
 
 async fn with_token(path: &str, token: &str) -> Answer {
