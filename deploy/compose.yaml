@@ -153,7 +153,7 @@ services:
     restart: "no"
 
   rabbitmq:
-    # Not tried yet: the tests run on 3.10 (docs/contract.md).
+    # Not tried yet: the tests run on 3.10.
     image: rabbitmq:4
     hostname: rabbitmq # the node's data carry its name
     networks: [inside]

@@ -1,0 +1,29 @@
+//! `./prost test` runs every test: none is ignored, skipped or filtered out.
+
+use std::path::Path;
+use std::process::Command;
+
+#[test]
+fn no_test_is_left_out() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let listed = Command::new("git").args(["ls-files", "*.rs", "*.js", "*.ts"]).current_dir(&root).output();
+    // Not in a copy without its history.
+    let Some(listed) = listed.ok().filter(|output| output.status.success()) else { return };
+    let names = String::from_utf8(listed.stdout).expect("UTF-8");
+    let marks = [
+        concat!("#[", "ignore"),
+        concat!("test.", "skip("),
+        concat!("test.", "only("),
+        concat!("it.", "skip("),
+        concat!("it.", "only("),
+    ];
+    let mut left_out = Vec::new();
+    for name in names.lines() {
+        // What was deleted and not committed yet is listed, too.
+        let Ok(text) = std::fs::read_to_string(root.join(name)) else { continue };
+        left_out.extend(marks.iter().filter(|mark| text.contains(*mark)).map(|mark| format!("{name}: {mark}")));
+    }
+    assert!(left_out.is_empty(), "{left_out:?}");
+    let nextest = std::fs::read_to_string(root.join(".config/nextest.toml")).expect("read nextest.toml");
+    assert!(!nextest.contains("default-filter"), "nextest leaves tests out");
+}
