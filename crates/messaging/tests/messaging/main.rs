@@ -12,6 +12,7 @@ mod logs;
 mod postgres;
 mod probe;
 mod rabbit_probe;
+mod rabbitmq;
 mod relays;
 mod releases;
 mod traces;

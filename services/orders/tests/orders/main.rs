@@ -8,6 +8,7 @@ mod charges;
 mod hanging_up;
 mod http;
 mod letters;
+mod model_check;
 mod paging;
 mod parallel;
 mod placing;

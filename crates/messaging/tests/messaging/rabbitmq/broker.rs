@@ -7,7 +7,7 @@ use lapin::types::{AMQPValue, FieldTable};
 use lapin::{Channel, Connection, ConnectionProperties};
 use testkit::eventually;
 
-use crate::shop::LIMIT;
+use super::shop::LIMIT;
 
 pub struct Operator {
     channel: Channel,

@@ -7,7 +7,7 @@ use serde_json::json;
 use service::server::app;
 use service::{Error, Role, validate};
 
-use crate::support::{call, config, get_with, post_json, request, routes, token};
+use super::support::{call, config, get_with, post_json, request, routes, token};
 
 #[tokio::test]
 async fn an_unknown_path_is_404_and_a_wrong_method_405() {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};
 use testkit::{HmacAlgorithm as Algorithm, signed_token as signed};
 
-use crate::support::{Answer, PREVIOUS, SECRET, get_with, token};
+use super::support::{Answer, PREVIOUS, SECRET, get_with, token};
 
 fn claims() -> Claims {
     Claims::new(UserId::new(), "ann@example.com", "ann", Role::User)

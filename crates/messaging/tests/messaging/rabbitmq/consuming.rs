@@ -6,9 +6,9 @@ use lapin::types::AMQPValue;
 use messaging::{Declares, RabbitConfig, Tapped, Transport};
 use testkit::{TestBroker, eventually};
 
-use crate::broker::{Operator, text};
-use crate::meddler::Meddler;
-use crate::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
+use super::broker::{Operator, text};
+use super::meddler::Meddler;
+use super::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
 async fn a_retry_returns_to_its_own_queue_only() {

@@ -15,7 +15,7 @@ use service::server::{AppConfig, app};
 use service::{Env, HoldsToken, Role, Shutdown};
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::support::{SECRET, a_correlation_id, call, config, get_with, request, routes, token};
+use super::support::{SECRET, a_correlation_id, call, config, get_with, request, routes, token};
 
 fn standard(shutdown: &Shutdown, checks: Vec<Check>) -> Router {
     let standard = Standard { service: "things", version: "1.2.3", checks, shutdown: shutdown.token() };

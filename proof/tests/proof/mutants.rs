@@ -1,12 +1,11 @@
 //! The list of mutants fits the code as it is; `./prost proof mutants` builds each in and runs its test.
 
-mod sources;
-
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use proof::mutants::Mutant;
-use sources::exists;
+
+use crate::sources::exists;
 
 fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")

@@ -11,7 +11,7 @@ use service::server::{AppConfig, app, serve};
 use service::{Caller, Error, HttpClient, Shutdown, TokenKeys};
 use tokio::net::TcpListener;
 
-use crate::support::{config, get_with, routes};
+use super::support::{config, get_with, routes};
 
 const CLIENT: &str = "203.0.113.9";
 

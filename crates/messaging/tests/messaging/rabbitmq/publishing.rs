@@ -5,8 +5,8 @@ use events::topology::Exchange;
 use messaging::{Declares, RabbitConfig, Transport};
 use testkit::{FaultProxy, TestBroker, eventually};
 
-use crate::broker::Operator;
-use crate::shop::{LIMIT, Shop, drafts, id, queue_of};
+use super::broker::Operator;
+use super::shop::{LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
 async fn what_no_queue_takes_is_not_sent_and_lost_bindings_come_back() {

@@ -6,8 +6,8 @@ use events::topology::Exchange;
 use messaging::{Tap, Tapped};
 use testkit::{PrivateRabbit, eventually};
 
-use crate::broker::Operator;
-use crate::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
+use super::broker::Operator;
+use super::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
 
 /// Messages that a consumer may hold unsettled.
 const PREFETCH: u32 = 200;

@@ -9,7 +9,7 @@ use service::server::{app, serve};
 use service::{Caller, Error, Found, HttpClient, IdempotencyKey, Page, PageQuery, Role, Shutdown};
 use tokio::net::TcpListener;
 
-use crate::support::{Place, Thing, config, keys, routes, token};
+use super::support::{Place, Thing, config, keys, routes, token};
 
 async fn things() -> (HttpClient, Shutdown) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();

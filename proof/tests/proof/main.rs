@@ -1,0 +1,7 @@
+//! Tests of the checkout model, and checks that the mutant patches are up to date.
+
+mod against_sql;
+mod large_shops;
+mod mutants;
+mod small_shops;
+mod sources;
