@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import vueI18n from '@intlify/unplugin-vue-i18n/vite'
 import ui from '@nuxt/ui/vite'
@@ -83,8 +84,14 @@ export default defineConfig({
   },
   server: { proxy },
   preview: { proxy, headers: { 'Content-Security-Policy': contentSecurityPolicy } },
+  // Vitest leaves dependency pre-bundling on in the environment of its VM pool, where it fails on Nuxt UI's `#imports`.
+  environments: process.env.VITEST ? { __vitest_vm__: { optimizeDeps: { noDiscovery: true } } } : {},
   test: {
     environment: 'happy-dom',
     include: ['src/**/*.test.ts'],
+    // Each file gets its own VM context, which is much cheaper than its own process.
+    pool: 'vmThreads',
+    // With one worker, the default on two cores, Vitest 4 runs all files in one context, where they share mocks and modules.
+    maxWorkers: Math.max(2, availableParallelism() - 1),
   },
 })
