@@ -1,5 +1,8 @@
 //! Faults built into the product's own code, one at a time: `proof/mutants/*.patch`. Each names the test that has to
 //! catch it. A copy of the last commit is patched, never this tree.
+//!
+//! Write a patch with `git diff --unified=0`, so that editing nearby comments cannot break it. Add a line of context
+//! only where the changed lines alone do not identify the place.
 
 use std::fs;
 use std::io;
@@ -116,11 +119,11 @@ impl Copy {
     ///
     /// Errors: git or cargo cannot be run.
     pub fn try_out(&self, mutant: &Mutant) -> io::Result<Fate> {
-        if !self.git().arg("apply").arg(&mutant.file).status()?.success() {
+        if !self.git().args(["apply", "--unidiff-zero"]).arg(&mutant.file).status()?.success() {
             return Ok(Fate::Invalid("the patch does not apply to the last commit".to_owned()));
         }
         let fate = self.judge(mutant);
-        succeed(self.git().args(["apply", "--reverse"]).arg(&mutant.file))?;
+        succeed(self.git().args(["checkout", "--quiet", "--", "."]))?;
         fate
     }
 

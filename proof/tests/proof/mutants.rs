@@ -20,9 +20,34 @@ fn every_mutant() -> Vec<Mutant> {
 #[test]
 fn every_mutant_fits_the_code() {
     for mutant in every_mutant() {
-        let check = Command::new("git").current_dir(repository()).args(["apply", "--check"]).arg(&mutant.file).output();
+        let check = Command::new("git")
+            .current_dir(repository())
+            .args(["apply", "--check", "--unidiff-zero"])
+            .arg(&mutant.file)
+            .output();
         let said = check.expect("git runs");
         assert!(said.status.success(), "{}: {}", mutant.name, String::from_utf8_lossy(&said.stderr));
+    }
+}
+
+/// Git applies a hunk at the nearest match, so a hunk with two matches can silently mutate the wrong code.
+#[test]
+fn every_hunk_matches_one_place_and_no_comment() {
+    for mutant in every_mutant() {
+        let patch = std::fs::read_to_string(&mutant.file).expect("read the patch");
+        for file in patch.split("\ndiff --git a/").skip(1) {
+            let path = file.split(' ').next().expect("a path");
+            let source = std::fs::read_to_string(repository().join(path)).expect("read the source");
+            let source: Vec<&str> = source.lines().collect();
+            for hunk in file.split("\n@@ ").skip(1) {
+                let old: Vec<&str> = hunk.lines().skip(1).filter_map(|line| line.strip_prefix(['-', ' '])).collect();
+                assert!(!old.is_empty(), "{}: an insertion needs a line of context", mutant.name);
+                let has_comment = old.iter().any(|line| line.trim_start().starts_with("//"));
+                assert!(!has_comment, "{}: a hunk depends on a comment", mutant.name);
+                let matches = source.windows(old.len()).filter(|lines| *lines == old).count();
+                assert_eq!(matches, 1, "{}: places in {path} that match {old:#?}", mutant.name);
+            }
+        }
     }
 }
 
