@@ -4,7 +4,6 @@ mod upgraded;
 
 use std::{
     fs,
-    net::TcpListener,
     os::unix::{fs::PermissionsExt, process::CommandExt},
     path::{Path, PathBuf},
     process::{Command, Output, Stdio},
@@ -34,7 +33,7 @@ impl TestShop {
     fn new() -> TestShop {
         let random = servers::new_secret();
         let data_dir = std::env::temp_dir().join(format!("prost-shop-{}", &random[..12]));
-        TestShop { data_dir, port: seven_ports(), owner: None }
+        TestShop { data_dir, port: testkit::reserve_ports().start, owner: None }
     }
 
     /// A shop of an ordinary user: of `nobody` where the tests run as root, else of whoever runs them.
@@ -170,14 +169,6 @@ impl Drop for TestShop {
             eprintln!("{} stays: {error}", home.display());
         }
     }
-}
-
-/// The first of seven free ports in a row.
-fn seven_ports() -> u16 {
-    (0..500)
-        .map(|_| rand::random_range(10_000..20_000))
-        .find(|first| (*first..first + 7).all(|port| TcpListener::bind(("127.0.0.1", port)).is_ok()))
-        .expect("seven free ports in a row")
 }
 
 /// The files below a folder that somebody else could read.

@@ -177,7 +177,7 @@ async fn sells_without_a_collector(endpoint: &str) {
 
 #[tokio::test]
 async fn orders_go_on_while_the_collector_is_away() {
-    let port = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr()).expect("a free port").port();
+    let port = testkit::reserve_ports().start;
     sells_without_a_collector(&format!("http://127.0.0.1:{port}")).await;
 }
 

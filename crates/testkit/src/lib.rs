@@ -20,6 +20,7 @@ mod ids;
 mod mail;
 mod outsider;
 mod paging;
+mod ports;
 mod private;
 mod proxy;
 mod raw;
@@ -37,6 +38,7 @@ pub use ids::id_of_days_ago;
 pub use mail::{MailServer, ReceivedLetter};
 pub use outsider::{Heard, Outsider};
 pub use paging::{NewIds, PageOfIds, copy_row, pages_survive_writes};
+pub use ports::reserve_ports;
 pub use private::{Paused, PrivatePostgres, PrivateRabbit};
 pub use proxy::FaultProxy;
 pub use raw::{

@@ -43,8 +43,17 @@ impl TestDatabase {
         if deploy.iter().all(|migrations| migrations.schema() != "messaging") {
             deploy.push(messaging::migrations().expect("messaging's migrations are well-formed"));
         }
+        TestDatabase::with_only(maintenance_url, &deploy).await
+    }
+
+    /// A second database on the same server, with only these schemas and no queues.
+    pub async fn sibling(&self, deploy: &[Migrations]) -> TestDatabase {
+        TestDatabase::with_only(&self.maintenance_url, deploy).await
+    }
+
+    async fn with_only(maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
         let maintenance = connect(maintenance_url).await;
-        let template = template::template(&maintenance, maintenance_url, &deploy).await;
+        let template = template::template(&maintenance, maintenance_url, deploy).await;
         TestDatabase::copy(&maintenance, maintenance_url.to_owned(), &template).await
     }
 

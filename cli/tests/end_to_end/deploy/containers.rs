@@ -2,7 +2,6 @@
 //! ports replaced by those of private servers, started as `depends_on` demands.
 
 use std::collections::BTreeMap;
-use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
@@ -48,7 +47,7 @@ impl Deployment {
         std::fs::create_dir(&folder).expect("make a folder");
 
         let ports: BTreeMap<String, u16> =
-            SERVICES.into_iter().chain(["redis"]).map(str::to_owned).zip(free_ports()).collect();
+            SERVICES.into_iter().chain(["redis"]).map(str::to_owned).zip(testkit::reserve_ports()).collect();
         let mut places = vec![
             ("@postgres:5432/".to_owned(), format!("@{}/", authority(&postgres.url("postgres")))),
             ("@rabbitmq:5672/".to_owned(), format!("@{}/", authority(&rabbit.url("prost")))),
@@ -234,9 +233,4 @@ impl Drop for Deployment {
 fn authority(url: &str) -> String {
     let rest = url.split_once('@').expect("a login").1;
     rest.split('/').next().expect("a host").to_owned()
-}
-
-fn free_ports() -> Vec<u16> {
-    let held: Vec<TcpListener> = (0..8).map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port")).collect();
-    held.iter().map(|listener| listener.local_addr().expect("bound").port()).collect()
 }

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
-use testkit::{PrivatePostgres, PrivateRabbit, TestBroker, TestDatabase, eventually};
+use testkit::{PrivatePostgres, PrivateRabbit, TestBroker, TestDatabase, eventually, reserve_ports};
 use uuid::Uuid;
 
 use super::Client;
@@ -19,6 +18,10 @@ pub mod hurt;
 pub const SERVICES: [&str; 7] = ["gateway", "products", "cart", "users", "orders", "payments", "analytics"];
 
 pub const JWT_SECRET: &str = "a secret of end-to-end tests, long enough";
+
+/// `prost migrate up` revokes this, but a copy of a template does not inherit database-level privileges.
+const REVOKE_TEMPORARY: &str =
+    "DO $$ BEGIN EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database()); END $$";
 
 /// How the shop's messages travel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,8 +37,9 @@ pub struct Shop {
     /// What its processes say on stderr goes there, if anywhere.
     log: Option<File>,
     pub database: TestDatabase,
+    analytics: TestDatabase,
     pub broker: Option<TestBroker>,
-    /// Servers of this shop's own, where the test hurts them. After `database` and `broker`: dropped last.
+    /// Servers of this shop's own, where the test hurts them. After the databases and `broker`: dropped last.
     pub postgres: Option<PrivatePostgres>,
     pub rabbit: Option<PrivateRabbit>,
 }
@@ -77,9 +81,12 @@ impl Shop {
         shop
     }
 
-    /// No process yet, only its tables.
+    /// No process yet, only its tables. `prost migrate up` creates them; all other shops copy a template.
     pub async fn migrated(transport: Transport) -> Shop {
-        Shop::prepare(transport, None, None).await
+        let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);
+        let shop = Shop::on_databases(database, analytics, transport, None, None).await;
+        shop.run(&["migrate", "up"]);
+        shop
     }
 
     /// Each service in a process of its own over RabbitMQ, with a login that may only be that service. Also the logins;
@@ -120,10 +127,32 @@ impl Shop {
     }
 
     async fn prepare(transport: Transport, postgres: Option<PrivatePostgres>, rabbit: Option<PrivateRabbit>) -> Shop {
+        let deploy = [
+            users::migrations(),
+            products::migrations(),
+            cart::migrations(),
+            orders::migrations(),
+            payments::migrations(),
+        ]
+        .map(|migrations| migrations.expect("well-formed migrations"));
         let database = match &postgres {
-            Some(server) => server.database(&[]).await,
-            None => TestDatabase::new(&[]).await,
+            Some(server) => server.database(&deploy).await,
+            None => TestDatabase::new(&deploy).await,
         };
+        let analytics = database.sibling(&[analytics::migrations().expect("well-formed migrations")]).await;
+        for copy in [&database, &analytics] {
+            copy.owner().await.batch_execute(REVOKE_TEMPORARY).await.expect("revoke temporary tables");
+        }
+        Shop::on_databases(database, analytics, transport, postgres, rabbit).await
+    }
+
+    async fn on_databases(
+        database: TestDatabase,
+        analytics: TestDatabase,
+        transport: Transport,
+        postgres: Option<PrivatePostgres>,
+        rabbit: Option<PrivateRabbit>,
+    ) -> Shop {
         let broker = match (&rabbit, transport) {
             (Some(server), _) => Some(server.broker().await),
             (None, Transport::Rabbit) => Some(TestBroker::new().await),
@@ -131,7 +160,7 @@ impl Shop {
         };
         let mut environment = BTreeMap::from([
             ("DATABASE_URL".to_owned(), database.owner_url().to_owned()),
-            ("ANALYTICS_DATABASE_URL".to_owned(), analytics_url(database.owner_url())),
+            ("ANALYTICS_DATABASE_URL".to_owned(), analytics.owner_url().to_owned()),
             ("JWT_SECRET".to_owned(), JWT_SECRET.to_owned()),
             ("DATABASE_POOL_MAX".to_owned(), "8".to_owned()),
             ("DATABASE_POOL_WARM".to_owned(), "1".to_owned()),
@@ -140,12 +169,10 @@ impl Shop {
         if let Some(broker) = &broker {
             environment.insert("AMQP_URL".to_owned(), broker.url().to_owned());
         }
-        for (service, port) in SERVICES.iter().zip(free_ports(SERVICES.len())) {
+        for (service, port) in SERVICES.iter().zip(reserve_ports()) {
             environment.insert(format!("{}_PORT", service.to_uppercase()), port.to_string());
         }
-        let shop = Shop { processes: BTreeMap::new(), environment, log: None, database, broker, postgres, rabbit };
-        shop.run(&["migrate", "up"]);
-        shop
+        Shop { processes: BTreeMap::new(), environment, log: None, database, analytics, broker, postgres, rabbit }
     }
 
     /// Runs a command of the binary to its end.
@@ -188,7 +215,7 @@ impl Shop {
 
     /// Starts one more gateway, and returns its base URL once it is ready.
     pub async fn another_gateway(&mut self) -> String {
-        let port = free_ports(1)[0].to_string();
+        let port = reserve_ports().start.to_string();
         let url = format!("http://127.0.0.1:{port}");
         let mut command = self.command(&["serve", "gateway"]);
         let child = command.env("GATEWAY_PORT", port).stdout(Stdio::null()).spawn().expect("start a gateway");
@@ -239,7 +266,7 @@ impl Shop {
 
     /// The owner's login to the database of analytics.
     pub fn analytics_url(&self) -> &str {
-        &self.environment["ANALYTICS_DATABASE_URL"]
+        self.analytics.owner_url()
     }
 
     /// Waits until every service says that it is ready.
@@ -293,16 +320,4 @@ async fn is_ready(service: &str, url: &str) {
         }
     })
     .await;
-}
-
-/// Beside the test's own database, so that shops of parallel tests stay apart.
-fn analytics_url(owner_url: &str) -> String {
-    let (address, options) = owner_url.split_once('?').map_or((owner_url, ""), |(address, options)| (address, options));
-    format!("{address}_analytics?{options}").trim_end_matches('?').to_owned()
-}
-
-/// Ports that nobody listens on just now.
-fn free_ports(count: usize) -> Vec<u16> {
-    let held: Vec<TcpListener> = (0..count).map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port")).collect();
-    held.iter().map(|listener| listener.local_addr().expect("bound").port()).collect()
 }

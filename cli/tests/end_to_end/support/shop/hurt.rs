@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
-use testkit::{FaultProxy, PrivatePostgres, PrivateRabbit};
+use testkit::{FaultProxy, PrivatePostgres, PrivateRabbit, reserve_ports};
 
-use super::{SERVICES, Shop, Transport, free_ports};
+use super::{SERVICES, Shop, Transport};
 
 /// Far more than seven processes need on a machine that does other things besides.
 const RECOVERY: Duration = Duration::from_secs(180);
@@ -62,7 +62,7 @@ impl Shop {
 
     /// A second process that serves this, on a port of its own: two relays, two consumers, two workers.
     pub fn start_twin(&mut self, service: &str) {
-        let port = free_ports(1)[0].to_string();
+        let port = reserve_ports().start.to_string();
         let mut command = self.command(&["serve", service]);
         let child = command.env(format!("{}_PORT", service.to_uppercase()), port).spawn().expect("start prost");
         self.processes.insert(twin(service), child);
