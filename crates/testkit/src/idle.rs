@@ -8,20 +8,23 @@ use tokio_postgres::Client;
 
 use crate::TestDatabase;
 
-const LOOK_EVERY: Duration = Duration::from_millis(10);
+const MIN_POLL_INTERVAL: Duration = Duration::from_millis(10);
+const MAX_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Asks until the answer is `Ok`; panics with the last `Err` after `limit`.
+///
+/// Polls less often the longer it waits, to leave the CPU to the code under test.
 pub async fn eventually<T, F>(limit: Duration, mut ask: impl FnMut() -> F) -> T
 where
     F: Future<Output = Result<T, String>>,
 {
-    let end = Instant::now() + limit;
+    let begun = Instant::now();
     loop {
         match ask().await {
             Ok(value) => return value,
-            Err(missing) => assert!(Instant::now() < end, "after {limit:?} still: {missing}"),
+            Err(missing) => assert!(begun.elapsed() < limit, "after {limit:?} still: {missing}"),
         }
-        tokio::time::sleep(LOOK_EVERY).await;
+        tokio::time::sleep((begun.elapsed() / 20).clamp(MIN_POLL_INTERVAL, MAX_POLL_INTERVAL)).await;
     }
 }
 
