@@ -1,9 +1,8 @@
 //! Nothing that a service asks its database grows with the shop: no statement reads the whole of a big table.
 //!
-//! Every statement that the services list is planned, for whatever parameters may come, on a shop of a few thousand
-//! orders, products and users whose statistics say that it has a million of each. (Their pages are not multiplied: to the
-//! planner, reading such a table from end to end looks cheaper than it would be.) `PLAN_ROWS=1000000` loads them all,
-//! as `.ci/run` does.
+//! Every statement that the services list is planned, for any parameters, on a shop of [`ROWS`] orders, products and
+//! users whose statistics claim a million of each. Page counts cannot be scaled, so the planner's costs differ from those
+//! of a real million. `PLAN_ROWS=1000000` loads all rows (7 GB).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,6 +50,12 @@ const STILL: &str = "
             ('users', 'catalog', 'cart', 'orders', 'payments', 'public')
         LOOP EXECUTE format('ALTER TABLE %s SET (autovacuum_enabled = off)', name); END LOOP;
     END $$";
+/// Close to the fewest rows at which the planner gives [`KNOWN_FULL_SCAN`] the plan that it gets with a million.
+const ROWS: u32 = 80_000;
+/// A join that reads all products in a big shop, but not in a small one. Shows that enough rows are loaded.
+const KNOWN_FULL_SCAN: &str = "WITH locked AS (
+        SELECT id FROM catalog.products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE)
+    UPDATE catalog.products p SET category_name = $2 FROM locked WHERE p.id = locked.id";
 /// More is big.
 const BIG: f64 = 100_000.0;
 /// Whoever stops after so many rows does not stop.
@@ -98,7 +103,7 @@ async fn uncounted(rows: u32) -> (TestDatabase, Client) {
 
 /// A shop whose statistics say that it has a million of each.
 async fn grown() -> (TestDatabase, Client) {
-    let rows: u32 = std::env::var("PLAN_ROWS").map_or(20_000, |rows| rows.parse().expect("PLAN_ROWS is a number"));
+    let rows: u32 = std::env::var("PLAN_ROWS").map_or(ROWS, |rows| rows.parse().expect("PLAN_ROWS is a number"));
     let (database, owner) = uncounted(rows).await;
     run(&owner, &["ANALYZE", MILLION]).await;
     (database, owner)
@@ -288,6 +293,9 @@ async fn no_statement_reads_the_whole_of_a_big_table() {
     {
         assert!(big.contains(table), "{table} is not among what is big: {big:?}");
     }
+    let mut found = BTreeSet::new();
+    read_whole(&plan(&owner, KNOWN_FULL_SCAN, None).await, &big, Limited::No, &mut found);
+    assert!(!found.is_empty(), "a known full scan is not detected: raise ROWS");
 
     let mut wholes: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (schema, statements) in statements() {
