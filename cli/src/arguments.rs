@@ -14,6 +14,7 @@ use crate::{
 const IN_THE_REPOSITORY: &str = "\
 In the repository, with sources and Rust:
   test       Run every test there is, on real servers (--quick: those that need none)
+  generate   Rewrite the generated files: API schemas and the web app's types
   chaos      Hurt a shop under load, and ask whether every promise was kept
   proof      Check and simulate the model of the checkout
 

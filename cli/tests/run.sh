@@ -1,11 +1,19 @@
 # shellcheck shell=bash
-# `./prost test`, `chaos` and `proof`: they drive cargo and npm. Read by ../../prost, whose functions and variables it uses.
+# `./prost test`, `generate`, `chaos` and `proof`: they drive cargo and npm. Read by ../../prost, whose functions and variables it uses.
 
 deny_version=0.20.2
 
+# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, and the
+# authorisation tables.
+quick_filter='kind(lib) | kind(bin) | package(asyncapi)
+    | (package(gateway) & test(/^schema::/))
+    | (package(proof) & test(/^mutants::/))
+    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics|security::(authorisation|fields))::/))'
+
 test_usage() {
     cat <<'TEXT'
-Every test there is, on real servers that are started for it and stopped again.
+Every test there is, on real servers that are started for it and stopped again. The quick checks run first; if one
+of them fails, the slow tests are not run.
 
 Usage: ./prost test [--quick]
 
@@ -34,18 +42,30 @@ not_run() {
     summary+=("$(printf '%-8s %7s  %s: %s' 'NOT RUN' '' "$1" "$2")")
 }
 
-# nextest reads .config/nextest.toml: a limit for each test, few whole shops at a time.
+has_nextest() { cargo nextest --version >/dev/null 2>&1; }
+
+# nextest reads .config/nextest.toml, which has the timeouts and the limits on parallel tests.
 rust_tests() (
-    local profile=default
+    local profile=default threads=$((3 * $(getconf _NPROCESSORS_ONLN)))
     cd "$root" || return
     [ "${CI:-}" != true ] || profile=ci
-    if cargo nextest --version >/dev/null 2>&1; then
-        cargo nextest run --profile "$profile" --workspace --locked --no-tests=pass "$@"
+    if has_nextest; then
+        # Most tests spend much of their time waiting. More than 16 could use up the shared PostgreSQL's connections.
+        NEXTEST_TEST_THREADS=$((threads < 16 ? threads : 16)) \
+            cargo nextest run --profile "$profile" --workspace --locked --no-tests=pass "$@"
     else
         say "cargo-nextest is not installed: using cargo test"
         cargo test --workspace --locked "$@"
     fi
 )
+
+quick_rust_tests() {
+    if has_nextest; then rust_tests -E "$quick_filter"; else rust_tests --no-fail-fast --lib --bins; fi
+}
+
+slow_rust_tests() {
+    if has_nextest; then rust_tests -E "not ($quick_filter)"; else rust_tests --no-fail-fast --test '*'; fi
+}
 
 doc_tests() (cd "$root" && cargo test --workspace --locked --doc --quiet)
 
@@ -55,9 +75,14 @@ find_deny() {
     [ -x "$deny" ]
 }
 
-# Takes about three minutes on two busy cores; a debug build is quick enough for what it does.
+# Prefers conda-forge's build. Compiling it takes about three minutes on two cores, even as a debug build.
 install_deny() (
-    cd / && env -u CARGO_TARGET_DIR cargo install --quiet --locked --debug --version "$deny_version" \
+    cd / || return
+    if command -v micromamba >/dev/null; then
+        micromamba create --quiet --yes --prefix "$tools/cargo-deny" --channel conda-forge 'cargo-deny>=0.19' && return
+        say "micromamba could not install cargo-deny: compiling it"
+    fi
+    env -u CARGO_TARGET_DIR cargo install --quiet --locked --debug --version "$deny_version" \
         --root "$tools/cargo-deny" cargo-deny
 )
 
@@ -105,7 +130,8 @@ browser_steps() {
     for name in $parts; do step "web/$name in a browser" browser_tests "$name"; done
 }
 
-web_tests() (need_node && cd "$root/web/$1" && install_web && "${npm[@]}" run --silent test)
+# Runs the npm script $2 of web/$1.
+web_script() (need_node && cd "$root/web/$1" && install_web && "${npm[@]}" run --silent "$2")
 
 # A short load: whether bench still works, and no order fails under it. It says nothing about speed: this is a debug build.
 bench_smoke() {
@@ -127,24 +153,38 @@ clean_up() {
     done
 }
 
-every_test() {
+passed_so_far() { [ "$failures" -eq 0 ]; }
+
+# Returns at the first stage that fails.
+quick_steps() {
     local name
+    dependency_steps
+    step "web parts" build_web
+    passed_so_far || return 0
+    for name in $(web_with test); do step "web/$name: tests" web_script "$name" test; done
+    passed_so_far || return 0
+    # This also builds the binary that the tests call, with the same features.
+    step "building the tests" rust_tests --no-run
+    passed_so_far || return 0
+    step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
+    passed_so_far || return 0
+    step "quick Rust tests" quick_rust_tests
+}
+
+slow_steps() {
+    step "slow Rust tests" slow_rust_tests
+    step "examples in the documentation" doc_tests
+    browser_steps
+    step "a short load" bench_smoke
+}
+
+every_test() {
     binary=$target/debug/prost
     scratch=$target/test-shops
     export TESTKIT_DIR=$target/test-servers
     trap clean_up EXIT
-    step "web parts" build_web
-    for name in $(web_with test); do step "web/$name: tests" web_tests "$name"; done
-    # Building the tests builds the binary that they call, with the same features: nothing is built twice.
-    step "building the tests" rust_tests --no-run
-    [ "$failures" -eq 0 ] && [ -x "$binary" ] || return 0
-    step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
-    # Most of them wait for a server most of the time.
-    NEXTEST_TEST_THREADS=$((2 * $(getconf _NPROCESSORS_ONLN))) step "Rust tests" rust_tests --no-fail-fast
-    step "examples in the documentation" doc_tests
-    browser_steps
-    step "a short load" bench_smoke
-    dependency_steps
+    quick_steps
+    if passed_so_far; then slow_steps; else not_run "all later steps" "a quick check failed"; fi
 }
 
 run_test() {
@@ -292,4 +332,28 @@ run_proof() {
     local quiet=--quiet
     if is_outdated "$target/release/prost-sim" Cargo.toml Cargo.lock crates services proof; then quiet=; fi
     cd "$root" && exec cargo run ${quiet:+"$quiet"} --profile release --locked -p proof --bin prost-sim -- "$@"
+}
+
+generate_usage() {
+    cat <<'TEXT'
+Rewrites every generated file from the code: the GraphQL schema, the AsyncAPI document, the saga diagram, and the web
+app's types and queries. ./prost test fails while one of them is out of date.
+
+Usage: ./prost generate
+TEXT
+}
+
+# Each Rust file is written by the test that checks it. The web app's files are derived from the GraphQL schema.
+run_generate() {
+    local name
+    case ${1:-} in
+    '') ;;
+    -h | --help) generate_usage && return ;;
+    *) usage_error "unexpected argument $1" generate_usage ;;
+    esac
+    cd "$root"
+    # --workspace selects the same features as ./prost test, so the two share their builds.
+    UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo test --quiet --workspace --locked --lib --test gateway --test document \
+        -- the_committed_ saga::tests::the_diagram >&2
+    for name in $(web_with generate); do web_script "$name" generate >&2; done
 }

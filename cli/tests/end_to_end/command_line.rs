@@ -65,7 +65,7 @@ fn wrong_usage_is_exit_code_2_and_nothing_on_stdout() {
 fn without_a_command_all_commands_are_told() {
     let bare = Command::new(env!("CARGO_BIN_EXE_prost")).env("PROST_DATA_DIR", "/nowhere").output().expect("run it");
     assert_eq!((code(&bare), data(&bare).as_str()), (Some(2), ""));
-    for command in ["up", "doctor", "test", "chaos", "proof"] {
+    for command in ["up", "doctor", "test", "generate", "chaos", "proof"] {
         assert!(errors(&bare).lines().any(|line| line.starts_with(&format!("  {command} "))), "{}", errors(&bare));
     }
 }
@@ -80,7 +80,7 @@ fn the_events_are_described_on_stdout() {
 
 #[test]
 fn the_script_explains_its_own_commands() {
-    for command in ["test", "chaos"] {
+    for command in ["test", "generate", "chaos"] {
         let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../prost");
         let output = Command::new(script).args(["help", command]).output().expect("run the script");
         let usage = format!("Usage: ./prost {command}");

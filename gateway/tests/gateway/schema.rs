@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::support::Running;
 
-/// After a change of the schema: `UPDATE_SCHEMA=1 cargo test -p gateway`, and read the difference.
+/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
 fn the_committed_schema_is_that_of_the_code() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/schema.graphql");
@@ -12,7 +12,7 @@ fn the_committed_schema_is_that_of_the_code() {
         std::fs::write(path, gateway::sdl()).unwrap();
     }
     let committed = std::fs::read_to_string(path).unwrap();
-    assert!(committed == gateway::sdl(), "schema.graphql is out of date; UPDATE_SCHEMA=1 writes it");
+    assert!(committed == gateway::sdl(), "schema.graphql is out of date; run ./prost generate");
 }
 
 #[tokio::test]

@@ -12,7 +12,7 @@ use events::topology::{EVENTS, EventVisitor, QUEUES, visit_events};
 use jsonschema::{Draft, Validator};
 use serde_json::{Map, Value, json};
 
-/// After a change of the events: `UPDATE_SCHEMA=1 cargo test -p asyncapi`, and read the difference.
+/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
 fn the_committed_document_is_that_of_the_code() {
     let made = serde_json::to_string_pretty(&made::document()).unwrap() + "\n";
@@ -20,7 +20,7 @@ fn the_committed_document_is_that_of_the_code() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/asyncapi.json");
         std::fs::write(path, made).unwrap();
     } else {
-        assert!(asyncapi::DOCUMENT == made, "docs/asyncapi.json is out of date; UPDATE_SCHEMA=1 writes it");
+        assert!(asyncapi::DOCUMENT == made, "docs/asyncapi.json is out of date; run ./prost generate");
     }
 }
 
