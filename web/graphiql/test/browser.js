@@ -15,6 +15,8 @@ import { chromium } from 'playwright-core'
 
 const binary = process.env.PROST ?? '../../target/debug/prost'
 const run = promisify(execFile)
+/** Chromium flags that block every host but loopback. */
+const LOOPBACK_ONLY = ['--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1', '--no-proxy-server']
 let dataDir, origin, browser
 
 function prost(...args) {
@@ -44,7 +46,7 @@ before(async () => {
   origin = `http://127.0.0.1:${port}`
   browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-dev-shm-usage'],
+    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-dev-shm-usage', ...LOOPBACK_ONLY],
   })
 })
 

@@ -1,17 +1,14 @@
-// What tests and screenshots do before they look: things that a shopper could do by hand, done by the page itself.
+// What tests and screenshots do before they look: things that a shopper could do by hand, mostly done through the API.
 import { randomUUID } from 'node:crypto'
 
 export const ADDRESS = { fullName: 'Ada Lovelace', line1: 'Hauptstraße 1', postalCode: '10115', city: 'Berlin' }
 
-/** Asks the gateway as the page would; its cookies come along. */
+/** Sends a GraphQL request with the browser's cookies, and stores those of the response. No page needs to be loaded. */
 export async function ask(page, query, variables = {}, token = null) {
-  const { data, errors } = await page.evaluate(
-    async ([body, bearer]) => {
-      const headers = { 'Content-Type': 'application/json', ...(bearer ? { Authorization: `Bearer ${bearer}` } : {}) }
-      return (await fetch('/graphql', { method: 'POST', headers, body })).json()
-    },
-    [JSON.stringify({ query, variables }), token],
-  )
+  // No keep-alive: the server may close an idle connection just as it is reused.
+  const headers = { Connection: 'close', ...(token && { Authorization: `Bearer ${token}` }) }
+  const response = await page.request.post('/graphql', { headers, data: { query, variables } })
+  const { data, errors } = await response.json()
   if (errors) throw new Error(JSON.stringify(errors))
   return data
 }

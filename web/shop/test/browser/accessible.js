@@ -1,37 +1,50 @@
-// What no page may have, whatever it shows.
+// Accessibility checks that every page must pass.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import { settled } from './settled.js'
+import { DEVICES } from './shop.js'
 
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** In light and in dark: no violation that axe knows, nothing wider than the screen. The page stays in the dark. */
+/** Asserts that the page, in its current size and theme, has no axe violation and is not wider than the screen. */
 export async function assertAccessible(page) {
-  // On a slow machine the network may rest before the page is drawn.
-  await page.locator('h1').first().waitFor({ state: 'attached' })
-  // By the debugger's protocol, which the content security policy does not concern.
-  await page.evaluate(axe)
-  for (const theme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme: theme })
-    await page.locator(`html.${theme}`).waitFor()
-    await page.evaluate(coloursSettled)
-    assert.deepEqual(await violations(page), [], `in ${theme}`)
-    const isTooWide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth)
-    assert.equal(isTooWide, false, `wider than the screen, in ${theme}`)
-  }
+  await settled(page)
+  const look = await page.evaluate(() => `${innerWidth} px wide, ${document.documentElement.className}`)
+  assert.deepEqual({ look, violations: await violations(page) }, { look, violations: [] })
+  const isTooWide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth)
+  assert.equal(isTooWide, false, `wider than the screen: ${look}`)
 }
 
 /**
- * Waits, in a page, until no colour changes any more. What inherits a colour begins its own transition when the element
- * around it has ended, be it as short as it is for those who want no motion: a frame for each level.
+ * Opens a route of routes.js or consoleRoutes.js on a phone in the dark theme and checks it, then checks the same page at
+ * desktop size in the light theme. `page` must be a phone's. Most other tests reach these states on a desktop.
  */
-async function coloursSettled() {
-  const isChanging = () => document.getAnimations().some((animation) => animation instanceof CSSTransition)
-  for (let still = 0; still < 2; still = isChanging() ? 0 : still + 1) await new Promise(requestAnimationFrame)
+export async function assertRouteAccessible(page, { path, prepare }) {
+  await setLook(page, 'phone', 'dark')
+  await page.goto(path)
+  await settled(page)
+  await prepare?.(page)
+  await page.locator('html.dark').waitFor()
+  await assertAccessible(page)
+  const dialogs = await page.getByRole('dialog').count()
+
+  await setLook(page, 'desktop', 'light')
+  await page.locator('html.light').waitFor()
+  await assertAccessible(page)
+  assert.equal(await page.getByRole('dialog').count(), dialogs, 'resizing opened or closed a dialog')
+}
+
+async function setLook(page, device, colorScheme) {
+  await page.setViewportSize(DEVICES[device].viewport)
+  await page.emulateMedia({ colorScheme })
 }
 
 async function violations(page) {
-  const found = await page.evaluate(() => globalThis.axe.run())
+  // Injected through the debugging protocol, which the content security policy does not restrict.
+  if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(`${axe};undefined`)
+  // Describing and transferring the elements that passed is expensive.
+  const found = await page.evaluate(async () => (await globalThis.axe.run({ resultTypes: ['violations'] })).violations)
   const places = (nodes) => nodes.map(({ html, failureSummary }) => `${html.slice(0, 200)} ${failureSummary}`).join('\n')
-  return found.violations.map(({ id, nodes }) => `${id}: ${places(nodes)}`)
+  return found.map(({ id, nodes }) => `${id}: ${places(nodes)}`)
 }

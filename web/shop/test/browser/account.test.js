@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
 import { adminToken, anyProduct, ask, becomeCustomer, fillCart } from '../shopper.js'
-import { ALL_LOOKS, openShop, visitor } from './shop.js'
+import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop()))
@@ -14,14 +14,13 @@ const account = (page) => page.getByRole('button', { name: 'Account', exact: tru
 const cart = (page, count) => page.getByRole('button', { name: `Cart, ${count}` })
 
 async function newCustomer(page) {
-  await page.goto('/')
   const token = await becomeCustomer(page)
-  await page.reload()
+  await page.goto('/')
   await account(page).waitFor()
   return token
 }
 
-for (const look of ALL_LOOKS) {
+for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: a guest keeps the cart over the login`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     await page.goto('/')

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { fillCart } from '../shopper.js'
 import { focusIsOn } from './keys.js'
+import { load, settled } from './settled.js'
 import { DEVICES, openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 /** In the page: every product that is listed costs so much at most, and there are some. */
@@ -19,7 +20,7 @@ for (const device of Object.keys(DEVICES)) {
   describe(`on a ${device}`, () => {
     test('a search suggests while it is typed, and the keyboard chooses', async () => {
       const { page, complaints, leave } = await visitor(shop, { device })
-      await page.goto('/', { waitUntil: 'networkidle' })
+      await load(page, '/')
       const field = page.getByRole('combobox')
       await field.pressSequentially('reisling kab')
       const option = page.getByRole('option', { name: /Riesling Kabinett/ })
@@ -38,7 +39,7 @@ for (const device of Object.keys(DEVICES)) {
 
     test('the list is narrowed by its facets, and the address keeps it', async () => {
       const { page, leave } = await visitor(shop, { device })
-      await page.goto('/products', { waitUntil: 'networkidle' })
+      await load(page, '/products')
       const departments = page.getByRole('navigation', { name: 'Department', exact: true })
       const wine = departments.getByRole('link', { name: /^Wine/ })
       const count = Number((await wine.textContent()).match(/\d+/)[0])
@@ -53,7 +54,8 @@ for (const device of Object.keys(DEVICES)) {
       assert.ok(parseInt(cheap, 10) < count, `${cheap} of ${count}`)
       assert.equal(await page.getByRole('main').getByRole('article').count(), Math.min(parseInt(cheap, 10), 24))
       assert.equal(await page.title(), 'Wine · Prost')
-      await page.reload({ waitUntil: 'networkidle' })
+      await page.reload()
+      await settled(page)
       await page.getByText(cheap, { exact: true }).waitFor()
       await page.waitForFunction(areAllUpTo, 15)
       await page.getByRole('button', { name: /^Remove: up to/ }).click()
@@ -64,7 +66,7 @@ for (const device of Object.keys(DEVICES)) {
 
     test('a product shows all its pictures by keyboard, tells machines what it is, and goes into the basket', async () => {
       const { page, complaints, leave } = await visitor(shop, { device })
-      await page.goto('/products?q=kabinett', { waitUntil: 'networkidle' })
+      await load(page, '/products?q=kabinett')
       await page.getByRole('link', { name: /Kabinett/ }).first().click()
       const picture = page.getByRole('img', { name: /picture 1 of 3/ })
       await picture.waitFor()
@@ -121,7 +123,7 @@ test('the list is turned, sorted, and narrowed to what is in stock', async () =>
   const names = () => page.getByRole('main').getByRole('heading', { level: 3 }).allTextContents()
   const sorted = (list) => [...list].sort((a, b) => a.localeCompare(b, 'en'))
   const shows = async (count) => page.waitForFunction((n) => document.querySelectorAll('main article').length === n, count)
-  await page.goto('/products?sort=name', { waitUntil: 'networkidle' })
+  await load(page, '/products?sort=name')
   await shows(24)
   const first = await names()
   assert.deepEqual(first, sorted(first))
@@ -163,7 +165,7 @@ test('the list is turned, sorted, and narrowed to what is in stock', async () =>
 
 test('another department and another search begin at their heading', async () => {
   const { page, leave } = await visitor(shop, { device: 'phone' })
-  await page.goto('/products', { waitUntil: 'networkidle' })
+  await load(page, '/products')
   const begins = async (name) => {
     const heading = page.getByRole('heading', { level: 1, name })
     await heading.waitFor()
@@ -184,19 +186,19 @@ test('a long word makes no page wider than a phone', async () => {
   const word = 'W'.repeat(60)
   const isTooWide = () => document.documentElement.scrollWidth > document.documentElement.clientWidth
   const assertFits = async (name) => assert.equal(await page.evaluate(isTooWide), false, name)
-  await page.goto(`/products?q=${word}`, { waitUntil: 'networkidle' })
+  await load(page, `/products?q=${word}`)
   await page.getByRole('heading', { level: 1, name: word }).waitFor()
   await assertFits('a search')
 
   // As if a product were called so.
   const rename = (name) => name.evaluate((element, text) => (element.textContent = text), word)
-  await page.goto('/products?q=kabinett', { waitUntil: 'networkidle' })
+  await load(page, '/products?q=kabinett')
   await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
   await rename(page.getByRole('heading', { level: 1, name: /Kabinett/ }))
   await assertFits('a product')
 
   await fillCart(page)
-  await page.goto('/cart', { waitUntil: 'networkidle' })
+  await load(page, '/cart')
   await rename(page.getByRole('main').getByRole('listitem').getByRole('link'))
   await assertFits('the cart')
   await leave()
@@ -204,7 +206,7 @@ test('a long word makes no page wider than a phone', async () => {
 
 test('the pictures of the home page are pictures', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/', { waitUntil: 'networkidle' })
+  await load(page, '/')
   await page.getByRole('heading', { level: 2 }).first().waitFor()
   await page.evaluate(() => document.querySelectorAll('img').forEach((image) => (image.loading = 'eager')))
   const shown = async () => page.evaluate(() => [...document.images].map(({ src, naturalWidth }) => ({ src, naturalWidth })))
@@ -217,7 +219,7 @@ test('the pictures of the home page are pictures', async () => {
 
 test('on a phone the basket stays within reach', async () => {
   const { page, leave } = await visitor(shop, { device: 'phone' })
-  await page.goto('/products?q=kabinett', { waitUntil: 'networkidle' })
+  await load(page, '/products?q=kabinett')
   await page.getByRole('link', { name: /Kabinett/ }).first().click()
   await page.getByRole('button', { name: 'Add to cart' }).waitFor()
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight))
@@ -230,7 +232,7 @@ test('on a phone the basket stays within reach', async () => {
 
 test('an address that leads nowhere says so', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/products/01a1f86a-0000-7000-8000-000000000000', { waitUntil: 'networkidle' })
+  await load(page, '/products/01a1f86a-0000-7000-8000-000000000000')
   await page.getByRole('heading', { level: 1, name: 'This one is gone' }).waitFor()
   assert.equal(await page.title(), 'This one is gone · Prost')
   await leave()

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, describe, test } from 'node:test'
 import { adminToken, anyProduct, ask, beginCheckout, buy, enterDetails, fillCart } from '../shopper.js'
-import { ALL_LOOKS, LOOKS, openShop, visitor } from './shop.js'
+import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop()))
@@ -13,7 +13,7 @@ const cartButton = (page, count) => page.getByRole('button', { name: `Cart, ${co
 const order = (page) => page.getByRole('button', { name: /^Order and pay/ }).click()
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
 
-for (const look of ALL_LOOKS) {
+for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: browse, search, register, buy, and watch it being confirmed`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     await page.goto('/')
@@ -44,7 +44,6 @@ for (const look of ALL_LOOKS) {
 
 test('the step stands in the URL, and takes the focus along', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await beginCheckout(page)
   await page.goto('/checkout/review')
   await page.waitForURL('**/checkout/address')
@@ -64,7 +63,6 @@ test('the step stands in the URL, and takes the focus along', async () => {
 
 test('on a phone, what is bought stands before the button that buys it', async () => {
   const { page, leave } = await visitor(shop, { device: 'phone' })
-  await page.goto('/')
   await beginCheckout(page)
   await enterDetails(page)
   const goods = await page.getByRole('complementary', { name: 'What you are buying' }).boundingBox()
@@ -75,7 +73,6 @@ test('on a phone, what is bought stands before the button that buys it', async (
 
 test('a half-entered address survives a reload, and who goes back after ordering finds the order', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await beginCheckout(page)
   await page.getByLabel('Full name').fill('Grace Hopper')
   await page.reload()
@@ -92,7 +89,6 @@ test('a half-entered address survives a reload, and who goes back after ordering
 
 test('errors stand beside their field, and the first one gets the focus', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await beginCheckout(page)
   await page.getByRole('button', { name: 'On to the payment' }).click()
   const name = page.getByLabel('Full name')
@@ -103,10 +99,9 @@ test('errors stand beside their field, and the first one gets the focus', async 
   await leave()
 })
 
-for (const look of ALL_LOOKS) {
+for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: a declined payment gives the cart back, and says what to do`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
-    await page.goto('/')
     await buy(page, 'Visa, ending in 0002', 'The bank declined the payment')
     await cartButton(page, '1 item').waitFor()
     await page.getByText('Cart is back', { exact: true }).waitFor()
@@ -122,7 +117,6 @@ for (const look of ALL_LOOKS) {
 
 test('a cart that came back and one that was begun meanwhile become one', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   const token = await beginCheckout(page)
   await enterDetails(page, 'Visa, ending in 0002')
   await order(page)
@@ -135,7 +129,7 @@ test('a cart that came back and one that was begun meanwhile become one', async 
   await leave()
 })
 
-for (const look of ALL_LOOKS) {
+for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: what was sold out meanwhile is not sold, and the cart says so`, async () => {
     const { page, leave } = await visitor(shop, look)
     await page.goto('/')
@@ -171,7 +165,6 @@ describe('a lost connection', () => {
   for (const look of LOOKS) {
     test(`that loses the answer to an order does not order twice, on a ${look.device}, ${look.theme}`, async () => {
       const { page, leave } = await visitor(shop, look)
-      await page.goto('/')
       const token = await beginCheckout(page)
       await enterDetails(page)
       // The order arrives; its answer does not.
@@ -193,7 +186,6 @@ describe('a lost connection', () => {
 
   test('that is followed by a reload does not order twice', async () => {
     const { page, leave } = await visitor(shop)
-    await page.goto('/')
     const token = await beginCheckout(page)
     await enterDetails(page)
     const drop = async (route) => {
@@ -213,7 +205,6 @@ describe('a lost connection', () => {
 
   test('before an order never makes one of another cart', async () => {
     const { page, leave } = await visitor(shop)
-    await page.goto('/')
     const token = await beginCheckout(page)
     await enterDetails(page)
     const drop = (route) => (isCheckout(route.request()) ? route.abort() : route.continue())
@@ -236,7 +227,6 @@ describe('a lost connection', () => {
 
   test('before the order is made up for when it is back', async () => {
     const { page, context, leave } = await visitor(shop)
-    await page.goto('/')
     const token = await beginCheckout(page)
     await enterDetails(page)
     await context.setOffline(true)

@@ -1,13 +1,13 @@
-// Every page of the console, on a desktop and a phone, light and dark: no violation that axe knows, no breach of the
+// Every page of the console, on a desktop (light) and a phone (dark): no violation that axe knows, no breach of the
 // policy, nothing wider than the screen. And what an operator does most, on each of them.
 import assert from 'node:assert/strict'
-import { after, before, describe, test } from 'node:test'
+import { after, afterEach, before, describe, test } from 'node:test'
 import { consoleRoutes } from '../consoleRoutes.js'
 import { buy } from '../shopper.js'
-import { assertAccessible } from './accessible.js'
+import { assertRouteAccessible } from './accessible.js'
 import { createProduct, followOrder, replayDeadLetter } from './consoleJourneys.js'
 import { caller, logInAsOperator, placeOrder, poison, stick, unsend } from './operator.js'
-import { DEVICES, openShop, visitor } from './shop.js'
+import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop, order, poisoned
 before(async () => {
@@ -27,41 +27,43 @@ async function orderInBrowser() {
   page.on('request', (request) => {
     if (request.postData()?.includes('mutation Checkout')) trace = request.headers().traceparent.split('-')[1]
   })
-  await page.goto('/')
   await buy(page)
   const id = new URL(page.url()).pathname.split('/').at(-1)
   await leave()
   return { id, trace }
 }
 
-for (const device of Object.keys(DEVICES)) {
-  describe(`on a ${device}`, () => {
-    let visit
-    before(async () => {
-      visit = await visitor(shop, { device })
-      await logInAsOperator(visit.page)
+/** Logs an operator in for the tests of the enclosing group. */
+function operatorVisit(look) {
+  const visit = {}
+  before(async () => {
+    Object.assign(visit, await visitor(shop, look))
+    await logInAsOperator(visit.page)
+  })
+  after(() => visit.leave?.())
+  return visit
+}
+
+describe('pages', () => {
+  const visit = operatorVisit({ device: 'phone' })
+  // Mocked responses must not reach the next page, and they turn the browser's cache off.
+  afterEach(() => visit.page.unrouteAll({ behavior: 'wait' }))
+
+  for (const route of consoleRoutes) {
+    test(`${route.name} is accessible`, async () => {
+      visit.complaints.length = 0
+      await assertRouteAccessible(visit.page, route)
+      assert.deepEqual(visit.complaints, [])
     })
-    after(() => visit?.leave())
+  }
+})
 
-    for (const { name, path, prepare } of consoleRoutes) {
-      test(`${name} is accessible, light and dark`, async () => {
-        const { page, complaints } = visit
-        complaints.length = 0
-        await page.goto(path, { waitUntil: 'networkidle' })
-        await prepare?.(page)
-        await assertAccessible(page)
-        assert.deepEqual(complaints, [])
-      })
-    }
+for (const look of LOOKS) {
+  describe(`on a ${look.device}, ${look.theme}`, () => {
+    const visit = operatorVisit(look)
 
-    for (const theme of ['light', 'dark']) {
-      describe(theme, () => {
-        before(() => visit.page.emulateMedia({ colorScheme: theme }))
-
-        test('a product is created', () => createProduct(visit.page, `${device}-${theme}`))
-        test('an order is followed', () => followOrder(visit.page, order))
-        test('a dead letter is replayed', () => replayDeadLetter(visit.page, poisoned.eventId))
-      })
-    }
+    test('a product is created', () => createProduct(visit.page, `${look.device}-${look.theme}`))
+    test('an order is followed', () => followOrder(visit.page, order))
+    test('a dead letter is replayed', () => replayDeadLetter(visit.page, poisoned.eventId))
   })
 }

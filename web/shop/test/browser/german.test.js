@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, becomeCustomer, fillCart } from '../shopper.js'
 import { caller, logInAsOperator, poison } from './operator.js'
+import { load } from './settled.js'
 import { openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
@@ -113,7 +114,7 @@ test('the console tells what are a service’s own words', async () => {
 
 test('searches and refusals are told in German', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
-  await page.goto('/products?q=kabinett&max=500', { waitUntil: 'networkidle' })
+  await load(page, '/products?q=kabinett&max=500')
   await page.getByRole('button', { name: 'Entfernen: „kabinett“' }).waitFor()
   await page.getByRole('button', { name: /^Entfernen: bis 500,00\s€$/ }).waitFor()
   await page.route('**/graphql', (route) => {

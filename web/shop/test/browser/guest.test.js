@@ -6,7 +6,7 @@ import { becomeCustomer, enterDetails, fillCart } from '../shopper.js'
 import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
@@ -56,7 +56,6 @@ for (const look of LOOKS) {
 test('a guest whose address has an account is told so only when keeping it, and can leave without a trace', async () => {
   const { page, leave } = await visitor(shop)
   const email = `ada-${randomUUID()}@prost.example`
-  await page.goto('/')
   await becomeCustomer(page, email)
   await page.context().clearCookies()
   const asGuest = await reachLogin(page)

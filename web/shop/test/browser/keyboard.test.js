@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, anyProduct, becomeCustomer, fillCart } from '../shopper.js'
 import { focusIsOn, tabTo } from './keys.js'
+import { load } from './settled.js'
 import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
@@ -14,9 +15,8 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: who has only a keyboard buys`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
-    await page.goto('/')
     await becomeCustomer(page)
-    await page.reload()
+    await page.goto('/')
     await page.getByRole('button', { name: 'Account', exact: true }).waitFor()
     const press = (key) => page.keyboard.press(key)
     const enter = async (locator) => {
@@ -92,7 +92,6 @@ test('the cart holds the focus while it is open, and gives it back', async () =>
 
 test('what was opened from a button closes back to it', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await becomeCustomer(page)
   await page.goto('/account')
   const button = page.getByRole('button', { name: 'Delete account' })
@@ -111,7 +110,7 @@ test('what was opened from a button closes back to it', async () => {
 
 test('arrow keys turn the pictures, in a circle', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/products?q=kabinett', { waitUntil: 'networkidle' })
+  await load(page, '/products?q=kabinett')
   await tabTo(page, page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first())
   await page.keyboard.press('Enter')
   const shows = (n) => page.getByRole('img', { name: new RegExp(`picture ${n} of 3`) }).waitFor()

@@ -5,7 +5,7 @@ import { fillCart } from '../shopper.js'
 import { openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 test('the console leads through the login', async () => {

@@ -1,6 +1,11 @@
 // What the console's tests need of a shop besides pages: an operator who is logged in, orders, messages that fail.
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ask } from '../shopper.js'
 import { visitor } from './shop.js'
+
+const LOGIN = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { token } }'
 
 export async function logIn(page, email, password, next) {
   await page.goto(`/login?next=${encodeURIComponent(next)}`)
@@ -10,7 +15,12 @@ export async function logIn(page, email, password, next) {
   await page.waitForURL((url) => url.pathname !== '/login')
 }
 
-export const logInAsOperator = (page, next = '/console') => logIn(page, 'admin@prost.example', 'admin-password', next)
+/** Logs in through the API and opens a page of the console. login.test.js covers the form. */
+export async function logInAsOperator(page, next = '/console') {
+  await ask(page, LOGIN, { input: { email: 'admin@prost.example', password: 'admin-password' } })
+  await page.goto(next)
+  await page.locator('h1').first().waitFor({ state: 'attached' })
+}
 
 /** Does something in the console, as an operator; nothing may go wrong unseen meanwhile. */
 export async function visitConsole(shop, path, work, options) {
@@ -33,8 +43,7 @@ export async function caller(shop, email, password) {
     if (errors) throw new Error(JSON.stringify(errors))
     return data
   }
-  const login = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { token } }'
-  const { loginUser } = await ask(login, { input: { email, password } })
+  const { loginUser } = await ask(LOGIN, { input: { email, password } })
   return (query, variables) => ask(query, variables, loginUser.token)
 }
 
@@ -134,14 +143,33 @@ export const fillOutbox = (shop, count) =>
 
 export const emptyOutbox = (shop) => sql(shop, `DELETE FROM catalog.outbox WHERE last_error = 'filled by a test'`)
 
+/**
+ * Keeps every payment pending, by locking the test provider's table, until the returned function is called. Unlike the
+ * three seconds of "A slow bank", this does not race with the page.
+ */
+export async function holdPayments(shop) {
+  const session = psql(shop)
+  session.child.stdin.write('BEGIN; LOCK TABLE payments.test_provider_charges IN SHARE MODE;\n\\echo locked\n')
+  await Promise.race([once(session.child.stdout, 'data'), session])
+  return async () => {
+    session.child.stdin.end()
+    await session
+  }
+}
+
+const sql = (shop, statement) => psql(shop, `--command=${statement}`)
+
 /** Nothing that a console can do: only a shop of the tests' own is broken on purpose. */
-function sql(shop, statement) {
-  if (!shop.prost) throw new Error('SHOP names a shop that the tests may not break: leave it out')
-  return shop.prost('psql', '--', '--quiet', '--set=ON_ERROR_STOP=1', `--command=${statement}`)
+function psql(shop, ...args) {
+  if (!shop.prost) throw new Error('this test needs its own shop: unset SHOP, and call openShop() without `shared`')
+  return shop.prost('psql', '--', '--quiet', '--set=ON_ERROR_STOP=1', ...args)
 }
 
 /** Asks again and again until it is so. */
 export async function until(isSo, deadlineMs = 60_000) {
   const end = Date.now() + deadlineMs
-  while (!(await isSo())) if (Date.now() > end) throw new Error('it did not become so in time')
+  while (!(await isSo())) {
+    if (Date.now() > end) throw new Error('it did not become so in time')
+    await sleep(50)
+  }
 }

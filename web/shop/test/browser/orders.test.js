@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { beginCheckout, buy, enterDetails } from '../shopper.js'
-import { caller, placeOrder, visitConsole } from './operator.js'
-import { ALL_LOOKS, openShop, visitor } from './shop.js'
+import { caller, holdPayments, placeOrder, visitConsole } from './operator.js'
+import { LOOKS, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop()))
@@ -11,13 +11,16 @@ after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
 
-/** An order at a bank that takes its time, so that there is something to see. */
-async function orderSlowly(page) {
+/** Places an order whose payment stays pending until the returned function is called. */
+async function orderUnpaid(t, page) {
   await beginCheckout(page)
-  await enterDetails(page, 'A slow bank')
+  await enterDetails(page)
+  const pay = await holdPayments(shop)
+  t.after(pay)
   await page.getByRole('button', { name: /^Order and pay/ }).click()
   await page.getByText('Asking the bank').waitFor()
   await page.getByText('Stock held').waitFor()
+  return pay
 }
 
 /** Lets the page read its order once; from then on nothing but live news tells it more, until it is released. */
@@ -35,12 +38,12 @@ async function holdReads(page) {
   }
 }
 
-test('each step shows as it happens, by live news alone', async () => {
+test('each step shows as it happens, by live news alone', async (t) => {
   const { page, complaints, leave } = await visitor(shop)
   const release = await holdReads(page)
-  await page.goto('/')
-  await orderSlowly(page)
+  const pay = await orderUnpaid(t, page)
   await heading(page, 'We are on it')
+  await pay()
   await heading(page, 'It is yours')
   await release()
   await page.getByText('What happened, service by service').click()
@@ -49,7 +52,7 @@ test('each step shows as it happens, by live news alone', async () => {
   await leave()
 })
 
-test('a lost live connection is said, and made up for', async () => {
+test('a lost live connection is said, and made up for', async (t) => {
   const { page, leave } = await visitor(shop)
   const sockets = []
   let isOpen = true
@@ -59,12 +62,12 @@ test('a lost live connection is said, and made up for', async () => {
     socket.connectToServer()
   })
   const release = await holdReads(page)
-  await page.goto('/')
-  await orderSlowly(page)
+  const pay = await orderUnpaid(t, page)
   const opened = sockets.length
   isOpen = false
   await Promise.all(sockets.map((socket) => socket.close({ code: 4900, reason: 'lost' })))
   await page.getByText('The connection is lost.').waitFor()
+  await pay()
   isOpen = true
   await heading(page, 'It is yours')
   assert.ok(sockets.length > opened, 'it has connected again')
@@ -73,30 +76,29 @@ test('a lost live connection is said, and made up for', async () => {
   await leave()
 })
 
-test('without live news the page asks again and again', async () => {
+test('without live news the page asks again and again', async (t) => {
   const { page, leave } = await visitor(shop)
   await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'blocked' }))
-  await page.goto('/')
-  await orderSlowly(page)
+  const pay = await orderUnpaid(t, page)
+  await pay()
   await heading(page, 'It is yours')
   await leave()
 })
 
-test('a page that was offline catches up', async () => {
+test('a page that was offline catches up', async (t) => {
   const { page, context, leave } = await visitor(shop)
-  await page.goto('/')
-  await orderSlowly(page)
+  const pay = await orderUnpaid(t, page)
   await context.setOffline(true)
   await page.getByText('The connection is lost.').waitFor()
+  await pay()
   await context.setOffline(false)
   await heading(page, 'It is yours')
   await leave()
 })
 
-for (const look of ALL_LOOKS) {
+for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: an order can be cancelled until it is sent, and the money comes back`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
-    await page.goto('/')
     await buy(page)
     await page.getByRole('button', { name: 'Cancel this order' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Keep the order' }).click()
@@ -117,7 +119,6 @@ const SHIP = 'mutation ($input: ShipOrderInput!) { shipOrder(input: $input) { us
 test('a wrong address is corrected until the order is sent, and then nobody thinks it was', async () => {
   const operator = await caller(shop, 'admin@prost.example', 'admin-password')
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   await buy(page)
   const town = page.getByRole('dialog').getByLabel('Town')
   const correct = async (name) => {
@@ -158,7 +159,6 @@ test('an operator corrects an address, too, and the trail says so', async () => 
 
 test('an order is put into the cart once more, and another tab learns of it', async () => {
   const { page, context, leave } = await visitor(shop)
-  await page.goto('/')
   await buy(page)
   const other = await context.newPage()
   await other.goto('/')
@@ -173,7 +173,6 @@ test('an order is put into the cart once more, and another tab learns of it', as
 
 test('orders of others do not exist', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await buy(page)
   const theirs = page.url()
   await page.context().clearCookies()

@@ -1,4 +1,4 @@
-// Every page, on a desktop and a phone, light and dark: no violation that axe knows, no breach of the policy, nothing
+// Every page, on a desktop (light) and a phone (dark): no violation that axe knows, no breach of the policy, nothing
 // wider than the screen. What a first visit fetches, and what Lighthouse says of it, as far as that does not depend on what
 // else the machine does: `npm run lighthouse` measures the speed, too. And how much moves.
 import assert from 'node:assert/strict'
@@ -9,8 +9,9 @@ import lighthouse from 'lighthouse'
 import { CHROME, DEVICES, LEAST, firstPages } from '../lighthouse/judge.js'
 import { routes } from '../routes.js'
 import { buy, fillCart } from '../shopper.js'
-import { assertAccessible } from './accessible.js'
+import { assertRouteAccessible } from './accessible.js'
 import { logInAsOperator } from './operator.js'
+import { load, settled } from './settled.js'
 import { LOOKS, openShop, visitor } from './shop.js'
 
 const FIRST_VISIT_BYTES = 150_000
@@ -24,25 +25,25 @@ const MOST_REQUESTS = 45
 
 let shop
 before(async () => {
-  shop = await openShop()
+  shop = await openShop({ shared: true })
 })
 after(() => shop?.close())
 
-for (const { device } of LOOKS) {
-  // Two at once: each waits until its page is quiet, and has a visitor of its own.
-  describe(`on a ${device}`, { concurrency: 2 }, () => {
-    for (const { name, path, prepare } of routes) {
-      test(`${name} is accessible, light and dark`, async () => {
-        const { page, complaints, leave } = await visitor(shop, { device })
-        await page.goto(path, { waitUntil: 'networkidle' })
-        await prepare?.(page)
-        await assertAccessible(page)
-        await leave()
-        assert.deepEqual(complaints, [])
-      })
-    }
+for (const route of routes) {
+  test(`${route.name} is accessible`, async () => {
+    const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+    await assertRouteAccessible(page, route)
+    await leave()
+    assert.deepEqual(complaints, [])
   })
 }
+
+test('the browser reaches no host but 127.0.0.1 and localhost', async () => {
+  const { page, leave } = await visitor(shop)
+  // Without the block, Chromium resolves every *.localhost to loopback and reaches the shop.
+  await assert.rejects(page.goto(`http://blocked.localhost:${new URL(shop.origin).port}/`), /ERR_NAME_NOT_RESOLVED/)
+  await leave()
+})
 
 /** The scripts that a visit fetches, by their names: those of its page, and the catalogue, which follows. */
 async function scriptsOf(path, locale) {
@@ -140,7 +141,7 @@ for (const look of LOOKS) {
     for (const name of ['home', 'products', 'product']) {
       test(name, async () => {
         const { page, leave } = await watched()
-        await page.goto((await firstPages(shop.origin))[name], { waitUntil: 'networkidle' })
+        await load(page, (await firstPages(shop.origin))[name])
         await page.getByRole('contentinfo').getByRole('link').first().waitFor()
         await assertStill(page)
         await leave()
@@ -149,10 +150,10 @@ for (const look of LOOKS) {
 
     test('order, while it lives and when it is loaded again', async () => {
       const { page, leave } = await watched()
-      await page.goto('/login')
       await buy(page, 'A slow bank')
       await assertStill(page)
-      await page.reload({ waitUntil: 'networkidle' })
+      await page.reload()
+      await settled(page)
       await page.getByRole('heading', { level: 1, name: 'It is yours' }).waitFor()
       await assertStill(page)
       await leave()
@@ -163,7 +164,7 @@ for (const look of LOOKS) {
 test('what jumps is seen', async () => {
   const { page, leave } = await visitor(shop)
   await page.addInitScript(watchShifts)
-  await page.goto('/products', { waitUntil: 'networkidle' })
+  await load(page, '/products')
   await page.evaluate(() => {
     document.querySelector('main').style.paddingTop = '40vh'
   })
@@ -191,11 +192,11 @@ for (const motion of ['reduce', 'no-preference']) {
   test(`prefers-reduced-motion: ${motion}`, async () => {
     const { page, complaints, leave } = await visitor(shop, { motion })
     const seen = []
-    await page.goto('/', { waitUntil: 'networkidle' })
+    await load(page, '/')
     seen.push(await page.evaluate(longestMotionMs))
     await page.getByRole('main').locator('article').first().hover()
     await fillCart(page)
-    await page.goto('/products', { waitUntil: 'networkidle' })
+    await load(page, '/products')
     seen.push(await page.evaluate(longestMotionMs))
     await page.getByRole('button', { name: 'Cart, 1 item' }).click()
     await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()

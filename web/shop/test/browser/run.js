@@ -1,22 +1,27 @@
-// Runs the browser tests, file after file: `npm run test:browser`, or those whose files are named.
+// Runs the browser tests, two files at a time: all of them, or the files named as arguments.
 //
 // A test that fails now and then is a defect, and is not tried twice. But a machine that checks changes is often shared:
-// where CI=true, as for the tests in Rust, a file with a failure is run once more at the end, with a shop of its own as
-// ever. What failed first is then named FLAKY: a defect to be found. What fails again fails the run.
+// where CI=true, as for the tests in Rust, a file with a failure is run once more at the end, with a shop of its own.
+// What failed first is then named FLAKY: a defect to be found. What fails again fails the run.
 import { readdirSync } from 'node:fs'
 import { basename } from 'node:path'
 import process, { argv, env } from 'node:process'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { fileURLToPath } from 'node:url'
+import { startProst } from './shop.js'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
-const everyFile = () => readdirSync(here).filter((name) => name.endsWith('.test.js')).map((name) => here + name)
+
+/** These start first, so that the run does not end with one long file running alone. */
+const SLOWEST = ['pages.test.js', 'consolePages.test.js', 'console.test.js', 'checkout.test.js']
+const everyFile = () =>
+  [...new Set([...SLOWEST, ...readdirSync(here).filter((name) => name.endsWith('.test.js'))])].map((name) => here + name)
 
 /** Runs test files, tells how it goes, and answers what failed: each test, and its file. */
 async function failuresOf(files) {
   const failures = []
-  const events = run({ files, concurrency: 1 })
+  const events = run({ files, concurrency: 2 })
   events.on('test:fail', ({ name, file, details }) => {
     // A group fails with its tests, which are named already.
     if (details.error.failureType !== 'subtestsFailed') failures.push({ name, file })
@@ -25,7 +30,20 @@ async function failuresOf(files) {
   return failures
 }
 
-let failures = await failuresOf(argv.length > 2 ? argv.slice(2) : everyFile())
+/** Runs all files, with one shop for those that call `openShop({ shared: true })`. */
+async function failuresOfAll() {
+  if (env.SHOP) return failuresOf(everyFile())
+  const { origin, prost } = await startProst()
+  env.SHARED_SHOP = origin
+  try {
+    return await failuresOf(everyFile())
+  } finally {
+    delete env.SHARED_SHOP
+    await prost('reset', '--yes')
+  }
+}
+
+let failures = await (argv.length > 2 ? failuresOf(argv.slice(2)) : failuresOfAll())
 if (failures.length > 0 && env.CI === 'true') {
   const first = failures
   failures = await failuresOf([...new Set(first.map(({ file }) => file))])

@@ -72,7 +72,6 @@ for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: what is paid is told for the country that is chosen, and stays so`, async () => {
     await Promise.all([GERMANY, AMERICA].map(set))
     const { page, complaints, leave } = await visitor(shop, look)
-    await page.goto('/')
     await fillCart(page, { token: await becomeCustomer(page) })
     await page.goto('/cart')
     await page.getByText('Plus shipping').waitFor()
@@ -109,7 +108,6 @@ for (const look of LOOKS) {
 test('a country that is not served any more is said at the address, where another one is chosen', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   await beginCheckout(page)
   await enterDetails(page)
   await page.getByRole('button', { name: /^Order and pay/ }).waitFor()
@@ -139,7 +137,6 @@ test('a country that is not served any more is said at the address, where anothe
 test('nothing jumps while the charges are reckoned', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await beginCheckout(page)
   const summary = page.getByRole('complementary', { name: 'What you are buying' })
   await summary.getByText('€4.90').waitFor()

@@ -1,4 +1,4 @@
-// A shop of its own for the browser tests, and a Chromium to visit it.
+// Test shops, and a Chromium to visit them.
 //
 //   PROST=path/to/prost CHROMIUM=path/to/chromium npm run test:browser
 //
@@ -12,18 +12,28 @@ import { env } from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { chromium } from 'playwright-core'
+import { trackRequests } from './settled.js'
 
 const binary = env.PROST ?? fileURLToPath(new URL('../../../../target/debug/prost', import.meta.url))
 const run = promisify(execFile)
 
+const reachableHosts = ['127.0.0.1', 'localhost', ...(env.SHOP ? [new URL(env.SHOP).hostname] : [])]
+
+/** Chromium flags that block every host but loopback and `SHOP`: product data may link to images on other hosts. */
+export const LOOPBACK_ONLY = [
+  `--host-resolver-rules=MAP * ~NOTFOUND, ${reachableHosts.map((host) => `EXCLUDE ${host}`).join(', ')}`,
+  // A proxy would resolve host names itself.
+  '--no-proxy-server',
+]
+
 const CHROMIUM = {
   executablePath: env.CHROMIUM ?? '/usr/bin/chromium',
-  args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--disable-background-networking'],
+  args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--disable-background-networking', ...LOOPBACK_ONLY],
 }
 
 export const DEVICES = {
   desktop: { viewport: { width: 1360, height: 900 } },
-  phone: { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true },
+  phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
 }
 
 /** Whatever a page does, it does before this; longer than any of it takes on a machine with much else to do. */
@@ -35,9 +45,6 @@ export const LOOKS = [
   { device: 'phone', theme: 'dark' },
 ]
 
-/** Every device in every theme. */
-export const ALL_LOOKS = Object.keys(DEVICES).flatMap((device) => ['light', 'dark'].map((theme) => ({ device, theme })))
-
 /** Starts a shop with nothing in front of it; `prost('reset', '--yes')` deletes it again. */
 export async function startProst() {
   const dataDir = join(env.SHOPS_DIR ?? tmpdir(), `shop-${randomUUID()}`)
@@ -47,9 +54,15 @@ export async function startProst() {
   return { prost, origin: `http://127.0.0.1:${port}` }
 }
 
-/** Opens a shop: its gateway serves the built application, a debug binary from where `npm run build` puts it. */
-export async function openShop() {
-  const { origin, prost } = env.SHOP ? { origin: env.SHOP } : await startProst()
+/**
+ * Opens a shop and a browser. A debug binary serves the application from where `npm run build` puts it.
+ *
+ * With `shared`, a full run reuses the shop that run.js started. Other files use it at the same time, so the tests may add
+ * their own customers, carts and orders, but must not change products, stock levels or settings, or count all orders.
+ */
+export async function openShop({ shared = false } = {}) {
+  const running = env.SHOP ?? (shared ? env.SHARED_SHOP : undefined)
+  const { origin, prost } = running ? { origin: running } : await startProst()
   const reset = () => prost?.('reset', '--yes')
   try {
     const browser = await chromium.launch(CHROMIUM)
@@ -77,6 +90,7 @@ export async function visitor(
   })
   context.setDefaultTimeout(LONGEST_WAIT_MS)
   const page = await context.newPage()
+  trackRequests(page)
   const complaints = []
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text().slice(0, 300)))
   page.on('pageerror', (error) => complaints.push(error.message))

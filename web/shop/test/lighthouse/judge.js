@@ -1,6 +1,7 @@
 // What the pages that a visitor sees first have to reach, and how Lighthouse is shown them.
 import { env } from 'node:process'
 import { desktopConfig } from 'lighthouse'
+import { LOOPBACK_ONLY } from '../browser/shop.js'
 
 /** The least score of each category. */
 export const LEAST = { performance: 0.95, accessibility: 0.95, 'best-practices': 1, seo: 0.95 }
@@ -9,7 +10,7 @@ export const DEVICES = { phone: undefined, desktop: desktopConfig }
 
 export const CHROME = {
   chromePath: env.CHROMIUM ?? '/usr/bin/chromium',
-  chromeFlags: ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'],
+  chromeFlags: ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', ...LOOPBACK_ONLY],
 }
 
 /** The paths of home, list and a product's page, by name. */

@@ -1,0 +1,61 @@
+// Waits until a page has loaded and rendered. Replaces Playwright's `networkidle`, which always waits 500 ms and ignores
+// requests made after the first load.
+import { setTimeout as sleep } from 'node:timers/promises'
+
+const TIMEOUT_MS = 60_000
+
+const trafficOf = new WeakMap()
+
+/** Records the requests of a page for `settled`. `visitor` calls this. */
+export function trackRequests(page) {
+  const traffic = { pending: new Set(), started: 0 }
+  trafficOf.set(page, traffic)
+  let isNavigating = false
+  page.on('request', (request) => {
+    isNavigating ||= request.isNavigationRequest()
+    traffic.pending.add(request)
+    traffic.started++
+  })
+  page.on('requestfinished', (request) => traffic.pending.delete(request))
+  page.on('requestfailed', (request) => traffic.pending.delete(request))
+  // Requests of the previous document may never report their end.
+  page.on('framenavigated', () => {
+    if (isNavigating) traffic.pending.clear()
+    isNavigating = false
+  })
+}
+
+/** Waits until the page has a heading, no request is pending, and nothing has changed for a few frames. */
+export async function settled(page) {
+  const traffic = trafficOf.get(page)
+  const deadline = Date.now() + TIMEOUT_MS
+  await page.locator('h1').first().waitFor({ state: 'attached' })
+  while (Date.now() < deadline) {
+    const { started } = traffic
+    if (traffic.pending.size > 0) await sleep(20)
+    else if ((await page.evaluate(staysUnchanged)) && traffic.started === started) return
+  }
+  throw new Error(`${page.url()} did not settle; pending requests: ${[...traffic.pending].map((request) => request.url())}`)
+}
+
+/** Opens a path and waits until the page has settled. */
+export async function load(page, path) {
+  await page.goto(path)
+  await settled(page)
+}
+
+/** Runs in the page: whether four frames pass without a DOM change or a CSS transition. */
+async function staysUnchanged() {
+  let isChanged = false
+  const observer = new MutationObserver(() => (isChanged = true))
+  observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true })
+  // The first page renders its remaining parts, one per frame, once these images are decoded (src/ui/turns.ts).
+  await Promise.allSettled([...document.images].filter((image) => image.loading !== 'lazy').map((image) => image.decode()))
+  for (let frame = 0; frame < 4 && !isChanged; frame++) {
+    await new Promise(requestAnimationFrame)
+    // An inherited colour starts its transition when the parent's has ended: one frame per level, even with reduced motion.
+    isChanged ||= document.getAnimations().some((animation) => animation instanceof CSSTransition)
+  }
+  observer.disconnect()
+  return !isChanged
+}
