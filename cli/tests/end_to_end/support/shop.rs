@@ -164,6 +164,8 @@ impl Shop {
             ("JWT_SECRET".to_owned(), JWT_SECRET.to_owned()),
             ("DATABASE_POOL_MAX".to_owned(), "8".to_owned()),
             ("DATABASE_POOL_WARM".to_owned(), "1".to_owned()),
+            // Hashing runs at low priority, so it can wait long behind parallel tests.
+            ("BCRYPT_WAIT_S".to_owned(), "60".to_owned()),
             ("RUST_LOG".to_owned(), std::env::var("SHOP_LOG").unwrap_or_else(|_| "error".to_owned())),
         ]);
         if let Some(broker) = &broker {

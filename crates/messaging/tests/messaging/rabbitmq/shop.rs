@@ -209,7 +209,10 @@ impl Hands {
 #[async_trait]
 impl Handler for Hands {
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
-        self.gate.acquire().await.expect("the gate is ours").forget();
+        let permit = self.gate.acquire().await.expect("the gate is ours");
+        // PostgreSQL ends a transaction that waits at the gate for over 20 s. The permit then goes to the next batch.
+        tx.execute("SELECT 1", &[]).await?;
+        permit.forget();
         for envelope in batch {
             let event = envelope.event_id;
             tx.execute("INSERT INTO effects (event_id) VALUES ($1)", &[&event]).await?;
