@@ -102,7 +102,8 @@ dependency_steps() {
 
 find_chromium() {
     local name
-    for name in chromium chromium-browser google-chrome; do
+    # The headless shell has no browser UI to render for each test, and so takes less CPU time.
+    for name in chromium-headless-shell chromium chromium-browser google-chrome; do
         if CHROMIUM=$(command -v "$name"); then
             export CHROMIUM
             return 0
@@ -123,7 +124,7 @@ web_with() {
 browser_steps() {
     local name parts
     parts=$(web_with test:browser)
-    if [ -n "$parts" ] && ! find_chromium && ! { apt_install chromium && find_chromium; }; then
+    if [ -n "$parts" ] && ! find_chromium && ! { apt_install chromium-headless-shell && find_chromium; }; then
         not_run "web parts in a browser" "Chromium is missing, and could not be installed"
         return 0
     fi
