@@ -1,0 +1,52 @@
+//! Assembly of products from their rows, and the rules that span rows.
+
+mod options;
+mod unique;
+
+pub(crate) use self::unique::make_unique;
+use crate::issue::Rejection;
+use crate::sheet::Row;
+use crate::{IssueCode, Product, Variant, limits};
+
+/// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
+///
+/// `product` returns the product's own fields and a value for `variant`. `variant` may leave the SKU and option values
+/// empty. `None` if no variant is left.
+pub(crate) fn product<'a, T>(
+    first_row: Row<'a>,
+    variant_rows: &[Row<'a>],
+    product: impl FnOnce() -> Result<(Product, T), Rejection>,
+    mut variant: impl FnMut(Row<'a>, &T) -> Result<Variant, Rejection>,
+) -> Option<Product> {
+    let (product, shared) = match first_row.check_width().and_then(|()| product()) {
+        Ok(read) => read,
+        Err(rejection) => {
+            let message = format!("The product's row, line {}, is not imported. Correct it first.", first_row.line());
+            let consequence = Rejection { code: IssueCode::MissingParent, message, ..rejection };
+            let others = variant_rows.iter().filter(|row| row.line() != first_row.line());
+            others.for_each(|row| row.reject(consequence.clone()));
+            first_row.reject(rejection);
+            return None;
+        }
+    };
+    if variant_rows.is_empty() {
+        let message = "The product has no row with a price. Add one to import it.";
+        first_row.reject(Rejection::skipped(IssueCode::NoVariants, message));
+    }
+
+    let mut variants = Vec::with_capacity(variant_rows.len().min(limits::VARIANTS));
+    for &row in variant_rows {
+        if variants.len() == limits::VARIANTS {
+            let message = format!("A product can have {} variants. Split it into several products.", limits::VARIANTS);
+            row.reject(Rejection::refused(IssueCode::TooManyVariants, message));
+            continue;
+        }
+        match row.check_width().and_then(|()| variant(row, &shared)) {
+            Ok(variant) => variants.push(Variant { line: row.line(), ..variant }),
+            Err(rejection) => row.reject(rejection),
+        }
+    }
+    let mut product = Product { line: first_row.line(), variants, ..product };
+    options::align(&mut product, first_row);
+    (!product.variants.is_empty()).then_some(product)
+}

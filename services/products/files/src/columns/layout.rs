@@ -1,0 +1,248 @@
+//! Layout of a file: its format, and the position of each column.
+
+use std::collections::HashMap;
+use std::collections::hash_map::Entry;
+
+use unicode_normalization::UnicodeNormalization;
+
+use super::{Column, Key, Vocabulary};
+use crate::formats::{medusa, woocommerce};
+use crate::issue::quoted;
+use crate::table::Record;
+use crate::{ErrorCode, Format, ReadError, ReadOptions};
+
+/// The rank of a mapped heading, which beats all others.
+const MAPPED: usize = 0;
+
+pub(crate) struct Layout {
+    pub format: Format,
+    /// Up to the last one that is not empty.
+    pub headings: Vec<String>,
+    pub positions: HashMap<Column, usize>,
+}
+
+/// A heading after the heading map is applied.
+enum Heading {
+    Written(Key),
+    Mapped(Key, Column),
+    Ignored,
+}
+
+impl Heading {
+    fn key(&self) -> Option<&Key> {
+        match self {
+            Heading::Written(key) | Heading::Mapped(key, _) => Some(key),
+            Heading::Ignored => None,
+        }
+    }
+}
+
+impl Layout {
+    /// `first_row` is the row below the headings.
+    pub fn new(
+        heading_row: Record<'_>,
+        first_row: Record<'_>,
+        vocabulary: &Vocabulary,
+        options: &ReadOptions,
+    ) -> Result<Layout, ReadError> {
+        let width = heading_row.cells().next_back().map_or(0, |cell| cell.column + 1);
+        let written: Vec<String> = (0..width).map(|position| heading_row.text(position).to_owned()).collect();
+        let error = |code, message: String| ReadError {
+            headings: written.clone(),
+            ..ReadError::at(heading_row.line(), code, message)
+        };
+
+        let headings =
+            apply_map(&written, vocabulary, options).map_err(|message| error(ErrorCode::InvalidMapping, message))?;
+        let type_position = woocommerce_type_position(&headings, first_row, vocabulary);
+        let format = detect_format(&headings, type_position, vocabulary);
+        let meanings: Vec<_> = headings
+            .iter()
+            .zip(&written)
+            .map(|(heading, text)| match heading {
+                Heading::Mapped(_, column) => Some((*column, MAPPED)),
+                Heading::Written(_) if format == Format::Medusa && medusa::price_heading(text).is_some() => {
+                    medusa::price_column(text, options.currency).map(|column| (column, 1))
+                }
+                Heading::Written(key) => vocabulary.of(format).get(key),
+                Heading::Ignored => None,
+            })
+            .collect();
+        let positions = positions(&meanings).map_err(|(first, second)| {
+            let message = format!(
+                "Columns {} and {} ({} and {}) have the same meaning. Remove one of them, or ignore it in the mapping.",
+                first + 1,
+                second + 1,
+                quoted(&written[first]),
+                quoted(&written[second])
+            );
+            error(ErrorCode::DuplicateColumn, message)
+        })?;
+
+        let is_unknown = |&position: &usize| {
+            meanings[position].is_none() && headings[position].key().is_some() && !written[position].is_empty()
+        };
+        let unknown_headings: Vec<String> = (0..width).filter(is_unknown).map(|at| written[at].clone()).collect();
+        if !is_sufficient(format, &positions, unknown_headings.len(), type_position) {
+            let message = unknown_format_message(&unknown_headings);
+            return Err(ReadError { unknown_headings, ..error(ErrorCode::UnknownFormat, message) });
+        }
+        Ok(Layout { format, headings: written, positions })
+    }
+
+    /// The heading at a position, or "Column 7" if there is none.
+    pub fn label(&self, position: usize) -> String {
+        let heading = self.headings.get(position).filter(|heading| !heading.is_empty());
+        heading.cloned().unwrap_or_else(|| format!("Column {}", position + 1))
+    }
+}
+
+fn apply_map(written: &[String], vocabulary: &Vocabulary, options: &ReadOptions) -> Result<Vec<Heading>, String> {
+    // Vendure marks translated columns as `name:de`. The first language is imported.
+    let language = written.iter().find_map(|heading| heading.strip_prefix("name").filter(|rest| rest.starts_with(':')));
+    let language = language.filter(|_| !written.iter().any(|heading| heading.eq_ignore_ascii_case("name")));
+    let key = |heading: &String| Key::new(language.and_then(|suffix| heading.strip_suffix(suffix)).unwrap_or(heading));
+    let mut headings: Vec<Heading> = written.iter().map(|heading| Heading::Written(key(heading))).collect();
+
+    let fold = |text: &str| text.trim().nfkc().flat_map(char::to_lowercase).collect::<String>();
+    for (source, target) in &options.heading_map {
+        let exact = written.iter().position(|heading| heading == source.trim());
+        let position = exact.or_else(|| written.iter().position(|heading| fold(heading) == fold(source)));
+        let position = position.ok_or_else(|| {
+            format!(
+                "The mapping names the heading {}, which the file does not have. Check its spelling.",
+                quoted(source)
+            )
+        })?;
+        headings[position] = if target.trim().is_empty() {
+            Heading::Ignored
+        } else {
+            let key = Key::new(target);
+            let (column, _) =
+                vocabulary.woocommerce.get(&key).or_else(|| vocabulary.prost.get(&key)).ok_or_else(|| {
+                    format!(
+                        "{} is not a standard heading. Use one of: {}.",
+                        quoted(target),
+                        super::standard_headings().join("; ")
+                    )
+                })?;
+            Heading::Mapped(key, column)
+        };
+    }
+    Ok(headings)
+}
+
+/// WooCommerce's type words stay English, so they identify its exports in any language.
+fn woocommerce_type_position(headings: &[Heading], first_row: Record<'_>, vocabulary: &Vocabulary) -> Option<usize> {
+    let holds_types = |&position: &usize| {
+        let Some(key) = headings[position].key() else { return false };
+        let is_candidate = match vocabulary.woocommerce.get(key) {
+            Some((column, _)) => column == Column::RowType,
+            None => position <= 1 && vocabulary.prost.get(key).is_none(),
+        };
+        is_candidate && woocommerce::is_type(first_row.text(position))
+    };
+    (0..headings.len()).find(holds_types)
+}
+
+fn detect_format(headings: &[Heading], type_position: Option<usize>, vocabulary: &Vocabulary) -> Format {
+    let keys = || headings.iter().filter_map(Heading::key);
+    let has = |patterns: &[&str]| keys().any(|key| patterns.contains(&key.pattern.as_str()));
+    let known = |format| keys().filter(|key| vocabulary.of(format).get(key).is_some()).count();
+    let beats_prost = |format| known(format) > known(Format::Prost);
+    let has_woocommerce =
+        |wanted| keys().any(|key| vocabulary.woocommerce.get(key).is_some_and(|(column, _)| column == wanted));
+    let is_woocommerce = || {
+        let has_own_price =
+            headings.iter().any(|heading| matches!(heading, Heading::Written(key) if key.pattern == "price"));
+        if type_position.is_some() {
+            return !has_own_price || has_woocommerce(Column::Price) || has_woocommerce(Column::Parent);
+        }
+        // "Regular price" is the usual target of a mapping, so it decides only if no column needs Prost's format.
+        let loses_nothing =
+            keys().all(|key| vocabulary.woocommerce.get(key).is_some() || vocabulary.prost.get(key).is_none());
+        (has_woocommerce(Column::Price) && loses_nothing) || (!has_own_price && beats_prost(Format::WooCommerce))
+    };
+
+    if has(&["producthandle", "producttitle"]) && beats_prost(Format::Medusa) {
+        Format::Medusa
+    } else if has(&["handle", "urlhandle", "title", "variantsku"]) && !has(&["name"]) && beats_prost(Format::Shopify) {
+        Format::Shopify
+    } else if beats_prost(Format::Vendure) || has(&["optiongroups", "optionvalues"]) {
+        Format::Vendure
+    } else if is_woocommerce() {
+        Format::WooCommerce
+    } else {
+        Format::Prost
+    }
+}
+
+/// The best-ranked position of each column, or two positions that rank the same.
+fn positions(meanings: &[Option<(Column, usize)>]) -> Result<HashMap<Column, usize>, (usize, usize)> {
+    let mut ranked: Vec<(usize, usize, Column)> = meanings
+        .iter()
+        .enumerate()
+        .filter_map(|(position, meaning)| meaning.map(|(column, rank)| (rank, position, column)))
+        .collect();
+    ranked.sort_by_key(|&(rank, position, _)| (rank, position));
+    let mut positions = HashMap::new();
+    for (rank, position, column) in ranked {
+        match positions.entry(column) {
+            Entry::Vacant(entry) => {
+                entry.insert(position);
+            }
+            Entry::Occupied(entry)
+                if meanings[*entry.get()] == meanings[position] && (rank == MAPPED || is_essential(column)) =>
+            {
+                return Err((*entry.get(), position));
+            }
+            Entry::Occupied(_) => {}
+        }
+    }
+    Ok(positions)
+}
+
+/// Whether choosing the wrong one of two columns would do harm. Of other repeated columns, such as those that plugins
+/// add, the first is used and the second is reported as unused.
+fn is_essential(column: Column) -> bool {
+    use Column::{Currency, Handle, Name, Price, SalePrice, Sku, Stock, StockCounted};
+    matches!(column, Sku | Handle | Name | Price | SalePrice | Currency | Stock | StockCounted)
+}
+
+/// Whether enough columns are known to create or update products.
+fn is_sufficient(
+    format: Format,
+    positions: &HashMap<Column, usize>,
+    unknown: usize,
+    type_position: Option<usize>,
+) -> bool {
+    let has = |column| positions.contains_key(&column);
+    let is_identified = has(Column::Sku) || (has(Column::Name) && has(Column::Price));
+    match format {
+        Format::Shopify | Format::Medusa => true,
+        Format::Vendure => is_identified,
+        Format::WooCommerce => {
+            let may_hide_price = unknown > 0 && (!has(Column::Name) || unknown > positions.len());
+            let hides_types = type_position.is_some() && !has(Column::RowType);
+            is_identified && !hides_types && (has(Column::Price) || !may_hide_price)
+        }
+        Format::Prost => {
+            is_identified
+                && (unknown == 0 || positions.keys().any(|column| !matches!(column, Column::Sku | Column::Id)))
+        }
+    }
+}
+
+fn unknown_format_message(unknown_headings: &[String]) -> String {
+    const LISTED: usize = 60;
+    let needs = "A product file needs the columns SKU, Name and Regular price, or SKU and the columns to update.";
+    if unknown_headings.is_empty() {
+        return format!("A column is missing. {needs}");
+    }
+    let listed: Vec<String> = unknown_headings.iter().take(LISTED).map(|heading| quoted(heading)).collect();
+    format!(
+        "These headings are not known: {}{}. {needs} Rename the headings, or map them to WooCommerce's English ones.",
+        listed.join(", "),
+        if unknown_headings.len() > LISTED { " and more" } else { "" }
+    )
+}

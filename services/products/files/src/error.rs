@@ -1,0 +1,92 @@
+//! Errors that make a whole file unreadable.
+
+use serde::{Deserialize, Serialize};
+
+use crate::limits;
+
+/// Why nothing in a file can be imported.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
+#[error("{message}")]
+pub struct ReadError {
+    /// Machine code.
+    pub code: ErrorCode,
+    /// English text that names the cause, the line and the fix.
+    pub message: String,
+    /// The line at fault, if there is one.
+    pub line: Option<u32>,
+    /// For [`ErrorCode::UnknownFormat`]: the headings that need a mapping.
+    pub unknown_headings: Vec<String>,
+    /// For errors about headings: all of the file's headings.
+    pub headings: Vec<String>,
+}
+
+impl ReadError {
+    pub(crate) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
+        ReadError { code, message: message.into(), line: None, unknown_headings: Vec::new(), headings: Vec::new() }
+    }
+
+    pub(crate) fn at(line: u32, code: ErrorCode, message: impl AsRef<str>) -> Self {
+        ReadError { line: Some(line), ..ReadError::new(code, format!("Line {line}: {}", message.as_ref())) }
+    }
+
+    /// `subject` starts the sentence, such as "The file is".
+    pub(crate) fn too_large(subject: &str) -> Self {
+        let megabytes = limits::FILE_BYTES / (1024 * 1024);
+        let message = format!("{subject} larger than the limit of {megabytes} MB. Split it into several files.");
+        ReadError::new(ErrorCode::FileTooLarge, message)
+    }
+
+    pub(crate) fn too_many_rows() -> Self {
+        let message = "The file has more rows than the limit of 1,000,000. Split it into several files.";
+        ReadError::new(ErrorCode::TooManyRows, message)
+    }
+
+    pub(crate) fn empty() -> Self {
+        let message = "The file has no product rows. It needs a row of headings and at least one row below it.";
+        ReadError::new(ErrorCode::EmptyFile, message)
+    }
+}
+
+/// Kind of a [`ReadError`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub enum ErrorCode {
+    /// The file, or its unpacked contents, exceed the size limit.
+    FileTooLarge,
+    /// The file exceeds the row limit.
+    TooManyRows,
+    /// The file has no product rows.
+    EmptyFile,
+    /// The file is neither text nor a readable xlsx workbook.
+    UnsupportedFile,
+    /// The encoding in the options is unknown, or does not fit the file.
+    InvalidEncoding,
+    /// A quoted cell is not closed properly.
+    InvalidQuotes,
+    /// The headings belong to no known format.
+    UnknownFormat,
+    /// Two columns have the same meaning.
+    DuplicateColumn,
+    /// The heading map names a heading that is not in the file, or not a standard heading.
+    InvalidMapping,
+    /// The file has prices, but none in the requested currency.
+    CurrencyNotInFile,
+}
+
+impl ErrorCode {
+    /// The code as it is serialised.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            ErrorCode::FileTooLarge => "FILE_TOO_LARGE",
+            ErrorCode::TooManyRows => "TOO_MANY_ROWS",
+            ErrorCode::EmptyFile => "EMPTY_FILE",
+            ErrorCode::UnsupportedFile => "UNSUPPORTED_FILE",
+            ErrorCode::InvalidEncoding => "INVALID_ENCODING",
+            ErrorCode::InvalidQuotes => "INVALID_QUOTES",
+            ErrorCode::UnknownFormat => "UNKNOWN_FORMAT",
+            ErrorCode::DuplicateColumn => "DUPLICATE_COLUMN",
+            ErrorCode::InvalidMapping => "INVALID_MAPPING",
+            ErrorCode::CurrencyNotInFile => "CURRENCY_NOT_IN_FILE",
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! Readers of the formats. Each groups rows into products and says what its cells mean.
+
+mod group;
+pub(crate) mod medusa;
+mod prost;
+mod shopify;
+mod vendure;
+pub(crate) mod woocommerce;
+
+use crate::columns::Column;
+use crate::sheet::Sheet;
+use crate::{Format, IssueCode, Product, ReadError, StockPolicy};
+
+/// The products in file order. Their slugs and SKUs are not unique yet.
+pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
+    let products = match sheet.layout.format {
+        Format::Shopify => shopify::read(sheet),
+        Format::WooCommerce => woocommerce::read(sheet),
+        Format::Vendure => vendure::read(sheet),
+        Format::Medusa => medusa::read(sheet)?,
+        Format::Prost => prost::read(sheet),
+    };
+    let mut variants = products.iter().flat_map(|product| &product.variants);
+    if !sheet.has(Column::Stock) && variants.any(|v| v.stock_policy == Some(StockPolicy::Tracked) && v.stock.is_none())
+    {
+        let message = "The file has no column of stock quantities, so new variants with tracked stock start sold out.";
+        sheet.report.notice(sheet.heading_line(), IssueCode::NoStockColumn, message);
+    }
+    Ok(products)
+}
+
+/// The policy that two optional flags give. `None` if the file has neither.
+fn stock_policy(is_tracked: Option<bool>, allows_backorders: Option<bool>) -> Option<StockPolicy> {
+    match (is_tracked, allows_backorders) {
+        (None, None) => None,
+        (Some(false), _) => Some(StockPolicy::Untracked),
+        (_, Some(true)) => Some(StockPolicy::Backorder),
+        _ => Some(StockPolicy::Tracked),
+    }
+}

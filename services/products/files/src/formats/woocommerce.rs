@@ -1,0 +1,184 @@
+//! WooCommerce: a simple row is a product with one variant, and a variable row is a product whose variants are the
+//! variation rows that name it as their parent.
+
+mod family;
+mod stock;
+
+use self::family::Family;
+pub(crate) use self::family::is_type;
+use crate::columns::Column;
+use crate::issue::Rejection;
+use crate::sheet::{Row, Sheet};
+use crate::values::description::{self, Descriptions};
+use crate::values::{self, images, list, price, quantity, text};
+use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, html, limits};
+
+/// What a variable row says about its variations.
+struct Parent {
+    draft: Option<bool>,
+    weight_grams: Field<u32>,
+    stock: stock::ParentStock,
+    attribute_names: Vec<String>,
+    /// Whether there are several variations and none has an attribute value.
+    uses_names: bool,
+}
+
+pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
+    let families = family::families(sheet);
+    report_descriptive_attributes(&families);
+    let read = |family| match family {
+        Family::Simple(row) => assemble::product(row, &[row], || Ok((product(row), ())), |row, ()| simple(row)),
+        Family::Variable(row, variations) => variable(row, &variations),
+        Family::Orphan(row) => {
+            assemble::product(row, &[row], || Ok((Product::default(), ())), |row, ()| variant(row, None))
+        }
+    };
+    families.into_iter().filter_map(read).collect()
+}
+
+fn report_descriptive_attributes(families: &[Family<'_>]) {
+    let first = families.iter().find_map(|family| match family {
+        Family::Simple(row) if super::group::has_option_value(*row) => Some(row),
+        _ => None,
+    });
+    if let Some(row) = first {
+        let message = "Attributes of simple products are not imported, here and in later rows. Only those of \
+                       variations become options.";
+        row.notice(IssueCode::ValueIgnored, message);
+    }
+}
+
+fn product(row: Row<'_>) -> Product {
+    let (description, description_html) = descriptions(row);
+    let addresses = images::split(row.get(Column::Images).unwrap_or_default()).map(|address| (row, address));
+    let brands = row.get(Column::Brand).map(|brands| list::items(brands).collect::<Vec<_>>().join(", "));
+    let brand = brands.and_then(|brands| text::line(row, &brands, limits::TEXT_CHARS));
+    let category_column = [Column::Categories, Column::Category].into_iter().find(|&column| row.sheet.has(column));
+    Product {
+        handle: text::handle(row),
+        name: text::short(row, Column::Name),
+        description,
+        description_html,
+        brand: if row.sheet.has(Column::Brand) { brand.into() } else { Field::Absent },
+        tags: list::tags_column(row),
+        categories: category_column.map(|column| list::categories(row, list::paths(row, column))),
+        images: row.sheet.has(Column::Images).then(|| images::gallery(row, addresses)).flatten(),
+        ..Product::default()
+    }
+}
+
+/// The short description, then the long one, as WooCommerce's product page shows them.
+fn descriptions(row: Row<'_>) -> Descriptions {
+    let [short, long] =
+        [Column::ShortDescription, Column::Description].map(|column| row.get(column).map(unescape_lines));
+    let text = match (short, long) {
+        (Some(short), Some(long)) if !long.starts_with(&short) => format!("{short}\n\n{long}"),
+        (_, Some(text)) | (Some(text), None) => text,
+        (None, None) => return description::from_html(row, row.field(Column::Description)),
+    };
+    if html::has_markup(&text) {
+        description::from_markup(row, &html::mark_line_breaks(&text))
+    } else {
+        description::from_html(row, Field::Value(&text))
+    }
+}
+
+/// The exporter writes LF as `\n` and `\n` as `\\n`. Of CRLF it leaves the CR, which has become a line break here.
+fn unescape_lines(text: &str) -> String {
+    let parts = text.split("\\\\n").map(|part| part.replace("\n\\n", "\n").replace("\\n", "\n"));
+    parts.collect::<Vec<_>>().join("\\n")
+}
+
+/// Published is 1 for public, 0 for private, -1 for draft and 2 for pending review.
+fn is_draft(row: Row<'_>) -> Option<bool> {
+    row.get(Column::Published).map(|published| values::parse_flag(published) != Some(true))
+}
+
+fn is_draft_product(row: Row<'_>) -> Option<bool> {
+    row.sheet.has(Column::Published).then(|| is_draft(row).unwrap_or(true))
+}
+
+fn simple(row: Row<'_>) -> Result<Variant, Rejection> {
+    // Without a type column, the row may update a variation, which must keep its options.
+    let options = row.sheet.has(Column::RowType).then(Vec::new);
+    Ok(Variant { options, draft: is_draft_product(row), ..variant(row, None)? })
+}
+
+fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
+    let read_parent = || {
+        let parent = Parent {
+            draft: is_draft_product(row),
+            weight_grams: quantity::weight(row),
+            stock: stock::ParentStock::read(row)?,
+            attribute_names: attributes(row, |_| None).into_iter().map(|attribute| attribute.name).collect(),
+            uses_names: variations.len() > 1 && !variations.iter().any(|&row| super::group::has_option_value(row)),
+        };
+        Ok((product(row), parent))
+    };
+    let mut sharing = Vec::new();
+    let mut product = assemble::product(row, variations, read_parent, |row, parent| {
+        let variant = variation(row, parent)?;
+        if parent.stock.is_shared_by(row) {
+            sharing.push(row.line());
+        }
+        Ok(variant)
+    })?;
+    stock::divide(row, &mut product.variants, &sharing);
+    if let Some(described) = variations.iter().find(|row| row.peek(Column::Description).is_some()) {
+        let message = "Descriptions of this product's variations are not imported. They share the product's.";
+        described.notice(IssueCode::ValueIgnored, message);
+    }
+    Some(product)
+}
+
+fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
+    let variant = variant(row, Some(&parent.stock))?;
+    let options = if parent.uses_names {
+        let value = text::short(row, Column::Name).or_else(|| text::short(row, Column::Sku));
+        vec![OptionValue { name: "Variant".to_owned(), value: value.unwrap_or_else(|| "Variant".to_owned()) }]
+    } else {
+        let mut options = attributes(row, |column| row.get(column));
+        let names = &parent.attribute_names;
+        options.sort_by_key(|option| names.iter().position(|name| *name == option.name).unwrap_or(names.len()));
+        options
+    };
+    let image = match row.field(Column::Images) {
+        Field::Value(addresses) => images::split(addresses).next().into(),
+        blank => blank.map(str::to_owned),
+    };
+    Ok(Variant {
+        options: Some(options),
+        draft: parent.draft.map(|draft| draft || variant.draft == Some(true)),
+        weight_grams: if variant.weight_grams == Field::Empty { parent.weight_grams } else { variant.weight_grams },
+        image: images::single(row, image),
+        ..variant
+    })
+}
+
+/// The row's named attributes, with the values that `value` reads.
+fn attributes<'a>(row: Row<'a>, value: impl Fn(Column) -> Option<&'a str>) -> Vec<OptionValue> {
+    let attribute = |&number| {
+        let name = text::short(row, Column::OptionName(number))?;
+        let value = value(Column::OptionValue(number)).map(list::unescape).unwrap_or_default();
+        Some(OptionValue { name, value: text::line(row, &value, limits::TEXT_CHARS).unwrap_or_default() })
+    };
+    row.sheet.numbers.iter().filter_map(attribute).collect()
+}
+
+/// The cells that simple and variation rows have in common.
+fn variant(row: Row<'_>, parent_stock: Option<&stock::ParentStock>) -> Result<Variant, Rejection> {
+    let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
+    let (stock, stock_policy) = stock::read(row, parent_stock)?;
+    Ok(Variant {
+        sku: text::sku(row)?,
+        price,
+        compare_at_price,
+        stock,
+        stock_policy,
+        draft: is_draft(row),
+        weight_grams: quantity::weight(row),
+        barcode: text::barcode(row, Column::Barcode),
+        net_content: quantity::net_content(row),
+        ..Variant::default()
+    })
+}

@@ -1,0 +1,237 @@
+//! HTML descriptions: sanitising, and conversion to plain text.
+
+use std::borrow::Cow;
+use std::collections::{HashMap, HashSet};
+use std::sync::LazyLock;
+
+use ammonia::Builder;
+
+/// Allowed elements that start a new line.
+const BLOCKS: [&str; 25] = [
+    "p",
+    "div",
+    "blockquote",
+    "pre",
+    "hr",
+    "h1",
+    "h2",
+    "h3",
+    "h4",
+    "h5",
+    "h6",
+    "ul",
+    "ol",
+    "li",
+    "dl",
+    "dt",
+    "dd",
+    "table",
+    "caption",
+    "thead",
+    "tbody",
+    "tfoot",
+    "tr",
+    "figure",
+    "figcaption",
+];
+/// The other allowed elements.
+const INLINE: [&str; 18] = [
+    "a", "b", "strong", "i", "em", "u", "s", "del", "ins", "sub", "sup", "small", "mark", "code", "br", "img", "td",
+    "th",
+];
+/// Elements that are removed together with their contents.
+const REMOVED: [&str; 11] =
+    ["script", "style", "iframe", "noscript", "noembed", "noframes", "object", "template", "title", "svg", "select"];
+/// Blocks that become a `div`, so that their texts do not run together.
+const SECTIONS: [&str; 9] =
+    ["section", "article", "header", "footer", "aside", "details", "summary", "center", "address"];
+/// Common elements of which only the contents are kept.
+const UNWRAPPED: [&str; 7] = ["span", "font", "meta", "html", "body", "video", "link"];
+
+/// Removing an element can leave markup that parses differently, so cleaning is repeated until nothing changes.
+const PASSES: usize = 8;
+
+static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
+    let attributes = [
+        ("a", &["href", "title"][..]),
+        ("img", &["src", "alt", "width", "height"]),
+        ("ol", &["start"]),
+        ("td", &["colspan", "rowspan"]),
+        ("th", &["colspan", "rowspan", "scope"]),
+    ];
+    let mut builder = Builder::empty();
+    builder
+        .tags(BLOCKS.into_iter().chain(INLINE).chain(SECTIONS).collect())
+        .clean_content_tags(HashSet::from(REMOVED))
+        .generic_attributes(HashSet::new())
+        .tag_attributes(HashMap::from(attributes.map(|(tag, names)| (tag, names.iter().copied().collect()))))
+        .url_schemes(HashSet::from(["https", "http", "mailto", "tel"]))
+        .link_rel(Some("noopener noreferrer nofollow"))
+        .attribute_filter(|_, attribute, value| {
+            (attribute != "src" || value.starts_with("https://")).then_some(Cow::Borrowed(value))
+        });
+    builder
+});
+
+/// Removes everything but formatting, lists, tables, headings, links and https images. `h1` becomes `h2`, because the
+/// product's name is the page's heading. Sanitising the result again does not change it.
+pub fn sanitize(html: &str) -> String {
+    let mut current = Cow::Borrowed(html);
+    for _ in 0..PASSES {
+        let clean = rewrite(&SANITIZER.clean(&current).to_string());
+        if clean == current {
+            break;
+        }
+        current = Cow::Owned(clean);
+    }
+    current.into_owned()
+}
+
+/// The text of an HTML fragment, with entities decoded and blocks on lines of their own.
+pub fn to_text(html: &str) -> String {
+    text_of_sanitized(&SANITIZER.clean(html).to_string())
+}
+
+/// Makes the changes that ammonia has no settings for.
+fn rewrite(clean: &str) -> String {
+    let mut html = String::with_capacity(clean.len());
+    for token in tokens(clean) {
+        match token {
+            Token::Tag { name: "img", source } if !source.contains(" src=\"") => {}
+            Token::Tag { name: "h1", source } => html.push_str(&source.replace("h1", "h2")),
+            Token::Tag { name, source } if SECTIONS.contains(&name) => html.push_str(&source.replace(name, "div")),
+            Token::Tag { source, .. } => html.push_str(source),
+            Token::Text(text) => {
+                // A parser drops one line break after `<pre>`, and would drop another with every pass.
+                let text = if html.ends_with("<pre>") { text.trim_start_matches('\n') } else { text };
+                html.extend(text.chars().filter(|&c| !c.is_control() || c == '\n' || c == '\t'));
+            }
+        }
+    }
+    html.trim().to_owned()
+}
+
+pub(crate) fn text_of_sanitized(clean: &str) -> String {
+    let mut text = String::with_capacity(clean.len());
+    let mut is_preformatted = false;
+    // White space is written only when more text follows.
+    let (mut line_breaks, mut has_space) = (0, false);
+    for token in tokens(clean) {
+        match token {
+            Token::Tag { name: "br", .. } => line_breaks += 1,
+            Token::Tag { name: "td" | "th", .. } => has_space = true,
+            Token::Tag { name, source } if is_block(name) => {
+                line_breaks = line_breaks.max(1);
+                if name == "pre" {
+                    is_preformatted = source == "<pre>";
+                }
+            }
+            Token::Tag { .. } => {}
+            Token::Text(escaped) => {
+                for c in unescape(escaped).chars() {
+                    if c == '\n' && is_preformatted {
+                        line_breaks += 1;
+                    } else if c.is_whitespace() || c.is_control() {
+                        has_space = true;
+                    } else {
+                        if !text.is_empty() && line_breaks > 0 {
+                            text.push_str(if line_breaks == 1 { "\n" } else { "\n\n" });
+                        } else if !text.is_empty() && has_space {
+                            text.push(' ');
+                        }
+                        (line_breaks, has_space) = (0, false);
+                        text.push(c);
+                    }
+                }
+            }
+        }
+    }
+    text
+}
+
+/// Whether a text has an HTML tag. `a < b` and `<info@example.com>` are not tags.
+pub(crate) fn has_markup(text: &str) -> bool {
+    let before_last_end = text.rfind('>').map_or("", |position| &text[..=position]);
+    before_last_end.split('<').skip(1).any(|tag| {
+        let name = tag_name(tag).to_ascii_lowercase();
+        let lists: [&[&str]; 5] = [&BLOCKS, &INLINE, &REMOVED, &SECTIONS, &UNWRAPPED];
+        tag.starts_with("!--") || lists.iter().any(|list| list.contains(&name.as_str()))
+    })
+}
+
+/// Decodes the entities in a text that has no tags.
+pub(crate) fn decode_entities(text: &str) -> Cow<'_, str> {
+    if !text.contains('&') || !text.contains(';') {
+        return text.into();
+    }
+    let decoded = unescape(&SANITIZER.clean(&text.replace('<', "&lt;")).to_string()).into_owned();
+    decoded.replace(|c: char| c.is_control() && c != '\n' && c != '\t', "").into()
+}
+
+/// Turns the line breaks between inline content into `<br>`, as WordPress does when it shows a text.
+pub(crate) fn mark_line_breaks(html: &str) -> String {
+    let breaks_line = |tag: &str| {
+        let name = tag_name(tag).to_ascii_lowercase();
+        is_block(&name) || ["br", "td", "th"].contains(&name.as_str())
+    };
+    let mut marked = String::with_capacity(html.len());
+    let (mut is_inline, mut is_in_tag, mut blank_lines) = (false, false, 0);
+    for line in html.split('\n').map(str::trim) {
+        if line.is_empty() {
+            blank_lines += 1;
+            continue;
+        }
+        if is_inline && !is_in_tag && !line.strip_prefix('<').is_some_and(breaks_line) {
+            marked.push_str(if blank_lines == 0 { "<br>" } else { "<br><br>" });
+        }
+        marked.push('\n');
+        marked.push_str(line);
+        let last_tag = line.rsplit_once('<').map(|(_, tag)| tag);
+        is_in_tag = !last_tag.unwrap_or(line).contains('>') && last_tag.map_or(is_in_tag, |tag| !tag.starts_with(' '));
+        is_inline = !(line.ends_with('>') && last_tag.is_some_and(|tag| breaks_line(tag) || tag.ends_with("-->")));
+        blank_lines = 0;
+    }
+    marked
+}
+
+fn is_block(name: &str) -> bool {
+    BLOCKS.contains(&name) || SECTIONS.contains(&name)
+}
+
+/// The element's name, given the text after `<`.
+fn tag_name(tag: &str) -> &str {
+    tag.strip_prefix('/').unwrap_or(tag).split([' ', '\n', '\t', '/', '>']).next().unwrap_or_default()
+}
+
+/// Reverses the only escapes that ammonia writes in text.
+fn unescape(text: &str) -> Cow<'_, str> {
+    if !text.contains('&') {
+        return text.into();
+    }
+    text.replace("&lt;", "<").replace("&gt;", ">").replace("&nbsp;", " ").replace("&amp;", "&").into()
+}
+
+enum Token<'a> {
+    Tag { name: &'a str, source: &'a str },
+    Text(&'a str),
+}
+
+/// Splits ammonia's output, in which `<` in text is escaped and attributes are in double quotes.
+fn tokens(mut clean: &str) -> impl Iterator<Item = Token<'_>> {
+    std::iter::from_fn(move || {
+        let is_tag = clean.starts_with('<');
+        let mut is_quoted = false;
+        let ends_tag = |c: char| {
+            is_quoted ^= c == '"';
+            c == '>' && !is_quoted
+        };
+        let end = if is_tag { clean.find(ends_tag).map(|position| position + 1) } else { clean.find('<') };
+        let source;
+        (source, clean) = clean.split_at(end.unwrap_or(clean.len()));
+        match source {
+            "" => None,
+            _ if is_tag => Some(Token::Tag { name: tag_name(&source[1..]), source }),
+            _ => Some(Token::Text(source)),
+        }
+    })
+}

@@ -1,0 +1,57 @@
+//! Product files: reads the exports of Shopify, WooCommerce, Vendure, Medusa and Prost into one model, and writes
+//! Prost's own export. No database, network or async code. `docs/import-formats.md` describes the formats.
+//!
+//! Reading has four stages: `table` turns bytes into cells, `columns` gives the cells their meaning, a module in
+//! `formats` turns rows into products with the parsers in `values`, and `assemble` enforces the rules that span rows.
+
+mod assemble;
+mod columns;
+mod error;
+mod formats;
+pub mod html;
+mod issue;
+pub mod limits;
+mod model;
+mod options;
+mod sheet;
+pub mod slug;
+mod table;
+mod values;
+mod write;
+
+pub use columns::standard_headings;
+pub use error::{ErrorCode, ReadError};
+pub use issue::{Issue, IssueCode, Severity};
+pub use model::{
+    Catalogue, CategoryPath, Field, Format, NetContent, OptionValue, Product, StockPolicy, Unit, UnknownUnit, Variant,
+};
+pub use options::{DecimalSeparator, ReadOptions};
+pub use write::Writer;
+
+/// Reads a CSV or xlsx file. This can take seconds, so call it from a blocking thread.
+pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError> {
+    if bytes.len() > limits::FILE_BYTES {
+        return Err(ReadError::too_large("The file is"));
+    }
+    let report = issue::Report::default();
+    let mut catalogue = read_rows(bytes, options, &report)?;
+    assemble::make_unique(&mut catalogue.products, &report);
+    Ok(Catalogue { issues: report.into_issues(), ..catalogue })
+}
+
+/// The stages that need the table, which is freed afterwards.
+fn read_rows(bytes: &[u8], options: &ReadOptions, report: &issue::Report) -> Result<Catalogue, ReadError> {
+    let vocabulary = columns::Vocabulary::new(options);
+    let table = table::Table::read(bytes, options, &vocabulary, report)?;
+    let sheet = sheet::Sheet::new(&table, &vocabulary, options, report)?;
+    let products = formats::read(&sheet)?;
+    Ok(Catalogue {
+        format: sheet.layout.format,
+        encoding: table.encoding.to_owned(),
+        rows: sheet.row_count,
+        unused_columns: sheet.unused_columns(),
+        headings: sheet.layout.headings,
+        products,
+        issues: Vec::new(),
+    })
+}

@@ -1,0 +1,40 @@
+//! Limits of a file and of the values in it. Lengths count characters.
+
+/// Size of a file, and of an xlsx file's unpacked contents (200 MB).
+pub const FILE_BYTES: usize = 200 * 1024 * 1024;
+/// Rows below the headings.
+pub const ROWS: u32 = 1_000_000;
+/// Columns in a row. The same as Excel's limit.
+pub const COLUMNS: usize = 16_384;
+/// Length of a name, slug, SKU, brand, tag, barcode, supplier id, option name or option value.
+pub const TEXT_CHARS: usize = 255;
+/// Length of a plain description.
+pub const DESCRIPTION_CHARS: usize = 50_000;
+/// Length of a sanitised HTML description.
+pub const DESCRIPTION_HTML_CHARS: usize = 100_000;
+/// Tags per product.
+pub const TAGS: usize = 250;
+/// Categories per product.
+pub const CATEGORIES: usize = 50;
+/// Names in a category path.
+pub const CATEGORY_DEPTH: usize = 10;
+/// Length of a category name.
+pub const CATEGORY_NAME_CHARS: usize = 100;
+/// Images per product.
+pub const IMAGES: usize = 250;
+/// Length of an image URL or path.
+pub const IMAGE_CHARS: usize = 2048;
+/// Variants per product.
+pub const VARIANTS: usize = 2048;
+/// Options per product.
+pub const OPTIONS: usize = 3;
+/// Highest price, in minor units.
+pub const PRICE_MINOR: i64 = 10_000_000_000;
+/// Highest stock.
+pub const STOCK: u32 = 1_000_000_000;
+/// Highest weight.
+pub const WEIGHT_GRAMS: u32 = 1_000_000_000;
+/// Highest amount of a net content.
+pub const NET_CONTENT: u32 = 1_000_000;
+/// Decimal places of a net content.
+pub const NET_CONTENT_DECIMALS: u32 = 3;

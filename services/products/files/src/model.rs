@@ -1,0 +1,299 @@
+//! Catalogue model that every file format is read into.
+//!
+//! `None` and [`Field::Absent`] mean that the file does not say, so a re-import keeps the shop's value. An empty list
+//! and [`Field::Empty`] clear it. Everything that [`read`](crate::read) returns is within the [`limits`](crate::limits).
+
+use std::fmt;
+use std::str::FromStr;
+
+use events::{Currency, Money};
+use rust_decimal::Decimal;
+use serde::{Deserialize, Serialize};
+
+use crate::Issue;
+
+/// The contents of a product file.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Catalogue {
+    /// The format that the headings belong to.
+    pub format: Format,
+    /// Name of the text encoding, such as `UTF-8` or `windows-1250`. `UTF-8` for xlsx.
+    pub encoding: String,
+    /// Number of non-empty rows below the headings.
+    pub rows: u32,
+    /// All headings, as written.
+    pub headings: Vec<String>,
+    /// Headings of the columns that have data and are not imported.
+    pub unused_columns: Vec<String>,
+    /// Products in file order, without skipped and refused rows.
+    pub products: Vec<Product>,
+    /// Notices, skipped rows and refused rows, ordered by line.
+    pub issues: Vec<Issue>,
+}
+
+/// The shop software whose columns a file has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Format {
+    /// Shopify's product CSV, with either set of headings.
+    Shopify,
+    /// WooCommerce's product export.
+    WooCommerce,
+    /// Vendure's import format.
+    Vendure,
+    /// Medusa's export, in either template.
+    Medusa,
+    /// Prost's own export, or a hand-made list with similar headings.
+    Prost,
+}
+
+impl Format {
+    /// The name to show to a merchant.
+    pub fn name(self) -> &'static str {
+        match self {
+            Format::Shopify => "Shopify",
+            Format::WooCommerce => "WooCommerce",
+            Format::Vendure => "Vendure",
+            Format::Medusa => "Medusa",
+            Format::Prost => "Prost",
+        }
+    }
+}
+
+impl fmt::Display for Format {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+/// A value that a file can leave out, clear or set.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Field<T> {
+    /// The file does not say: keep the shop's value.
+    #[default]
+    Absent,
+    /// The cell is empty: clear the shop's value.
+    Empty,
+    /// Set this value.
+    Value(T),
+}
+
+impl<T> Field<T> {
+    /// The value, if the file sets one.
+    pub fn value(&self) -> Option<&T> {
+        match self {
+            Field::Value(value) => Some(value),
+            Field::Absent | Field::Empty => None,
+        }
+    }
+
+    /// Whether the file does not say.
+    pub fn is_absent(&self) -> bool {
+        matches!(self, Field::Absent)
+    }
+
+    /// The value after the import, given the shop's current one.
+    pub fn apply(self, current: Option<T>) -> Option<T> {
+        match self {
+            Field::Absent => current,
+            Field::Empty => None,
+            Field::Value(value) => Some(value),
+        }
+    }
+
+    /// Converts the value.
+    pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Field<U> {
+        match self {
+            Field::Absent => Field::Absent,
+            Field::Empty => Field::Empty,
+            Field::Value(value) => Field::Value(convert(value)),
+        }
+    }
+}
+
+/// `None` becomes [`Field::Empty`].
+impl<T> From<Option<T>> for Field<T> {
+    fn from(value: Option<T>) -> Self {
+        value.map_or(Field::Empty, Field::Value)
+    }
+}
+
+/// Category names from the top level down, such as `["Clothing", "Hats"]`. Never empty.
+pub type CategoryPath = Vec<String>;
+
+/// A product with its variants. A row that only updates a SKU is a product with one variant and no name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Product {
+    /// Line of the product's first row, counted from 1 as in a text editor.
+    pub line: u32,
+    /// URL slug, unique in the file. See [`slug::is_valid`](crate::slug::is_valid).
+    pub handle: Option<String>,
+    /// Never empty. A new product needs one.
+    pub name: Option<String>,
+    /// Plain text.
+    pub description: Field<String>,
+    /// Sanitised HTML. `Empty` if the file has a description without markup.
+    pub description_html: Field<String>,
+    /// Brand or vendor.
+    pub brand: Field<String>,
+    /// Tags, without duplicates.
+    pub tags: Option<Vec<String>>,
+    /// Categories, without duplicates. The first is the main one.
+    pub categories: Option<Vec<CategoryPath>>,
+    /// https URLs, or local paths that start with one slash, without duplicates.
+    pub images: Option<Vec<String>>,
+    /// At least one.
+    pub variants: Vec<Variant>,
+}
+
+/// One item that can be bought.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Variant {
+    /// Line on which the variant's row starts.
+    pub line: u32,
+    /// Up to three. All variants of a product have the same names in the same order, and different values.
+    pub options: Option<Vec<OptionValue>>,
+    /// Unique in the file (case-sensitive).
+    pub sku: String,
+    /// Whether `sku` was generated, because the file's was missing or repeated.
+    pub sku_generated: bool,
+    /// The price charged. A new variant needs one.
+    pub price: Option<Money>,
+    /// The struck-out price. Higher than `price` if the file has both.
+    pub compare_at_price: Field<Money>,
+    /// The currency that the file names. If `None`, the amounts are in the default currency, and an existing variant
+    /// keeps its own currency. Prost's format can name a currency without a price, which keeps the amount.
+    pub currency: Option<Currency>,
+    /// Stock that a new variant starts with. With `stock_counted`, the stock that the shop is expected to have.
+    pub stock: Option<u32>,
+    /// Prost's format only: the result of a stock-take, which also replaces the stock of an existing variant. For an
+    /// existing variant, refuse it if `stock` is missing, or if the shop's stock equals neither `stock` nor this.
+    pub stock_counted: Option<u32>,
+    /// How stock is counted.
+    pub stock_policy: Option<StockPolicy>,
+    /// Whether the variant is hidden from shoppers. All variants of a draft product are drafts.
+    pub draft: Option<bool>,
+    /// Shipping weight.
+    pub weight_grams: Field<u32>,
+    /// GTIN or other barcode, as written.
+    pub barcode: Field<String>,
+    /// The variant's own image, which need not be among the product's.
+    pub image: Field<String>,
+    /// Net content, for the unit price.
+    pub net_content: Field<NetContent>,
+    /// The supplier's id, as written.
+    pub supplier_id: Field<String>,
+    /// Prost's format only: the variant's id in the exporting shop, as written. It is a precondition: the id must
+    /// belong to the variant that has this SKU.
+    pub id: Option<String>,
+    /// Prost's format only: the exported version. It is a precondition for every change except `stock_counted`.
+    pub version: Option<i64>,
+}
+
+/// A variant's value for one option, such as Size: L.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct OptionValue {
+    /// Never empty.
+    pub name: String,
+    /// Never empty.
+    pub value: String,
+}
+
+/// How a variant's stock is counted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum StockPolicy {
+    /// Sold while there is stock.
+    Tracked,
+    /// Sold without counting.
+    Untracked,
+    /// Counted, and also sold when out of stock.
+    Backorder,
+}
+
+impl StockPolicy {
+    /// The word in Prost's files.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            StockPolicy::Tracked => "tracked",
+            StockPolicy::Untracked => "untracked",
+            StockPolicy::Backorder => "backorder",
+        }
+    }
+}
+
+/// How much a variant contains, such as 0.75 l.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NetContent {
+    /// Positive.
+    #[serde(with = "decimal_text")]
+    pub amount: Decimal,
+    /// Unit of `amount`.
+    pub unit: Unit,
+}
+
+/// Unit of a net content.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Unit {
+    /// Gram.
+    G,
+    /// Kilogram.
+    Kg,
+    /// Millilitre.
+    Ml,
+    /// Litre.
+    L,
+    /// Metre.
+    M,
+    /// Square metre.
+    M2,
+    /// Piece.
+    Item,
+}
+
+impl Unit {
+    /// Every unit.
+    pub const ALL: [Unit; 7] = [Unit::G, Unit::Kg, Unit::Ml, Unit::L, Unit::M, Unit::M2, Unit::Item];
+
+    /// The word in Prost's files.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Unit::G => "g",
+            Unit::Kg => "kg",
+            Unit::Ml => "ml",
+            Unit::L => "l",
+            Unit::M => "m",
+            Unit::M2 => "m2",
+            Unit::Item => "item",
+        }
+    }
+}
+
+/// A word that is not a [`Unit`].
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("\"{0}\" is not a unit; use g, kg, ml, l, m, m2 or item")]
+pub struct UnknownUnit(String);
+
+impl FromStr for Unit {
+    type Err = UnknownUnit;
+
+    fn from_str(word: &str) -> Result<Self, UnknownUnit> {
+        let known = Unit::ALL.into_iter().find(|unit| unit.as_str().eq_ignore_ascii_case(word));
+        known.ok_or_else(|| UnknownUnit(word.to_owned()))
+    }
+}
+
+mod decimal_text {
+    use rust_decimal::Decimal;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    pub fn serialize<S: Serializer>(amount: &Decimal, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(amount)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Decimal, D::Error> {
+        String::deserialize(deserializer)?.parse().map_err(serde::de::Error::custom)
+    }
+}

@@ -1,0 +1,58 @@
+//! Options for reading a file.
+
+use chrono::NaiveDate;
+use events::Currency;
+use serde::{Deserialize, Serialize};
+
+/// What a file cannot say about itself.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ReadOptions {
+    /// Currency of prices for which the file names none. Also selects Medusa's price column.
+    pub currency: Currency,
+    /// Decides which of WooCommerce's sale prices apply.
+    pub today: NaiveDate,
+    /// Pairs of a heading in the file and one of the [`standard_headings`](crate::standard_headings). An empty
+    /// standard heading ignores the column.
+    pub heading_map: Vec<(String, String)>,
+    /// Encoding label such as `windows-1250` or `macintosh`. Detected by default. A byte order mark overrides it.
+    pub encoding: Option<String>,
+    /// Decides numbers that can be read in two ways, such as 1.299. By default the other numbers in the column do.
+    pub decimal_separator: Option<DecimalSeparator>,
+    /// Names of the shop's top-level categories. A cell in Prost's `category` column that equals one of them is that
+    /// category even if it contains `>`, as in files from before categories could be nested.
+    pub category_names: Vec<String>,
+}
+
+impl ReadOptions {
+    /// Options that detect everything else.
+    pub fn new(currency: Currency, today: NaiveDate) -> Self {
+        ReadOptions {
+            currency,
+            today,
+            heading_map: Vec::new(),
+            encoding: None,
+            decimal_separator: None,
+            category_names: Vec::new(),
+        }
+    }
+}
+
+/// The sign between a number's whole part and its fraction.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DecimalSeparator {
+    /// 1,299.50
+    Point,
+    /// 1.299,50
+    Comma,
+}
+
+impl DecimalSeparator {
+    /// `.` or `,`.
+    pub fn as_char(self) -> char {
+        match self {
+            DecimalSeparator::Point => '.',
+            DecimalSeparator::Comma => ',',
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Product rows of a table, with cells addressed by their meaning.
+
+use std::cell::Cell as Flag;
+use std::collections::{BTreeSet, HashMap};
+
+use crate::columns::{Column, Layout, Vocabulary};
+use crate::issue::{Rejection, Report};
+use crate::table::{Cell, CellKind, Record, Table};
+use crate::values::number;
+use crate::{DecimalSeparator, Field, Format, IssueCode, ReadError, ReadOptions, limits};
+
+pub(crate) struct Sheet<'a> {
+    pub layout: Layout,
+    pub options: &'a ReadOptions,
+    pub report: &'a Report,
+    pub table: &'a Table,
+    /// Includes repeated headings and totals, which `records` does not.
+    pub row_count: u32,
+    /// The numbers in the headings of repeating columns, ascending.
+    pub numbers: Vec<u16>,
+    heading_row: Record<'a>,
+    records: Vec<Record<'a>>,
+    /// The widest that a row of Prost's format may be.
+    max_width: usize,
+    decimal_separators: HashMap<Column, DecimalSeparator>,
+    /// By position: whether a value of the column has been read.
+    used: Vec<Flag<bool>>,
+}
+
+impl<'a> Sheet<'a> {
+    pub fn new(
+        table: &'a Table,
+        vocabulary: &Vocabulary,
+        options: &'a ReadOptions,
+        report: &'a Report,
+    ) -> Result<Self, ReadError> {
+        let (heading_index, _) = table.heading_row(vocabulary).ok_or_else(ReadError::empty)?;
+        let mut below = table.records().skip(heading_index);
+        let heading_row = below.next().ok_or_else(ReadError::empty)?;
+        let mut records: Vec<Record<'a>> = below.collect();
+        if records.len() > limits::ROWS as usize {
+            return Err(ReadError::too_many_rows());
+        }
+        let first_row = *records.first().ok_or_else(ReadError::empty)?;
+        let layout = Layout::new(heading_row, first_row, vocabulary, options)?;
+        if heading_index > 0 {
+            report.notice(heading_row.line(), IssueCode::RowsIgnored, "The rows above these headings are not read.");
+        }
+        let row_count = records.len() as u32;
+        remove_other_rows(&mut records, heading_row, report);
+
+        let numbers: BTreeSet<u16> = layout.positions.keys().filter_map(|column| column.number()).collect();
+        Ok(Sheet {
+            options,
+            report,
+            table,
+            row_count,
+            numbers: numbers.into_iter().collect(),
+            heading_row,
+            // Some programs end every row but the headings with a separator.
+            max_width: records.iter().map(|record| record.width()).min().unwrap_or(0).max(heading_row.width()),
+            decimal_separators: decimal_separators(&layout, &records),
+            used: vec![Flag::new(false); layout.headings.len()],
+            records,
+            layout,
+        })
+    }
+
+    pub fn rows(&self) -> impl Iterator<Item = Row<'_>> {
+        self.records.iter().map(|&record| Row { sheet: self, record })
+    }
+
+    pub fn has(&self, column: Column) -> bool {
+        self.layout.positions.contains_key(&column)
+    }
+
+    /// Whether the file has any of a repeating column.
+    pub fn has_numbered(&self, column: fn(u16) -> Column) -> bool {
+        self.numbers.iter().any(|&number| self.has(column(number)))
+    }
+
+    pub fn heading_line(&self) -> u32 {
+        self.heading_row.line()
+    }
+
+    /// The separator that the options or the file's unambiguous numbers show for a column.
+    pub fn decimal_separator(&self, column: Column) -> Option<DecimalSeparator> {
+        self.options.decimal_separator.or_else(|| self.decimal_separators.get(&column).copied())
+    }
+
+    /// Whether any row has a value at a position.
+    pub fn has_data(&self, position: usize) -> bool {
+        self.records.iter().any(|record| record.cell(position).is_some())
+    }
+
+    /// Columns with data of which no value was read. A known column does not count if only rejected rows fill it.
+    pub fn unused_columns(&self) -> Vec<String> {
+        let rejected = self.report.rejected_lines();
+        let mut is_known = vec![false; limits::COLUMNS];
+        self.layout.positions.values().for_each(|&position| is_known[position] = true);
+        let mut is_unused = vec![false; limits::COLUMNS];
+        for record in &self.records {
+            let is_rejected = rejected.contains(&record.line());
+            for Cell { column, .. } in record.cells() {
+                let is_excused = is_rejected && (is_known[column] || column >= self.used.len());
+                is_unused[column] |= !is_excused && !self.used.get(column).is_some_and(Flag::get);
+            }
+        }
+        (0..limits::COLUMNS).filter(|&position| is_unused[position]).map(|at| self.layout.label(at)).collect()
+    }
+}
+
+/// Removes repeated headings, as in concatenated files, and a row of totals at the end.
+fn remove_other_rows(records: &mut Vec<Record<'_>>, heading_row: Record<'_>, report: &Report) {
+    let skip =
+        |record: Record<'_>, message| report.reject(record.line(), Rejection::skipped(IssueCode::RowsIgnored, message));
+    records.retain(|&record| {
+        let is_repeat = record.cells().map(|cell| cell.text).eq(heading_row.cells().map(|cell| cell.text));
+        if is_repeat {
+            skip(record, "The row repeats the headings.");
+        }
+        !is_repeat
+    });
+    let is_totals = |record: &mut Record<'_>| {
+        let mut cells = record.cells().map(|cell| cell.text);
+        let label = cells.next().unwrap_or_default().trim_end_matches(':');
+        ["Total", "Totals", "Sum", "Summe", "Gesamt"].contains(&label)
+            && !cells.any(|text| text.contains(char::is_alphabetic))
+    };
+    if let Some(record) = records.pop_if(is_totals) {
+        skip(record, "The row holds totals.");
+    }
+}
+
+/// Decides per column. A column that has no telling number follows the prices.
+fn decimal_separators(layout: &Layout, records: &[Record<'_>]) -> HashMap<Column, DecimalSeparator> {
+    let shown_at = |position: usize| {
+        let cells = records.iter().filter_map(|record| record.cell(position));
+        let texts = cells.filter(|cell| cell.kind == CellKind::Text).map(|cell| cell.text);
+        let mut shown = Vec::new();
+        for separator in texts.filter_map(number::shown_separator) {
+            if !shown.contains(&separator) {
+                shown.push(separator);
+            }
+        }
+        shown
+    };
+    let numeric = layout.positions.iter().filter(|(column, _)| column.holds_numbers());
+    let shown: Vec<_> = numeric.map(|(&column, &position)| (column, shown_at(position))).collect();
+    let in_prices: Vec<DecimalSeparator> =
+        shown.iter().filter(|(column, _)| column.holds_prices()).flat_map(|(_, shown)| shown.clone()).collect();
+    let unanimous =
+        |shown: &[DecimalSeparator]| shown.first().copied().filter(|first| shown.iter().all(|s| s == first));
+    shown
+        .iter()
+        .filter_map(|(column, shown)| Some((*column, unanimous(if shown.is_empty() { &in_prices } else { shown })?)))
+        .collect()
+}
+
+/// A product row.
+#[derive(Clone, Copy)]
+pub(crate) struct Row<'a> {
+    pub sheet: &'a Sheet<'a>,
+    record: Record<'a>,
+}
+
+impl<'a> Row<'a> {
+    pub fn line(self) -> u32 {
+        self.record.line()
+    }
+
+    /// A non-empty cell. Reading it marks its column as used.
+    pub fn cell(self, column: Column) -> Option<Cell<'a>> {
+        let cell = self.record.cell(*self.sheet.layout.positions.get(&column)?)?;
+        self.sheet.used[cell.column].set(true);
+        Some(cell)
+    }
+
+    /// The text of a non-empty cell.
+    pub fn get(self, column: Column) -> Option<&'a str> {
+        self.cell(column).map(|cell| cell.text)
+    }
+
+    /// Like [`get`](Self::get), but the column does not count as used.
+    pub fn peek(self, column: Column) -> Option<&'a str> {
+        self.record.cell(*self.sheet.layout.positions.get(&column)?).map(|cell| cell.text)
+    }
+
+    /// Tells a missing column from an empty cell.
+    pub fn field(self, column: Column) -> Field<&'a str> {
+        if self.sheet.has(column) { self.get(column).into() } else { Field::Absent }
+    }
+
+    /// The column's heading as the file has it, for messages.
+    pub fn heading(self, column: Column) -> String {
+        self.sheet.layout.positions.get(&column).map(|&position| self.sheet.layout.label(position)).unwrap_or_default()
+    }
+
+    pub fn notice(self, code: IssueCode, message: impl Into<String>) {
+        self.sheet.report.notice(self.line(), code, message);
+    }
+
+    pub fn reject(self, rejection: Rejection) {
+        self.sheet.report.reject(self.line(), rejection);
+    }
+
+    /// Refuses a CSV row whose cells may have shifted or been cut off. Other programs' files often leave out empty
+    /// cells at the end of a row; in Prost's format such a cell would clear a value.
+    pub fn check_width(self) -> Result<(), Rejection> {
+        let sheet = self.sheet;
+        if sheet.table.separator.is_none() {
+            return Ok(());
+        }
+        let (width, expected) = (self.record.width(), sheet.layout.headings.len());
+        let is_strict = sheet.layout.format == Format::Prost;
+        let is_cut_off = || match sheet.records.as_slice() {
+            [.., previous, last] => {
+                sheet.table.ends_mid_line && last.line() == self.line() && previous.width() >= expected
+            }
+            _ => false,
+        };
+        let overflows = self.record.cells().next_back().is_some_and(|cell| cell.column >= sheet.heading_row.width());
+        let fix = if overflows || (is_strict && width > sheet.max_width) {
+            "Put quotes around cells that contain the separator."
+        } else if width < expected && (is_strict || is_cut_off()) {
+            "Add the missing cells, and check that the file is complete."
+        } else {
+            return Ok(());
+        };
+        let message = format!("There are {expected} headings, but the number of cells in this row is {width}. {fix}");
+        Err(Rejection::refused(IssueCode::CellCount, message))
+    }
+}

@@ -1,0 +1,179 @@
+//! Table of text cells, read from CSV or xlsx.
+
+mod delimited;
+mod encoding;
+mod xlsx;
+
+use std::cmp::Reverse;
+
+use crate::columns::Vocabulary;
+use crate::issue::Report;
+use crate::{ErrorCode, ReadError, ReadOptions, limits};
+
+/// The headings must be within this many rows of the top.
+const HEADING_SEARCH_ROWS: usize = 50;
+
+/// Characters that make a spreadsheet treat a cell as a formula.
+const FORMULA_STARTS: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
+
+/// Whether a text is exported with an apostrophe in front. Text that only looks escaped gets one too, so that reading
+/// can always remove exactly one.
+pub(crate) fn needs_apostrophe(text: &str) -> bool {
+    text.trim_start_matches('\'').starts_with(FORMULA_STARTS)
+}
+
+/// The non-empty rows of a file. Only non-empty cells are stored, all in one string, because exports are mostly empty
+/// cells and a sheet can have a huge range.
+#[derive(Default)]
+pub(crate) struct Table {
+    text: String,
+    cells: Vec<StoredCell>,
+    rows: Vec<StoredRow>,
+    pub encoding: &'static str,
+    /// `None` for xlsx.
+    pub separator: Option<u8>,
+    /// Whether a CSV file ends without a line break, as one does that was cut off.
+    pub ends_mid_line: bool,
+}
+
+#[derive(Clone, Copy)]
+struct StoredCell {
+    /// The cell's text starts where that of the previous cell ends.
+    end: u32,
+    column: u16,
+    kind: CellKind,
+}
+
+struct StoredRow {
+    line: u32,
+    width: u32,
+    cells_end: u32,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CellKind {
+    Text,
+    /// A spreadsheet number. Its text has a decimal point and no grouping.
+    Number,
+}
+
+/// A non-empty cell.
+#[derive(Clone, Copy)]
+pub(crate) struct Cell<'a> {
+    pub column: usize,
+    pub text: &'a str,
+    pub kind: CellKind,
+}
+
+/// A row of a table.
+#[derive(Clone, Copy)]
+pub(crate) struct Record<'a> {
+    table: &'a Table,
+    index: usize,
+}
+
+impl Table {
+    pub fn read(
+        bytes: &[u8],
+        options: &ReadOptions,
+        vocabulary: &Vocabulary,
+        report: &Report,
+    ) -> Result<Table, ReadError> {
+        if bytes.starts_with(b"PK\x03\x04") {
+            return Ok(Table { encoding: "UTF-8", ..xlsx::read(bytes, vocabulary, report)? });
+        }
+        let (text, encoding) = encoding::decode(bytes, options.encoding.as_deref(), report)?;
+        Ok(Table { encoding: encoding.name(), ..delimited::read(&text, vocabulary)? })
+    }
+
+    pub fn records(&self) -> impl ExactSizeIterator<Item = Record<'_>> + Clone {
+        (0..self.rows.len()).map(|index| Record { table: self, index })
+    }
+
+    /// The index of the row that most looks like headings, and how many of its cells are known headings.
+    pub fn heading_row(&self, vocabulary: &Vocabulary) -> Option<(usize, usize)> {
+        let top = self.records().take(HEADING_SEARCH_ROWS);
+        let widest = top.clone().map(|record| record.cells().count()).max()?;
+        let scored = top.map(|record| {
+            let filled = record.cells().count();
+            let known = record.cells().filter(|cell| vocabulary.knows(cell.text)).count();
+            // A single known word in a short row is more likely a title, or a label such as "Name:".
+            let known = if known > 1 || filled * 2 > widest { known } else { 0 };
+            (known, if known == 0 { filled } else { 0 }, Reverse(record.index))
+        });
+        scored.max().map(|(known, _, Reverse(index))| (index, known))
+    }
+
+    /// Adds a cell to the current row: trimmed, unescaped, with `\n` line breaks and without other control characters
+    /// than tabs. Columns must ascend.
+    fn push_cell(&mut self, line: u32, column: usize, text: &str, kind: CellKind) -> Result<(), ReadError> {
+        let is_padding = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
+        let text = text.trim_matches(is_padding);
+        let text = text.strip_prefix('\'').filter(|rest| needs_apostrophe(rest)).map_or(text, str::trim_start);
+        if text.is_empty() {
+            return Ok(());
+        }
+        if column >= limits::COLUMNS {
+            let message = format!("The row has more than {} columns. Check its line breaks.", limits::COLUMNS);
+            return Err(ReadError::at(line, ErrorCode::UnsupportedFile, message));
+        }
+        let is_unwanted = |c: char| c.is_control() && c != '\n' && c != '\t';
+        if text.contains(is_unwanted) {
+            self.text.extend(text.replace("\r\n", "\n").replace('\r', "\n").chars().filter(|&c| !is_unwanted(c)));
+        } else {
+            self.text.push_str(text);
+        }
+        // Decoding at most triples the size of a file, so offsets fit into 32 bits.
+        self.cells.push(StoredCell { end: self.text.len() as u32, column: column as u16, kind });
+        Ok(())
+    }
+
+    /// Ends the current row, and drops it if it is empty. `width` includes empty cells.
+    fn end_row(&mut self, line: u32, width: usize) -> Result<(), ReadError> {
+        let cells_end = self.cells.len() as u32;
+        if self.rows.last().map_or(0, |row| row.cells_end) < cells_end {
+            self.rows.push(StoredRow { line, width: width as u32, cells_end });
+        }
+        if self.rows.len() > limits::ROWS as usize + HEADING_SEARCH_ROWS {
+            return Err(ReadError::too_many_rows());
+        }
+        Ok(())
+    }
+
+    fn cell(&self, index: usize) -> Cell<'_> {
+        let start = index.checked_sub(1).map_or(0, |previous| self.cells[previous].end);
+        let StoredCell { end, column, kind } = self.cells[index];
+        Cell { column: column.into(), text: &self.text[start as usize..end as usize], kind }
+    }
+}
+
+impl<'a> Record<'a> {
+    /// The physical line on which the row starts, or the row number in a sheet.
+    pub fn line(self) -> u32 {
+        self.table.rows[self.index].line
+    }
+
+    /// Number of cells, including empty ones.
+    pub fn width(self) -> usize {
+        self.table.rows[self.index].width as usize
+    }
+
+    pub fn cells(self) -> impl DoubleEndedIterator<Item = Cell<'a>> {
+        self.range().map(move |index| self.table.cell(index))
+    }
+
+    pub fn cell(self, column: usize) -> Option<Cell<'a>> {
+        let range = self.range();
+        let found = self.table.cells[range.clone()].binary_search_by_key(&column, |cell| cell.column.into());
+        found.ok().map(|offset| self.table.cell(range.start + offset))
+    }
+
+    pub fn text(self, column: usize) -> &'a str {
+        self.cell(column).map_or("", |cell| cell.text)
+    }
+
+    fn range(self) -> std::ops::Range<usize> {
+        let start = self.index.checked_sub(1).map_or(0, |previous| self.table.rows[previous].cells_end);
+        start as usize..self.table.rows[self.index].cells_end as usize
+    }
+}

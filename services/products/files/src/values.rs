@@ -1,0 +1,54 @@
+//! Cell parsers that all formats share. They keep every value within the [`limits`](crate::limits).
+//!
+//! An invalid SKU, price, stock or flag refuses its row. Any other value is cut or left out, with a notice.
+
+pub(crate) mod date;
+pub(crate) mod description;
+pub(crate) mod images;
+pub(crate) mod list;
+pub(crate) mod number;
+pub(crate) mod price;
+pub(crate) mod quantity;
+pub(crate) mod text;
+
+use crate::IssueCode;
+use crate::columns::Column;
+use crate::issue::{Rejection, quoted};
+use crate::sheet::Row;
+
+/// Includes the words that Excel writes for TRUE and FALSE in the supported languages.
+const YES: [&str; 11] = ["1", "1.0", "true", "yes", "y", "wahr", "vrai", "vero", "verdadero", "verdadeiro", "waar"];
+const NO: [&str; 9] = ["0", "0.0", "false", "no", "n", "falsch", "faux", "falso", "onwaar"];
+
+/// Whether a text is one of some lower-case words.
+pub(crate) fn is_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| word.eq_ignore_ascii_case(text))
+}
+
+pub(crate) fn parse_flag(text: &str) -> Option<bool> {
+    is_any(text, &YES).then_some(true).or_else(|| is_any(text, &NO).then_some(false))
+}
+
+/// A yes-or-no cell. `words` are the format's own, with their meanings.
+pub(crate) fn flag(row: Row<'_>, column: Column, words: &[(&str, bool)]) -> Result<Option<bool>, Rejection> {
+    let Some(text) = row.get(column) else { return Ok(None) };
+    let own = words.iter().find(|(word, _)| word.eq_ignore_ascii_case(text)).map(|&(_, meaning)| meaning);
+    own.or_else(|| parse_flag(text)).map(Some).ok_or_else(|| {
+        let own: String = words.iter().map(|(word, _)| format!("{word}, ")).collect();
+        invalid(row, column, &format!("is not known. Write {own}true or false."))
+    })
+}
+
+/// Refuses a row for a cell. `problem` continues the sentence after the heading and the value.
+pub(crate) fn invalid(row: Row<'_>, column: Column, problem: &str) -> Rejection {
+    Rejection::refused(IssueCode::InvalidValue, describe(row, column, problem))
+}
+
+/// Reports that an optional value is left out.
+pub(crate) fn ignore(row: Row<'_>, column: Column, problem: &str) {
+    row.notice(IssueCode::ValueIgnored, format!("{} The value is not imported.", describe(row, column, problem)));
+}
+
+fn describe(row: Row<'_>, column: Column, problem: &str) -> String {
+    format!("Column {}: {} {problem}", quoted(&row.heading(column)), quoted(row.get(column).unwrap_or_default()))
+}

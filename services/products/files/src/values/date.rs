@@ -1,0 +1,43 @@
+//! Sale dates.
+
+use chrono::NaiveDate;
+
+use super::invalid;
+use crate::columns::Column;
+use crate::issue::Rejection;
+use crate::sheet::Row;
+
+/// Whether today is within the row's sale dates, both included. A missing date is open-ended.
+pub(crate) fn is_sale_running(row: Row<'_>) -> Result<bool, Rejection> {
+    let today = row.sheet.options.today;
+    let has_started = holds(row, Column::SaleStart, |start| start <= today)?;
+    Ok(holds(row, Column::SaleEnd, |end| today <= end)? && has_started)
+}
+
+/// A date such as 01/02/2026 is accepted if the condition is the same for both ways to read it.
+fn holds(row: Row<'_>, column: Column, condition: impl Fn(NaiveDate) -> bool) -> Result<bool, Rejection> {
+    let Some(text) = row.get(column) else { return Ok(true) };
+    match readings(text).into_iter().map(condition).collect::<Vec<bool>>()[..] {
+        [outcome] => Ok(outcome),
+        [first, second] if first == second => Ok(first),
+        [] => Err(invalid(row, column, "is not a date. Write it as YYYY-MM-DD.")),
+        _ => Err(invalid(row, column, "can be day first or month first. Write it as YYYY-MM-DD.")),
+    }
+}
+
+/// The dates that a text can mean. A time after the date is ignored.
+fn readings(text: &str) -> Vec<NaiveDate> {
+    let date = text.split([' ', 'T']).next().unwrap_or_default();
+    let numbers: Option<Vec<u16>> = date.split(['-', '/', '.']).map(|part| part.parse().ok()).collect();
+    let Some(&[first, second, third]) = numbers.as_deref() else { return Vec::new() };
+    let year = if third < 100 { third + 2000 } else { third };
+    let candidates = if first > 31 {
+        vec![(first, second, third)]
+    } else if date.contains('.') {
+        vec![(year, second, first)]
+    } else {
+        vec![(year, second, first), (year, first, second)]
+    };
+    let to_date = |(year, month, day): (u16, u16, u16)| NaiveDate::from_ymd_opt(year.into(), month.into(), day.into());
+    candidates.into_iter().filter_map(to_date).collect()
+}

@@ -1,0 +1,154 @@
+//! Numbers as people and spreadsheets write them: `1,299.50`, `1.299,50 €`, `1 299,5`, `1'299.-`, `1.2995E3`.
+
+use std::borrow::Cow;
+
+use rust_decimal::Decimal;
+use unicode_normalization::UnicodeNormalization;
+
+use super::{describe, invalid};
+use crate::DecimalSeparator::{self, Comma, Point};
+use crate::IssueCode;
+use crate::columns::Column;
+use crate::issue::Rejection;
+use crate::sheet::Row;
+use crate::table::CellKind;
+
+/// Further digits are noise from binary floating point, as in 19.990000000000002.
+const DECIMAL_PLACES: u32 = 9;
+
+/// A number and the currency sign or unit beside it.
+pub(crate) struct Number {
+    pub value: Decimal,
+    pub label: String,
+}
+
+/// Reads a cell. `fallback` decides an ambiguous number if neither the options nor the file do; it is given the
+/// separator in the number.
+pub(crate) fn read(
+    row: Row<'_>,
+    column: Column,
+    fallback: impl FnOnce(DecimalSeparator) -> Option<DecimalSeparator>,
+) -> Result<Option<Number>, Rejection> {
+    let Some(cell) = row.cell(column) else { return Ok(None) };
+    let not_a_number = || invalid(row, column, "is not a number. Write digits, such as 12 or 12.50.");
+    let parts = Parts::new(cell.text).ok_or_else(not_a_number)?;
+    let separator = match (cell.kind, parts.notation()) {
+        (CellKind::Number, _) | (_, Notation::Plain) => Point,
+        (_, Notation::Shows(separator)) => separator,
+        (_, Notation::Ambiguous(written)) => {
+            row.sheet.decimal_separator(column).or_else(|| fallback(written)).ok_or_else(|| {
+                let whole = parts.digits.replace(written.as_char(), "");
+                let problem = format!(
+                    "can mean {whole} or a number with three decimal places. Choose the decimal separator, or write \
+                     the number without a thousands separator."
+                );
+                Rejection::refused(IssueCode::AmbiguousNumber, describe(row, column, &problem))
+            })?
+        }
+    };
+    let value = parts.value(separator).ok_or_else(not_a_number)?;
+    Ok(Some(Number { value, label: parts.label }))
+}
+
+/// The fallback for a column of whole numbers: `2,500` can only be thousands, but `2,000` stays ambiguous.
+pub(crate) fn for_whole_numbers(row: Row<'_>, column: Column, written: DecimalSeparator) -> Option<DecimalSeparator> {
+    let other = if written == Point { Comma } else { Point };
+    row.get(column).filter(|text| !text.contains("000")).map(|_| other)
+}
+
+/// The decimal separator that a text proves, if it is a number.
+pub(crate) fn shown_separator(text: &str) -> Option<DecimalSeparator> {
+    if !text.contains(['.', ',']) {
+        return None;
+    }
+    let parts = Parts::new(text)?;
+    match parts.notation() {
+        Notation::Shows(separator) => parts.value(separator).map(|_| separator),
+        Notation::Plain | Notation::Ambiguous(_) => None,
+    }
+}
+
+enum Notation {
+    /// No point or comma.
+    Plain,
+    Shows(DecimalSeparator),
+    /// One point or comma before exactly three digits.
+    Ambiguous(DecimalSeparator),
+}
+
+struct Parts {
+    is_negative: bool,
+    /// With separators.
+    digits: String,
+    exponent: Option<i8>,
+    label: String,
+}
+
+impl Parts {
+    fn new(text: &str) -> Option<Parts> {
+        // The compatibility form has ASCII digits and plain spaces.
+        let text: Cow<'_, str> =
+            if text.is_ascii() { text.into() } else { text.nfkc().collect::<String>().replace('−', "-").into() };
+        let first = text.find(|c: char| c.is_ascii_digit())?;
+        let is_leading_separator =
+            text[..first].strip_suffix(['.', ',']).is_some_and(|before| !before.ends_with(char::is_alphabetic));
+        let (prefix, rest) = text.split_at(first - usize::from(is_leading_separator));
+        let length = rest.find(|c: char| !c.is_ascii_digit() && !".,'’ ".contains(c)).unwrap_or(rest.len());
+        let (digits, mut suffix) = rest.split_at(length);
+
+        let exponent = suffix.strip_prefix(['e', 'E']).and_then(|exponent| exponent.parse().ok());
+        if exponent.is_some() {
+            suffix = "";
+        } else if digits.ends_with(['.', ',']) {
+            // 12,- is a whole amount.
+            suffix = suffix.trim_start_matches(['-', '–']);
+        }
+        let label = prefix.replacen(['-', '+'], "", 1) + suffix;
+        Some(Parts {
+            is_negative: prefix.contains('-'),
+            digits: digits.trim_end().to_owned(),
+            exponent,
+            label: label.trim().trim_end_matches('.').to_owned(),
+        })
+    }
+
+    fn notation(&self) -> Notation {
+        let Some(position) = self.digits.rfind(['.', ',']) else { return Notation::Plain };
+        let (last, other) = if self.digits[position..].starts_with('.') { (Point, Comma) } else { (Comma, Point) };
+        let (whole, fraction) = (&self.digits[..position], &self.digits[position + 1..]);
+        if whole.contains(last.as_char()) {
+            Notation::Shows(other)
+        } else if fraction.len() == 3
+            && (1..=3).contains(&whole.len())
+            && !whole.starts_with('0')
+            && self.exponent.is_none()
+        {
+            Notation::Ambiguous(last)
+        } else {
+            Notation::Shows(last)
+        }
+    }
+
+    fn value(&self, separator: DecimalSeparator) -> Option<Decimal> {
+        let (whole, fraction) = self.digits.split_once(separator.as_char()).unwrap_or((&self.digits, ""));
+        let groups: Vec<&str> = whole.split(|c: char| !c.is_ascii_digit()).collect();
+        let is_grouped_properly = match groups.as_slice() {
+            // India groups by two above the thousands.
+            [first, middle @ .., last] => {
+                (1..=3).contains(&first.len())
+                    && middle.iter().all(|group| (2..=3).contains(&group.len()))
+                    && last.len() == 3
+            }
+            _ => true,
+        };
+        if !is_grouped_properly || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
+            return None;
+        }
+        let plain = format!("0{}.{fraction}0", groups.concat());
+        let value = match self.exponent {
+            Some(exponent) => Decimal::from_scientific(&format!("{plain}e{exponent}")).ok()?,
+            None => plain.parse().ok()?,
+        };
+        Some(if self.is_negative { -value } else { value }.round_dp(DECIMAL_PLACES).normalize())
+    }
+}

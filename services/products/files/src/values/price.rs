@@ -1,0 +1,90 @@
+//! Prices, compare-at prices and sale prices.
+
+use events::{Currency, Money};
+use rust_decimal::RoundingStrategy;
+
+use super::{date, describe, ignore, invalid, number};
+use crate::columns::Column;
+use crate::issue::Rejection;
+use crate::sheet::Row;
+use crate::{Field, Format, IssueCode, limits};
+
+/// What a row says about `price` and `compare_at_price`.
+pub(crate) type Prices = (Option<Money>, Field<Money>);
+
+/// The price that is charged today and the struck-out one. Skips the row if its price cell is empty.
+pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection> {
+    let regular = match amount(row, Column::Price, currency)? {
+        None => amount(row, Column::RegionPrice, currency)?,
+        price => price,
+    };
+    if regular.is_none() && (row.sheet.has(Column::Price) || row.sheet.has(Column::RegionPrice)) {
+        return Err(Rejection::skipped(IssueCode::NoPrice, "The row has no price. Add one to import it."));
+    }
+    if let Some(sale) = amount(row, Column::SalePrice, currency)? {
+        if regular.is_some_and(|regular| sale.minor() > regular.minor()) {
+            ignore(row, Column::SalePrice, "is higher than the regular price.");
+        } else if !date::is_sale_running(row)? {
+            ignore(row, Column::SalePrice, "is for a sale that has ended or not yet started.");
+        } else if regular != Some(sale) {
+            return Ok((Some(sale), regular.map_or(Field::Absent, Field::Value)));
+        }
+    }
+    let compare_at = match amount(row, Column::CompareAtPrice, currency)? {
+        Some(compare_at) if compare_at.minor() > regular.map_or(0, Money::minor) => Field::Value(compare_at),
+        Some(compare_at) => {
+            // Zero and the price itself are common ways to say that there is no reduction.
+            if !compare_at.is_zero() && Some(compare_at) != regular {
+                ignore(row, Column::CompareAtPrice, "is lower than the price.");
+            }
+            Field::Empty
+        }
+        None if row.sheet.has(Column::CompareAtPrice) => Field::Empty,
+        None if row.sheet.has(Column::SalePrice) && regular.is_some() => Field::Empty,
+        None => Field::Absent,
+    };
+    Ok((regular, compare_at))
+}
+
+fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Money>, Rejection> {
+    let digits = currency.digits();
+    let fallback = |written| match digits {
+        0 => number::for_whole_numbers(row, column, written),
+        3 => Some(written),
+        _ => None,
+    };
+    let Some(number) = number::read(row, column, fallback)? else { return Ok(None) };
+    if !is_sign_of(&number.label, currency) {
+        let problem = format!("is not an amount in {currency}. Write only the number, or choose the file's currency.");
+        return Err(invalid(row, column, &problem));
+    }
+    if number.value.is_sign_negative() {
+        return Err(invalid(row, column, "is negative. A price must be 0 or more."));
+    }
+    let rounded = number.value.round_dp_with_strategy(digits, RoundingStrategy::MidpointAwayFromZero);
+    let money = Money::from_decimal(rounded, currency).ok().filter(|money| money.minor() <= limits::PRICE_MINOR);
+    let money = money.ok_or_else(|| {
+        let highest = limits::PRICE_MINOR / 10_i64.pow(digits);
+        invalid(row, column, &format!("is above the highest price, {highest} {currency}."))
+    })?;
+    if rounded != number.value {
+        let problem = format!("has more than the {digits} decimal places of {currency}.");
+        // Other shops store net prices with more digits. In a list made for Prost they are a mistake.
+        if row.sheet.layout.format == Format::Prost {
+            return Err(invalid(row, column, &format!("{problem} Round it.")));
+        }
+        row.notice(IssueCode::PriceRounded, describe(row, column, &format!("{problem} It is rounded to {money}.")));
+    }
+    Ok(Some(money))
+}
+
+/// Whether the text beside an amount is nothing, or the currency's code or symbol.
+fn is_sign_of(label: &str, currency: Currency) -> bool {
+    label.is_empty()
+        || label.eq_ignore_ascii_case(currency.code())
+        || iso_currency::Currency::from_code(currency.code()).is_some_and(|iso| {
+            let symbol = iso.symbol().symbol;
+            let symbol = symbol.trim_end_matches('.');
+            symbol == label || (label == "$" && symbol.contains('$'))
+        })
+}

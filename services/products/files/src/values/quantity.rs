@@ -1,0 +1,97 @@
+//! Stock, weight and net content.
+
+use rust_decimal::Decimal;
+use rust_decimal::prelude::ToPrimitive;
+
+use super::{describe, ignore, invalid, is_any, number};
+use crate::columns::{Column, WeightUnit};
+use crate::issue::Rejection;
+use crate::sheet::Row;
+use crate::{DecimalSeparator, Field, IssueCode, NetContent, Unit, limits};
+
+/// Starting stock. A negative one becomes 0.
+pub(crate) fn stock(row: Row<'_>) -> Result<Option<u32>, Rejection> {
+    let Some(units) = whole_number(row, Column::Stock)? else { return Ok(None) };
+    if units < 0 {
+        row.notice(IssueCode::NegativeStock, describe(row, Column::Stock, "is negative, so the stock is 0."));
+    }
+    Ok(Some(u32::try_from(units).unwrap_or(0)))
+}
+
+/// The result of a stock-take.
+pub(crate) fn stock_counted(row: Row<'_>) -> Result<Option<u32>, Rejection> {
+    let units = whole_number(row, Column::StockCounted)?.map(u32::try_from).transpose();
+    units.map_err(|_| invalid(row, Column::StockCounted, "is negative. A count must be 0 or more."))
+}
+
+fn whole_number(row: Row<'_>, column: Column) -> Result<Option<i64>, Rejection> {
+    let Some(number) = number::read(row, column, |written| number::for_whole_numbers(row, column, written))? else {
+        return Ok(None);
+    };
+    if !number.value.is_integer() || !is_any(&number.label, &["", "pc", "pcs", "pieces", "units"]) {
+        return Err(invalid(row, column, "is not a whole number. Write the number of units."));
+    }
+    let units = number.value.to_i64().filter(|&units| units <= i64::from(limits::STOCK));
+    units.map(Some).ok_or_else(|| invalid(row, column, &format!("is above the highest stock, {}.", limits::STOCK)))
+}
+
+/// The weight in grams, from the column of whichever unit the file has.
+pub(crate) fn weight(row: Row<'_>) -> Field<u32> {
+    let unit = WeightUnit::ALL.into_iter().map(|(unit, _)| unit).find(|&unit| row.sheet.has(Column::Weight(unit)));
+    unit.map_or(Field::Absent, |unit| weight_in(row, Column::Weight(unit), unit))
+}
+
+pub(crate) fn weight_in(row: Row<'_>, column: Column, unit: WeightUnit) -> Field<u32> {
+    measure(row, column, |number| {
+        let written = WeightUnit::ALL.into_iter().find(|(_, symbol)| symbol.eq_ignore_ascii_case(&number.label));
+        let unit = if number.label.is_empty() { unit } else { written?.0 };
+        let grams_per_unit = match unit {
+            WeightUnit::Gram => Decimal::ONE,
+            WeightUnit::Kilogram => Decimal::ONE_THOUSAND,
+            WeightUnit::Pound => Decimal::new(45_359_237, 5),
+            WeightUnit::Ounce => Decimal::new(28_349_523_125, 9),
+        };
+        number.value.checked_mul(grams_per_unit)?.round().to_u32().filter(|&grams| grams <= limits::WEIGHT_GRAMS)
+    })
+}
+
+pub(crate) fn net_content(row: Row<'_>) -> Field<NetContent> {
+    measure(row, Column::NetContent, |number| {
+        let word = row.get(Column::NetContentUnit).unwrap_or(&number.label).to_lowercase();
+        let (unit, factor) = match word.as_str() {
+            "mg" => (Unit::G, Decimal::new(1, 3)),
+            "cl" => (Unit::Ml, Decimal::TEN),
+            "mm" => (Unit::M, Decimal::new(1, 3)),
+            "cm" => (Unit::M, Decimal::new(1, 2)),
+            "m²" => (Unit::M2, Decimal::ONE),
+            word => (word.parse().ok()?, Decimal::ONE),
+        };
+        let amount = number.value.checked_mul(factor)?.normalize();
+        let is_in_range = amount > Decimal::ZERO && amount <= Decimal::from(limits::NET_CONTENT);
+        (is_in_range && amount.scale() <= limits::NET_CONTENT_DECIMALS).then_some(NetContent { amount, unit })
+    })
+}
+
+/// An optional number. One that cannot be used leaves the shop's value as it is.
+fn measure<T>(row: Row<'_>, column: Column, convert: impl FnOnce(number::Number) -> Option<T>) -> Field<T> {
+    if !row.sheet.has(column) {
+        return Field::Absent;
+    }
+    // Three decimal places are normal here, except for grams. Spreadsheets pair a decimal comma with semicolons.
+    let usual = if row.sheet.table.separator == Some(b';') { DecimalSeparator::Comma } else { DecimalSeparator::Point };
+    let is_grams = matches!(column, Column::Weight(WeightUnit::Gram) | Column::ProductWeight);
+    match number::read(row, column, |written| (written == usual && !is_grams).then_some(usual)) {
+        Ok(None) => Field::Empty,
+        Ok(Some(number)) => convert(number).map_or_else(
+            || {
+                ignore(row, column, "is out of range, or its unit is missing or not supported.");
+                Field::Absent
+            },
+            Field::Value,
+        ),
+        Err(rejection) => {
+            row.notice(IssueCode::ValueIgnored, format!("{} The value is not imported.", rejection.message));
+            Field::Absent
+        }
+    }
+}

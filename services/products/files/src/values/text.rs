@@ -1,0 +1,92 @@
+//! Single-line texts: names, slugs, SKUs and barcodes.
+
+use std::borrow::Cow;
+
+use unicode_normalization::UnicodeNormalization;
+
+use super::{ignore, invalid};
+use crate::columns::Column;
+use crate::issue::{Rejection, quoted};
+use crate::sheet::Row;
+use crate::{Field, Format, IssueCode, html, limits, slug};
+
+/// Composes accents, so that equal names are equal strings.
+pub(crate) fn composed(text: &str) -> Cow<'_, str> {
+    if text.is_ascii() { text.into() } else { text.nfc().collect::<String>().into() }
+}
+
+/// The first characters of a text, if it has more than that.
+pub(crate) fn cut(text: &str, max_chars: usize) -> Option<&str> {
+    if text.len() <= max_chars {
+        return None;
+    }
+    text.char_indices().nth(max_chars).map(|(end, _)| text[..end].trim_end())
+}
+
+/// A text on one line, cut to a length with a notice. `None` if nothing is left of it.
+pub(crate) fn line(row: Row<'_>, text: &str, max_chars: usize) -> Option<String> {
+    // WordPress stores names with HTML entities.
+    let text = if row.sheet.layout.format == Format::WooCommerce { html::decode_entities(text) } else { text.into() };
+    let text = composed(&text).replace(char::is_control, " ");
+    let text = text.trim();
+    let kept = cut(text, max_chars).inspect(|_| {
+        row.notice(IssueCode::Truncated, format!("{} is cut to {max_chars} characters.", quoted(text)));
+    });
+    Some(kept.unwrap_or(text)).filter(|text| !text.is_empty()).map(str::to_owned)
+}
+
+/// A cell as a text of up to 255 characters.
+pub(crate) fn short(row: Row<'_>, column: Column) -> Option<String> {
+    line(row, row.get(column)?, limits::TEXT_CHARS)
+}
+
+pub(crate) fn short_field(row: Row<'_>, column: Column) -> Field<String> {
+    if row.sheet.has(column) { short(row, column).into() } else { Field::Absent }
+}
+
+pub(crate) fn handle(row: Row<'_>) -> Option<String> {
+    let written = composed(row.get(Column::Handle)?);
+    if slug::is_valid(&written) {
+        return Some(written.into_owned());
+    }
+    let slug = slug::from_name(&written);
+    row.notice(IssueCode::SlugChanged, format!("The slug {} is imported as {}.", quoted(&written), quoted(&slug)));
+    Some(slug)
+}
+
+/// The SKU as written, or an empty string.
+pub(crate) fn sku(row: Row<'_>) -> Result<String, Rejection> {
+    let sku = code(row, Column::Sku);
+    if !is_valid_code(sku) {
+        let problem = format!("is not a valid SKU. Use up to {} characters on one line.", limits::TEXT_CHARS);
+        return Err(invalid(row, Column::Sku, &problem));
+    }
+    Ok(sku.to_owned())
+}
+
+pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
+    if !row.sheet.has(column) {
+        return Field::Absent;
+    }
+    let barcode = code(row, column);
+    let is_rounded =
+        barcode.split_once("E+").is_some_and(|(digits, _)| digits.replace(',', ".").parse::<f64>().is_ok());
+    if is_rounded {
+        ignore(row, column, "has lost digits in a spreadsheet. Format the column as text.");
+    } else if !is_valid_code(barcode) {
+        ignore(row, column, &format!("is not a barcode. Use up to {} characters on one line.", limits::TEXT_CHARS));
+    } else {
+        return Some(barcode.to_owned()).filter(|barcode| !barcode.is_empty()).into();
+    }
+    Field::Absent
+}
+
+/// Shopify puts an apostrophe before codes so that spreadsheets keep their leading zeros.
+fn code(row: Row<'_>, column: Column) -> &str {
+    let text = row.get(column).unwrap_or_default();
+    text.strip_prefix('\'').filter(|_| row.sheet.layout.format == Format::Shopify).map_or(text, str::trim_start)
+}
+
+fn is_valid_code(code: &str) -> bool {
+    cut(code, limits::TEXT_CHARS).is_none() && !code.contains(char::is_control)
+}

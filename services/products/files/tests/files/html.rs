@@ -1,0 +1,84 @@
+//! HTML and slugs.
+
+use catalogue_files::html::{sanitize, to_text};
+use catalogue_files::slug;
+use proptest::prelude::*;
+
+use crate::round_trip::seeded;
+
+#[test]
+fn sanitising_keeps_formatting_and_removes_the_rest() {
+    for (html, clean) in [
+        ("<h1 class=x>A</h1><p style='color:red' onclick=f()><span>B</span></p>", "<h2>A</h2><p>B</p>"),
+        ("A<script>f()</script><style>p{}</style><iframe src=https://example.com>x</iframe><!-- c -->", "A"),
+        ("<a href='javascript:f()'>A</a>", "<a rel=\"noopener noreferrer nofollow\">A</a>"),
+        ("<a href=/sale target=_top>A</a>", "<a href=\"/sale\" rel=\"noopener noreferrer nofollow\">A</a>"),
+        ("<img src=https://example.com/a.jpg alt=A>", "<img src=\"https://example.com/a.jpg\" alt=\"A\">"),
+        ("<img src=http://example.com/a><img src=//example.com/a><img src='data:image/png,x'>", ""),
+        ("<table><td colspan=2>A</table>", "<table><tbody><tr><td colspan=\"2\">A</td></tr></tbody></table>"),
+    ] {
+        assert_eq!(sanitize(html), clean);
+    }
+}
+
+#[test]
+fn text_has_a_line_per_block() {
+    let html = "<h1>Caf&eacute;&nbsp;&amp;lt;</h1>\n<p>a\n  <b>b</b>c<br>d</p><ul><li>e<li>f</ul>\
+                <table><tr><td>g<td>h</table><script>i</script>";
+    assert_eq!(to_text(html), "Café &lt;\na bc\nd\ne\nf\ng h");
+}
+
+#[test]
+fn slugs_keep_letters_of_any_script() {
+    for (name, expected) in
+        [("Men's T-Shirt (XL)", "mens-t-shirt-xl"), ("Ka\u{308}se & Чай 茶", "käse-чай-茶"), ("!", "product")]
+    {
+        assert_eq!(slug::from_name(name), expected);
+    }
+}
+
+const PIECES: &[&str] = &[
+    "<p>",
+    "</p>",
+    "<h1>",
+    "</h1>",
+    "<h2>",
+    "<b>",
+    "</b>",
+    "<a href=/x>",
+    "</a>",
+    "<table>",
+    "<td>",
+    "</table>",
+    "<li>",
+    "<pre>",
+    "<button>",
+    "<svg>",
+    "<math>",
+    "<section>",
+    "<img>",
+    "<textarea>",
+    "<",
+    ">",
+    "\"",
+    "&",
+    "&#13;",
+    "\n",
+    " ",
+    "x",
+];
+
+proptest! {
+    #![proptest_config(seeded())]
+
+    #[test]
+    fn sanitising_twice_changes_nothing(pieces in prop::collection::vec(prop::sample::select(PIECES), 0..14)) {
+        let clean = sanitize(&pieces.concat());
+        prop_assert_eq!(sanitize(&clean), clean);
+    }
+
+    #[test]
+    fn every_name_gives_a_valid_slug(name in "\\PC{0,300}") {
+        prop_assert!(slug::is_valid(&slug::from_name(&name)));
+    }
+}

@@ -1,0 +1,13 @@
+//! Tests of reading and writing product files.
+
+mod html;
+mod limits;
+mod medusa;
+mod numbers;
+mod prost;
+mod round_trip;
+mod shopify;
+mod support;
+mod tables;
+mod vendure;
+mod woocommerce;

@@ -1,0 +1,144 @@
+//! Writing a catalogue and reading it again gives the same catalogue.
+
+use catalogue_files::{
+    DecimalSeparator, Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, Writer, html, limits,
+};
+use events::Money;
+use proptest::collection::vec;
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::RngSeed;
+use rust_decimal::Decimal;
+
+use crate::support::*;
+
+pub fn seeded() -> ProptestConfig {
+    ProptestConfig { rng_seed: RngSeed::Fixed(24), failure_persistence: None, ..ProptestConfig::default() }
+}
+
+fn write(products: &[Product], separator: DecimalSeparator) -> Vec<u8> {
+    let mut writer = Writer::new(Vec::new(), separator).expect("writes to memory");
+    products.iter().for_each(|product| writer.write(product).expect("writes to memory"));
+    writer.into_inner()
+}
+
+/// Trimmed text of the characters that CSV, lists, spreadsheets and HTML give a meaning.
+fn line() -> impl Strategy<Value = String> {
+    let pieces =
+        ["=", "+", "-", "@", "'", "\"", ",", ";", ">", "|", "\\", "\\n", " ", "007", "ä", "茶", "<b>", "&amp;"];
+    vec(select(pieces.to_vec()), 1..5)
+        .prop_map(|pieces| pieces.concat().trim().to_owned())
+        .prop_filter("blank", |text| !text.is_empty())
+}
+
+fn field<T: std::fmt::Debug>(value: impl Strategy<Value = T>) -> impl Strategy<Value = Field<T>> {
+    option::of(value).prop_map(Field::from)
+}
+
+fn image() -> impl Strategy<Value = String> {
+    "(https://example\\.com|/i)/[a-z,/;=]{0,6}"
+}
+
+fn distinct<T: PartialEq>(items: Vec<T>) -> Vec<T> {
+    items.into_iter().fold(Vec::new(), |mut kept, item| {
+        if !kept.contains(&item) {
+            kept.push(item);
+        }
+        kept
+    })
+}
+
+prop_compose! {
+    fn variant()(
+        (sku, values) in (line(), [line(), line(), line()]),
+        (currency, price, reduction) in (select(vec!["EUR", "JPY", "KWD"]), prop_oneof![0..99_999_i64, 0..limits::PRICE_MINOR - 999], option::of(1..999_i64)),
+        (stock, draft, grams) in (0..=limits::STOCK, any::<bool>(), field(0..=limits::WEIGHT_GRAMS)),
+        policy in select(vec![StockPolicy::Tracked, StockPolicy::Untracked, StockPolicy::Backorder]),
+        (barcode, image, supplier_id) in (field(line()), field(image()), field(line())),
+        content in field((1..99_999_i64, 0..=3_u32, select(Unit::ALL.to_vec()))),
+        (id, version) in (option::of("[0-9a-f]{8}"), option::of(1..999_i64)),
+    ) -> Variant {
+        let currency = currency.parse().expect("a currency");
+        let money = |minor| Money::from_minor(minor, currency).expect("an amount");
+        Variant {
+            options: Some(values.map(|value| OptionValue { name: String::new(), value }).to_vec()),
+            sku,
+            price: Some(money(price)),
+            compare_at_price: reduction.map(|reduction| money(price + reduction)).into(),
+            currency: Some(currency),
+            stock: Some(stock),
+            stock_policy: Some(policy),
+            draft: Some(draft),
+            weight_grams: grams,
+            barcode,
+            image,
+            net_content: content.map(|(digits, scale, unit)| NetContent { amount: Decimal::new(digits, scale), unit }),
+            supplier_id,
+            id,
+            version,
+            ..Variant::default()
+        }
+    }
+}
+
+prop_compose! {
+    fn product()(
+        (name, brand, tags) in (line(), field(line()), vec(line(), 0..4)),
+        (lines, markup) in (field(vec(line(), 1..3)), option::of(line())),
+        (categories, images) in (vec(vec(line(), 1..4), 0..4), vec(image(), 0..4)),
+        (option_names, mut variants) in (vec(line(), 0..=3).prop_map(distinct), vec(variant(), 1..4)),
+    ) -> Product {
+        variants.truncate(if option_names.is_empty() { 1 } else { 3 });
+        for (index, variant) in variants.iter_mut().enumerate() {
+            let values = variant.options.take().into_iter().flatten().map(|option| format!("{}{index}.", option.value));
+            variant.options = Some(option_names.iter().cloned().zip(values).map(|(name, value)| OptionValue { name, value }).collect());
+        }
+        let markup = markup.map(|text| html::sanitize(&format!("<p>Text {text}</p>")));
+        Product {
+            name: Some(name),
+            description: markup.as_deref().map_or(lines.map(|lines| lines.join("\n")), |markup| Field::Value(html::to_text(markup))),
+            description_html: markup.into(),
+            brand,
+            tags: Some(distinct(tags)),
+            categories: Some(distinct(categories)),
+            images: Some(distinct(images)),
+            variants,
+            ..Product::default()
+        }
+    }
+}
+
+proptest! {
+    #![proptest_config(seeded())]
+
+    #[test]
+    fn reading_gives_what_was_written(
+        mut products in vec(product(), 1..4),
+        separator in select(vec![DecimalSeparator::Point, DecimalSeparator::Comma]),
+    ) {
+        for (index, product) in products.iter_mut().enumerate() {
+            product.handle = Some(format!("-käse-{index}"));
+            product.variants.iter_mut().zip(0..).for_each(|(variant, n)| variant.sku += &format!("/{index}{n}"));
+        }
+        let mut catalogue = read(write(&products, separator));
+        for product in &mut catalogue.products {
+            product.line = 0;
+            product.variants.iter_mut().for_each(|variant| variant.line = 0);
+        }
+        prop_assert_eq!(catalogue.issues, []);
+        prop_assert_eq!(catalogue.unused_columns, [""; 0]);
+        prop_assert_eq!(catalogue.products, products);
+    }
+}
+
+#[test]
+fn the_export_suits_spreadsheets() {
+    let products = read("sku,name,price,description\n007,=1+1,12.5,@home\n").products;
+    let file = String::from_utf8(write(&products, DecimalSeparator::Comma)).unwrap();
+    assert!(
+        file.starts_with("\u{feff}sku;name;price;currency;stock;category;description;images;id;version;"),
+        "{file}"
+    );
+    assert!(file.contains("\n007;'=1+1;12,50;EUR;;;'@home;"), "{file}");
+}

@@ -1,0 +1,76 @@
+//! Shopify's format.
+
+use catalogue_files::Severity::{Notice, Refused, Skipped};
+use catalogue_files::StockPolicy::{Backorder, Tracked, Untracked};
+use catalogue_files::{Field, Format, IssueCode, NetContent, Unit};
+
+use crate::support::*;
+
+#[test]
+fn old_headings() {
+    let catalogue = read(fixture("shopify-old.csv"));
+    assert_eq!((catalogue.format, catalogue.rows), (Format::Shopify, 3));
+    assert_eq!(summary(&catalogue), ["Cap [Size=S] Cap - S 10.00 x3", "Cap [Size=L] * 12.00 x0"]);
+    assert_eq!(issues(&catalogue, Notice), [(3, IssueCode::NegativeStock), (3, IssueCode::SkuGenerated)]);
+    assert_eq!(catalogue.products[0].images, list(&["/images/a.svg", "/images/b.svg"]));
+    assert_eq!(catalogue.products[0].description, text("Wool"));
+}
+
+#[test]
+fn new_headings() {
+    let catalogue = read(
+        "Title,URL handle,Vendor,Product category,Type,Tags,Published on online store,Status,SKU,Barcode,Option1 name,\
+         Option1 value,Price,Compare-at price,Inventory tracker,Inventory quantity,Continue selling when out of stock,\
+         Product image URL,Image position,Unit price total measure,Unit price total measure unit,SEO title\n\
+         Wine,wine,Acme,Food > Drinks,Red,\"dry, new\",TRUE,Active,'007,'0123,Size,S,9,12,shopify,4,DENY,/b.jpg,2,75,CL,x\n\
+         Cork,cork,,,,,TRUE,Draft,C,,Title,Default Title,1,1,,,CONTINUE,,,,,\n\
+         ,wine,,,,,,,L,,,L,15,0,shopify,0,CONTINUE,/a.jpg,1,,,\n",
+    );
+    assert_eq!(
+        summary(&catalogue),
+        ["Wine [Size=S] 007 9.00 (was 12.00) x4", "Wine [Size=L] L 15.00 x0", "Cork C 1.00 draft"]
+    );
+    let (wine, variants) = (&catalogue.products[0], variants(&catalogue));
+    assert_eq!(
+        (&wine.brand, &wine.tags, &wine.images),
+        (&text("Acme"), &list(&["dry", "new"]), &list(&["/a.jpg", "/b.jpg"]))
+    );
+    assert_eq!(categories(wine), ["Food/Drinks", "Red"]);
+    assert_eq!(variants.iter().flat_map(|v| v.stock_policy).collect::<Vec<_>>(), [Tracked, Backorder, Untracked]);
+    assert_eq!(variants[0].barcode, text("0123"));
+    assert_eq!(variants[0].net_content, Field::Value(NetContent { amount: 750.into(), unit: Unit::Ml }));
+    assert_eq!(catalogue.unused_columns, ["SEO title"]);
+}
+
+#[test]
+fn empty_cells_in_variant_rows_clear_nothing() {
+    assert_eq!(read(fixture("shopify-over-existing.csv")).products[0].description, text("Stoneware"));
+    let alone = read("Handle,Title,Body (HTML),Variant SKU,Variant Price\nmug,,,A,5\nmug,,,B,6\n");
+    assert_eq!((summary(&alone).len(), &alone.products[0].description), (2, &Field::Absent));
+}
+
+#[test]
+fn generated_skus_do_not_depend_on_the_order_of_rows() {
+    let skus = |rows: &[&str]| {
+        let catalogue = read(format!("Handle,Title,Option1 Value,Variant SKU,Variant Price\n{}\n", rows.join("\n")));
+        let mut skus: Vec<String> = variants(&catalogue).iter().map(|variant| variant.sku.clone()).collect();
+        skus.sort();
+        skus
+    };
+    let first = skus(&["mug,Mug,S,X,1", "cap,Cap,S,,1", "cap,,L,X,1"]);
+    // A change of these values makes re-imports create duplicates.
+    assert_eq!(first, ["X", "X-83763e4f", "cap-s-306b5d42"]);
+    assert_eq!(skus(&["mug,Mug,S,X,2", "", "cap,Hat,L,X,2", "cap,,S,,2"]), first);
+}
+
+#[test]
+fn rows_that_cannot_be_sold_are_reported() {
+    let catalogue = read(
+        "Handle,Title,Published,Option1 Name,Option1 Value,Variant SKU,Variant Price\n\
+         cap,Cap,true,Size,S,A,1\ncap,,,,S,B,1\ncap,,,,L,C,\nmug,Mug,true,,,,\njug,Jug,maybe,Size,S,D,1\njug,,,,L,E,1\n",
+    );
+    assert_eq!(summary(&catalogue), ["Cap [Size=S] A 1.00"]);
+    assert_eq!(issues(&catalogue, Skipped), [(4, IssueCode::NoPrice), (5, IssueCode::NoVariants)]);
+    let refused = [(3, IssueCode::DuplicateVariant), (6, IssueCode::InvalidValue), (7, IssueCode::MissingParent)];
+    assert_eq!(issues(&catalogue, Refused), refused);
+}

@@ -1,0 +1,111 @@
+//! WooCommerce's format.
+
+use catalogue_files::Severity::{Notice, Refused, Skipped};
+use catalogue_files::StockPolicy::{Backorder, Tracked, Untracked};
+use catalogue_files::{ErrorCode, Format, IssueCode};
+
+use crate::support::*;
+
+#[test]
+fn a_simple_product() {
+    let catalogue = read(fixture("woo.csv"));
+    assert_eq!(summary(&catalogue), ["Mug A-1 9.00 (was 12.00) x4"]);
+    assert_eq!((catalogue.format, &variants(&catalogue)[0].id), (Format::WooCommerce, &None));
+}
+
+#[test]
+fn translated_headings() {
+    assert_eq!(summary(&read(fixture("woo-german.csv"))), ["Krug A-1 9.50 (was 12.50) x4"]);
+    for headings in [
+        "Typ,Artikelnummer,Name,Regulärer Preis,Lager,Gewicht (kg),Übergeordnetes Produkt,Attribut 1 Name,Attribut 1 Wert(e)",
+        "Type,UGS,Nom,Tarif régulier,Stock,Poids (kg),Parent,Nom de l'attribut 1,Valeur(s) de l’attribut 1 ",
+        "Tipo,SKU,Nome,Prezzo di listino,Magazzino,Peso (kg),Genitore,Nome dell'attributo 1,Valore dell'attributo 1",
+        "Tipo,SKU,Nombre,Precio normal,Inventario,Peso (kg),Superior,Nombre del atributo 1,Valor(es) del atributo 1",
+        "Type,SKU,Naam,Reguliere prijs,Voorraad,Gewicht (kg),Hoofd,Naam eigenschap 1,Waarde eigenschap 1",
+        "Tipo,SKU,Nome,Preço,Estoque,Peso (kg),Ascendente,Nome do atributo 1,Valores do atributo 1",
+    ] {
+        let catalogue = read(format!("{headings}\nvariable,P,Cap,,,\"0,25\",,Size,S\nvariation,S,,5,2,,P,Size,S\n"));
+        assert_eq!(summary(&catalogue), ["Cap [Size=S] S 5.00 x2"], "{headings}");
+        assert_eq!(variants(&catalogue)[0].weight_grams.value(), Some(&250));
+    }
+}
+
+#[test]
+fn another_language_needs_a_mapping() {
+    let file = "ID,Rodzaj,SKU,Nazwa,Cena\n7,simple,A,Kubek,5\n";
+    let error = error(file);
+    assert_eq!(
+        (error.code, Some(error.unknown_headings)),
+        (ErrorCode::UnknownFormat, list(&["Rodzaj", "Nazwa", "Cena"]))
+    );
+    let catalogue = read_with(file, &mapping(&[("Rodzaj", "Type"), ("Nazwa", "Name"), ("Cena", "Regular price")]));
+    assert_eq!((catalogue.format, Some(summary(&catalogue))), (Format::WooCommerce, list(&["Kubek A 5.00"])));
+}
+
+#[test]
+fn variations_find_their_parent_anywhere() {
+    let catalogue = read(
+        "ID,Type,SKU,Name,Published,Regular price,Parent,Attribute 1 name,Attribute 1 value(s),Attribute 2 name,Attribute 2 value(s)\n\
+         2,variation,A,,1,1,id:1,Colour,Red,Size,\"1\\,5\"\n\
+         1,variable,,Cap,1,,,Size,\"1\\,5, 2\",Colour,\"Red, Blue\"\n\
+         3,\"variation, virtual\",B,,0,2,id:1,Size,,Colour,Blue\n\
+         4,variation,C,,1,3,id:1,Size,,Colour,Blue\n\
+         5,variation,D,,1,,id:1,Size,2,Colour,Red\n\
+         6,grouped,G,Set,1,,,,,,\n\
+         7,external,E,Link,1,9,,,,,\n\
+         8,variation,O,,1,4,gone,Size,2,,\n\
+         9,variation,,,1,4,gone,Size,2,,\n\
+         10,simple,M,Mug,'-1,5,,,,,\n",
+    );
+    let expected = [
+        "Cap [Size=1,5, Colour=Red] A 1.00",
+        "Cap [Size=Any, Colour=Blue] B 2.00 draft",
+        "Cap [Size=Any, Colour=Blue (2)] C 3.00",
+        "O 4.00",
+        "Mug M 5.00 draft",
+    ];
+    assert_eq!(summary(&catalogue), expected);
+    let skipped = [(6, IssueCode::NoPrice), (7, IssueCode::UnsupportedType), (8, IssueCode::UnsupportedType)];
+    assert_eq!(issues(&catalogue, Skipped), skipped);
+    assert_eq!(issues(&catalogue, Refused), [(10, IssueCode::MissingParent)]);
+}
+
+#[test]
+fn a_sale_includes_both_of_its_days() {
+    let catalogue = read(
+        "Type,SKU,Regular price,Sale price,Date sale price starts,Date sale price ends\n\
+         simple,A,10,8,2026-12-25 0:00:00,2026-12-25 23:59:59\nsimple,B,10,8,2026-12-26,\nsimple,C,10,8,,24.12.2026\n\
+         simple,D,10,8,01/02/2026,\nsimple,E,10,12,,\nsimple,F,10,8,,soon\n",
+    );
+    assert_eq!(summary(&catalogue), ["A 8.00 (was 10.00)", "B 10.00", "C 10.00", "D 8.00 (was 10.00)", "E 10.00"]);
+    assert_eq!(issues(&catalogue, Refused), [(7, IssueCode::InvalidValue)]);
+}
+
+#[test]
+fn stock_is_counted_shared_or_untracked() {
+    let catalogue = read(
+        "Type,SKU,Name,Regular price,In stock?,Stock,Backorders allowed?,Parent,Attribute 1 name,Attribute 1 value(s)\n\
+         simple,A,A,1,1,,0,,,\nsimple,B,B,1,0,,0,,,\nsimple,C,C,1,backorder,,0,,,\nsimple,D,D,1,1,3,notify,,,\n\
+         variable,P,P,,1,5,0,,Size,\nvariation,S,,1,1,parent,0,P,Size,S\nvariation,M,,1,1,,0,P,Size,M\n\
+         variation,L,,1,1,9,0,P,Size,L\n",
+    );
+    let stock: Vec<_> = variants(&catalogue).iter().map(|v| (v.stock, v.stock_policy.unwrap())).collect();
+    let simple = [(None, Untracked), (Some(0), Tracked), (Some(0), Backorder), (Some(3), Backorder)];
+    assert_eq!(stock, [&simple[..], &[(Some(3), Tracked), (Some(2), Tracked), (Some(9), Tracked)]].concat());
+    assert_eq!(issues(&catalogue, Notice), [(6, IssueCode::SharedStock)]);
+}
+
+#[test]
+fn lists_and_descriptions_are_unescaped() {
+    let catalogue = read(
+        "Type,SKU,Name,Regular price,Short description,Description,Categories,Tags,Images\n\
+         simple,A,Salt &amp; pepper,1,Short,<b>One</b>\\nTwo\\n<ul>\\n<li>Three</li>\\n</ul>,\"Food > Nuts\\, seeds, Sale\",\
+         \"a\\,b, c\",\"https://example.com/a b.jpg, https://example.com/c\\,d.jpg\"\n",
+    );
+    let product = &catalogue.products[0];
+    assert_eq!(product.name.as_deref(), Some("Salt & pepper"));
+    assert_eq!(product.description, text("Short\n\nOne\nTwo\nThree"));
+    assert_eq!(categories(product), ["Food/Nuts, seeds", "Sale"]);
+    assert_eq!(product.tags, list(&["a,b", "c"]));
+    assert_eq!(product.images, list(&["https://example.com/a%20b.jpg", "https://example.com/c,d.jpg"]));
+}
