@@ -6,8 +6,8 @@ use clap::{Parser, Subcommand};
 use uuid::Uuid;
 
 use crate::{
-    analytics, bench, broker, dlq, doctor, install, mail, migrate, outbox, probe, psql, reset, saga, serve, status, up,
-    users,
+    analytics, bench, broker, dlq, doctor, export, import, install, mail, migrate, outbox, probe, psql, reset, saga,
+    serve, status, up, users,
 };
 
 /// What the script `./prost` does without the binary.
@@ -53,6 +53,10 @@ pub enum Command {
     Migrate(migrate::Options),
     /// Fill an empty shop with the demo catalogue
     Seed,
+    /// Import products from a Shopify, WooCommerce, Vendure, Medusa or Prost export
+    Import(import::Options),
+    /// Export all products as CSV
+    Export(export::Options),
     /// Manage users
     Users(users::Options),
     /// Inspect, replay or discard dead letters: messages that a service could not handle

@@ -11,6 +11,8 @@ mod dlq;
 mod doctor;
 mod down;
 mod error;
+mod export;
+mod import;
 mod install;
 mod logging;
 mod mail;
@@ -67,6 +69,8 @@ async fn run(arguments: Arguments) -> Result<()> {
         Command::Serve(options) => serve::run(options).await,
         Command::Migrate(options) => migrate::run(folder, options).await,
         Command::Seed => seed::run(folder).await,
+        Command::Import(options) => Box::pin(import::run(folder, options)).await,
+        Command::Export(options) => export::run(folder, options).await,
         Command::Users(options) => users::run(folder, options).await,
         Command::Dlq(options) => dlq::run(folder, options).await,
         Command::Saga(options) => saga::run(folder, options).await,

@@ -15,7 +15,7 @@ use products_client::CatalogueVersion;
 use crate::document::asks_only_for;
 
 /// The fields of `Query` behind which there is nothing but the catalogue. A test knows all types that they lead to.
-const OF_THE_CATALOGUE: [&str; 5] = ["products", "product", "suggestions", "categories", "category"];
+const OF_THE_CATALOGUE: [&str; 6] = ["products", "product", "productGroup", "suggestions", "categories", "category"];
 /// Of all questions and answers together.
 const MAX_BYTES: u64 = 8 * 1024 * 1024;
 /// Of a question and its answer; what takes more is not kept. The cache looks after its bound after 64 entries at the

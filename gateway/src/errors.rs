@@ -42,6 +42,8 @@ fn field_of(code: &str) -> Option<&'static str> {
         "email_already_exists" => Some("email"),
         "username_already_exists" => Some("username"),
         "sku_already_exists" => Some("sku"),
+        "slug_already_exists" => Some("slug"),
+        "variant_already_exists" => Some("options"),
         "category_name_already_exists" => Some("name"),
         "quantity_too_large" => Some("quantity"),
         "destination_not_served" => Some("shipping_address.country_code"),

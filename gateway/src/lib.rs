@@ -13,6 +13,7 @@ mod document;
 mod errors;
 mod graphiql;
 mod http;
+mod imports;
 mod live;
 mod loaders;
 mod openapi;
@@ -40,11 +41,12 @@ use std::time::Duration;
 use analytics_client::AnalyticsApi;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
-use axum::routing::{get, post};
+use axum::routing::{get, post, put};
 use cart_client::CartApi;
 use orders_client::OrdersApi;
 use payments_client::PaymentsApi;
-use products_client::ProductsApi;
+use products_client::imports::ImportsApi;
+use products_client::{GroupsApi, ProductsApi};
 use service::{Places, Shutdown, TokenKeys};
 use users_client::UsersApi;
 
@@ -74,6 +76,10 @@ pub struct Clients {
     pub users: Arc<dyn UsersApi>,
     /// Catalogue.
     pub products: Arc<dyn ProductsApi>,
+    /// Product groups and their variants.
+    pub groups: Arc<dyn GroupsApi>,
+    /// Product imports and the export.
+    pub imports: Arc<dyn ImportsApi>,
     /// Carts.
     pub cart: Arc<dyn CartApi>,
     /// Orders.
@@ -164,6 +170,7 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
         .route("/graphiql/{*file}", get(graphiql::asset))
         .route("/images/{file}", get(pictures::of_demo))
         .route("/pictures/{file}", get(pictures::uploaded))
+        .route("/imports/{id}/chunks/{number}", put(imports::upload_chunk))
         .route("/schema.graphql", get(schema))
         .route("/webhooks/stripe", post(webhooks::stripe))
         .route("/asyncapi.json", get(events))

@@ -12,18 +12,18 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{self, Poll, Wake, Waker};
 
 use cart_client::{Quote, Region};
-use events::{CartId, CategoryId, OrderId, ProductId, UserId};
+use events::{CartId, CategoryId, OrderId, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
 use orders_client::TimelineEntry;
 use payments_client::Payment;
-use products_client::{ProductFacets, ProductFilter, RelatedQuery};
+use products_client::{AttributeFacets, PastPrice, ProductFacets, ProductFilter, RelatedQuery};
 use service::{Caller, Error};
 
 use crate::Clients;
 use crate::connections::{Connection, PageArguments};
 use crate::orders::Order;
-use crate::products::{Category, Product, StockChange};
+use crate::products::{Category, Product, ProductGroup, StockChange};
 
 /// Ids in one call at most.
 const MAX_BATCH: usize = 100;
@@ -145,6 +145,10 @@ pub struct Loaders {
 #[derive(Default)]
 struct Batches {
     products: Batch<ProductId, Product>,
+    groups: Batch<ProductGroupId, ProductGroup>,
+    variants: Batch<ProductGroupId, Vec<Product>>,
+    past_prices: Batch<ProductId, Vec<PastPrice>>,
+    attribute_facets: Batch<ProductFilter, Arc<AttributeFacets>>,
     categories: Batch<CategoryId, Category>,
     category_products: Batch<(CategoryId, PageArguments), Connection<Product>>,
     facets: Batch<ProductFilter, Arc<ProductFacets>>,
@@ -182,6 +186,60 @@ impl Loaders {
             Ok(found.into_iter().map(|product| (product.id, Product::from(product))).collect())
         };
         self.batches().products.load(id, fetch).await
+    }
+
+    /// A product group; `None` if it has no variant that the caller can see.
+    pub async fn group(&self, caller: &Caller, id: ProductGroupId) -> Result<Option<ProductGroup>, Error> {
+        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let fetch = async move |ids: Vec<ProductGroupId>| {
+            let found = groups.groups_by_ids(&caller, &ids).await?;
+            Ok(found.into_iter().map(|group| (group.id, ProductGroup::from(group))).collect())
+        };
+        self.batches().groups.load(id, fetch).await
+    }
+
+    /// The variants of a group. Groups are read one after another, since each may be large.
+    pub async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
+        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let fetch = async move |ids: Vec<ProductGroupId>| {
+            let mut found = HashMap::new();
+            for id in ids {
+                found.insert(id, groups.variants(&caller, id).await?.into_iter().map(Product::from).collect());
+            }
+            Ok(found)
+        };
+        Ok(self.batches().variants.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// The past prices of a product, newest first.
+    pub async fn past_prices(&self, caller: &Caller, id: ProductId) -> Result<Vec<PastPrice>, Error> {
+        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let fetch = async move |ids: Vec<ProductId>| {
+            let mut of_products: HashMap<ProductId, Vec<PastPrice>> = HashMap::new();
+            for past in groups.past_prices(&caller, &ids).await? {
+                of_products.entry(past.product_id).or_default().push(past);
+            }
+            Ok(of_products)
+        };
+        Ok(self.batches().past_prices.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Brands, tags and options of the products that pass a filter.
+    pub async fn attribute_facets(
+        &self,
+        caller: &Caller,
+        filter: &ProductFilter,
+    ) -> Result<Arc<AttributeFacets>, Error> {
+        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let fetch = async move |filters: Vec<ProductFilter>| {
+            let mut found = HashMap::new();
+            for filter in filters {
+                let facets = groups.attribute_facets(&caller, &filter).await?;
+                found.insert(filter, Arc::new(facets));
+            }
+            Ok(found)
+        };
+        Ok(self.batches().attribute_facets.load(filter.clone(), fetch).await?.unwrap_or_default())
     }
 
     /// A category; `None` if it is gone.

@@ -1,5 +1,7 @@
 //! The catalogue.
 
+mod details;
+mod groups;
 mod inputs;
 mod list;
 mod mutations;
@@ -7,6 +9,7 @@ mod queries;
 mod stock;
 mod types;
 
+pub use groups::{GroupMutations, GroupQueries, ProductGroup};
 pub use mutations::ProductMutations;
 pub use queries::ProductQueries;
 pub use stock::StockChange;

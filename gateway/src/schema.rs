@@ -5,9 +5,10 @@ use async_graphql::MergedObject;
 use crate::cart::{CartMutations, CartQueries};
 use crate::demo::{DemoMutations, DemoQueries};
 use crate::destinations::{DestinationMutations, DestinationQueries};
+use crate::imports::{ImportMutations, ImportQueries};
 use crate::operations::{OperationMutations, OperationQueries};
 use crate::orders::{OrderMutations, OrderQueries};
-use crate::products::{ProductMutations, ProductQueries};
+use crate::products::{GroupMutations, GroupQueries, ProductMutations, ProductQueries};
 use crate::reports::ReportQueries;
 use crate::session::SessionMutations;
 use crate::subscription::Subscriptions;
@@ -18,6 +19,8 @@ use crate::users::{UserMutations, UserQueries};
 #[graphql(name = "Query")]
 pub struct Query(
     ProductQueries,
+    GroupQueries,
+    ImportQueries,
     CartQueries,
     DestinationQueries,
     OrderQueries,
@@ -34,6 +37,8 @@ pub struct Mutation(
     UserMutations,
     SessionMutations,
     ProductMutations,
+    GroupMutations,
+    ImportMutations,
     CartMutations,
     DestinationMutations,
     OrderMutations,

@@ -1,5 +1,6 @@
 //! Every order of events in a small shop.
 
+use products_client::StockPolicy;
 use stateright::{Model, Property};
 
 use crate::action::{Action, Scope};
@@ -32,31 +33,53 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
     vec![
         SmallShop {
             name: "one order, two faults, a deadline and a wish",
-            setup: Setup { stock: vec![1], orders: vec![one_each(0)], mistake },
+            setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
             scope: coarse,
             replicas: Replicas { relays: 1, workers: 2 },
             budget: Budget { faults: 2, deadlines: 1, wishes: 1 },
         },
         SmallShop {
             name: "one order, two relays that take one step at a time, a fault",
-            setup: Setup { stock: vec![1], orders: vec![one_each(0)], mistake },
+            setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
             scope: Scope { relays_in_steps: true, ..coarse },
             replicas: Replicas { relays: 2, workers: 1 },
             budget: Budget { faults: 1, deadlines: 0, wishes: 0 },
         },
         SmallShop {
             name: "two orders for one unit, a fault or a wish",
-            setup: Setup { stock: vec![1], orders: vec![one_each(0), one_each(1)], mistake },
+            setup: Setup {
+                stock: vec![1],
+                policies: vec![StockPolicy::Tracked],
+                orders: vec![one_each(0), one_each(1)],
+                mistake,
+            },
             scope: coarse,
             replicas: single,
             budget: Budget { faults: 1, deadlines: 0, wishes: 1 },
         },
         SmallShop {
             name: "a cart that comes back and is checked out again",
-            setup: Setup { stock: vec![1], orders: vec![one_each(0), one_each(0)], mistake },
+            setup: Setup {
+                stock: vec![1],
+                policies: vec![StockPolicy::Tracked],
+                orders: vec![one_each(0), one_each(0)],
+                mistake,
+            },
             scope: coarse,
             replicas: single,
             budget: Budget { faults: 1, deadlines: 1, wishes: 1 },
+        },
+        SmallShop {
+            name: "a backorder and an untracked product, neither in stock, a fault and a wish",
+            setup: Setup {
+                stock: vec![0, 0],
+                policies: vec![StockPolicy::Backorder, StockPolicy::Untracked],
+                orders: vec![OrderPlan { cart: 0, lines: vec![(0, 1), (1, 1)] }],
+                mistake,
+            },
+            scope: coarse,
+            replicas: single,
+            budget: Budget { faults: 1, deadlines: 0, wishes: 1 },
         },
     ]
 }

@@ -2,6 +2,7 @@
 
 use cart_client::CartStatus;
 use orders::saga::State;
+use products_client::StockPolicy;
 
 use crate::message::{Kind, Message};
 use crate::rules::products::{product_number, stock_lines};
@@ -13,11 +14,14 @@ pub type Violation = &'static str;
 
 /// What is wrong at this moment, if anything is.
 pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
-    if world.shelf.iter().any(|units| *units < 0) {
+    if world.shelf.iter().zip(&setup.policies).any(|(units, policy)| *units < 0 && *policy != StockPolicy::Backorder) {
         return Some("less than nothing is on the shelf");
     }
     if !stock_adds_up(world, setup) {
         return Some("available + held + sold is not what was received");
+    }
+    if (0..).zip(&world.holds).any(|(order, hold)| *hold == Some(HoldRow::Refused) && !needs_stock(setup, order)) {
+        return Some("an order was refused although stock limits none of its products");
     }
     if world.applied.values().any(|times| *times > 1) {
         return Some("an event took effect twice in one service");
@@ -29,6 +33,10 @@ pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
         return Some("a cart was bought twice");
     }
     (0..world.sagas.len()).find_map(|order| wrong_with(world, order))
+}
+
+fn needs_stock(setup: &Setup, order: usize) -> bool {
+    setup.orders[order].lines.iter().any(|(product, _)| setup.policies[usize::from(*product)] == StockPolicy::Tracked)
 }
 
 fn stock_adds_up(world: &World, setup: &Setup) -> bool {

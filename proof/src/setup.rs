@@ -1,10 +1,14 @@
 //! What is in the shop before anything happens, and which of its rules are broken on purpose.
 
+use products_client::StockPolicy;
+
 /// A shop, its shoppers, and their plans.
 #[derive(Debug, Clone)]
 pub struct Setup {
     /// Units on hand, by product.
     pub stock: Vec<u8>,
+    /// The stock policy, by product.
+    pub policies: Vec<StockPolicy>,
     /// What could be ordered, by order.
     pub orders: Vec<OrderPlan>,
     /// The rule that is broken, if one is.

@@ -1,6 +1,7 @@
 //! One shop, many shoppers, and whatever a seed brings.
 
 use orders::saga::{Input, State};
+use products_client::StockPolicy;
 use rand::rngs::SmallRng;
 use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{RngExt, SeedableRng};
@@ -178,5 +179,10 @@ fn shop(random: &mut SmallRng, mistake: Option<Mistake>) -> Setup {
             OrderPlan { cart: number % carts, lines }
         })
         .collect();
-    Setup { stock, orders, mistake }
+    let policy = |_| match random.random_range(0..8) {
+        0 => StockPolicy::Untracked,
+        1 => StockPolicy::Backorder,
+        _ => StockPolicy::Tracked,
+    };
+    Setup { stock, policies: (0..products).map(policy).collect(), orders, mistake }
 }

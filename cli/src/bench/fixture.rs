@@ -159,14 +159,9 @@ impl Supplier {
 fn product(number: usize) -> Result<CreateProduct, service::Error> {
     let price = Money::from_minor(199 + 10 * number as i64, Currency::EUR).map_err(service::Error::internal)?;
     Ok(CreateProduct {
-        name: format!("Bench product {number}"),
-        sku: format!("BENCH-{number:05}"),
-        price,
         description: Some("Made for the load test.".to_owned()),
         stock_quantity: STOCK,
-        category_id: None,
         image_url: Some(format!("/images/bench-{number}.svg")),
-        images: Vec::new(),
-        supplier_id: None,
+        ..CreateProduct::new(format!("Bench product {number}"), format!("BENCH-{number:05}"), price)
     })
 }

@@ -1,6 +1,7 @@
 //! The one place where services, clients, databases and transport are put together.
 
 mod demo;
+mod imports;
 mod operators;
 mod schemas;
 mod serve;
@@ -12,6 +13,7 @@ use service::ConfigError;
 use tokio_postgres::error::SqlState;
 
 pub use demo::{bulk_register, is_no_demo, lock_demo_logins, promote, renew_password, seed};
+pub use imports::{exporter, with_importer};
 pub use operators::{accounts, letters, operators, reports, sagas};
 pub use schemas::{check_schemas, connect, migrate_down, migrate_status, migrate_up};
 pub use serve::serve;

@@ -14,7 +14,8 @@ use operations::{Operations, OperationsApi};
 use orders_client::OrdersApi;
 use payments::Providers;
 use payments_client::PaymentsApi;
-use products_client::ProductsApi;
+use products_client::imports::ImportsApi;
+use products_client::{GroupsApi, ProductsApi};
 use service::health::{Check, Standard, standard_routes};
 use service::{ConfigError, Shutdown, server, telemetry};
 use tokio::net::TcpListener;
@@ -152,6 +153,8 @@ pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<pr
 struct Clients {
     users: Option<Arc<dyn UsersApi>>,
     products: Option<Arc<dyn ProductsApi>>,
+    groups: Option<Arc<dyn GroupsApi>>,
+    imports: Option<Arc<dyn ImportsApi>>,
     cart: Option<Arc<dyn CartApi>>,
     orders: Option<Arc<dyn OrdersApi>>,
     payments: Option<Arc<dyn PaymentsApi>>,
@@ -172,6 +175,8 @@ impl Clients {
             clients.users = Some(Arc::new(users_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Products)? {
+            clients.imports = Some(Arc::new(products_client::Http::new(&url)?));
+            clients.groups = Some(Arc::new(products_client::Http::new(&url)?));
             clients.products = Some(Arc::new(products_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Cart)? {
@@ -202,6 +207,8 @@ impl Clients {
         gateway::Clients {
             users: mounted(&self.users),
             products: mounted(&self.products),
+            groups: mounted(&self.groups),
+            imports: mounted(&self.imports),
             cart: mounted(&self.cart),
             orders: mounted(&self.orders),
             payments: mounted(&self.payments),
@@ -313,8 +320,15 @@ impl<'a> Process<'a> {
                 let products = catalogue(self.settings, database).await?;
                 products.join().await?;
                 self.clients.products.get_or_insert_with(|| products.clone());
+                self.clients.groups.get_or_insert_with(|| products.clone());
+                let imports = products::imports::Imports::new(&products);
+                self.clients.imports.get_or_insert_with(|| imports.clone());
+                self.tasks.spawn("imports", products::imports::work(imports.clone(), token.clone()));
                 self.tasks.spawn("products", products::background(products.clone(), token));
-                (products::router(products.clone()), products::consumers(&products))
+                (
+                    products::router(products.clone()).merge(products::imports::router(imports)),
+                    products::consumers(&products),
+                )
             }
             ServiceName::Cart => {
                 let asked = mounted(&self.clients.products);

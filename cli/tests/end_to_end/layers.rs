@@ -23,7 +23,20 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
         ("servers".into(), vec![]),
         ("testkit".into(), vec!["events", "database", "messaging", "service", "servers"]),
         ("demo-catalogue".into(), vec!["events"]),
-        ("proof".into(), vec!["events", "orders", "products", "cart", "cart-client", "payments", "payments-client"]),
+        ("catalogue-files".into(), vec!["events"]),
+        (
+            "proof".into(),
+            vec![
+                "events",
+                "orders",
+                "products",
+                "products-client",
+                "cart",
+                "cart-client",
+                "payments",
+                "payments-client",
+            ],
+        ),
         (
             "gateway".into(),
             [vec!["events", "traces", "asyncapi", "messaging", "service", "operations"], clients.clone()].concat(),
@@ -57,7 +70,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
             "orders" => vec!["cart-client", "payments-client", "users-client", "mail"],
             "users" => vec!["mail"],
             "cart" => vec!["products-client"],
-            "products" => vec!["demo-catalogue", "cache"],
+            "products" => vec!["demo-catalogue", "catalogue-files", "cache"],
             _ => vec![],
         };
         let mut may: Vec<String> = ["events", "traces", "database", "messaging", "service"].map(str::to_owned).to_vec();

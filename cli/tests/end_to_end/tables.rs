@@ -20,6 +20,8 @@ const COLUMNS: &[(&str, &str)] = &[
         "catalog.inventory_reservations",
         "id product_id quantity order_id reservation_id status created_at expires_at released_at",
     ),
+    ("catalog.imports", "id file_name size_bytes actor status options summary failure created_at updated_at"),
+    ("catalog.imported_variants", "product_id stock handle source_id"),
     ("cart.carts", "id user_id status total created_at updated_at abandoned_at"),
     ("cart.cart_items", "id cart_id product_id quantity price created_at updated_at"),
     ("cart.inventory_locks", "id cart_id product_id quantity reservation_id status created_at expires_at released_at"),

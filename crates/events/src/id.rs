@@ -61,6 +61,8 @@ id!(/// A registered user.
     UserId, now_v7, "01994a02-3e58-7d14-9c6b-0b7f52e1a8d3");
 id!(/// A product of the catalogue.
     ProductId, now_v7, "01994a00-17f2-73c9-a1e4-d85b2c90f76e");
+id!(/// The variants of one product, taken together.
+    ProductGroupId, now_v7, "01994a00-17f1-7e58-b6a2-40c9e7d13f85");
 id!(/// A category of the catalogue.
     CategoryId, now_v7, "01994a00-0a6d-7f30-b2c8-3e91d4075ba6");
 id!(/// A cart. Random, because whoever holds the id of an ownerless cart may use it.

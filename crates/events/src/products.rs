@@ -25,6 +25,9 @@ pub struct ProductCreated {
     /// Path of its picture on the gateway.
     #[schema(examples("/images/tea-earl-grey.webp"))]
     pub image_url: Option<String>,
+    /// A draft cannot be bought. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub draft: bool,
 }
 event!(ProductCreated, Products, "product.created", "product", product_id);
 
@@ -48,6 +51,9 @@ pub struct ProductUpdated {
     pub image_url: Option<String>,
     /// Taken out of the catalogue?
     pub deleted: bool,
+    /// A draft cannot be bought. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub draft: bool,
 }
 event!(ProductUpdated, Products, "product.updated", "product", product_id);
 

@@ -33,7 +33,7 @@ const COUNT_BUCKETS: [f64; 10] = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 200.0,
 
 /// Libraries that quote what passes through them below `info`: parameters of statements, frames. Password hashes,
 /// addresses and tokens are among it, so no filter lets these lines through.
-const TALKATIVE: [&str; 4] = ["tokio_postgres", "tungstenite", "tokio_tungstenite", "lapin"];
+const TALKATIVE: [&str; 5] = ["tokio_postgres", "tungstenite", "tokio_tungstenite", "lapin", "html5ever"];
 
 /// What log lines look like.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -8,6 +8,7 @@ use products_client::{
 };
 use service::Error;
 
+use super::details::{DetailsInput, converted};
 use crate::scalars::{MoneyInput, id_of};
 
 /// A new product.
@@ -15,7 +16,7 @@ use crate::scalars::{MoneyInput, id_of};
 pub struct CreateProductInput {
     /// Name as shown, 1 to 200 characters.
     name: String,
-    /// Stock keeping unit, unique: letters, digits, dots, underscores, hyphens.
+    /// Stock keeping unit, unique and kept as written; 1 to 255 characters.
     sku: String,
     /// Price of one; not negative.
     price: MoneyInput,
@@ -28,8 +29,13 @@ pub struct CreateProductInput {
     category_id: Option<ID>,
     /// Where its picture lies: a path on this server, or an https URL.
     image_url: Option<String>,
-    /// Further pictures, in the order of the gallery; 8 at most.
+    /// Further pictures, in the order of the gallery; 250 at most.
     images: Option<Vec<String>>,
+    /// Adds a variant to this group, up to 2,048. It inherits description, brand, tags, categories and images unless they
+    /// are given, and is a draft by default if all other variants are.
+    group_id: Option<ID>,
+    #[graphql(flatten)]
+    details: DetailsInput,
     /// Repeating the mutation with the same key has no second effect.
     pub idempotency_key: Option<String>,
 }
@@ -41,7 +47,7 @@ pub struct UpdateProductInput {
     pub id: ID,
     /// Name as shown, 1 to 200 characters.
     name: Option<String>,
-    /// Stock keeping unit, unique: letters, digits, dots, underscores, hyphens.
+    /// Stock keeping unit, unique and kept as written; 1 to 255 characters.
     sku: Option<String>,
     /// Price of one; not negative.
     price: Option<MoneyInput>,
@@ -53,8 +59,10 @@ pub struct UpdateProductInput {
     category_id: MaybeUndefined<ID>,
     /// Where its picture lies: a path on this server, or an https URL.
     image_url: MaybeUndefined<String>,
-    /// Further pictures, in the order of the gallery, all of them anew; 8 at most.
+    /// Further pictures, in the order of the gallery, all of them anew; 250 at most.
     images: Option<Vec<String>>,
+    #[graphql(flatten)]
+    details: DetailsInput,
     /// The version that was read: if it is another by now, nothing is changed, and the userError is PRODUCT_CHANGED.
     expected_version: Option<i32>,
     /// With expectedVersion: the stock that was read. If it is another by now, it is not replaced, and nothing else is.
@@ -66,6 +74,7 @@ pub struct UpdateProductInput {
 impl CreateProductInput {
     /// The same for the service.
     pub fn product(self) -> Result<CreateProduct, Error> {
+        let details = self.details.change()?;
         Ok(CreateProduct {
             name: self.name,
             sku: self.sku,
@@ -76,6 +85,19 @@ impl CreateProductInput {
             image_url: self.image_url,
             images: self.images.unwrap_or_default(),
             supplier_id: None,
+            group_id: self.group_id.map(|id| id_of(&id, "group_id")).transpose()?,
+            options: details.options,
+            draft: details.draft,
+            compare_at_price: details.compare_at_price.flatten(),
+            stock_policy: details.stock_policy,
+            weight_grams: details.weight_grams.flatten(),
+            barcode: details.barcode.flatten(),
+            net_content: details.net_content.flatten(),
+            brand: details.brand.flatten(),
+            tags: details.tags,
+            category_ids: details.category_ids,
+            slug: details.slug,
+            description_html: details.description_html.flatten(),
         })
     }
 }
@@ -92,21 +114,16 @@ impl UpdateProductInput {
 
     /// The same for the service.
     pub fn change(&self) -> Result<UpdateProduct, Error> {
-        let category = match &self.category_id {
-            MaybeUndefined::Undefined => None,
-            MaybeUndefined::Null => Some(None),
-            MaybeUndefined::Value(id) => Some(Some(id_of(id, "category_id")?)),
-        };
         Ok(UpdateProduct {
             name: self.name.clone(),
             sku: self.sku.clone(),
             price: self.price.as_ref().map(|price| price.money("price")).transpose()?,
             description: self.description.clone().into(),
-            category_id: category,
+            category_id: converted(&self.category_id, |id| id_of(id, "category_id"))?,
             image_url: self.image_url.clone().into(),
             images: self.images.clone(),
-            supplier_id: None,
             stock_quantity: self.stock_quantity,
+            ..self.details.change()?
         })
     }
 }
@@ -152,18 +169,21 @@ impl AdjustStockInput {
 /// A new category.
 #[derive(Debug, InputObject)]
 pub struct CreateCategoryInput {
-    /// Unique, whatever its case; 1 to 100 characters.
+    /// Unique among its siblings, ignoring case; 1 to 100 characters.
     name: String,
     /// A sentence or two.
     description: Option<String>,
+    /// The category that contains it; categories nest up to 10 levels deep.
+    parent_id: Option<ID>,
     /// Repeating the mutation with the same key has no second effect.
     pub idempotency_key: Option<String>,
 }
 
 impl CreateCategoryInput {
     /// The same for the service.
-    pub fn category(self) -> CreateCategory {
-        CreateCategory { name: self.name, description: self.description }
+    pub fn category(self) -> Result<CreateCategory, Error> {
+        let parent_id = self.parent_id.map(|id| id_of(&id, "parent_id")).transpose()?;
+        Ok(CreateCategory { name: self.name, description: self.description, parent_id })
     }
 }
 
@@ -172,18 +192,21 @@ impl CreateCategoryInput {
 pub struct UpdateCategoryInput {
     /// The category.
     pub id: ID,
-    /// Unique, whatever its case; 1 to 100 characters.
+    /// Unique among its siblings, ignoring case; 1 to 100 characters.
     name: Option<String>,
     /// A sentence or two.
     description: MaybeUndefined<String>,
+    /// The category that contains it; null moves it to the top.
+    parent_id: MaybeUndefined<ID>,
     /// Repeating the mutation with the same key has no second effect.
     pub idempotency_key: Option<String>,
 }
 
 impl UpdateCategoryInput {
     /// The same for the service.
-    pub fn change(self) -> UpdateCategory {
-        UpdateCategory { name: self.name, description: self.description.into() }
+    pub fn change(self) -> Result<UpdateCategory, Error> {
+        let parent_id = converted(&self.parent_id, |id| id_of(id, "parent_id"))?;
+        Ok(UpdateCategory { name: self.name, description: self.description.into(), parent_id })
     }
 }
 

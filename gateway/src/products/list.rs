@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
 use events::CategoryId;
-use products_client::CategoryCount;
+use products_client::{AttributeFacets, CategoryCount};
 use service::Error;
 
+use super::details::{ProductOption, service_options};
 use super::types::{Category, Product};
 use crate::connections::{Connection, Edge, PageInfo};
 use crate::errors::fault;
@@ -16,11 +17,11 @@ use crate::scope::Scope;
 /// Which products are wanted; all that is given must hold.
 #[derive(Debug, Default, InputObject)]
 pub struct ProductFilter {
-    /// Only of this category.
+    /// Only products in this category or its subcategories.
     category_id: Option<ID>,
-    /// Only of these categories, any of them; 100 at most.
+    /// Only products in any of these categories or their subcategories; 100 at most.
     category_ids: Option<Vec<ID>>,
-    /// Search in name, description and SKU, the last word perhaps not typed out; understands "quoted phrases", or, and
+    /// Search in name, description, SKU, barcode, brand and tags, the last word perhaps not typed out; understands "quoted phrases", or, and
     /// -without. Where next to nothing is found, words that look alike count, too.
     q: Option<String>,
     /// Only at this price or above.
@@ -31,6 +32,20 @@ pub struct ProductFilter {
     currency_code: Option<String>,
     /// true: only what can be sold now; false: only what is sold out.
     in_stock: Option<bool>,
+    /// true: one row per product group, its cheapest matching variant. Counts and facets are of groups, too.
+    grouped: Option<bool>,
+    /// true: drafts as well as published products (admin).
+    include_drafts: Option<bool>,
+    /// true: only drafts (admin); false: only published products.
+    draft: Option<bool>,
+    /// Only products of any of these brands; 100 at most.
+    brands: Option<Vec<String>>,
+    /// Only products with any of these tags; 100 at most.
+    tags: Option<Vec<String>>,
+    /// Only variants that have, for each option named here, one of the values given for it; 100 values at most.
+    options: Option<Vec<ProductOption>>,
+    /// Only variants whose stock is counted and at most this.
+    max_stock: Option<i32>,
 }
 
 impl ProductFilter {
@@ -55,6 +70,13 @@ impl ProductFilter {
             })?,
             in_stock: self.in_stock,
             sort: sort.map(Into::into),
+            grouped: self.grouped,
+            include_drafts: self.include_drafts,
+            draft: self.draft,
+            brands: self.brands,
+            tags: self.tags,
+            options: self.options.as_deref().map(service_options),
+            max_stock: self.max_stock,
         })
     }
 }
@@ -131,18 +153,48 @@ impl ProductConnection {
 
     /// What another choice of a filter would show.
     async fn facets(&self, ctx: &Context<'_>) -> Result<ProductFacets> {
-        self.told(ctx).await.map(ProductFacets)
+        let filter = match &self.whole {
+            Whole::Filter(filter) => products_client::ProductFilter::clone(filter),
+            Whole::Category(id) => products_client::ProductFilter { category: Some(*id), ..Default::default() },
+        };
+        Ok(ProductFacets(self.told(ctx).await?, filter))
     }
 }
 
 /// What is told of all products of a list.
-pub struct ProductFacets(Arc<products_client::ProductFacets>);
+pub struct ProductFacets(Arc<products_client::ProductFacets>, products_client::ProductFilter);
+
+impl ProductFacets {
+    async fn attributes(&self, ctx: &Context<'_>) -> Result<Arc<AttributeFacets>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.attribute_facets(&scope.caller, &self.1).await.map_err(fault)
+    }
+}
 
 /// What is told of all products of a list. Each facet counts with all filters but its own. Of more than 10,000 matches
 /// the newest are counted; prices are of all.
 #[Object]
 impl ProductFacets {
-    /// Categories that have products, most first.
+    /// The 50 most frequent brands.
+    async fn brands(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
+        Ok(value_counts(&self.attributes(ctx).await?.brands))
+    }
+
+    /// The 50 most frequent tags.
+    async fn tags(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
+        Ok(value_counts(&self.attributes(ctx).await?.tags))
+    }
+
+    /// The 10 most frequent options, each with its 50 most frequent values.
+    async fn options(&self, ctx: &Context<'_>) -> Result<Vec<OptionFacet>> {
+        let attributes = self.attributes(ctx).await?;
+        let options = attributes.options.iter();
+        Ok(options
+            .map(|option| OptionFacet { name: option.name.clone(), values: value_counts(&option.values) })
+            .collect())
+    }
+
+    /// Categories that have products, most first. A product counts in all its categories and their ancestors.
     #[graphql(complexity = "1 + 20 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<CategoryFacet>> {
         let scope = Scope::of(ctx);
@@ -197,4 +249,26 @@ pub struct CategoryFacet {
     category: Category,
     /// Its products.
     count: i32,
+}
+
+/// A value of a facet.
+#[derive(async_graphql::SimpleObject)]
+pub struct ValueCount {
+    /// The value.
+    value: String,
+    /// Number of products that have it.
+    count: i32,
+}
+
+fn value_counts(values: &[products_client::ValueCount]) -> Vec<ValueCount> {
+    values.iter().map(|counted| ValueCount { value: counted.value.clone(), count: counted.count }).collect()
+}
+
+/// The values of one option among the products of a list.
+#[derive(async_graphql::SimpleObject)]
+pub struct OptionFacet {
+    /// The option's name.
+    name: String,
+    /// Its values, most frequent first.
+    values: Vec<ValueCount>,
 }

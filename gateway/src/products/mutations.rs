@@ -148,7 +148,7 @@ impl ProductMutations {
         let scope = Scope::of_mutation(ctx);
         let create = async {
             let caller = scope.admin_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.products.create_category(&caller, input.category()).await
+            scope.clients.products.create_category(&caller, input.category()?).await
         };
         CreateCategoryPayload::new(create.await.map(Category::from))
     }
@@ -162,12 +162,12 @@ impl ProductMutations {
         let scope = Scope::of_mutation(ctx);
         let update = async {
             let caller = scope.admin_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.products.update_category(&caller, id_of(&input.id, "id")?, input.change()).await
+            scope.clients.products.update_category(&caller, id_of(&input.id, "id")?, input.change()?).await
         };
         UpdateCategoryPayload::new(update.await.map(Category::from))
     }
 
-    /// Takes a category out of the catalogue (admin). While products are in it, the userError is CATEGORY_NOT_EMPTY.
+    /// Takes a category out of the catalogue (admin). While it has products or subcategories, the userError is CATEGORY_NOT_EMPTY.
     async fn delete_category(
         &self,
         ctx: &Context<'_>,

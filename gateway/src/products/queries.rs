@@ -33,7 +33,7 @@ impl ProductQueries {
         Ok(ProductConnection::new(page.connection(products, Product::from), Whole::Filter(Box::new(filter))))
     }
 
-    /// A product; null if it is not in the catalogue.
+    /// A product; null if it is not in the catalogue. Only admins get drafts.
     async fn product(&self, ctx: &Context<'_>, #[graphql(desc = "The product's id.")] id: ID) -> Option<Product> {
         let Ok(id) = id.parse::<ProductId>() else { return None };
         let scope = Scope::of(ctx);
@@ -47,9 +47,10 @@ impl ProductQueries {
         ctx: &Context<'_>,
         #[graphql(desc = "The text so far.")] q: String,
         #[graphql(default = 8, desc = "How many at most, 1 to 20.")] first: Option<i32>,
+        #[graphql(desc = "true: only the best variant of each product group.")] grouped: Option<bool>,
     ) -> Result<Vec<Product>> {
         let scope = Scope::of(ctx);
-        let query = SuggestionQuery { q, limit: first.map(i64::from) };
+        let query = SuggestionQuery { q, limit: first.map(i64::from), grouped };
         let found = scope.clients.products.suggestions(&scope.caller, &query).await.map_err(fault)?;
         Ok(found.into_iter().map(Product::from).collect())
     }
@@ -61,7 +62,7 @@ impl ProductQueries {
         codes
     }
 
-    /// Every category, by name.
+    /// Every category of every level, by name.
     #[graphql(complexity = "1 + 8 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
         let scope = Scope::of(ctx);

@@ -3,12 +3,15 @@
 use std::sync::Arc;
 
 use async_graphql::{Context, ID, Object, Result};
+use futures_util::future::try_join_all;
 
+use super::details::{NetContent, PastPrice, ProductOption, StockPolicy, UnitPrice};
+use super::groups::ProductGroup;
 use super::list::{ProductConnection, Whole};
 use super::stock::StockChange;
 use crate::connections::{Connection, PageArguments, cost};
 use crate::errors::{fault, or_null};
-use crate::scalars::{DateTime, Money};
+use crate::scalars::{DateTime, Decimal, Money};
 use crate::scope::Scope;
 
 /// A product of the catalogue. Cheap to clone.
@@ -21,7 +24,7 @@ impl From<products_client::Product> for Product {
     }
 }
 
-/// A product of the catalogue.
+/// One variant of a product: the thing that has a SKU, a price and stock, and goes into a cart.
 #[Object]
 impl Product {
     /// The product's id.
@@ -29,12 +32,12 @@ impl Product {
         self.0.id.to_string().into()
     }
 
-    /// Name as shown.
+    /// The name, including the values of its options.
     async fn name(&self) -> &str {
         &self.0.name
     }
 
-    /// What there is to say about it.
+    /// The description as plain text; see also ProductGroup.descriptionHtml.
     async fn description(&self) -> Option<&str> {
         self.0.description.as_deref()
     }
@@ -49,7 +52,7 @@ impl Product {
         Money(self.0.price)
     }
 
-    /// What can be sold now, holds taken off.
+    /// Units in stock that are not reserved; never negative. It limits sales only if stockPolicy is TRACKED.
     async fn stock_quantity(&self) -> i32 {
         self.0.stock_quantity
     }
@@ -74,14 +77,110 @@ impl Product {
         Ok(i32::try_from(self.0.version)?)
     }
 
-    /// Its category, if it has one.
+    /// The id of the group that it shares with its other variants.
+    async fn group_id(&self) -> ID {
+        self.0.group_id.to_string().into()
+    }
+
+    /// The group that it shares with its other variants. Every product has one, unless it was deleted.
+    async fn group(&self, ctx: &Context<'_>) -> Option<ProductGroup> {
+        let scope = Scope::of(ctx);
+        or_null(ctx, scope.loaders.group(&scope.caller, self.0.group_id).await).flatten()
+    }
+
+    /// The choices that distinguish it within its group; empty for a simple product.
+    async fn options(&self) -> Vec<ProductOption> {
+        let options = self.0.options.iter().cloned();
+        options.map(|option| ProductOption { name: option.name, value: option.value }).collect()
+    }
+
+    /// Shoppers cannot list, find or buy a draft.
+    async fn draft(&self) -> bool {
+        self.0.draft
+    }
+
+    /// The struck-out price; always higher than the price.
+    async fn compare_at_price(&self) -> Option<Money> {
+        self.0.compare_at_price.map(Money)
+    }
+
+    /// The lowest price of the 30 days before the current price began, which EU shops must show beside a reduction. Null
+    /// without a compare-at price, or if the price has never changed.
+    async fn lowest_prior_price(&self) -> Option<Money> {
+        self.0.lowest_prior_price.map(Money)
+    }
+
+    /// Its last 100 prices before the current one, newest first (admin).
+    #[graphql(complexity = "1 + 20 * child_complexity")]
+    async fn price_history(&self, ctx: &Context<'_>) -> Option<Vec<PastPrice>> {
+        let scope = Scope::of(ctx);
+        let prices = or_null(ctx, scope.loaders.past_prices(&scope.caller, self.0.id).await)?;
+        Some(
+            prices
+                .iter()
+                .map(|past| PastPrice { price: Money(past.price), ended_at: DateTime(past.ended_at) })
+                .collect(),
+        )
+    }
+
+    /// The quantity in one unit, such as 750 ml.
+    async fn net_content(&self) -> Option<NetContent> {
+        let content = self.0.net_content?;
+        Some(NetContent { amount: Decimal(content.amount.to_string()), unit: content.unit.into() })
+    }
+
+    /// The price per kilogram, litre, metre, square metre or item; null without a net content.
+    async fn unit_price(&self) -> Option<UnitPrice> {
+        let (price, unit) = self.0.net_content?.unit_price(self.0.price)?;
+        Some(UnitPrice { price: Money(price), unit: unit.into() })
+    }
+
+    /// Whether stock limits its sales.
+    async fn stock_policy(&self) -> StockPolicy {
+        self.0.stock_policy.into()
+    }
+
+    /// Units sold beyond the stock.
+    async fn backordered_quantity(&self) -> i32 {
+        self.0.backordered_quantity
+    }
+
+    /// Shipping weight in grams.
+    async fn weight_grams(&self) -> Option<i32> {
+        self.0.weight_grams
+    }
+
+    /// GTIN, ISBN or another barcode.
+    async fn barcode(&self) -> Option<&str> {
+        self.0.barcode.as_deref()
+    }
+
+    /// Brand or vendor.
+    async fn brand(&self) -> Option<&str> {
+        self.0.brand.as_deref()
+    }
+
+    /// Tags for search and filters.
+    async fn tags(&self) -> &[String] {
+        &self.0.tags
+    }
+
+    /// All its categories, the main one first.
+    #[graphql(complexity = "1 + 4 * child_complexity")]
+    async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
+        let scope = Scope::of(ctx);
+        let loads = self.0.category_ids.iter().map(|id| scope.loaders.category(&scope.caller, *id));
+        Ok(try_join_all(loads).await.map_err(fault)?.into_iter().flatten().collect())
+    }
+
+    /// Its main category, if it has one.
     async fn category(&self, ctx: &Context<'_>) -> Result<Option<Category>> {
         let Some(id) = self.0.category_id else { return Ok(None) };
         let scope = Scope::of(ctx);
         Ok(or_null(ctx, scope.loaders.category(&scope.caller, id).await).flatten())
     }
 
-    /// What goes with it: others of its category, in stock first.
+    /// Other products of its main category, one variant of each, in stock first.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn related(
         &self,
@@ -138,7 +237,18 @@ impl Category {
         self.0.id.to_string().into()
     }
 
-    /// Unique, whatever its case.
+    /// The id of the category that contains it; null at the top.
+    async fn parent_id(&self) -> Option<ID> {
+        self.0.parent_id.map(|id| id.to_string().into())
+    }
+
+    /// The category that contains it; null at the top.
+    async fn parent(&self, ctx: &Context<'_>) -> Option<Category> {
+        let scope = Scope::of(ctx);
+        or_null(ctx, scope.loaders.category(&scope.caller, self.0.parent_id?).await).flatten()
+    }
+
+    /// Unique among its siblings, ignoring case.
     async fn name(&self) -> &str {
         &self.0.name
     }
@@ -148,7 +258,7 @@ impl Category {
         self.0.description.as_deref()
     }
 
-    /// Its products, by name.
+    /// Its products and those of its subcategories, by name.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn products(
         &self,

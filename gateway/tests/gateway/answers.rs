@@ -234,18 +234,26 @@ async fn headers_of_the_request_change_those_of_the_answer_only() {
 
 /// All types that the kept fields lead to. Whoever adds one sees to it that its content cannot change without the
 /// catalogue's version, and that everybody who is not logged in is told the same.
-const TYPES: [&str; 11] = [
+const TYPES: [&str; 19] = [
     "Category",
     "CategoryFacet",
+    "GroupOption",
     "Money",
+    "NetContent",
+    "OptionFacet",
     "PageInfo",
+    "PastPrice",
     "Product",
     "ProductConnection",
     "ProductEdge",
     "ProductFacets",
+    "ProductGroup",
+    "ProductOption",
     "StockChange",
     "StockChangeConnection",
     "StockChangeEdge",
+    "UnitPrice",
+    "ValueCount",
 ];
 
 #[tokio::test]
@@ -255,7 +263,7 @@ async fn the_kept_fields_lead_nowhere_but_into_the_catalogue() {
     let answer = Running::new().post(&query, None).await;
     let types = answer["data"]["__schema"]["types"].as_array().unwrap();
     let fields = |of: &str| types.iter().find(|known| known["name"] == of).unwrap()["fields"].as_array();
-    let kept = ["products", "product", "suggestions", "categories", "category"];
+    let kept = ["products", "product", "productGroup", "suggestions", "categories", "category"];
     let mut to_visit: Vec<&Value> =
         fields("Query").unwrap().iter().filter(|field| kept.contains(&field["name"].as_str().unwrap())).collect();
     assert_eq!(to_visit.len(), kept.len());

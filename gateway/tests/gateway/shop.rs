@@ -70,26 +70,22 @@ impl Shop {
         let category = |n: usize| Category {
             id: CategoryId::new(),
             name: format!("Category {n}"),
+            parent_id: None,
             description: None,
             created_at: time(),
             updated_at: time(),
         };
         let categories: Vec<Category> = (0..3).map(category).collect();
         let product = |n: usize| Product {
-            id: ProductId::new(),
-            name: format!("Product {n}"),
             description: Some("Good.".into()),
-            sku: format!("SKU-{n}"),
-            price: euros("12.50"),
             stock_quantity: 5,
             in_stock: true,
             category_id: Some(categories[n % 3].id),
             image_url: Some("/images/a.svg".into()),
             images: vec!["/images/a.svg".into(), "/images/a-detail.svg".into()],
-            supplier_id: None,
-            version: 1,
             created_at: time(),
             updated_at: time(),
+            ..Product::new(ProductId::new(), format!("Product {n}"), format!("SKU-{n}"), euros("12.50"))
         };
         let products: Vec<Product> = (0..6).map(product).collect();
         let buyer = User {

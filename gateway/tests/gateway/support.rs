@@ -45,6 +45,10 @@ impl Running {
         let clients = Clients {
             users: shop.clone(),
             products: shop.clone(),
+            // Groups are tested against the real service.
+            groups: Arc::new(products_client::Http::new("http://127.0.0.1:1").unwrap()),
+            // Never called: imports are tested against the real service.
+            imports: Arc::new(products_client::Http::new("http://127.0.0.1:0").unwrap()),
             cart: shop.clone(),
             orders: shop.clone(),
             payments: shop.clone(),

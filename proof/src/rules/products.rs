@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use chrono::{DateTime, Utc};
 use events::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
 use products::model::stock::{Answer, Hold, Ledger, OnShelf, OrderStock, Placement, Request, Shelf, Standing};
+use products_client::StockPolicy;
 
 use super::{EUR, Refusal, id};
 use crate::message::{Kind, Message};
@@ -77,7 +78,8 @@ fn shelf(setup: &Setup, units: &[i16]) -> Shelf {
     let lends_freely = setup.has(Mistake::NoStockCondition);
     let on_shelf = |(number, available): (u8, &i16)| {
         let available = if lends_freely { 1_000 } else { i32::from(*available) };
-        let product = OnShelf { name: String::new(), price: Money::zero(EUR), available, is_deleted: false };
+        let policy = setup.policies[usize::from(number)];
+        let product = OnShelf { name: String::new(), price: Money::zero(EUR), available, policy, is_deleted: false };
         (ProductId(id(number)), product)
     };
     Shelf { products: (0..).zip(units).map(on_shelf).collect(), hold_until: DateTime::<Utc>::UNIX_EPOCH }
@@ -98,12 +100,13 @@ fn order_stock(setup: &Setup, order: u8, row: HoldRow) -> OrderStock {
     OrderStock { cart_id: CartId(id(setup.orders[usize::from(order)].cart)), standing }
 }
 
-/// What an order holds: a line per product.
+/// The reservation of an order: one line per product whose stock is counted.
 pub(crate) fn stock_lines(setup: &Setup, order: u8) -> Vec<StockLine> {
     let mut wanted: BTreeMap<u8, u32> = BTreeMap::new();
     for (product, quantity) in &setup.orders[usize::from(order)].lines {
         *wanted.entry(*product).or_default() += u32::from(*quantity);
     }
+    wanted.retain(|product, _| setup.policies[usize::from(*product)] != StockPolicy::Untracked);
     wanted.into_iter().map(|(product, quantity)| StockLine { product_id: ProductId(id(product)), quantity }).collect()
 }
 

@@ -67,7 +67,8 @@ async fn the_model_and_postgresql_hold_the_same_after_every_step() {
 impl Both {
     async fn new(random: &mut SmallRng, databases: Vec<Database>, owner: Arc<Client>, every_row: Statement) -> Both {
         let orders = (0..3).map(|order| OrderPlan { cart: order % 2, lines: vec![(0, 1)] }).collect();
-        let setup = Setup { stock: vec![random.random_range(0..=2)], orders, mistake: None };
+        let policies = vec![products_client::StockPolicy::Tracked];
+        let setup = Setup { stock: vec![random.random_range(0..=2)], policies, orders, mistake: None };
         let budget = Budget { faults: 20, deadlines: 2, wishes: 2 };
         let world = World::new(&setup, Replicas { relays: 2, workers: 2 }, budget);
         for (_, schema) in SCHEMAS {

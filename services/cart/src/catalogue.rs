@@ -74,7 +74,7 @@ impl Catalogue {
         self.database
             .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &[row]).await?) }))
             .await?;
-        Ok(Some(self.remember(copy)))
+        Ok(Some(self.remember(copy)).filter(|copy| !copy.deleted))
     }
 }
 
@@ -86,6 +86,6 @@ fn copy_of(product: Product) -> ProductCopy {
         price: product.price,
         image_url: product.image_url,
         version: product.version,
-        deleted: false,
+        deleted: product.draft,
     }
 }

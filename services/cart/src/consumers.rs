@@ -139,13 +139,13 @@ fn newest(copies: &mut Copies, copy: ProductCopy, at: DateTime<Utc>) {
 }
 
 fn created(news: ProductCreated, version: i64) -> ProductCopy {
-    let ProductCreated { product_id: id, sku, name, price, image_url, category_id: _ } = news;
-    ProductCopy { id, name, sku, price, image_url, version, deleted: false }
+    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _ } = news;
+    ProductCopy { id, name, sku, price, image_url, version, deleted: draft }
 }
 
 fn updated(news: ProductUpdated, version: i64) -> ProductCopy {
-    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, category_id: _ } = news;
-    ProductCopy { id, name, sku, price, image_url, version, deleted }
+    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, draft, category_id: _ } = news;
+    ProductCopy { id, name, sku, price, image_url, version, deleted: deleted || draft }
 }
 
 async fn apply_copies(tx: &Connection, copies: Copies) -> Result<(), database::Error> {

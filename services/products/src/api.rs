@@ -45,6 +45,7 @@ pub fn router(service: Arc<Products>) -> OpenApiRouter {
         .routes(routes!(get_demo_picture))
         .routes(routes!(get_picture))
         .routes(routes!(upload_picture))
+        .merge(crate::groups::router())
         .with_state(service)
 }
 

@@ -8,11 +8,16 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
 use cache::{Backend, Cache, Limits, Tag};
-use events::{CategoryId, ProductId};
+use events::{CategoryId, ProductGroupId, ProductId};
 use moka::future::Cache as Pictures;
-use products_client::{Category, Picture, Product, ProductFacets, ProductFilter, RelatedQuery, SuggestionQuery};
+use products_client::{
+    AttributeFacets, Category, Picture, Product, ProductFacets, ProductFilter, ProductGroup, RelatedQuery,
+    SuggestionQuery,
+};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
+
+use crate::model::variants::Visibility;
 
 /// Which products there are, and all that is said of them; not their stock.
 pub const CATALOGUE: Tag = Tag::kind(1);
@@ -51,6 +56,12 @@ pub struct Cached {
     pub pictures: Pictures<String, Picture>,
     /// What is told of lists as a whole.
     pub facets: Cache<FacetsKey, Vec<ProductFacets>>,
+    /// Facets for brands, tags and options.
+    pub attributes: Cache<FacetsKey, AttributeFacets>,
+    /// Groups with the figures of their variants.
+    pub groups: Cache<GroupsKey, Vec<ProductGroup>>,
+    /// Group ids by slug.
+    pub slugs: Cache<String, ProductGroupId>,
     listings: Cache<ListKey, Listing>,
     lists: Cache<PageKey, Vec<Page<Product>>>,
 }
@@ -69,6 +80,9 @@ impl Cached {
                 .time_to_live(PICTURE_AGE)
                 .build(),
             facets: Cache::new("facets", &backend, limits(LISTS)),
+            attributes: Cache::new("attributes", &backend, limits(LISTS)),
+            groups: Cache::new("groups", &backend, limits(LISTS)),
+            slugs: Cache::new("slug", &backend, limits(PRODUCTS)),
             listings: Cache::new("listing", &backend, limits(LISTS)),
             lists: Cache::new("list", &backend, limits(LISTS)),
             backend,
@@ -126,16 +140,38 @@ pub enum ListKey {
     Suggestions(SuggestionQuery),
     /// For each product those next to it.
     Neighbours(RelatedQuery),
+    /// The variants of a group, drafts included.
+    Variants(ProductGroupId),
 }
 
 impl ListKey {
     fn tags(&self) -> Vec<Tag> {
         match self {
-            ListKey::Filter(filter, _) if filter.in_stock.is_some() => vec![CATALOGUE, STOCK],
-            ListKey::Filter(..) | ListKey::Categories(..) | ListKey::Suggestions(_) | ListKey::Neighbours(_) => {
+            ListKey::Filter(filter, _) => filter_tags(filter),
+            ListKey::Categories(..) | ListKey::Suggestions(_) | ListKey::Neighbours(_) | ListKey::Variants(_) => {
                 vec![CATALOGUE]
             }
         }
+    }
+}
+
+/// The kinds of change that can alter which products pass a filter.
+pub fn filter_tags(filter: &ProductFilter) -> Vec<Tag> {
+    if filter.in_stock.is_some() || filter.max_stock.is_some() { vec![CATALOGUE, STOCK] } else { vec![CATALOGUE] }
+}
+
+/// A batch of groups, as one kind of caller sees them.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
+pub struct GroupsKey(pub Vec<ProductGroupId>, pub Visibility);
+
+impl GroupsKey {
+    /// The figures of a group include its stock.
+    pub const TAGS: [Tag; 2] = [CATALOGUE, STOCK];
+}
+
+impl fmt::Display for GroupsKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
     }
 }
 

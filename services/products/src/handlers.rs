@@ -2,8 +2,9 @@
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
-use database::{Connection, outbox};
-use events::{CategoryId, Draft, ProductId, ProductUpdated};
+use database::Connection;
+use events::{CategoryId, ProductId};
+use futures_util::future::try_join_all;
 use products_client::{
     CatalogueVersion, Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, MAX_IDS, MAX_LISTS,
     NewPicture, Picture, Precondition, Product, ProductFacets, ProductFilter, ProductsApi, RelatedProducts,
@@ -14,9 +15,11 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, validate};
 
 use crate::cached::{CATALOGUE, CATEGORIES, CategoryPage, EVERYTHING, FacetsKey, ListKey, STOCK, product_tag};
+use crate::editor::{Editor, no_product};
 use crate::model::entry::{self, StockChange};
-use crate::model::list::{Place, Search, related};
-use crate::model::picture::{Upload, no_picture, no_upload, uploads};
+use crate::model::list::{Place, Search, Unit, related, visibility};
+use crate::model::picture::{Upload, no_picture};
+use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Words};
 use crate::repository::{catalogue, categories, facets, list, pictures, stock};
 use crate::{Products, SERVICE};
@@ -33,14 +36,15 @@ impl ProductsApi for Products {
 
     async fn products(
         &self,
-        _caller: &Caller,
+        caller: &Caller,
         filter: &ProductFilter,
         page: &PageQuery,
     ) -> Result<Page<Product>, Error> {
+        check_may_list(caller, filter)?;
         let search = Search::parse(filter, page, self.config.currency)?;
         let list = || async {
             let db = self.database.read().await?;
-            let search = lenient(&db, search).await?;
+            let search = resolved(&db, search).await?;
             Ok(vec![search.page(page, list::list(&db, &search).await?)?])
         };
         let key = ListKey::Filter(filter.clone(), page.clone());
@@ -48,12 +52,13 @@ impl ProductsApi for Products {
         pages.pop().ok_or_else(|| Error::internal("a list of one page has none"))
     }
 
-    async fn facets(&self, _caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error> {
+    async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error> {
+        check_may_list(caller, filter)?;
         let filter = ProductFilter { sort: None, ..filter.clone() };
         let search = Search::of_facets(&filter, self.config.currency)?;
         let count = || async {
             let db = self.database.read().await?;
-            let search = lenient(&db, search).await?;
+            let search = resolved(&db, search).await?;
             facets::facets(&db, &[search]).await
         };
         let found = self.cached.facets.get_or_load(FacetsKey::Filter(filter), &FacetsKey::TAGS, count).await?;
@@ -69,6 +74,7 @@ impl ProductsApi for Products {
         let searches = ids.iter().copied().map(of_category).collect::<Result<Vec<_>, _>>()?;
         let count = || async {
             let db = self.database.read().await?;
+            let searches = try_join_all(searches.into_iter().map(|search| resolved(&db, search))).await?;
             facets::facets(&db, &searches).await
         };
         let key = FacetsKey::Categories(ids.to_vec());
@@ -85,8 +91,8 @@ impl ProductsApi for Products {
         let Some(words) = Words::parse(&query.q)? else { return Ok(Vec::new()) };
         let list = || async {
             let db = self.database.read().await?;
-            let matching = fitting(&db, &words).await?;
-            let found = list::suggest(&db, &words, matching, page.limit()?.into()).await?;
+            let matching = fitting(&db, &words, Visibility::Published).await?;
+            let found = list::suggest(&db, &words, matching, Unit::of(query.grouped), page.limit()?.into()).await?;
             Ok(vec![Page::new(&page, found, |_| ())?.map(|row| row.product)])
         };
         let key = ListKey::Suggestions(query.clone());
@@ -109,19 +115,20 @@ impl ProductsApi for Products {
         Ok(query.ids.iter().zip(pages).map(of_product).collect())
     }
 
-    async fn product(&self, _caller: &Caller, id: ProductId) -> Result<Product, Error> {
+    async fn product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
         let find = || async {
             let db = self.database.read().await?;
             catalogue::find(&db, id).await?.ok_or_else(no_product)
         };
         let product = self.cached.products.get_or_load(id, &[product_tag(&id)], find).await?;
-        Ok(Product::clone(&product))
+        if Visibility::of(caller).shows(&product) { Ok(Product::clone(&product)) } else { Err(no_product()) }
     }
 
-    async fn products_by_ids(&self, _caller: &Caller, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
+    async fn products_by_ids(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
         check_count(ids.len(), MAX_IDS)?;
         let found = self.cached.products.get_many(ids, product_tag, |ids| self.find_many(ids)).await?;
-        Ok(found.into_values().map(|product| Product::clone(&product)).collect())
+        let visible = found.into_values().filter(|product| Visibility::of(caller).shows(product));
+        Ok(visible.map(|product| Product::clone(&product)).collect())
     }
 
     async fn products_by_categories(
@@ -148,26 +155,12 @@ impl ProductsApi for Products {
     }
 
     async fn create_product(&self, caller: &Caller, new: CreateProduct) -> Result<Product, Error> {
-        let actor = caller.admin()?.user_id.to_string();
+        caller.admin()?;
         validate(&new)?;
         entry::check_units(new.stock_quantity)?;
         let operation = Operation::new(SERVICE, "POST /products", StatusCode::CREATED, caller, None, &new)?;
-        let (correlation_id, cache) = (caller.correlation_id, self.cached.backend.clone());
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                use_uploads(tx, new.image_url.iter().chain(&new.images)).await?;
-                use_category(tx, new.category_id).await?;
-                let product = catalogue::insert(tx, ProductId::new(), &new).await?;
-                tx.keep_until_end(cache.changing(vec![CATALOGUE, product_tag(&product.id)]).await);
-                if product.stock_quantity > 0 {
-                    stock::open(tx, product.id, product.stock_quantity, "initial stock", &actor).await?;
-                }
-                let created = entry::created_event(&product);
-                outbox::record(tx, &[Draft::new(&created, product.version, correlation_id, SERVICE)]).await?;
-                Ok(product)
-            })
-        })
-        .await
+        let editor = Editor::new(self, caller)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.create(tx, new))).await
     }
 
     async fn update_product(
@@ -177,60 +170,20 @@ impl ProductsApi for Products {
         seen: Precondition,
         change: UpdateProduct,
     ) -> Result<Product, Error> {
-        let actor = caller.admin()?.user_id.to_string();
+        caller.admin()?;
         validate(&change)?;
         change.stock_quantity.map_or(Ok(()), entry::check_units)?;
         let input = (id, seen.header(), &change);
         let operation = Operation::new(SERVICE, "PATCH /products/{id}", StatusCode::OK, caller, None, &input)?;
-        let (correlation_id, cache) = (caller.correlation_id, self.cached.backend.clone());
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                // Before the product is locked: whoever renames a category locks its products, too, and after it.
-                use_category(tx, change.category_id.flatten()).await?;
-                let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
-                entry::check_unchanged(&product, &seen, &change)?;
-                let stock = change.stock_quantity.filter(|units| *units != product.stock_quantity);
-                let changed = entry::changed(&product, change);
-                let is_changed = changed != product;
-                if stock.is_none() && !is_changed {
-                    return Ok(product);
-                }
-                let kinds = stock.map(|_| STOCK).into_iter().chain(is_changed.then_some(CATALOGUE));
-                tx.keep_until_end(cache.changing(kinds.chain([product_tag(&id)]).collect()).await);
-                if let Some(units) = stock {
-                    let set = StockChange::Set(units);
-                    stock::adjust(tx, id, set, "set with the product", &actor).await?.ok_or_else(no_product)?;
-                }
-                if !is_changed {
-                    return catalogue::find(tx, id).await?.ok_or_else(no_product);
-                }
-                if changed.images != product.images {
-                    use_uploads(tx, &changed.images).await?;
-                    pictures::touch(tx, &uploads(product.images.iter().map(String::as_str))?).await?;
-                }
-                let product = catalogue::update(tx, &changed).await?;
-                let updated = entry::updated_event(&product);
-                outbox::record(tx, &[Draft::new(&updated, product.version, correlation_id, SERVICE)]).await?;
-                Ok(product)
-            })
-        })
-        .await
+        let editor = Editor::new(self, caller)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.update(tx, id, seen, change))).await
     }
 
     async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
         caller.admin()?;
         let operation = Operation::new(SERVICE, "DELETE /products/{id}", StatusCode::NO_CONTENT, caller, None, &id)?;
-        let (correlation_id, cache) = (caller.correlation_id, self.cached.backend.clone());
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                let product = catalogue::delete(tx, id).await?.ok_or_else(no_product)?;
-                tx.keep_until_end(cache.changing(vec![CATALOGUE, product_tag(&id)]).await);
-                let deleted = ProductUpdated { deleted: true, ..entry::updated_event(&product) };
-                outbox::record(tx, &[Draft::new(&deleted, product.version, correlation_id, SERVICE)]).await?;
-                Ok(product)
-            })
-        })
-        .await
+        let editor = Editor::new(self, caller)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id))).await
     }
 
     async fn categories(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
@@ -266,8 +219,11 @@ impl ProductsApi for Products {
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                let id = CategoryId::new();
+                categories::lock_tree(tx).await?;
+                check_parent(tx, id, new.parent_id).await?;
                 tx.keep_until_end(cache.changing(vec![CATEGORIES]).await);
-                categories::insert(tx, CategoryId::new(), &new).await
+                categories::insert(tx, id, &new).await
             })
         })
         .await
@@ -286,6 +242,8 @@ impl ProductsApi for Products {
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                categories::lock_tree(tx).await?;
+                check_parent(tx, id, change.parent_id.flatten()).await?;
                 let category = categories::find_locked(tx, id).await?.ok_or_else(no_category)?;
                 let changed = entry::changed_category(&category, change);
                 if changed == category {
@@ -308,8 +266,13 @@ impl ProductsApi for Products {
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                categories::lock_tree(tx).await?;
                 let category = categories::find_locked(tx, id).await?.ok_or_else(no_category)?;
                 entry::check_empty(categories::count_products(tx, id).await?)?;
+                if categories::has_children(tx, id).await? {
+                    let message = "this category has subcategories; move or delete them first";
+                    return Err(Error::conflict("category_not_empty", message));
+                }
                 tx.keep_until_end(cache.changing(vec![CATEGORIES]).await);
                 categories::delete(tx, id).await?;
                 Ok(category)
@@ -389,53 +352,54 @@ impl ProductsApi for Products {
 }
 
 impl Products {
-    async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {
+    pub(crate) async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {
         let db = self.database.read().await?;
         let found = catalogue::find_many(&db, &ids).await?;
         Ok(found.into_iter().map(|product| (product.id, product)).collect())
     }
 }
 
-/// Keeps the uploads that a product is given from being pruned. Errors: 422 if one of them is not there.
-async fn use_uploads<'a>(tx: &Connection, images: impl IntoIterator<Item = &'a String>) -> Result<(), Error> {
-    let files = uploads(images.into_iter().map(String::as_str))?;
-    let found = pictures::touch(tx, &files).await?;
-    if found == files.len() as u64 { Ok(()) } else { Err(no_upload()) }
+/// Errors: 422 if `parent` does not exist, is `id` or lies below it, or the tree would get too deep.
+async fn check_parent(tx: &Connection, id: CategoryId, parent: Option<CategoryId>) -> Result<(), Error> {
+    let Some(parent) = parent else { return Ok(()) };
+    let (ancestors, levels_below) = categories::position(tx, parent, id).await?;
+    entry::check_position(id, &ancestors, levels_below)
 }
 
-/// Keeps the category that a product is given from being renamed or deleted meanwhile. Errors: 422 if it is not there.
-async fn use_category(tx: &Connection, id: Option<CategoryId>) -> Result<(), Error> {
-    match id {
-        Some(id) if !categories::hold(tx, id).await? => {
-            Err(Error::invalid("category_id", "unknown", "there is no such category"))
-        }
-        Some(_) | None => Ok(()),
+/// Errors: 401 or 403 if the filter asks for drafts and the caller is no admin.
+pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<(), Error> {
+    if visibility(filter) != Visibility::Published {
+        caller.admin()?;
     }
+    Ok(())
 }
 
-/// The search, spelling forgiven if it begins and next to nothing has its words.
-async fn lenient(db: &Connection, mut search: Search) -> Result<Search, Error> {
+/// Completes a search: adds subcategories, and accepts misspellings if its first page has almost no exact matches.
+pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Search, Error> {
+    if let Some(ids) = &search.categories {
+        let (family, membership) = categories::expand(db, ids).await?;
+        (search.categories, search.membership) = (Some(family), membership);
+    }
+    if let Some(ids) = &search.also_in {
+        search.also_in = Some(categories::expand(db, ids).await?.0);
+    }
     if let Some(words) = search.doubtful_words() {
-        search.matching = fitting(db, words).await?;
+        search.matching = fitting(db, words, search.visibility).await?;
     }
     Ok(search)
 }
 
 /// Decided by the words alone, whatever else is asked for: so that no filter makes other words of them.
-async fn fitting(db: &Connection, words: &Words) -> Result<Matching, Error> {
-    let is_enough = !words.can_be_similar() || list::count_exact(db, words).await? >= Words::LITTLE;
+async fn fitting(db: &Connection, words: &Words, visibility: Visibility) -> Result<Matching, Error> {
+    let is_enough = !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::LITTLE;
     Ok(if is_enough { Matching::Exact } else { Matching::Similar })
-}
-
-fn no_product() -> Error {
-    Error::not_found("product_not_found", "there is no such product")
 }
 
 fn no_category() -> Error {
     Error::not_found("category_not_found", "there is no such category")
 }
 
-fn check_count(count: usize, most: usize) -> Result<(), Error> {
+pub(crate) fn check_count(count: usize, most: usize) -> Result<(), Error> {
     if count <= most {
         return Ok(());
     }

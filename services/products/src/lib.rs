@@ -10,7 +10,10 @@
 pub mod api;
 mod cached;
 pub mod consumers;
+mod editor;
+mod groups;
 mod handlers;
+pub mod imports;
 pub mod model;
 mod presence;
 pub mod repository;
@@ -41,8 +44,21 @@ pub const SERVICE: &str = "products";
 pub const SCHEMA: &str = "catalog";
 
 /// Its tables, besides those that every schema has.
-pub const TABLES: &[&str] =
-    &["categories", "products", "pictures", "inventory_history", "order_holds", "inventory_reservations", "past_sales"];
+pub const TABLES: &[&str] = &[
+    "categories",
+    "products",
+    "product_groups",
+    "price_history",
+    "pictures",
+    "inventory_history",
+    "order_holds",
+    "inventory_reservations",
+    "past_sales",
+    "imports",
+    "import_chunks",
+    "import_lines",
+    "imported_variants",
+];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 

@@ -4,4 +4,5 @@ pub mod entry;
 pub mod list;
 pub mod picture;
 pub mod stock;
+pub mod variants;
 pub mod words;

@@ -1,8 +1,12 @@
 //! All SQL of the service: functions on a connection, unqualified table names (`search_path` is the schema).
 
+pub mod attributes;
+pub mod batch;
 pub mod catalogue;
 pub mod categories;
 pub mod facets;
+mod filter;
+pub mod groups;
 pub mod list;
 pub mod pictures;
 pub mod presence;
@@ -11,49 +15,86 @@ mod statement;
 pub mod stock;
 
 use database::Row;
-use events::{Currency, Money, ProductId};
-use products_client::Product;
+use events::{CategoryId, Currency, Money, ProductId};
+use products_client::{NetContent, Product, StockPolicy};
+use rust_decimal::Decimal;
 use service::Error;
+use tokio_postgres::types::Json;
 
 use crate::model::entry;
 
 /// Every statement of the service, by name: for the test that prepares them against the real schema.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    let fixed = [catalogue::ALL, categories::ALL, pictures::ALL, presence::ALL, seed::ALL, stock::ALL].concat();
+    let fixed =
+        [batch::ALL, catalogue::ALL, categories::ALL, groups::ALL, pictures::ALL, presence::ALL, seed::ALL, stock::ALL]
+            .concat();
     let lists = list::examples().iter().map(|sql| ("LIST", sql.as_str()));
     let facets = facets::examples().iter().map(|sql| ("FACETS", sql.as_str()));
-    fixed.into_iter().chain(lists).chain(facets).collect()
+    let attributes = attributes::examples().iter().map(|sql| ("ATTRIBUTES", sql.as_str()));
+    fixed.into_iter().chain(lists).chain(facets).chain(attributes).chain(crate::imports::statements()).collect()
 }
 
 /// The columns that [`product`] reads.
 macro_rules! product_columns {
     () => {
         "p.id, p.name, p.description, p.sku, p.price, p.currency, p.stock_quantity, p.category_id, p.image_url, \
-         p.images, p.supplier_id, p.version, p.created_at, p.updated_at"
+         p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
+         p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
+         p.other_category_ids, \
+         CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
+             AS lowest_prior_price"
     };
 }
 pub(crate) use product_columns;
 
 /// Reads a product from [`product_columns`].
-fn product(row: &Row) -> Result<Product, Error> {
-    let stock_quantity: i32 = row.get("stock_quantity");
+pub(crate) fn product(row: &Row) -> Result<Product, Error> {
+    let available: i32 = row.get("stock_quantity");
+    let stock_policy = stock_policy(row)?;
     let image_url: Option<String> = row.get("image_url");
+    let other_categories: Vec<CategoryId> = row.get("other_category_ids");
+    let category_ids = entry::distinct(row.get::<_, Option<_>>("category_id").into_iter().chain(other_categories));
+    let price = price(row)?;
+    // An older process may have changed the price or currency without knowing of these amounts.
+    let amount = |column| Money::from_decimal(row.get::<_, Option<Decimal>>(column)?, price.currency()).ok();
     Ok(Product {
         id: row.get::<_, ProductId>("id"),
         name: row.get("name"),
         description: row.get("description"),
         sku: row.get("sku"),
-        price: price(row)?,
-        stock_quantity,
-        in_stock: stock_quantity > 0,
-        category_id: row.get("category_id"),
+        price,
+        stock_quantity: available.max(0),
+        in_stock: available > 0 || stock_policy != StockPolicy::Tracked,
+        category_id: category_ids.first().copied(),
         images: entry::gallery(image_url.as_deref(), row.get("images")),
         image_url,
         supplier_id: row.get("supplier_id"),
         version: row.get("version"),
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
+        group_id: row.get("group_id"),
+        options: row.get::<_, Json<_>>("options").0,
+        draft: row.get("is_draft"),
+        compare_at_price: amount("compare_at_price").filter(|compare_at| compare_at.minor() > price.minor()),
+        lowest_prior_price: amount("lowest_prior_price"),
+        stock_policy,
+        backordered_quantity: (-available).max(0),
+        weight_grams: row.get("weight_grams"),
+        barcode: row.get("barcode"),
+        net_content: row.get::<_, Option<Json<NetContent>>>("net_content").map(|content| content.0),
+        brand: row.get("brand"),
+        tags: row.get("tags"),
+        category_ids,
     })
+}
+
+fn stock_policy(row: &Row) -> Result<StockPolicy, Error> {
+    match row.get("stock_policy") {
+        "tracked" => Ok(StockPolicy::Tracked),
+        "untracked" => Ok(StockPolicy::Untracked),
+        "backorder" => Ok(StockPolicy::Backorder),
+        other => Err(Error::internal(format!("unknown stock policy {other}"))),
+    }
 }
 
 /// Reads `price` and `currency`. Errors: the row holds no money, which no write of ours makes.

@@ -3,15 +3,16 @@
 use std::collections::{HashMap, HashSet};
 
 use database::{Connection, outbox};
-use demo_catalogue::{DemoCategory, DemoProduct, View};
-use events::{CategoryId, CorrelationId, Currency, Draft, Money};
-use products_client::CreateProduct;
+use demo_catalogue::{Content, DemoCategory, DemoGroup, DemoProduct, DemoVariant, View};
+use events::{CategoryId, CorrelationId, Currency, Draft, Money, ProductGroupId, ProductId};
+use products_client::{ContentUnit, CreateProduct, NetContent, Product, ProductOption};
 use service::Error;
 
 use crate::cached::{CATALOGUE, CATEGORIES};
 use crate::model::entry;
+use crate::model::variants::{Group, variant_name};
 use crate::presence::Presence;
-use crate::repository::seed as rows;
+use crate::repository::{batch, groups, seed as rows, stock};
 use crate::{Products, SERVICE};
 
 /// What a seed added; all zero if everything was there.
@@ -19,7 +20,7 @@ use crate::{Products, SERVICE};
 pub struct SeedReport {
     /// Categories.
     pub categories: u64,
-    /// Products.
+    /// Products, counting each variant.
     pub products: u64,
     /// Pictures.
     pub pictures: u64,
@@ -43,8 +44,9 @@ async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
                 tx.keep_until_end(cache.changing(vec![CATALOGUE, CATEGORIES]).await);
                 rows::lock(tx).await?;
                 let missing = missing_products(tx).await?;
-                let categories = add_categories(tx, &missing).await?;
-                let products = add_products(tx, &missing).await?;
+                let missing_groups = missing_groups(tx).await?;
+                let categories = add_categories(tx, &missing, &missing_groups).await?;
+                let products = add_products(tx, &missing, &missing_groups).await?;
                 let pictures = if pictures.is_empty() { 0 } else { rows::insert_pictures(tx, &pictures).await? };
                 Ok(SeedReport { categories, products, pictures })
             })
@@ -54,9 +56,7 @@ async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
 
 /// Draws the pictures that are not there yet, as (file, SVG).
 async fn missing_pictures(service: &Products) -> Result<Vec<(String, String)>, Error> {
-    let all = demo_catalogue::products();
-    let wanted = |product: &DemoProduct| View::ALL.map(|view| (*product, view));
-    let wanted: Vec<(DemoProduct, View)> = all.iter().flat_map(wanted).collect();
+    let wanted = demo_catalogue::pictures();
     let files: Vec<String> = wanted.iter().map(|(product, view)| product.file_name(*view)).collect();
     let db = service.database.read().await?;
     let known: HashSet<String> = rows::known_pictures(&db, &files).await?.into_iter().collect();
@@ -76,22 +76,41 @@ async fn missing_products(tx: &Connection) -> Result<Vec<DemoProduct>, Error> {
     Ok(demo)
 }
 
+/// A group is added whole or not at all: it is left out if its slug or any of its SKUs is taken.
+async fn missing_groups(tx: &Connection) -> Result<Vec<DemoGroup>, Error> {
+    let mut demo = demo_catalogue::groups().to_vec();
+    let skus: Vec<&str> = demo.iter().flat_map(|group| group.variants).map(|variant| variant.sku).collect();
+    let slugs: Vec<&str> = demo.iter().map(|group| group.slug).collect();
+    let skus: HashSet<String> = rows::known_skus(tx, &skus).await?.into_iter().collect();
+    let slugs: HashSet<String> = rows::known_slugs(tx, &slugs).await?.into_iter().collect();
+    demo.retain(|group| !slugs.contains(group.slug) && !group.variants.iter().any(|one| skus.contains(one.sku)));
+    Ok(demo)
+}
+
 /// Only those that the products need: one that an admin renamed or deleted would come back.
-async fn add_categories(tx: &Connection, products: &[DemoProduct]) -> Result<u64, Error> {
-    let is_needed = |category: &&DemoCategory| products.iter().any(|product| product.category == category.name);
+async fn add_categories(tx: &Connection, products: &[DemoProduct], groups: &[DemoGroup]) -> Result<u64, Error> {
+    let used: HashSet<&str> =
+        products.iter().map(|product| product.category).chain(groups.iter().map(|group| group.category)).collect();
+    let is_needed = |category: &&DemoCategory| used.contains(category.name);
     let needed = demo_catalogue::categories().iter().filter(is_needed);
     let needed: Vec<_> = needed.map(|category| (category.name, category.description)).collect();
     if needed.is_empty() { Ok(0) } else { rows::insert_categories(tx, &needed).await }
 }
 
-async fn add_products(tx: &Connection, missing: &[DemoProduct]) -> Result<u64, Error> {
-    if missing.is_empty() {
+async fn add_products(tx: &Connection, missing: &[DemoProduct], missing_groups: &[DemoGroup]) -> Result<u64, Error> {
+    if missing.is_empty() && missing_groups.is_empty() {
         return Ok(0);
     }
     let names: Vec<String> = demo_catalogue::categories().iter().map(|category| category.name.to_lowercase()).collect();
     let categories: HashMap<String, CategoryId> = rows::category_ids(tx, &names).await?.into_iter().collect();
     let new = missing.iter().map(|product| new_product(product, &categories)).collect::<Result<Vec<_>, _>>()?;
-    let products = rows::insert_products(tx, &new).await?;
+    // Products with variants come right after the newest product of each category, so the first page shows both kinds.
+    let (older, newest) = new.split_at(new.len().saturating_sub(names.len()));
+    let mut products = rows::insert_products(tx, older).await?;
+    for group in missing_groups {
+        products.extend(add_group(tx, group, categories.get(&group.category.to_lowercase()).copied()).await?);
+    }
+    products.extend(rows::insert_products(tx, newest).await?);
     let correlation_id = CorrelationId::new();
     let created = products
         .iter()
@@ -99,6 +118,26 @@ async fn add_products(tx: &Connection, missing: &[DemoProduct]) -> Result<u64, E
     let created: Vec<Draft> = created.collect();
     outbox::record(tx, &created).await?;
     Ok(created.len() as u64)
+}
+
+/// Returns its variants.
+async fn add_group(tx: &Connection, demo: &DemoGroup, category: Option<CategoryId>) -> Result<Vec<Product>, Error> {
+    let group = Group {
+        id: ProductGroupId::new(),
+        name: demo.name.to_owned(),
+        slug: demo.slug.to_owned(),
+        description_html: None,
+        images: demo.gallery().iter().map(|(package, view)| image_url(package, *view)).collect(),
+        version: 1,
+    };
+    let variants = demo.variants.iter().map(|variant| new_variant(demo, variant, group.id, category));
+    let variants = variants.collect::<Result<Vec<_>, _>>()?;
+    groups::insert(tx, &[group]).await?;
+    batch::insert(tx, &variants).await?;
+    for variant in variants.iter().filter(|variant| variant.stock_quantity > 0) {
+        stock::open(tx, variant.id, variant.stock_quantity, "initial stock", "seed").await?;
+    }
+    Ok(variants)
 }
 
 /// The first of each category, then the second of each, and so on: the newest products are a bit of everything.
@@ -115,16 +154,47 @@ fn mixed(products: Vec<DemoProduct>) -> Vec<DemoProduct> {
 }
 
 fn new_product(product: &DemoProduct, categories: &HashMap<String, CategoryId>) -> Result<CreateProduct, Error> {
-    let image = |view| format!("/images/{}", product.file_name(view));
     Ok(CreateProduct {
-        name: product.name.to_owned(),
-        sku: product.sku.to_owned(),
-        price: Money::parse(product.price, Currency::EUR).map_err(Error::internal)?,
         description: Some(product.description.to_owned()),
         stock_quantity: i32::try_from(product.stock).map_err(Error::internal)?,
         category_id: categories.get(&product.category.to_lowercase()).copied(),
-        image_url: Some(image(View::Front)),
-        images: vec![image(View::Detail), image(View::Served)],
-        supplier_id: None,
+        image_url: Some(image_url(product, View::Front)),
+        images: vec![image_url(product, View::Detail), image_url(product, View::Served)],
+        ..CreateProduct::new(product.name, product.sku, euros(product.price)?)
     })
+}
+
+fn new_variant(
+    group: &DemoGroup,
+    variant: &DemoVariant,
+    group_id: ProductGroupId,
+    category_id: Option<CategoryId>,
+) -> Result<Product, Error> {
+    let options: Vec<ProductOption> =
+        group.options.iter().zip(variant.values).map(|(name, value)| ProductOption::new(*name, *value)).collect();
+    let name = variant_name(group.name, &options);
+    Ok(Product {
+        group_id,
+        options,
+        description: Some(group.description.to_owned()),
+        stock_quantity: i32::try_from(variant.stock).map_err(Error::internal)?,
+        category_id,
+        image_url: Some(image_url(&variant.package, View::Front)),
+        compare_at_price: variant.compare_at_price.map(euros).transpose()?,
+        net_content: variant.content.map(|content| match content {
+            Content::Grams(amount) => NetContent { amount: amount.into(), unit: ContentUnit::G },
+            Content::Millilitres(amount) => NetContent { amount: amount.into(), unit: ContentUnit::Ml },
+        }),
+        brand: Some(group.brand.to_owned()),
+        tags: group.tags.iter().map(|tag| (*tag).to_owned()).collect(),
+        ..Product::new(ProductId::new(), name, variant.sku, euros(variant.price)?)
+    })
+}
+
+fn euros(amount: &str) -> Result<Money, Error> {
+    Money::parse(amount, Currency::EUR).map_err(Error::internal)
+}
+
+fn image_url(product: &DemoProduct, view: View) -> String {
+    format!("/images/{}", product.file_name(view))
 }

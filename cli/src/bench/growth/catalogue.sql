@@ -4,10 +4,13 @@ INSERT INTO catalog.categories (id, name)
     SELECT ('00000000-0000-7001-8000-' || lpad(n::text, 12, '0'))::uuid, 'Grown category ' || n
     FROM generate_series(0, 49) n;
 
+INSERT INTO catalog.product_groups (id, name, slug)
+    SELECT product, 'Grown ' || n, 'grown-' || n FROM grown.orders g WHERE n <= 1000000;
+
 WITH made AS (
-    INSERT INTO catalog.products (id, name, sku, price, currency, description, stock_quantity, category_id, created_at,
+    INSERT INTO catalog.products (id, group_id, name, sku, price, currency, description, stock_quantity, category_id, created_at,
             updated_at)
-        SELECT product,
+        SELECT product, product,
             (ARRAY['Dark', 'Green', 'Golden', 'Quiet', 'Bold', 'Late'])[n % 6 + 1] || ' '
                 || (ARRAY['Espresso', 'Riesling', 'Lemonade', 'Porter', 'Tea', 'Cider', 'Kombucha'])[n % 7 + 1] || ' ' || n,
             'GROWN-' || n, n % 900 + 1, 'EUR', 'Picked by hand in valley ' || n % 1000, 1000000,

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 /// Longer than any text of the shop may be.
-const TOO_LONG: usize = 100_000;
+const TOO_LONG: usize = 100_001;
 
 /// Of the values below, what would be seen if one was logged.
 pub const MARKERS: [&str; 7] =

@@ -54,6 +54,12 @@ impl Load {
         for number in 0..PRODUCTS {
             products.push(admin.create_product(&format!("Storm glass {number}"), "3.00", units).await);
         }
+        for (product, policy) in products.iter().zip(["BACKORDER", "UNTRACKED"]) {
+            let update =
+                "mutation($input: UpdateProductInput!) { updateProduct(input: $input) { product { stockPolicy } } }";
+            let data = admin.graphql(update, json!({"input": {"id": product, "stockPolicy": policy}})).await;
+            assert_eq!(data["updateProduct"]["product"]["stockPolicy"], policy);
+        }
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
         for number in 0..AT_ONCE {

@@ -110,8 +110,8 @@ fn vary(body: &mut Value) -> bool {
             "user".clone_into(role);
             true
         }
-        Value::Bool(included) if name == "tax_included" => {
-            *included = !*included;
+        Value::Bool(flag) if ["tax_included", "reset_stock", "draft"].contains(&name.as_str()) => {
+            *flag = !*flag;
             true
         }
         Value::Number(number) => {

@@ -21,7 +21,7 @@ const RULES: &[(&str, &str)] = &[
                 WHERE r.product_id = p.id AND r.status IN ('held', 'committed'))
             <> (SELECT coalesce(sum(change), 0) FROM catalog.inventory_history h WHERE h.product_id = p.id)",
     ),
-    ("nothing is negative", "SELECT id::text FROM catalog.products WHERE stock_quantity < 0"),
+    ("nothing is negative", "SELECT id::text FROM catalog.products WHERE stock_quantity < 0 AND stock_policy <> 'backorder'"),
     (
         "every order is at rest",
         "SELECT id || ' ' || status FROM orders.orders
@@ -49,7 +49,8 @@ const RULES: &[(&str, &str)] = &[
         "a confirmed order has bought its stock",
         "SELECT o.id::text FROM orders.orders o
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
-           AND (SELECT sum(quantity) FROM orders.order_items i WHERE i.order_id = o.id)
+           AND (SELECT sum(quantity) FROM orders.order_items i WHERE i.order_id = o.id AND NOT EXISTS (
+                    SELECT FROM catalog.products p WHERE p.id = i.product_id AND p.stock_policy = 'untracked'))
                IS DISTINCT FROM (SELECT sum(quantity) FROM catalog.inventory_reservations r
                                  WHERE r.order_id = o.id AND r.status = 'committed')",
     ),

@@ -20,13 +20,20 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "Demo",
     "DemoLogin",
     "Destination",
+    "GroupOption",
     "Money",
+    "NetContent",
+    "OptionFacet",
     "PageInfo",
     "Product",
     "ProductConnection",
     "ProductEdge",
     "ProductFacets",
+    "ProductGroup",
+    "ProductOption",
+    "UnitPrice",
     "UserError",
+    "ValueCount",
 ];
 
 /// Types that only their owner and admins may be shown, or whoever holds a cart without an owner.
@@ -59,8 +66,17 @@ pub const OPERATORS_TYPES: &[&str] = &[
     "Findings",
     "Funnel",
     "HandledDeadLetters",
+    "HeadingMapping",
     "OperatorAct",
     "Outbox",
+    "PastPrice",
+    "ProductExport",
+    "ProductImport",
+    "ProductImportChange",
+    "ProductImportFailure",
+    "ProductImportLine",
+    "ProductImportLineList",
+    "ProductImportSummary",
     "Queue",
     "Reports",
     "Saga",
@@ -77,7 +93,7 @@ pub const OPERATORS_TYPES: &[&str] = &[
 ];
 
 /// Fields of public types that are for admins only: others are told FORBIDDEN or UNAUTHENTICATED there.
-pub const GUARDED: &[&str] = &["Product.stockHistory"];
+pub const GUARDED: &[&str] = &["Product.priceHistory", "Product.stockHistory"];
 
 /// One field of Query, Mutation or Subscription. In `arguments`, `$name` stands for a thing of the owner's.
 #[derive(Debug, Clone)]
@@ -112,7 +128,7 @@ fn of_session(rule: FieldRule) -> FieldRule {
 
 /// Every field.
 pub fn rules() -> Vec<FieldRule> {
-    [catalogue(), accounts(), shopping(), operators()].concat()
+    [catalogue(), imports(), accounts(), shopping(), operators()].concat()
 }
 
 fn catalogue() -> Vec<FieldRule> {
@@ -140,10 +156,28 @@ fn catalogue() -> Vec<FieldRule> {
         change("Mutation.createProduct", ADMIN, new),
         change("Mutation.updateProduct", ADMIN, changed),
         change("Mutation.deleteProduct", ADMIN, json!({"id": "$product"})),
+        field("Query.productGroup", PUBLIC, json!({"id": "$group"})),
+        change("Mutation.updateProductGroup", ADMIN, json!({"id": "$group", "name": "Gyokuro", "brand": "Uji"})),
+        change("Mutation.updateProducts", ADMIN, json!({"groupIds": ["$group"], "addCategoryId": "$category"})),
+        change("Mutation.deleteProductGroup", ADMIN, json!({"id": "$group"})),
         change("Mutation.adjustStock", ADMIN, json!({"productId": "$product", "change": 2, "reason": "found"})),
         change("Mutation.createCategory", ADMIN, json!({"name": "$unique", "description": "All of it."})),
         change("Mutation.updateCategory", ADMIN, json!({"id": "$category", "name": "$unique", "description": null})),
         change("Mutation.deleteCategory", ADMIN, json!({"id": "$category"})),
+    ]
+}
+
+fn imports() -> Vec<FieldRule> {
+    let options = json!({"id": "$import", "currencyCode": "EUR", "encoding": "utf-8", "resetStock": false});
+    vec![
+        field("Query.productImport", ADMIN, json!({"id": "$previewed"})),
+        field("Query.productImports", ADMIN, json!({})),
+        field("Query.productImportLines", ADMIN, json!({"id": "$previewed", "kind": "REFUSED", "first": 5})),
+        field("Query.productExport", ADMIN, json!({})),
+        change("Mutation.createProductImport", ADMIN, json!({"fileName": "products.csv", "sizeBytes": 20})),
+        change("Mutation.previewProductImport", ADMIN, options),
+        change("Mutation.startProductImport", ADMIN, json!({"id": "$previewed"})),
+        change("Mutation.cancelProductImport", ADMIN, json!({"id": "$import"})),
     ]
 }
 

@@ -16,9 +16,9 @@ const QUERY: &str =
 const DEPTH: usize = 4;
 const NESTED: usize = 1;
 
-/// Of everything at once, only the surface: the limit on complexity allows no more, and what is below is asked for
+/// Of these types, only the surface: the limit on complexity allows no more, and what is below is asked for
 /// by itself.
-const SHALLOW: (&str, usize) = ("Findings", 2);
+const SHALLOW: ([&str; 2], usize) = (["Findings", "ProductGroup"], 2);
 
 /// The types of the gateway's schema, by name.
 pub struct Schema(BTreeMap<String, Value>);
@@ -84,7 +84,8 @@ impl Schema {
         if self.named(type_name)["kind"] != "OBJECT" {
             return String::new();
         }
-        let depth = if above.first().is_some_and(|first| first == SHALLOW.0) { SHALLOW.1 } else { DEPTH };
+        let depth =
+            if above.first().is_some_and(|first| SHALLOW.0.contains(&first.as_str())) { SHALLOW.1 } else { DEPTH };
         if above.len() == depth || above.iter().any(|name| name == type_name) {
             return " { __typename }".to_owned();
         }

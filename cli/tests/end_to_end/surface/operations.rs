@@ -9,6 +9,9 @@ use super::things::{PASSWORD, address};
 /// As much of a picture as is looked at.
 pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n and nothing else";
 
+/// A product file without variants that could be imported, so that importing it leaves the catalogue as it is.
+pub const PRODUCT_FILE: &[u8] = b"sku,price\nUNKNOWN,5\n";
+
 /// What becomes of a caller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
@@ -132,7 +135,7 @@ fn delete(service: &'static str, path: &'static str, access: Access) -> Rule {
 
 /// Every operation; where two are about one, the first counts.
 pub fn rules() -> Vec<Rule> {
-    [users(), products(), carts(), orders(), payments(), analytics(), operators()].concat()
+    [users(), products(), imports(), carts(), orders(), payments(), analytics(), operators()].concat()
 }
 
 fn users() -> Vec<Rule> {
@@ -190,6 +193,15 @@ fn products() -> Vec<Rule> {
         post("products", "/products/{id}/stock", ADMIN)
             .at("/products/$product/stock")
             .body(json!({"adjust": 2, "reason": "found behind a shelf"})),
+        get("products", "/products/attributes", PUBLIC).at("/products/attributes?q=tea&grouped=true"),
+        get("products", "/products/prices", ADMIN).at("/products/prices?ids=$product"),
+        get("products", "/product-groups/batch", PUBLIC).at("/product-groups/batch?ids=$group"),
+        get("products", "/product-groups/by-slug", PUBLIC).at("/product-groups/by-slug?slug=$slug"),
+        get("products", "/product-groups/{id}", PUBLIC).at("/product-groups/$group"),
+        get("products", "/product-groups/{id}/variants", PUBLIC).at("/product-groups/$group/variants"),
+        patch("products", "/product-groups/{id}", ADMIN).at("/product-groups/$group").body(json!({"name": "Gyokuro"})),
+        delete("products", "/product-groups/{id}", ADMIN).at("/product-groups/$group").answers(200),
+        patch("products", "/product-groups", ADMIN).body(json!({"group_ids": ["$group"], "draft": true})),
         get("products", "/categories", PUBLIC).at("/categories?limit=5"),
         post("products", "/categories", ADMIN)
             .body(json!({"name": "$unique", "description": "All of it."}))
@@ -203,6 +215,24 @@ fn products() -> Vec<Rule> {
         get("products", "/images/{file}", PUBLIC).at("/images/$picture"),
         post("products", "/pictures", ADMIN).upload("image/png", PNG).answers(201),
         get("products", "/pictures/{file}", PUBLIC).at("/pictures/$upload"),
+    ]
+}
+
+fn imports() -> Vec<Rule> {
+    let options = json!({"currency": "EUR", "encoding": "utf-8", "decimal_separator": "point", "reset_stock": false});
+    vec![
+        get("products", "/imports", ADMIN).at("/imports?limit=5"),
+        post("products", "/imports", ADMIN).body(json!({"file_name": "products.csv", "size_bytes": 20})).answers(201),
+        get("products", "/imports/{id}", ADMIN).at("/imports/$import"),
+        put("products", "/imports/{id}/chunks/{number}", ADMIN)
+            .at("/imports/$import/chunks/0")
+            .upload("application/octet-stream", PRODUCT_FILE)
+            .answers(204),
+        post("products", "/imports/{id}/preview", ADMIN).at("/imports/$import/preview").body(options).answers(202),
+        post("products", "/imports/{id}/start", ADMIN).at("/imports/$previewed/start").answers(202),
+        post("products", "/imports/{id}/cancel", ADMIN).at("/imports/$import/cancel"),
+        get("products", "/imports/{id}/lines", ADMIN).at("/imports/$previewed/lines?kind=refused&limit=5"),
+        get("products", "/exports/products", ADMIN).at("/exports/products?decimal_separator=comma"),
     ]
 }
 

@@ -15,6 +15,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 const UNDER_WAY: &str = "SELECT
     (SELECT count(*) FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
   + (SELECT count(*) FROM messaging.delayed_messages)
+  + (SELECT count(*) FROM catalog.imports WHERE status IN ('previewing', 'importing'))
   + (SELECT count(*) FROM payments.payments WHERE status IN ('pending', 'authorized'))
   + (SELECT count(*) FROM payments.refunds WHERE status = 'pending')
   + (SELECT count(*) FROM (

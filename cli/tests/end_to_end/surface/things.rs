@@ -9,7 +9,7 @@ use service::Role;
 use testkit::eventually;
 use uuid::Uuid;
 
-use super::operations::PNG;
+use super::operations::{PNG, PRODUCT_FILE};
 use super::{Person, World};
 
 /// Everybody's.
@@ -38,7 +38,10 @@ impl<'a> Things<'a> {
 
     /// What nobody but the owner and admins may be shown.
     pub fn markers(&self) -> Vec<String> {
-        let public = ["product", "category", "unique", "sku", "uuid", "picture", "upload", "queue", "event", "letter"];
+        let public = [
+            "product", "group", "slug", "category", "unique", "sku", "uuid", "picture", "upload", "queue", "event",
+            "letter",
+        ];
         let own = self.made.iter().filter(|(name, _)| !public.contains(&name.as_str()));
         let address = address();
         let lines =
@@ -82,9 +85,12 @@ impl<'a> Things<'a> {
             "email" => self.owner.email.clone(),
             "password" => PASSWORD.to_owned(),
             "product" => self.product().await,
+            "group" | "slug" => return self.group().await,
             "category" => self.category().await,
             "picture" => self.picture().await,
             "upload" => self.upload().await,
+            "import" => self.import().await,
+            "previewed" => self.previewed_import().await,
             "refresh" => self.refresh_token().await,
             "event" => self.failed_event().await,
             "letter" | "queue" => return self.letter().await,
@@ -106,6 +112,14 @@ impl<'a> Things<'a> {
         id_of(&self.world.succeed(request).await.json)
     }
 
+    async fn group(&mut self) {
+        // The group of a simple product has that product's id.
+        let path = format!("/product-groups/{}", self.product().await);
+        let group = self.world.succeed(self.world.ask("products", Method::GET, &path)).await.json;
+        self.made.insert("group".to_owned(), id_of(&group));
+        self.made.insert("slug".to_owned(), group["slug"].as_str().expect("a slug").to_owned());
+    }
+
     async fn category(&self) -> String {
         let admin = self.world.person(Role::Admin).await;
         let category = json!({"name": Uuid::now_v7().simple().to_string()});
@@ -125,6 +139,28 @@ impl<'a> Things<'a> {
         let request = self.world.ask("products", Method::POST, "/pictures").bearer_auth(&admin.token);
         let answer = self.world.succeed(request.header("content-type", "image/png").body(PNG)).await.json;
         answer["url"].as_str().and_then(|url| url.rsplit('/').next()).expect("a file").to_owned()
+    }
+
+    /// An import whose file is uploaded.
+    async fn import(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let ask = |method, uri: &str| self.world.ask("products", method, uri).bearer_auth(&admin.token);
+        let new = json!({"file_name": "products.csv", "size_bytes": PRODUCT_FILE.len()});
+        let id = id_of(&self.world.succeed(ask(Method::POST, "/imports").json(&new)).await.json);
+        self.world.succeed(ask(Method::PUT, &format!("/imports/{id}/chunks/0")).body(PRODUCT_FILE)).await;
+        id
+    }
+
+    async fn previewed_import(&self) -> String {
+        let (id, admin) = (self.import().await, self.world.person(Role::Admin).await);
+        let ask = |method, uri: String| self.world.ask("products", method, &uri).bearer_auth(&admin.token);
+        self.world.succeed(ask(Method::POST, format!("/imports/{id}/preview")).json(&json!({}))).await;
+        eventually(PATIENCE, || async {
+            let status = self.world.send(ask(Method::GET, format!("/imports/{id}"))).await?.json["status"].clone();
+            if status == "ready" { Ok(()) } else { Err(format!("the import is {status}")) }
+        })
+        .await;
+        id
     }
 
     async fn refresh_token(&self) -> String {

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use cart::CartConfig;
 use cart_client::{AddItem, CartApi, CartStatus};
-use chrono::Utc;
 use events::{CartChanged, CartCleared, Currency, ItemAddedToCart, Money, ProductId, ProductUpdated};
 use products_client::Product;
 use service::Role;
@@ -90,22 +89,7 @@ async fn a_cart_holds_a_hundred_lines_and_one_currency() {
 }
 
 fn product_elsewhere(id: ProductId, price: &str) -> Product {
-    Product {
-        id,
-        name: "Evening Tea".to_owned(),
-        description: None,
-        sku: id.to_string(),
-        price: eur(price),
-        stock_quantity: 0,
-        in_stock: false,
-        category_id: None,
-        image_url: None,
-        images: Vec::new(),
-        supplier_id: None,
-        version: 7,
-        created_at: Utc::now(),
-        updated_at: Utc::now(),
-    }
+    Product { version: 7, ..Product::new(id, "Evening Tea", id.to_string(), eur(price)) }
 }
 
 #[tokio::test]
@@ -134,6 +118,7 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
         price: eur(price),
         category_id: None,
         image_url: None,
+        draft: false,
         deleted,
     };
     shop.tell(&update("5.00", false), 3).await;

@@ -58,6 +58,7 @@ fn repriced(product_id: ProductId, price: &str) -> ProductUpdated {
         price: eur(price),
         category_id: None,
         image_url: None,
+        draft: false,
         deleted: false,
     }
 }

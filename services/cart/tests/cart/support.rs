@@ -189,6 +189,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         price: eur(price),
         category_id: None,
         image_url: None,
+        draft: false,
     }
 }
 

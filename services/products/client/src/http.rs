@@ -28,7 +28,7 @@ const IDS_PER_REQUEST: usize = 100;
 /// Asks a products service elsewhere.
 #[derive(Debug, Clone)]
 pub struct Http {
-    client: HttpClient,
+    pub(crate) client: HttpClient,
 }
 
 impl Http {
@@ -38,7 +38,7 @@ impl Http {
     }
 
     /// What a batch read tells of the ids, in as many requests as they need.
-    async fn of_each<I, T>(
+    pub(crate) async fn of_each<I, T>(
         &self,
         caller: &Caller,
         path: &str,

@@ -2,24 +2,35 @@
 //!
 //! In one process the service itself is the implementation, handed in as `Arc<dyn ProductsApi>`.
 
+mod edits;
+mod groups;
 mod http;
+pub mod imports;
+mod rules;
 mod search;
 mod types;
+mod variant;
 
 use async_trait::async_trait;
 use events::{CategoryId, ProductId};
 use service::{Caller, Error, Page, PageQuery};
 
+pub use edits::{CreateProduct, UpdateProduct};
+pub use groups::{
+    AffectedVariants, BulkUpdate, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery, UpdateGroup,
+};
 pub use http::{Http, PREFER, REPRESENTATION};
+pub use rules::{MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_PRICE_MINOR, MAX_VARIANTS};
 pub use search::{
-    CategoryCount, CategoryFacets, ProductFacets, ProductFilter, ProductSort, RelatedProducts, RelatedQuery,
-    SuggestionQuery,
+    AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,
+    RelatedProducts, RelatedQuery, SuggestionQuery, ValueCount,
 };
 pub use types::{
-    CatalogueVersion, Category, CategoryProducts, CreateCategory, CreateProduct, MAX_IMAGES, MAX_PICTURE_BYTES,
-    MAX_PRICE_MINOR, NewPicture, Picture, Precondition, Product, StockAdjustment, StockEntry, StockHistory, UPLOADS,
-    UpdateCategory, UpdateProduct, UploadedPicture, is_picture_name, is_upload_name,
+    CatalogueVersion, Category, CategoryProducts, CreateCategory, MAX_PICTURE_BYTES, NewPicture, Picture, Precondition,
+    Product, StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,
+    is_upload_name,
 };
+pub use variant::{ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
 
 /// Ids that a batch read takes at most.
 pub const MAX_IDS: usize = 1000;

@@ -5,16 +5,16 @@ use serde::{Deserialize, Serialize};
 use service::Error;
 use utoipa::{IntoParams, ToSchema};
 
-use crate::Product;
+use crate::{Product, ProductOption};
 
 /// Which products a list shows, and in which order.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ProductFilter {
-    /// Only of this category.
+    /// Only products in this category or its subcategories.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<CategoryId>,
-    /// Only of these categories, any of them: ids, separated by commas.
+    /// Only products in any of these categories or their subcategories: ids, separated by commas.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "service::ids::optional")]
     #[param(value_type = Option<String>)]
     pub categories: Option<Vec<CategoryId>>,
@@ -39,6 +39,75 @@ pub struct ProductFilter {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(inline)]
     pub sort: Option<ProductSort>,
+    /// `true`: one row per group, its cheapest matching variant; counts are of groups, too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub grouped: Option<bool>,
+    /// `true`: drafts as well as published products (admin).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub include_drafts: Option<bool>,
+    /// `true`: only drafts (admin); `false`: only published products.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draft: Option<bool>,
+    /// Only products of any of these brands, as a JSON array: `["Acme"]`.
+    #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
+    #[param(value_type = Option<String>)]
+    pub brands: Option<Vec<String>>,
+    /// Only products with any of these tags, as a JSON array.
+    #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
+    #[param(value_type = Option<String>)]
+    pub tags: Option<Vec<String>>,
+    /// Only variants that have, for each option named here, one of its values, as a JSON array:
+    /// `[{"name":"Size","value":"M"}]`.
+    #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
+    #[param(value_type = Option<String>)]
+    pub options: Option<Vec<ProductOption>>,
+    /// Only variants whose stock is counted and at most this.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_stock: Option<i32>,
+}
+
+/// Lists of free text in a query string. They are JSON, because the values may contain commas.
+mod json_text {
+    use serde::de::DeserializeOwned;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
+
+    pub fn serialize<T: Serialize, S: Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&serde_json::to_string(value).map_err(ser::Error::custom)?)
+    }
+
+    pub fn deserialize<'de, T: DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
+        serde_json::from_str(&String::deserialize(deserializer)?).map_err(de::Error::custom)
+    }
+}
+
+/// Brands, tags and options of the products that pass a filter. Each facet ignores its own filter, and lists its 50 most
+/// frequent values among the newest 10,000 matching variants.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AttributeFacets {
+    /// Brands, most frequent first.
+    pub brands: Vec<ValueCount>,
+    /// Tags, most frequent first.
+    pub tags: Vec<ValueCount>,
+    /// The 10 most frequent options.
+    pub options: Vec<OptionFacet>,
+}
+
+/// A value of a facet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ValueCount {
+    /// The value.
+    pub value: String,
+    /// Number of products that have it.
+    pub count: i32,
+}
+
+/// The values of one option.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct OptionFacet {
+    /// The option's name.
+    pub name: String,
+    /// Its values, most frequent first.
+    pub values: Vec<ValueCount>,
 }
 
 /// The order of a list of products.
@@ -58,7 +127,7 @@ pub enum ProductSort {
 }
 
 /// What somebody has typed into the search so far.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct SuggestionQuery {
     /// The text, the last word perhaps not typed out.
@@ -67,6 +136,9 @@ pub struct SuggestionQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(minimum = 1, maximum = 20)]
     pub limit: Option<i64>,
+    /// `true`: only the best variant of each group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub grouped: Option<bool>,
 }
 
 /// What is told of all products that pass a filter: how many they are, and what another choice would show.

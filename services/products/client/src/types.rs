@@ -1,21 +1,21 @@
 //! Requests and answers, as they stand in JSON.
 
 use chrono::{DateTime, Utc};
-use events::{CategoryId, Money, ProductId};
+use events::{CategoryId, Money, ProductGroupId, ProductId};
 use garde::Validate;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use service::Page;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-/// Further pictures of a product, at most.
-pub const MAX_IMAGES: usize = 8;
+use crate::rules::{named, not_blank};
+use crate::{NetContent, ProductOption, StockPolicy};
 
 /// The state of all that a catalogue tells: see [`crate::ProductsApi::version`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CatalogueVersion(pub u128);
 
-/// A product of the catalogue.
+/// One variant of a product: the thing that has a SKU, a price and stock, and goes into a cart.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Product {
     /// Its id.
@@ -47,9 +47,87 @@ pub struct Product {
     pub created_at: DateTime<Utc>,
     /// When its entry or its stock was last changed by hand.
     pub updated_at: DateTime<Utc>,
+    /// The group that it shares with its other variants.
+    #[serde(default = "unknown_group")]
+    pub group_id: ProductGroupId,
+    /// The choices that distinguish it within its group; empty for a simple product.
+    #[serde(default)]
+    pub options: Vec<ProductOption>,
+    /// Shoppers cannot list, find or buy a draft.
+    #[serde(default)]
+    pub draft: bool,
+    /// The struck-out price; always higher than `price`.
+    #[serde(default)]
+    pub compare_at_price: Option<Money>,
+    /// The lowest price of the 30 days before the current price began. Only with a compare-at price.
+    #[serde(default)]
+    pub lowest_prior_price: Option<Money>,
+    /// Whether stock limits sales.
+    #[serde(default)]
+    pub stock_policy: StockPolicy,
+    /// Units sold beyond the stock.
+    #[serde(default)]
+    pub backordered_quantity: i32,
+    /// Shipping weight in grams.
+    #[serde(default)]
+    pub weight_grams: Option<i32>,
+    /// GTIN, ISBN or another barcode.
+    #[serde(default)]
+    pub barcode: Option<String>,
+    /// The quantity in one unit, for the unit price.
+    #[serde(default)]
+    pub net_content: Option<NetContent>,
+    /// Brand or vendor.
+    #[serde(default)]
+    pub brand: Option<String>,
+    /// Tags for search and filters.
+    #[serde(default)]
+    pub tags: Vec<String>,
+    /// All its categories; the first is `category_id`.
+    #[serde(default)]
+    pub category_ids: Vec<CategoryId>,
+}
+
+/// Responses of releases without variants name no group.
+fn unknown_group() -> ProductGroupId {
+    ProductGroupId(Uuid::nil())
 }
 
 impl Product {
+    /// A published simple product without stock, in a group that has its id.
+    pub fn new(id: ProductId, name: impl Into<String>, sku: impl Into<String>, price: Money) -> Product {
+        let now = Utc::now();
+        Product {
+            id,
+            name: name.into(),
+            description: None,
+            sku: sku.into(),
+            price,
+            stock_quantity: 0,
+            in_stock: false,
+            category_id: None,
+            image_url: None,
+            images: Vec::new(),
+            supplier_id: None,
+            version: 1,
+            created_at: now,
+            updated_at: now,
+            group_id: ProductGroupId(id.0),
+            options: Vec::new(),
+            draft: false,
+            compare_at_price: None,
+            lowest_prior_price: None,
+            stock_policy: StockPolicy::Tracked,
+            backordered_quantity: 0,
+            weight_grams: None,
+            barcode: None,
+            net_content: None,
+            brand: None,
+            tags: Vec::new(),
+            category_ids: Vec::new(),
+        }
+    }
+
     /// Tells one representation from another: version, and stock after the point.
     ///
     /// As `If-Match` the stock counts only for an edit that replaces it: a sale in between does not stand in the way of
@@ -102,113 +180,16 @@ impl Precondition {
     }
 }
 
-/// A new product.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
-#[serde(deny_unknown_fields)]
-pub struct CreateProduct {
-    /// Name as shown.
-    #[garde(length(chars, max = 200), custom(not_blank))]
-    #[schema(min_length = 1, max_length = 200)]
-    pub name: String,
-    /// Stock keeping unit: letters, digits, `.`, `_` and `-`.
-    #[garde(custom(is_sku))]
-    #[schema(min_length = 1, max_length = 64, pattern = "^[A-Za-z0-9._-]+$")]
-    pub sku: String,
-    /// Price of one; not negative.
-    #[garde(custom(is_price))]
-    pub price: Money,
-    /// What there is to say about it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 5000))]
-    #[schema(max_length = 5000)]
-    pub description: Option<String>,
-    /// Units on hand.
-    #[serde(default)]
-    #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
-    pub stock_quantity: i32,
-    /// Its category.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(skip)]
-    pub category_id: Option<CategoryId>,
-    /// Where its picture lies: a path on the gateway, or an https URL.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(custom(is_picture_url)))]
-    #[schema(max_length = 2048)]
-    pub image_url: Option<String>,
-    /// Further pictures, in the order of the gallery.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[garde(length(max = MAX_IMAGES), inner(custom(is_picture_url)))]
-    #[schema(max_items = 8)]
-    pub images: Vec<String>,
-    /// Who delivers it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(skip)]
-    pub supplier_id: Option<Uuid>,
-}
-
-/// What to change of a product; what is absent stays, `null` takes away.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
-#[serde(deny_unknown_fields)]
-pub struct UpdateProduct {
-    /// Name as shown.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 200), inner(custom(not_blank)))]
-    #[schema(min_length = 1, max_length = 200)]
-    pub name: Option<String>,
-    /// Stock keeping unit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(custom(is_sku)))]
-    #[schema(min_length = 1, max_length = 64, pattern = "^[A-Za-z0-9._-]+$")]
-    pub sku: Option<String>,
-    /// Price of one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(custom(is_price)))]
-    pub price: Option<Money>,
-    /// What there is to say about it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(inner(length(chars, max = 5000)))]
-    #[schema(value_type = Option<String>, max_length = 5000)]
-    pub description: Option<Option<String>>,
-    /// Its category.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(skip)]
-    #[schema(value_type = Option<CategoryId>)]
-    pub category_id: Option<Option<CategoryId>>,
-    /// Where its picture lies.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(inner(inner(custom(is_picture_url))))]
-    #[schema(value_type = Option<String>, max_length = 2048)]
-    pub image_url: Option<Option<String>>,
-    /// Further pictures, in the order of the gallery: all of them anew.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
-    #[schema(max_items = 8)]
-    pub images: Option<Vec<String>>,
-    /// Who delivers it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(skip)]
-    #[schema(value_type = Option<Uuid>)]
-    pub supplier_id: Option<Option<Uuid>>,
-    /// Units that can be sold from now on; what is on hold is not touched.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
-    pub stock_quantity: Option<i32>,
-}
-
-/// Tells `null` from a field that is absent.
-fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<T>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
-}
-
 /// A category of the catalogue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Category {
     /// Its id.
     pub id: CategoryId,
-    /// Unique, whatever its case.
+    /// Unique among its siblings, ignoring case.
     pub name: String,
+    /// The category that contains it; null at the top.
+    #[serde(default)]
+    pub parent_id: Option<CategoryId>,
     /// A sentence or two.
     pub description: Option<String>,
     /// When it was made.
@@ -218,10 +199,10 @@ pub struct Category {
 }
 
 /// A new category.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct CreateCategory {
-    /// Unique, whatever its case.
+    /// Unique among its siblings, ignoring case.
     #[garde(length(chars, max = 100), custom(not_blank))]
     #[schema(min_length = 1, max_length = 100)]
     pub name: String,
@@ -230,13 +211,17 @@ pub struct CreateCategory {
     #[garde(length(chars, max = 2000))]
     #[schema(max_length = 2000)]
     pub description: Option<String>,
+    /// The category that contains it; categories nest up to 10 levels deep.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub parent_id: Option<CategoryId>,
 }
 
 /// What to change of a category; what is absent stays, `null` takes the description away.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateCategory {
-    /// Unique, whatever its case.
+    /// Unique among its siblings, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100), inner(custom(not_blank)))]
     #[schema(min_length = 1, max_length = 100)]
@@ -246,6 +231,11 @@ pub struct UpdateCategory {
     #[garde(inner(length(chars, max = 2000)))]
     #[schema(value_type = Option<String>, max_length = 2000)]
     pub description: Option<Option<String>>,
+    /// The category that contains it; `null` moves it to the top.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<CategoryId>)]
+    pub parent_id: Option<Option<CategoryId>>,
 }
 
 /// A page of one category's products.
@@ -373,55 +363,9 @@ pub struct Picture {
     pub bytes: axum::body::Bytes,
 }
 
-fn not_blank(text: &str, (): &()) -> garde::Result {
-    if text.trim().is_empty() { Err(garde::Error::new("must not be blank")) } else { Ok(()) }
-}
-
-fn is_sku(sku: &str, (): &()) -> garde::Result {
-    let is_plain = sku.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte));
-    if is_plain && (1..=64).contains(&sku.len()) {
-        Ok(())
-    } else {
-        Err(garde::Error::new("must be 1 to 64 letters, digits, dots, underscores or hyphens"))
-    }
-}
-
-/// The highest price, in minor units (100,000,000.00 EUR): the fullest cart of such products still has a total.
-pub const MAX_PRICE_MINOR: i64 = 10_000_000_000;
-
-fn is_price(price: &Money, (): &()) -> garde::Result {
-    if price.is_negative() {
-        return Err(garde::Error::new("must not be negative"));
-    }
-    match Money::from_minor(MAX_PRICE_MINOR, price.currency()) {
-        Ok(highest) if price.minor() > MAX_PRICE_MINOR => Err(garde::Error::new(format!("must be at most {highest}"))),
-        _ => Ok(()),
-    }
-}
-
-/// No other scheme: the address ends up in pages.
-fn is_picture_url(url: &str, (): &()) -> garde::Result {
-    let is_local = url.starts_with('/') && !url.starts_with("//");
-    let is_clean = url.len() <= 2048 && !url.contains(|c: char| c.is_whitespace() || c.is_control());
-    if is_clean && (is_local || url.starts_with("https://")) {
-        Ok(())
-    } else {
-        Err(garde::Error::new("must be a path such as /images/a.svg, or an https URL"))
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use events::Currency;
-
     use super::*;
-
-    #[test]
-    fn null_and_absent_are_told_apart() {
-        let change: UpdateProduct = serde_json::from_str(r#"{"description": null, "name": "Tea"}"#).unwrap();
-        assert_eq!(change, UpdateProduct { description: Some(None), name: Some("Tea".into()), ..Default::default() });
-        assert_eq!(serde_json::to_string(&change).unwrap(), r#"{"name":"Tea","description":null}"#);
-    }
 
     #[test]
     fn an_etag_round_trips_as_a_precondition() {
@@ -435,45 +379,6 @@ mod tests {
         assert_eq!(Precondition::parse("\"3\",W/\"7.1\", \"a,b\", \"3.0\""), Some(any_of.clone()));
         for seen in [version, representation, Precondition::Exists, any_of] {
             assert_eq!(Precondition::parse(&seen.header()), Some(seen));
-        }
-    }
-
-    #[test]
-    fn values_are_checked() {
-        let good = CreateProduct {
-            name: "Espresso".into(),
-            sku: "COF-1".into(),
-            price: Money::parse("9.90", Currency::EUR).unwrap(),
-            description: None,
-            stock_quantity: 0,
-            category_id: None,
-            image_url: Some("/images/cof-1.svg".into()),
-            images: vec!["/images/cof-1-detail.svg".into()],
-            supplier_id: None,
-        };
-        assert!(good.validate().is_ok());
-        let bad = [
-            CreateProduct { name: "  ".into(), ..good.clone() },
-            CreateProduct { name: "x".repeat(201), ..good.clone() },
-            CreateProduct { sku: String::new(), ..good.clone() },
-            CreateProduct { sku: "a b".into(), ..good.clone() },
-            CreateProduct { price: Money::parse("-0.01", Currency::EUR).unwrap(), ..good.clone() },
-            CreateProduct { price: Money::parse("100000000.01", Currency::EUR).unwrap(), ..good.clone() },
-            CreateProduct { stock_quantity: -1, ..good.clone() },
-            CreateProduct { image_url: Some("javascript:alert(1)".into()), ..good.clone() },
-            CreateProduct { image_url: Some("//evil.example/a.png".into()), ..good.clone() },
-            CreateProduct { images: vec!["data:text/html,x".into()], ..good.clone() },
-            CreateProduct { images: vec!["/a.png".into(); MAX_IMAGES + 1], ..good.clone() },
-        ];
-        for product in bad {
-            assert!(product.validate().is_err(), "{product:?}");
-        }
-        let blank = UpdateProduct { name: Some(" ".into()), ..Default::default() };
-        let long = UpdateProduct { description: Some(Some("x".repeat(5001))), ..Default::default() };
-        let script = UpdateProduct { image_url: Some(Some("data:text/html,x".into())), ..Default::default() };
-        let scripts = UpdateProduct { images: Some(vec!["javascript:1".into()]), ..Default::default() };
-        for change in [blank, long, script, scripts] {
-            assert!(change.validate().is_err(), "{change:?}");
         }
     }
 }

@@ -2,9 +2,11 @@
 //! with texts, prices, stock and pictures drawn by this crate as SVG.
 
 mod catalogue;
+mod groups;
 mod look;
 mod picture;
 
+pub use groups::{Content, DemoGroup, DemoVariant};
 use look::Look;
 
 /// A category of the demo catalogue.
@@ -77,7 +79,18 @@ pub fn categories() -> &'static [DemoCategory] {
     &catalogue::CATEGORIES
 }
 
-/// The products, category by category.
+/// The products without variants, category by category.
 pub fn products() -> Vec<DemoProduct> {
     catalogue::SHELVES.concat()
+}
+
+/// The products with variants.
+pub fn groups() -> &'static [DemoGroup] {
+    &catalogue::GROUPS
+}
+
+/// Every picture of the catalogue, each once.
+pub fn pictures() -> Vec<(DemoProduct, View)> {
+    let of_products = products().into_iter().flat_map(|product| View::ALL.map(|view| (product, view)));
+    of_products.chain(groups().iter().flat_map(DemoGroup::gallery)).collect()
 }

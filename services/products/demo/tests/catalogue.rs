@@ -2,15 +2,13 @@
 
 use std::collections::HashSet;
 
-use demo_catalogue::{DemoProduct, View, categories, products};
+use demo_catalogue::{DemoProduct, View, categories, groups, pictures, products};
 use events::{Currency, Money};
 
 /// Calls `check` with every picture there is.
 fn each_picture(mut check: impl FnMut(&DemoProduct, View, &str)) {
-    for product in products() {
-        for view in View::ALL {
-            check(&product, view, &product.view(view));
-        }
+    for (product, view) in pictures() {
+        check(&product, view, &product.view(view));
     }
 }
 
@@ -26,8 +24,25 @@ fn skus_names_texts_and_file_names_are_unique() {
         assert!(skus.insert(product.sku), "{}", product.sku);
         assert!(names.insert(product.name.to_lowercase()), "{}", product.name);
         assert!(texts.insert(product.description), "{}", product.name);
-        for view in View::ALL {
-            assert!(files.insert(product.file_name(view)), "{}", product.sku);
+    }
+    for group in groups() {
+        assert!(names.insert(group.name.to_lowercase()), "{}", group.name);
+        for variant in group.variants {
+            assert!(skus.insert(variant.sku), "{}", variant.sku);
+        }
+    }
+    for (product, view) in pictures() {
+        assert!(files.insert(product.file_name(view)), "{}", product.sku);
+    }
+}
+
+#[test]
+fn variants_have_a_value_for_each_option_and_differ() {
+    for group in groups() {
+        let mut combinations = HashSet::new();
+        for variant in group.variants {
+            assert_eq!(variant.values.len(), group.options.len(), "{}", variant.sku);
+            assert!(combinations.insert(variant.values), "{}", variant.sku);
         }
     }
 }

@@ -1,11 +1,14 @@
 //! What an entry of the catalogue may look like, and how it changes.
 
-use events::{ProductCreated, ProductUpdated};
-use products_client::{Category, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct};
+use catalogue_files::limits::CATEGORY_DEPTH;
+use events::{CategoryId, Money, ProductCreated, ProductId, ProductUpdated};
+use products_client::{Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct};
 use service::Error;
 
+use super::variants::variant_name;
+
 /// Units of one product at most that an admin may enter: far from where sums would overflow.
-const MAX_UNITS: i32 = 1_000_000_000;
+pub const MAX_UNITS: i32 = 1_000_000_000;
 
 /// A change of the stock by hand.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,47 +79,156 @@ pub fn product_changed() -> Error {
     )
 }
 
-/// The product with what `change` names replaced, but its stock: that is moved, not replaced.
-pub fn changed(product: &Product, change: UpdateProduct) -> Product {
+/// The product with the fields that `change` names replaced. Stock is moved separately, and the slug and the formatted
+/// description belong to the group. `title` is the product's name without options.
+///
+/// Errors: 422 for fields that contradict each other.
+pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<Product, Error> {
     let mut changed = product.clone();
-    let UpdateProduct { name, sku, price, description, category_id, image_url, images, supplier_id, stock_quantity: _ } =
-        change;
-    if let Some(name) = name {
-        changed.name = name;
+    let options = change.options.filter(|options| *options != product.options);
+    let name = change.name.map(|name| name.trim().to_owned()).filter(|name| *name != product.name);
+    match options {
+        Some(options) => {
+            changed.name = variant_name(name.as_deref().unwrap_or(title), &options);
+            changed.options = options;
+        }
+        None => replace(&mut changed.name, name),
     }
-    if let Some(sku) = sku {
-        changed.sku = sku;
+    replace(&mut changed.sku, change.sku);
+    if let Some(price) = change.price {
+        set_price(&mut changed, price);
     }
-    if let Some(price) = price {
-        changed.price = price;
+    if let Some(compare_at) = change.compare_at_price {
+        if compare_at.is_some_and(|compare_at| !is_reduction(compare_at, changed.price)) {
+            let message = "must be higher than the price, and in the same currency";
+            return Err(Error::invalid("compare_at_price", "invalid", message));
+        }
+        changed.compare_at_price = compare_at;
     }
-    if let Some(description) = description {
-        changed.description = description;
+    let categories = match (change.category_id, change.category_ids) {
+        (Some(_), Some(_)) => {
+            return Err(Error::invalid("category_ids", "one_of", "give one category or a list, not both"));
+        }
+        (Some(Some(first)), None) => {
+            Some([first].into_iter().chain(product.category_ids.iter().skip(1).copied()).collect())
+        }
+        (Some(None), None) => Some(Vec::new()),
+        (None, all) => all,
+    };
+    if let Some(categories) = categories {
+        set_categories(&mut changed, categories);
     }
-    if let Some(category_id) = category_id {
-        changed.category_id = category_id;
-    }
-    if let Some(image_url) = image_url {
-        changed.image_url = image_url;
-    }
-    let further = images.unwrap_or_else(|| {
+    replace(&mut changed.image_url, change.image_url);
+    let further = change.images.unwrap_or_else(|| {
         further_images(product.image_url.as_deref(), &product.images).into_iter().map(str::to_owned).collect()
     });
     changed.images = gallery(changed.image_url.as_deref(), further);
-    if let Some(supplier_id) = supplier_id {
-        changed.supplier_id = supplier_id;
+    replace(&mut changed.description, change.description);
+    replace(&mut changed.supplier_id, change.supplier_id);
+    replace(&mut changed.draft, change.draft);
+    replace(&mut changed.stock_policy, change.stock_policy);
+    replace(&mut changed.weight_grams, change.weight_grams);
+    replace(&mut changed.barcode, change.barcode);
+    replace(&mut changed.net_content, change.net_content);
+    replace(&mut changed.brand, change.brand);
+    replace(&mut changed.tags, change.tags.map(distinct));
+    Ok(changed)
+}
+
+/// A new product. A further variant of a group inherits from `sibling` the shared fields that it does not give.
+///
+/// Errors: as [`changed`].
+pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> Result<Product, Error> {
+    let title = new.name.trim();
+    let mut base = Product { stock_quantity: new.stock_quantity, ..Product::new(id, title, new.sku, new.price) };
+    if let Some(sibling) = sibling {
+        base.group_id = sibling.group_id;
+        base.description.clone_from(&sibling.description);
+        base.brand.clone_from(&sibling.brand);
+        base.tags.clone_from(&sibling.tags);
+        base.image_url.clone_from(&sibling.image_url);
+        base.images.clone_from(&sibling.images);
+        set_categories(&mut base, sibling.category_ids.clone());
     }
-    changed
+    let inherited_images = new.image_url.is_some().then(|| base.images.clone());
+    let change = UpdateProduct {
+        description: new.description.map(Some),
+        category_id: new.category_id.map(Some),
+        image_url: new.image_url.map(Some),
+        images: if new.images.is_empty() { inherited_images } else { Some(new.images) },
+        supplier_id: new.supplier_id.map(Some),
+        options: new.options,
+        draft: new.draft,
+        compare_at_price: new.compare_at_price.map(Some),
+        stock_policy: new.stock_policy,
+        weight_grams: new.weight_grams.map(Some),
+        barcode: new.barcode.map(Some),
+        net_content: new.net_content.map(Some),
+        brand: new.brand.map(Some),
+        tags: new.tags,
+        category_ids: new.category_ids,
+        ..UpdateProduct::default()
+    };
+    changed(&base, title, change)
+}
+
+/// Overwrites a field if a new value is given.
+pub fn replace<T>(field: &mut T, value: Option<T>) {
+    if let Some(value) = value {
+        *field = value;
+    }
+}
+
+/// Sets the price. A compare-at price that is no longer above it is removed.
+pub fn set_price(product: &mut Product, price: Money) {
+    product.price = price;
+    product.compare_at_price = product.compare_at_price.filter(|compare_at| is_reduction(*compare_at, price));
+}
+
+fn is_reduction(compare_at: Money, price: Money) -> bool {
+    compare_at.currency() == price.currency() && compare_at.minor() > price.minor()
+}
+
+/// Sets all categories; the first is the main one.
+pub fn set_categories(product: &mut Product, categories: Vec<CategoryId>) {
+    product.category_ids = distinct(categories);
+    product.category_id = product.category_ids.first().copied();
+}
+
+/// The first occurrence of each item.
+pub fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
 }
 
 /// The category with what `change` names replaced.
 pub fn changed_category(category: &Category, change: UpdateCategory) -> Category {
-    let UpdateCategory { name, description } = change;
+    let UpdateCategory { name, description, parent_id } = change;
     Category {
         name: name.map_or_else(|| category.name.clone(), |name| name.trim().to_owned()),
         description: description.unwrap_or_else(|| category.description.clone()),
+        parent_id: parent_id.unwrap_or(category.parent_id),
         ..category.clone()
     }
+}
+
+/// Checks a new parent, given as the path from it to the top, for a category with `levels_below` levels of its own.
+pub fn check_position(id: CategoryId, ancestors: &[CategoryId], levels_below: usize) -> Result<(), Error> {
+    let (code, message) = if ancestors.is_empty() {
+        ("unknown", "there is no such category".to_owned())
+    } else if ancestors.contains(&id) {
+        ("cycle", "a category cannot be moved into itself or one of its subcategories".to_owned())
+    } else if ancestors.len() + 1 + levels_below > CATEGORY_DEPTH {
+        ("too_deep", format!("categories nest at most {CATEGORY_DEPTH} levels deep"))
+    } else {
+        return Ok(());
+    };
+    Err(Error::invalid("parent_id", code, message))
 }
 
 /// Refuses to take a category away from the products that are in it.
@@ -132,13 +244,7 @@ pub fn check_empty(products: i64) -> Result<(), Error> {
 
 /// All pictures of a product: the main one first, none twice.
 pub fn gallery(image_url: Option<&str>, further: Vec<String>) -> Vec<String> {
-    let mut gallery: Vec<String> = image_url.map(str::to_owned).into_iter().collect();
-    for image in further {
-        if !gallery.contains(&image) {
-            gallery.push(image);
-        }
-    }
-    gallery
+    distinct(image_url.map(str::to_owned).into_iter().chain(further))
 }
 
 /// The pictures of a gallery but the main one.
@@ -155,6 +261,7 @@ pub fn created_event(product: &Product) -> ProductCreated {
         price: product.price,
         category_id: product.category_id,
         image_url: product.image_url.clone(),
+        draft: product.draft,
     }
 }
 
@@ -168,6 +275,7 @@ pub fn updated_event(product: &Product) -> ProductUpdated {
         category_id: product.category_id,
         image_url: product.image_url.clone(),
         deleted: false,
+        draft: product.draft,
     }
 }
 

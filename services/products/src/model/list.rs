@@ -1,20 +1,40 @@
 //! What a list of products is asked for, checked: filters, order, and where to go on.
 
 use events::{CategoryId, Currency, Money, ProductId};
-use products_client::{Product, ProductFilter, ProductSort};
+use products_client::{Product, ProductFilter, ProductOption, ProductSort};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
 
+use super::entry::distinct;
+use super::variants::Visibility;
 use super::words::{Matching, Words};
 
-/// Categories that a list may be of at most.
-const MAX_CATEGORIES: usize = 100;
+/// Maximum number of categories, brands, tags or option values in a filter.
+const MAX_CHOICES: usize = 100;
+/// Maximum number of option names in a filter.
+const MAX_OPTION_NAMES: usize = 10;
 
 /// A checked search.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Search {
     /// Only of any of these categories.
     pub categories: Option<Vec<CategoryId>>,
+    /// A second set of categories, if the filter gives both a list and a single one.
+    pub also_in: Option<Vec<CategoryId>>,
+    /// Where products name these categories.
+    pub membership: Membership,
+    /// Whether drafts are listed.
+    pub visibility: Visibility,
+    /// What a row of the list stands for.
+    pub unit: Unit,
+    /// Only of any of these brands.
+    pub brands: Option<Vec<String>>,
+    /// Only with any of these tags.
+    pub tags: Option<Vec<String>>,
+    /// One list per option name; a variant must have one value of each list.
+    pub options: Vec<Vec<ProductOption>>,
+    /// Only with counted stock of at most this.
+    pub max_stock: Option<i32>,
     /// Only with these words.
     pub words: Option<Words>,
     /// How closely products match the words. Decided on the first page, kept by the cursors.
@@ -33,6 +53,31 @@ pub struct Search {
     pub after: Option<Place>,
     /// How many rows to fetch.
     pub rows: i64,
+}
+
+/// Where the products of a category name it. The main category alone allows an ordered index scan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Membership {
+    /// Always as their main category.
+    Main,
+    /// Also among their other categories.
+    Any,
+}
+
+/// What is listed and counted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unit {
+    /// Every variant.
+    Variant,
+    /// One variant of each group.
+    Group,
+}
+
+impl Unit {
+    /// Reads a `grouped` parameter.
+    pub fn of(grouped: Option<bool>) -> Unit {
+        if grouped == Some(true) { Unit::Group } else { Unit::Variant }
+    }
 }
 
 /// What a cursor holds.
@@ -82,8 +127,21 @@ impl Search {
             (Some(sort), _) => sort,
         };
         let after: Option<Cursor> = page.after()?;
+        let one = filter.category.map(|id| vec![id]);
+        let (categories, also_in) = match choices("categories", &filter.categories)? {
+            Some(any) => (Some(any), one),
+            None => (one, None),
+        };
         let search = Search {
-            categories: categories(filter)?,
+            categories,
+            also_in,
+            membership: Membership::Main,
+            visibility: visibility(filter),
+            unit: Unit::of(filter.grouped),
+            brands: choices("brands", &filter.brands)?,
+            tags: choices("tags", &filter.tags)?,
+            options: options(filter)?,
+            max_stock: filter.max_stock,
             words,
             matching: after.as_ref().map(|cursor| cursor.matching).unwrap_or_default(),
             min_price: price("min_price", filter.min_price.as_deref(), currency)?,
@@ -119,17 +177,30 @@ impl Search {
     }
 }
 
-/// A category and several: what is in both.
-fn categories(filter: &ProductFilter) -> Result<Option<Vec<CategoryId>>, Error> {
-    let any = filter.categories.clone();
-    if any.as_ref().is_some_and(|any| any.len() > MAX_CATEGORIES) {
-        return Err(Error::invalid("categories", "too_many", format!("at most {MAX_CATEGORIES} categories")));
+/// Which products a filter asks for; all but [`Visibility::Published`] need an admin.
+pub fn visibility(filter: &ProductFilter) -> Visibility {
+    match (filter.draft, filter.include_drafts) {
+        (Some(true), _) => Visibility::Drafts,
+        (None, Some(true)) => Visibility::All,
+        (Some(false), _) | (None, Some(false) | None) => Visibility::Published,
     }
-    Ok(match (filter.category, any) {
-        (Some(one), Some(any)) => Some(any.into_iter().filter(|category| *category == one).collect()),
-        (Some(one), None) => Some(vec![one]),
-        (None, any) => any,
-    })
+}
+
+fn choices<T: Clone>(field: &'static str, choices: &Option<Vec<T>>) -> Result<Option<Vec<T>>, Error> {
+    if choices.as_ref().is_some_and(|choices| choices.len() > MAX_CHOICES) {
+        return Err(Error::invalid(field, "too_many", format!("at most {MAX_CHOICES} {field}")));
+    }
+    Ok(choices.clone())
+}
+
+fn options(filter: &ProductFilter) -> Result<Vec<Vec<ProductOption>>, Error> {
+    let options = choices("options", &filter.options)?.unwrap_or_default();
+    let names = distinct(options.iter().map(|option| &option.name));
+    if names.len() > MAX_OPTION_NAMES {
+        return Err(Error::invalid("options", "too_many", format!("at most {MAX_OPTION_NAMES} option names")));
+    }
+    let named = |name: &String| options.iter().filter(|option| option.name == *name).cloned().collect();
+    Ok(names.into_iter().map(named).collect())
 }
 
 fn price(field: &'static str, text: Option<&str>, currency: Currency) -> Result<Option<Money>, Error> {
@@ -236,18 +307,5 @@ mod tests {
         assert_eq!(cursor, Cursor { place: place.clone(), matching: Matching::Exact });
         let text = service::pagination::encode(&cursor).unwrap();
         assert_eq!(service::pagination::decode::<Place>(&text).unwrap(), place);
-    }
-
-    #[test]
-    fn a_category_of_several_is_what_both_say() {
-        let (one, two) = (CategoryId::new(), CategoryId::new());
-        let of = |category, categories| {
-            search(ProductFilter { category, categories, ..Default::default() }).unwrap().categories
-        };
-        assert_eq!(of(None, None), None);
-        assert_eq!(of(Some(one), None), Some(vec![one]));
-        assert_eq!(of(None, Some(vec![one, two])), Some(vec![one, two]));
-        assert_eq!(of(Some(one), Some(vec![one, two])), Some(vec![one]));
-        assert_eq!(of(Some(one), Some(vec![two])), Some(vec![]));
     }
 }

@@ -3,6 +3,9 @@
 //! Invariant, per product: available + held + sold = received. [`Ledger::apply`] moves units between the
 //! three and makes none. A batch is decided one request after the other against the running stock, so that
 //! a batch means exactly what its requests mean one by one.
+//!
+//! The invariant holds under every [`StockPolicy`]. A backorder takes `available` below zero. An untracked product gets
+//! no line in the reservation, so a later change of policy cannot return units that were never taken.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,6 +14,9 @@ use events::{
     CartId, Money, OrderId, OrderLine, ProductId, RefusedLine, ReservationId, StockLine, StockRefusal, StockReleased,
     StockReservationFailed, StockReserved,
 };
+use products_client::StockPolicy;
+
+use super::entry::MAX_UNITS;
 
 /// What an order asks for.
 #[derive(Debug, Clone, PartialEq)]
@@ -64,10 +70,23 @@ pub struct OnShelf {
     pub name: String,
     /// Price of one.
     pub price: Money,
-    /// What can be sold now.
+    /// Units in stock; negative if some are backordered.
     pub available: i32,
-    /// Taken out of the catalogue; what is given back still returns to it.
+    /// Whether stock limits sales.
+    pub policy: StockPolicy,
+    /// Deleted or a draft. Released units still return to it.
     pub is_deleted: bool,
+}
+
+impl OnShelf {
+    /// The most that an order can buy now.
+    fn sellable(&self) -> i64 {
+        match self.policy {
+            StockPolicy::Tracked => self.available.into(),
+            StockPolicy::Backorder => (i64::from(self.available) + i64::from(MAX_UNITS)).min(i32::MAX.into()),
+            StockPolicy::Untracked => i64::MAX,
+        }
+    }
 }
 
 /// The locked products of a batch. The default has nothing on it, so nothing can be held.
@@ -84,7 +103,7 @@ pub struct Shelf {
 pub struct Hold {
     /// Its name.
     pub reservation_id: ReservationId,
-    /// One line per product, in the order of their ids.
+    /// One line per product whose stock is counted, in the order of their ids.
     pub lines: Vec<StockLine>,
     /// When the saga should long be over.
     pub expires_at: DateTime<Utc>,
@@ -215,7 +234,10 @@ impl Ledger {
         }
         let mut lines = Vec::with_capacity(wanted.len());
         for (product_id, quantity) in wanted {
-            // It fits: what is available is no larger, and more would have been refused.
+            if self.shelf.products.get(&product_id).is_some_and(|product| product.policy == StockPolicy::Untracked) {
+                continue;
+            }
+            // It fits: what is sellable is no larger, and more would have been refused.
             let quantity = u32::try_from(quantity).unwrap_or(u32::MAX);
             self.shift(product_id, -quantity.cast_signed());
             lines.push(StockLine { product_id, quantity });
@@ -235,7 +257,7 @@ impl Ledger {
                     StockRefusal::ProductUnavailable
                 }
                 Some(product) if product.price != line.unit_price => StockRefusal::PriceChanged,
-                Some(product) if i64::from(product.available) < wanted[&line.product_id].cast_signed() => {
+                Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
                     StockRefusal::OutOfStock
                 }
                 Some(_) => continue,

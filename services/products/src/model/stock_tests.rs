@@ -25,6 +25,7 @@ fn shelf(stock: &[i32]) -> Shelf {
         name: "Tea".to_owned(),
         price: euros(500),
         available: *available,
+        policy: products_client::StockPolicy::Tracked,
         is_deleted: false,
     };
     let ids = (0..).map(product);

@@ -12,7 +12,7 @@ const MAX_COMPARED: usize = 8;
 /// Words to look for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Words {
-    /// As typed.
+    /// As typed, without dashes that stand alone.
     pub text: String,
     /// All but the last word.
     pub typed: String,
@@ -20,12 +20,14 @@ pub struct Words {
     pub typing: String,
     /// How the text is to be read.
     pub syntax: Syntax,
-    /// For `ILIKE`: anywhere in a name.
+    /// A `LIKE` pattern: anywhere in a name.
     pub within: Option<String>,
-    /// For `ILIKE`: at the start of a name or SKU.
+    /// A `LIKE` pattern: at the start of a name or SKU.
     pub prefix: String,
     /// To be compared with names where spelling is forgiven: in lower case, the longest first.
     pub compared: Vec<String>,
+    /// Runs of characters in scripts that are written without spaces. Each must match as a phrase.
+    pub phrases: Vec<String>,
 }
 
 /// How a search text is meant.
@@ -69,6 +71,7 @@ impl Words {
             return Ok(None);
         }
         let literal = text.replace('\\', r"\\").replace('%', r"\%").replace('_', r"\_");
+        let text = &text.split_whitespace().filter(|word| word.chars().any(|c| c != '-')).collect::<Vec<_>>().join(" ");
         let syntax = syntax(text);
         let (typed, typing) = text.rsplit_once(char::is_whitespace).unwrap_or(("", text));
         Ok(Some(Words {
@@ -76,10 +79,24 @@ impl Words {
             within: has_part(text).then(|| format!("%{literal}%")),
             prefix: format!("{literal}%"),
             compared: if syntax == Syntax::Words { compared(text) } else { Vec::new() },
+            phrases: if syntax == Syntax::Words { phrases(text) } else { Vec::new() },
             typed: typed.to_owned(),
             typing: typing.to_owned(),
             text: text.to_owned(),
         }))
+    }
+
+    /// The text for a search with operators, in which each word of an unspaced script is quoted to keep it together.
+    pub fn with_quoted_runs(&self) -> String {
+        let quote = |word: &str| {
+            let (sign, rest) = word.split_at(usize::from(word.starts_with('-')));
+            if rest.contains(is_unspaced) { format!("{sign}\"{rest}\"") } else { word.to_owned() }
+        };
+        let outside_quotes = |(nth, part): (usize, &str)| match nth % 2 {
+            0 => part.split(' ').map(quote).collect::<Vec<_>>().join(" "),
+            _ => part.to_owned(),
+        };
+        self.text.split('"').enumerate().map(outside_quotes).collect::<Vec<_>>().join("\"")
     }
 
     /// Can spelling be forgiven at all?
@@ -91,6 +108,16 @@ impl Words {
 fn syntax(text: &str) -> Syntax {
     let is_operator = |word: &str| word.starts_with('-') || word.eq_ignore_ascii_case("or");
     if text.contains('"') || text.split_whitespace().any(is_operator) { Syntax::Operators } else { Syntax::Words }
+}
+
+/// The characters that the SQL function `search_text` indexes one by one.
+fn is_unspaced(c: char) -> bool {
+    matches!(c, '\u{E01}'..='\u{E2E}' | '\u{3005}' | '\u{3041}'..='\u{3096}' | '\u{30A1}'..='\u{30FA}' | '\u{30FC}'
+        | '\u{3400}'..='\u{9FFF}' | '\u{20000}'..='\u{3134F}')
+}
+
+fn phrases(text: &str) -> Vec<String> {
+    text.split(|c| !is_unspaced(c)).filter(|run| run.chars().count() > 1).map(str::to_owned).collect()
 }
 
 fn has_part(text: &str) -> bool {
@@ -132,7 +159,7 @@ mod tests {
 
     #[test]
     fn operators_are_told_from_words() {
-        for text in ["green tea", "müller-thurgau", "oregano", "o'neill"] {
+        for text in ["green tea", "müller-thurgau", "oregano", "o'neill", "Harbour - Brass"] {
             assert_eq!(parse(text).syntax, Syntax::Words, "{text}");
         }
         for text in ["\"green tea", "tea OR coffee", "tea -green"] {

@@ -2,14 +2,23 @@
 
 use std::collections::HashMap;
 
-use database::{Connection, Row};
+use database::Connection;
 use events::{CategoryId, ProductId};
-use products_client::{CreateProduct, Product};
-use service::{Error, OnConstraint, Page, PageQuery};
+use products_client::Product;
+use service::{Error, Page, PageQuery};
+use uuid::Uuid;
 
 use super::{product, product_columns};
 use crate::model::entry;
 use crate::model::list::Place;
+
+macro_rules! is_neighbour {
+    () => {
+        "p.category_id = one.category_id AND p.group_id <> one.group_id AND p.deleted_at IS NULL AND NOT p.is_draft
+         AND (p.options = '[]' OR p.id = (SELECT id FROM products
+             WHERE group_id = p.group_id AND deleted_at IS NULL AND NOT is_draft ORDER BY price, id LIMIT 1))"
+    };
+}
 
 database::statements! {
     /// One product.
@@ -20,47 +29,43 @@ database::statements! {
     /// Several products.
     FIND_MANY = concat!("SELECT ", product_columns!(),
         " FROM products p WHERE p.id = ANY($1) AND p.deleted_at IS NULL");
-    /// A page by name of each category.
-    OF_CATEGORIES = concat!("SELECT ", product_columns!(),
-        " FROM unnest($1::uuid[]) AS wanted (category_id)
+    /// A page by name of each category: its own products in index order, merged with those that it has through
+    /// subcategories or as a further category.
+    OF_CATEGORIES = concat!("SELECT wanted.id AS of_category, ", product_columns!(),
+        r#" FROM (SELECT id, with_subcategories(ARRAY[id]) AS family FROM unnest($1::uuid[]) AS id OFFSET 0) wanted
           CROSS JOIN LATERAL (
-              SELECT * FROM products
-              WHERE category_id = wanted.category_id AND deleted_at IS NULL
-                AND ($2::text IS NULL OR (name, id) > ($2, $3))
-              ORDER BY name, id LIMIT $4) p
-          ORDER BY p.category_id, p.name, p.id");
-    /// The neighbours of each product in its category, by name: those behind it, then those from the start.
+              SELECT own.* FROM unnest(wanted.family) AS member (id) CROSS JOIN LATERAL (
+                  SELECT id, fold_text(name) COLLATE "C" AS key FROM products
+                  WHERE category_id = member.id AND deleted_at IS NULL AND NOT is_draft
+                    AND (fold_text(name) COLLATE "C", id) > (fold_text($2), $3)
+                  ORDER BY key, id LIMIT $4) own
+              UNION
+              SELECT * FROM (
+                  SELECT id, fold_text(name) COLLATE "C" AS key FROM products
+                  WHERE other_category_ids && wanted.family AND other_category_ids <> '{}'
+                    AND deleted_at IS NULL AND NOT is_draft OFFSET 0) further
+              WHERE (key, id) > (fold_text($2), $3)
+              ORDER BY key, id LIMIT $4) page
+          CROSS JOIN LATERAL (SELECT * FROM products WHERE id = page.id OFFSET 0) p
+          ORDER BY wanted.id, page.key, page.id"#);
+    /// The neighbours of each product in its category, by name: those after it, then those from the start. Each other
+    /// group appears once, with its cheapest variant.
     NEIGHBOURS = concat!("SELECT one.id AS to_product, ", product_columns!(),
-        " FROM products one
+        r#" FROM products one
           CROSS JOIN LATERAL (
-              (SELECT false AS is_before, next.* FROM products next
-               WHERE next.category_id = one.category_id AND next.deleted_at IS NULL
-                 AND (next.name, next.id) > (one.name, one.id)
-               ORDER BY next.name, next.id LIMIT $2)
+              (SELECT false AS is_before, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
+               WHERE (fold_text(p.name) COLLATE "C", p.id) > (fold_text(one.name), one.id) AND "#, is_neighbour!(),
+            r#" ORDER BY key, p.id LIMIT $2)
               UNION ALL
-              (SELECT true, first.* FROM products first
-               WHERE first.category_id = one.category_id AND first.deleted_at IS NULL
-                 AND (first.name, first.id) < (one.name, one.id)
-               ORDER BY first.name, first.id LIMIT $2)) p
+              (SELECT true, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
+               WHERE (fold_text(p.name) COLLATE "C", p.id) < (fold_text(one.name), one.id) AND "#, is_neighbour!(),
+            " ORDER BY key, p.id LIMIT $2)) p
           WHERE one.id = ANY($1) AND one.deleted_at IS NULL
-          ORDER BY one.id, p.is_before, p.name, p.id");
-    /// A new product.
-    INSERT = concat!("INSERT INTO products AS p
-            (id, name, sku, price, currency, description, stock_quantity, category_id, image_url, supplier_id, images,
-             category_name)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, (SELECT c.name FROM categories c WHERE c.id = $8))
-         RETURNING ", product_columns!());
-    /// Writes a changed entry; its stock is not touched.
-    UPDATE = concat!("UPDATE products p
-         SET name = $2, sku = $3, price = $4, currency = $5, description = $6, category_id = $7, image_url = $8,
-             supplier_id = $9, images = $10, category_name = (SELECT c.name FROM categories c WHERE c.id = $7),
-             version = version + 1, updated_at = now()
-         WHERE id = $1
-         RETURNING ", product_columns!());
-    /// Takes a product out.
+          ORDER BY one.id, p.is_before, p.key, p.id");
+    /// Deletes locked products.
     DELETE = concat!("UPDATE products p
          SET deleted_at = now(), updated_at = now(), version = version + 1
-         WHERE id = $1 AND deleted_at IS NULL
+         WHERE id = ANY($1) AND deleted_at IS NULL
          RETURNING ", product_columns!());
 }
 
@@ -86,15 +91,13 @@ pub async fn of_categories(
     query: &PageQuery,
     after: Option<(String, ProductId)>,
 ) -> Result<Vec<Page<Product>>, Error> {
-    let (name, id) = after.unzip();
-    let rows = db.query(OF_CATEGORIES, &[&ids, &name, &id, &query.rows()?]).await?;
-    let mut products = rows.iter().map(product).collect::<Result<Vec<_>, _>>()?;
-    ids.iter()
-        .map(|id| {
-            let rows = products.extract_if(.., |product| product.category_id == Some(*id)).collect();
-            Page::new(query, rows, Place::by_name)
-        })
-        .collect()
+    let (name, id) = after.unwrap_or((String::new(), ProductId(Uuid::nil())));
+    let mut of_category: HashMap<CategoryId, Vec<Product>> = HashMap::new();
+    let wanted = entry::distinct(ids);
+    for row in db.query(OF_CATEGORIES, &[&wanted, &name, &id, &query.rows()?]).await? {
+        of_category.entry(row.get("of_category")).or_default().push(product(&row)?);
+    }
+    ids.iter().map(|id| Page::new(query, of_category.get(id).cloned().unwrap_or_default(), Place::by_name)).collect()
 }
 
 /// For each of the products others of its category: `rows` that are next by name, then `rows` from the start.
@@ -108,58 +111,7 @@ pub async fn neighbours(db: &Connection, ids: &[ProductId], rows: i64) -> Result
     Ok(ids.iter().map(page).collect())
 }
 
-/// Errors: 409 `sku_already_exists`.
-pub async fn insert(tx: &Connection, id: ProductId, new: &CreateProduct) -> Result<Product, Error> {
-    let row = tx
-        .query_one(
-            INSERT,
-            &[
-                &id,
-                &new.name.trim(),
-                &new.sku,
-                &new.price.decimal(),
-                &new.price.currency().code(),
-                &new.description,
-                &new.stock_quantity,
-                &new.category_id,
-                &new.image_url,
-                &new.supplier_id,
-                &new.images,
-            ],
-        )
-        .await;
-    product(&refused(row)?)
-}
-
-/// Writes the entry of a product as it shall be; the version counts up.
-///
-/// Errors: 409 `sku_already_exists`.
-pub async fn update(tx: &Connection, changed: &Product) -> Result<Product, Error> {
-    let row = tx
-        .query_one(
-            UPDATE,
-            &[
-                &changed.id,
-                &changed.name.trim(),
-                &changed.sku,
-                &changed.price.decimal(),
-                &changed.price.currency().code(),
-                &changed.description,
-                &changed.category_id,
-                &changed.image_url,
-                &changed.supplier_id,
-                &entry::further_images(changed.image_url.as_deref(), &changed.images),
-            ],
-        )
-        .await;
-    product(&refused(row)?)
-}
-
-fn refused(row: Result<Row, database::Error>) -> Result<Row, Error> {
-    row.on_constraint("products_sku_living", || Error::conflict("sku_already_exists", "another product has this SKU"))
-}
-
-/// Takes a product out of the catalogue; `None` if it is not there.
-pub async fn delete(tx: &Connection, id: ProductId) -> Result<Option<Product>, Error> {
-    tx.query_opt(DELETE, &[&id]).await?.as_ref().map(product).transpose()
+/// Deletes those of the products that exist, and returns them.
+pub async fn delete(tx: &Connection, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
+    tx.query(DELETE, &[&ids]).await?.iter().map(product).collect()
 }

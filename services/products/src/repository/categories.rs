@@ -3,44 +3,103 @@
 use database::{Connection, Row};
 use events::CategoryId;
 use products_client::{Category, CreateCategory};
+use serde::{Deserialize, Serialize};
 use service::{Error, OnConstraint, Page, PageQuery};
+use uuid::Uuid;
+
+use crate::model::list::Membership;
 
 macro_rules! columns {
     () => {
-        "id, name, description, created_at, updated_at"
+        "id, name, parent_id, description, created_at, updated_at"
     };
 }
 
 database::statements! {
     /// A page of them, by name.
-    LIST = concat!("SELECT ", columns!(), " FROM categories
-         WHERE deleted_at IS NULL AND ($1::text IS NULL OR lower(name) > lower($1))
-         ORDER BY lower(name) LIMIT $2");
+    LIST = concat!("SELECT ", columns!(), r#" FROM categories
+         WHERE deleted_at IS NULL AND (fold_text(name) COLLATE "C", id) > (fold_text($1), $2)
+         ORDER BY fold_text(name) COLLATE "C", id LIMIT $3"#);
+    /// Categories with their subcategories, and whether any product has one of them as a further category.
+    EXPAND = "SELECT family, (SELECT count(*) > 0 FROM (
+                SELECT FROM products WHERE other_category_ids && family AND other_category_ids <> '{}' OFFSET 0) further)
+            AS has_further
+        FROM with_subcategories($1) AS family";
+    /// Serialises changes to the shape of the tree.
+    LOCK_TREE = "SELECT pg_advisory_xact_lock('categories'::regclass::oid::int, 0)";
+    /// The path from a category to the top, and the number of levels below `$2`. Both end even if there is a cycle.
+    POSITION = "WITH RECURSIVE above (id, parent_id) AS (
+            SELECT id, parent_id FROM categories WHERE id = $1 AND deleted_at IS NULL
+            UNION SELECT c.id, c.parent_id FROM categories c JOIN above ON c.id = above.parent_id),
+        below (id, level) AS (
+            SELECT $2::uuid, 0
+            UNION ALL SELECT c.id, level + 1 FROM categories c JOIN below ON c.parent_id = below.id
+            WHERE c.deleted_at IS NULL AND level < 100)
+        SELECT ARRAY(SELECT id FROM above) AS ancestors, (SELECT max(level) FROM below) AS levels_below";
+    /// Whether a category has subcategories.
+    HAS_CHILDREN = "SELECT EXISTS (SELECT FROM categories WHERE parent_id = $1 AND deleted_at IS NULL)";
     /// Several.
     FIND_MANY = concat!("SELECT ", columns!(), " FROM categories WHERE id = ANY($1) AND deleted_at IS NULL");
     /// One; until the end of the transaction nobody else changes it, or gives it to a product.
-    FIND_LOCKED = concat!("SELECT ", columns!(), " FROM categories WHERE id = $1 AND deleted_at IS NULL FOR UPDATE");
-    /// One that is given to a product.
-    HOLD = "SELECT id FROM categories WHERE id = $1 AND deleted_at IS NULL FOR SHARE";
+    FIND_LOCKED = concat!("SELECT ", columns!(), " FROM categories WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE");
+    /// Those that are given to a product.
+    HOLD = "SELECT id FROM categories WHERE id = ANY($1) AND deleted_at IS NULL ORDER BY id FOR SHARE";
     /// A new one.
-    INSERT = concat!("INSERT INTO categories (id, name, description) VALUES ($1, $2, $3) RETURNING ", columns!());
+    INSERT = concat!("INSERT INTO categories (id, name, description, parent_id) VALUES ($1, $2, $3, $4)
+         RETURNING ", columns!());
     /// Writes a changed one.
-    UPDATE = concat!("UPDATE categories SET name = $2, description = $3, updated_at = now()
+    UPDATE = concat!("UPDATE categories SET name = $2, description = $3, parent_id = $4, updated_at = now()
          WHERE id = $1 RETURNING ", columns!());
     /// The products' copy of the name. They are locked in the order of their ids, as sales lock them.
     RENAME_IN_PRODUCTS = "UPDATE products SET category_name = $2 WHERE id = ANY (ARRAY(
             SELECT id FROM products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE))";
     /// How many products are in one.
-    COUNT_PRODUCTS = "SELECT count(*) FROM products WHERE category_id = $1 AND deleted_at IS NULL";
+    COUNT_PRODUCTS = "SELECT count(*) FROM products
+        WHERE (category_id = $1 OR other_category_ids @> ARRAY[$1] AND other_category_ids <> '{}') AND deleted_at IS NULL";
     /// Takes one out.
     DELETE = "UPDATE categories SET deleted_at = now(), updated_at = now() WHERE id = $1";
 }
 
 /// A page of the living.
 pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Category>, Error> {
-    let after: Option<String> = query.after()?;
-    let rows = db.query(LIST, &[&after, &query.rows()?]).await?;
-    Page::new(query, rows.iter().map(category).collect(), |category| category.name.clone())
+    let (name, id) = match query.after()? {
+        None => (String::new(), CategoryId(Uuid::nil())),
+        Some(Cursor::Name(name)) => (name, CategoryId(Uuid::max())),
+        Some(Cursor::NameAndId(name, id)) => (name, id),
+    };
+    let rows = db.query(LIST, &[&name, &id, &query.rows()?]).await?;
+    Page::new(query, rows.iter().map(category).collect(), |one| Cursor::NameAndId(one.name.clone(), one.id))
+}
+
+/// A position in the list. Releases without nested categories wrote only the name.
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+enum Cursor {
+    Name(String),
+    NameAndId(String, CategoryId),
+}
+
+/// These categories with their subcategories, and where their products name them.
+pub async fn expand(db: &Connection, ids: &[CategoryId]) -> Result<(Vec<CategoryId>, Membership), Error> {
+    let row = db.query_one(EXPAND, &[&ids]).await?;
+    Ok((row.get("family"), if row.get("has_further") { Membership::Any } else { Membership::Main }))
+}
+
+/// Keeps others from creating, moving or deleting categories until the transaction ends. Take it before any row lock.
+pub async fn lock_tree(tx: &Connection) -> Result<(), Error> {
+    tx.execute(LOCK_TREE, &[]).await?;
+    Ok(())
+}
+
+/// `parent` with its ancestors (empty if it does not exist), and the number of levels below `id`.
+pub async fn position(tx: &Connection, parent: CategoryId, id: CategoryId) -> Result<(Vec<CategoryId>, usize), Error> {
+    let row = tx.query_one(POSITION, &[&parent, &id]).await?;
+    Ok((row.get("ancestors"), usize::try_from(row.get::<_, i32>("levels_below")).map_err(Error::internal)?))
+}
+
+/// Whether a category has subcategories.
+pub async fn has_children(db: &Connection, id: CategoryId) -> Result<bool, Error> {
+    Ok(db.query_one(HAS_CHILDREN, &[&id]).await?.get(0))
 }
 
 /// Those that live.
@@ -53,25 +112,26 @@ pub async fn find_locked(tx: &Connection, id: CategoryId) -> Result<Option<Categ
     Ok(tx.query_opt(FIND_LOCKED, &[&id]).await?.as_ref().map(category))
 }
 
-/// Keeps one as it is until the transaction ends, for a product to be in. `false` if it is not there.
-pub async fn hold(tx: &Connection, id: CategoryId) -> Result<bool, Error> {
-    Ok(tx.query_opt(HOLD, &[&id]).await?.is_some())
+/// Keeps categories from being renamed or deleted until the transaction ends. `false` if one does not exist.
+pub async fn hold(tx: &Connection, ids: &[CategoryId]) -> Result<bool, Error> {
+    let found: Vec<CategoryId> = tx.query(HOLD, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
+    Ok(ids.iter().all(|id| found.contains(id)))
 }
 
 /// Errors: 409 `category_name_already_exists`.
 pub async fn insert(tx: &Connection, id: CategoryId, new: &CreateCategory) -> Result<Category, Error> {
-    written(tx.query_one(INSERT, &[&id, &new.name.trim(), &new.description]).await)
+    written(tx.query_one(INSERT, &[&id, &new.name.trim(), &new.description, &new.parent_id]).await)
 }
 
 /// Writes a category as it shall be; its products follow by [`rename_in_products`].
 ///
 /// Errors: 409 `category_name_already_exists`.
 pub async fn update(tx: &Connection, changed: &Category) -> Result<Category, Error> {
-    written(tx.query_one(UPDATE, &[&changed.id, &changed.name, &changed.description]).await)
+    written(tx.query_one(UPDATE, &[&changed.id, &changed.name, &changed.description, &changed.parent_id]).await)
 }
 
 fn written(row: Result<Row, database::Error>) -> Result<Category, Error> {
-    let taken = || Error::conflict("category_name_already_exists", "another category has this name");
+    let taken = || Error::conflict("category_name_already_exists", "another category at this level has this name");
     row.on_constraint("categories_name_living", taken).map(|row| category(&row))
 }
 
@@ -96,6 +156,7 @@ fn category(row: &Row) -> Category {
     Category {
         id: row.get("id"),
         name: row.get("name"),
+        parent_id: row.get("parent_id"),
         description: row.get("description"),
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),

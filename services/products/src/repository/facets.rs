@@ -8,12 +8,13 @@ use products_client::{CategoryCount, ProductFacets, ProductSort};
 use rust_decimal::Decimal;
 use service::Error;
 
-use super::list::{matches, searches};
+use super::filter::matches;
+use super::list::searches;
 use super::statement::Statement;
-use crate::model::list::Search;
+use crate::model::list::{Search, Unit};
 
-/// Matches that are counted; beyond, the newest of them.
-const COUNTED: i32 = 10_000;
+/// Matching variants that are counted; beyond, the newest of them.
+pub(super) const COUNTED: i32 = 10_000;
 
 /// The facets of each search.
 pub async fn facets(db: &Connection, searches: &[Search]) -> Result<Vec<ProductFacets>, Error> {
@@ -25,7 +26,7 @@ pub async fn facets(db: &Connection, searches: &[Search]) -> Result<Vec<ProductF
 }
 
 fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
-    let total: i32 = row.get("total");
+    let (total, total_rows): (i32, i32) = (row.get("total"), row.get("total_rows"));
     let categories: Vec<CategoryId> = row.get("categories");
     let counts: Vec<i32> = row.get("counts");
     let by_category: i32 = row.get("by_category");
@@ -37,12 +38,12 @@ fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
     };
     Ok(ProductFacets {
         total_count: total.min(COUNTED),
-        total_count_is_exact: total <= COUNTED,
+        total_count_is_exact: total_rows <= COUNTED,
         categories: categories.into_iter().zip(counts).map(count).collect(),
         categories_are_exact: by_category < COUNTED,
         in_stock,
         sold_out,
-        stock_is_exact: in_stock + sold_out < COUNTED,
+        stock_is_exact: row.get::<_, i32>("stock_rows") < COUNTED,
         currency,
         min_price: price("min_price")?,
         max_price: price("max_price")?,
@@ -53,7 +54,7 @@ fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
 fn statement(searches: &[Search]) -> Statement {
     let mut sql = Statement::default();
     if let Some(search) = searches.first() {
-        categories(&mut sql, &Search { categories: None, ..search.clone() });
+        categories(&mut sql, &Search { categories: None, also_in: None, ..search.clone() });
     }
     for (nth, search) in searches.iter().enumerate() {
         sql.add(if nth == 0 { "" } else { " UNION ALL " });
@@ -67,31 +68,64 @@ fn statement(searches: &[Search]) -> Statement {
     sql
 }
 
+/// The column that identifies what is counted.
+pub(super) fn key(search: &Search) -> &'static str {
+    match search.unit {
+        Unit::Variant => "p.id",
+        Unit::Group => "p.group_id",
+    }
+}
+
+/// `count(…)` of the column `key`; variants are distinct already.
+pub(super) fn count(search: &Search) -> &'static str {
+    match search.unit {
+        Unit::Variant => "count(*)",
+        Unit::Group => "count(DISTINCT key)",
+    }
+}
+
 /// One more than is counted tells whether there are more.
 fn total(sql: &mut Statement, search: &Search) {
-    sql.add("(SELECT count(*)::int AS total FROM (SELECT p.id");
+    let (count, key) = (count(search), key(search));
+    sql.add(&format!("(SELECT {count}::int AS total, count(*)::int AS total_rows FROM (SELECT {key} AS key"));
     newest(sql, search, COUNTED + 1);
     sql.add(") counted) total");
 }
 
+/// A product counts once in each of its categories and their ancestors.
 fn categories(sql: &mut Statement, search: &Search) {
-    sql.add(
-        "WITH category AS MATERIALIZED (
-            SELECT coalesce(array_agg(category_id ORDER BY count DESC, category_id) FILTER (WHERE category_id IS NOT NULL), '{}')
-                AS categories,
-            coalesce(array_agg(count ORDER BY count DESC, category_id) FILTER (WHERE category_id IS NOT NULL), '{}') AS counts,
-            coalesce(sum(count), 0)::int AS by_category
-            FROM (SELECT category_id, count(*)::int FROM (SELECT p.category_id",
-    );
+    sql.add(&format!(
+        "WITH RECURSIVE categorised AS MATERIALIZED (SELECT {} AS key, p.other_category_ids || p.category_id AS ids",
+        key(search)
+    ));
     newest(sql, search, COUNTED);
-    sql.add(") counted GROUP BY category_id) category) ");
+    sql.add(
+        "),
+        -- Products with the same categories are counted together.
+        sets AS MATERIALIZED (
+            SELECT row_number() OVER () AS nth, ids, count(*) AS count
+            FROM (SELECT DISTINCT ON (key) key, ids FROM categorised ORDER BY key, ids) once GROUP BY ids),
+        member (nth, count, category_id) AS (
+            SELECT nth, count, unnest(ids) FROM sets
+            UNION SELECT nth, count, (SELECT parent_id FROM categories WHERE id = category_id) FROM member
+            WHERE category_id IS NOT NULL),
+        category AS MATERIALIZED (
+            SELECT coalesce(array_agg(category_id ORDER BY count DESC, category_id), '{}') AS categories,
+                coalesce(array_agg(count ORDER BY count DESC, category_id), '{}') AS counts,
+                (SELECT count(*)::int FROM categorised) AS by_category
+            FROM (SELECT category_id, sum(count)::int AS count FROM member WHERE category_id IS NOT NULL
+                  GROUP BY category_id) category) ",
+    );
 }
 
+/// A group counts as in stock if a variant is, and as sold out if a variant is: what the filter would list.
 fn stock(sql: &mut Statement, search: &Search) {
-    sql.add(
-        ", (SELECT count(*) FILTER (WHERE stock_quantity > 0)::int AS in_stock,
-            count(*) FILTER (WHERE stock_quantity = 0)::int AS sold_out FROM (SELECT p.stock_quantity",
-    );
+    let (count, key) = (count(search), key(search));
+    sql.add(&format!(
+        ", (SELECT {count} FILTER (WHERE is_in_stock)::int AS in_stock, {count} FILTER (WHERE NOT is_in_stock)::int AS sold_out,
+            count(*)::int AS stock_rows
+            FROM (SELECT {key} AS key, p.stock_quantity > 0 OR p.stock_policy <> 'tracked' AS is_in_stock"
+    ));
     newest(sql, search, COUNTED);
     sql.add(") counted) stock");
 }
@@ -109,7 +143,8 @@ fn prices(sql: &mut Statement, search: &Search) {
     );
 }
 
-fn newest(sql: &mut Statement, search: &Search, rows: i32) {
+/// `FROM … LIMIT …`: the newest matching variants.
+pub(super) fn newest(sql: &mut Statement, search: &Search, rows: i32) {
     matches(sql, search);
     sql.bind(" ORDER BY p.id DESC LIMIT ?", i64::from(rows));
 }

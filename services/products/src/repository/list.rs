@@ -5,16 +5,16 @@ use std::sync::LazyLock;
 
 use database::Connection;
 use events::{CategoryId, Currency, Money, ProductId};
-use products_client::ProductSort;
+use products_client::{ProductOption, ProductSort};
 use service::Error;
 
+use super::filter::{ALIKE, has_words, is_first_of_group, is_visible, matches, query};
 use super::statement::Statement;
 use super::{product, product_columns};
-use crate::model::list::{Listed, Place, Search};
+use crate::model::list::{Listed, Membership, Place, Search, Unit};
+use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
-/// Ends `FROM (SELECT id, max(similarity) AS similarity FROM (…`.
-const ALIKE: &str = ") found GROUP BY id) alike JOIN products p ON p.id = alike.id WHERE p.deleted_at IS NULL";
 /// Matches that suggestions are chosen from.
 const CONSIDERED: i64 = 500;
 
@@ -33,11 +33,14 @@ fn list_statement(search: &Search) -> Statement {
     }
     sql.add(" AS score");
     matches(&mut sql, search);
+    if search.unit == Unit::Group {
+        is_first_of_group(&mut sql, search);
+    }
     sql.add(") p WHERE true");
     go_on(&mut sql, search.after.as_ref());
     sql.add(match search.order {
         ProductSort::Newest => " ORDER BY p.id DESC",
-        ProductSort::Name => " ORDER BY p.name, p.id",
+        ProductSort::Name => r#" ORDER BY fold_text(p.name) COLLATE "C", p.id"#,
         ProductSort::PriceAsc => " ORDER BY p.price, p.id",
         ProductSort::PriceDesc => " ORDER BY p.price DESC, p.id DESC",
         ProductSort::Relevance => " ORDER BY p.score, p.id",
@@ -46,90 +49,23 @@ fn list_statement(search: &Search) -> Statement {
     sql
 }
 
-/// `FROM … WHERE …`: the living products that pass the search, as `p`; where spelling is forgiven, how similar they
-/// are as `alike.similarity`.
-pub(super) fn matches(sql: &mut Statement, search: &Search) {
-    match (&search.words, search.matching) {
-        (Some(words), Matching::Similar) => {
-            sql.add(" FROM (SELECT id, max(similarity) AS similarity FROM (");
-            sql.add("SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL");
-            has_words(sql, words);
-            sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
-            sql.add(ALIKE);
-        }
-        (Some(words), Matching::Exact) => {
-            sql.add(" FROM products p WHERE p.deleted_at IS NULL");
-            has_words(sql, words);
-        }
-        (None, _) => sql.add(" FROM products p WHERE p.deleted_at IS NULL"),
-    }
-    filter(sql, search);
-}
-
-fn has_words(sql: &mut Statement, words: &Words) {
-    sql.add(" AND (p.search @@ ");
-    query(sql, words);
-    if let Some(within) = &words.within {
-        sql.bind(" OR p.name ILIKE ?", within.clone());
-    }
-    sql.bind(" OR p.sku ILIKE ?)", words.prefix.clone());
-}
-
-/// A `tsquery`; of words that are still being typed the last may go on. What has been typed of it may look like a word
-/// that does not count (the `t` of `tea`), so it is also read as it stands.
-fn query(sql: &mut Statement, words: &Words) {
-    match words.syntax {
-        Syntax::Words => {
-            sql.bind("(plainto_tsquery('english', ?)", words.typed.clone());
-            sql.bind(
-                " && coalesce(
-                    (nullif(plainto_tsquery('english', ?)::text, '') || ':*')::tsquery
-                        || (nullif(plainto_tsquery('simple', ?)::text, '') || ':*')::tsquery,
-                    (nullif(plainto_tsquery('simple', ?)::text, '') || ':*')::tsquery",
-                words.typing.clone(),
-            );
-            sql.bind(", plainto_tsquery('english', ?)))", words.typed.clone());
-        }
-        Syntax::Operators => sql.bind("websearch_to_tsquery('english', ?)", words.text.clone()),
-    }
-}
-
 /// Minus how well `p` matches. It depends on nothing but the product, so a cursor's place stays where it was.
 fn score(sql: &mut Statement, words: &Words, matching: Matching) {
     sql.add("-(ts_rank(p.search, ");
     query(sql, words);
-    sql.bind(") + ts_rank(p.search, websearch_to_tsquery('english', ?))", words.text.clone());
+    sql.bind(") + ts_rank(p.search, websearch_to_tsquery('english', search_text(?)))", words.with_quoted_runs());
     if let Some(within) = &words.within {
-        sql.bind(" + CASE WHEN p.name ILIKE ? THEN 1::real ELSE 0::real END", within.clone());
+        sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 1::real ELSE 0::real END", within.clone());
     }
-    sql.bind(" + CASE WHEN p.name ILIKE ? THEN 0.5::real ELSE 0::real END", words.prefix.clone());
+    sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 0.5::real ELSE 0::real END", words.prefix.clone());
     // More than all the rest together: wines before the decanter, and before what else has wine in its name.
-    sql.bind(" + CASE WHEN lower(p.category_name) = lower(?) THEN 5::real ELSE 0::real END", words.text.clone());
+    sql.bind(
+        " + CASE WHEN fold_text(p.category_name) = fold_text(?) THEN 5::real ELSE 0::real END",
+        words.text.clone(),
+    );
     sql.add(match matching {
         Matching::Exact => ")",
         Matching::Similar => " + alike.similarity)",
-    });
-}
-
-fn filter(sql: &mut Statement, search: &Search) {
-    match search.categories.as_deref() {
-        None => {}
-        Some([category]) => sql.bind(" AND p.category_id = ?", *category),
-        Some(categories) => sql.bind(" AND p.category_id = ANY(?)", categories.to_vec()),
-    }
-    if search.min_price.or(search.max_price).is_some() {
-        sql.bind(" AND p.currency = ?", search.currency.code());
-    }
-    if let Some(min) = search.min_price {
-        sql.bind(" AND p.price >= ?", min.decimal());
-    }
-    if let Some(max) = search.max_price {
-        sql.bind(" AND p.price <= ?", max.decimal());
-    }
-    sql.add(match search.in_stock {
-        Some(true) => " AND p.stock_quantity > 0",
-        Some(false) => " AND p.stock_quantity = 0",
-        None => "",
     });
 }
 
@@ -138,7 +74,7 @@ fn go_on(sql: &mut Statement, after: Option<&Place>) {
         None => {}
         Some(Place::Newest(id)) => sql.bind(" AND p.id < ?", *id),
         Some(Place::Name(name, id)) => {
-            sql.bind(" AND (p.name, p.id) > (?", name.clone());
+            sql.bind(r#" AND (fold_text(p.name) COLLATE "C", p.id) > (fold_text(?)"#, name.clone());
             sql.bind(", ?)", *id);
         }
         Some(Place::PriceAsc(price, id)) => {
@@ -157,38 +93,49 @@ fn go_on(sql: &mut Statement, after: Option<&Place>) {
 }
 
 /// How many products have the words, whatever else is asked for; [`Words::LITTLE`] at most.
-pub async fn count_exact(db: &Connection, words: &Words) -> Result<i64, Error> {
-    let rows = count_statement(words).query(db).await?;
+pub async fn count_exact(db: &Connection, words: &Words, visibility: Visibility) -> Result<i64, Error> {
+    let rows = count_statement(words, visibility).query(db).await?;
     Ok(rows.first().map_or(0, |row| row.get("found")))
 }
 
-fn count_statement(words: &Words) -> Statement {
+fn count_statement(words: &Words, visibility: Visibility) -> Statement {
     let mut sql = Statement::default();
-    with_matching(&mut sql, words);
+    with_matching(&mut sql, words, visibility);
     sql.bind("SELECT count(*) AS found FROM (SELECT FROM matching LIMIT ?) few", Words::LITTLE);
     sql
 }
 
 /// `WITH matching AS …`: what has the words. Read only as far as it is asked for, but planned as if to its end: for a
 /// few rows the planner would rather read the table until it has met them, which may take all of it.
-fn with_matching(sql: &mut Statement, words: &Words) {
+fn with_matching(sql: &mut Statement, words: &Words, visibility: Visibility) {
     sql.add(
         "WITH matching AS MATERIALIZED (SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL",
     );
     has_words(sql, words);
+    is_visible(sql, visibility);
     sql.add(") ");
 }
 
 /// The best of the first [`CONSIDERED`] that match: cheap however much does.
-pub async fn suggest(db: &Connection, words: &Words, matching: Matching, rows: i64) -> Result<Vec<Listed>, Error> {
-    let rows = suggest_statement(words, matching, rows).query(db).await?;
+pub async fn suggest(
+    db: &Connection,
+    words: &Words,
+    matching: Matching,
+    unit: Unit,
+    rows: i64,
+) -> Result<Vec<Listed>, Error> {
+    let rows = suggest_statement(words, matching, unit, rows).query(db).await?;
     rows.iter().map(|row| Ok(Listed { product: product(row)?, score: row.get("score") })).collect()
 }
 
-fn suggest_statement(words: &Words, matching: Matching, rows: i64) -> Statement {
+fn suggest_statement(words: &Words, matching: Matching, unit: Unit, rows: i64) -> Statement {
     let mut sql = Statement::default();
-    with_matching(&mut sql, words);
-    sql.add(concat!("SELECT ", product_columns!(), ", "));
+    let key = match unit {
+        Unit::Variant => "p.id",
+        Unit::Group => "p.group_id",
+    };
+    with_matching(&mut sql, words, Visibility::Published);
+    sql.add(&format!("SELECT * FROM (SELECT DISTINCT ON ({key}) {}, ", product_columns!()));
     score(&mut sql, words, matching);
     sql.bind(
         " AS score FROM (SELECT id, max(similarity) AS similarity FROM ((SELECT * FROM matching LIMIT ?)",
@@ -198,6 +145,8 @@ fn suggest_statement(words: &Words, matching: Matching, rows: i64) -> Statement 
         sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
     }
     sql.add(ALIKE);
+    is_visible(&mut sql, Visibility::Published);
+    sql.add(&format!(" ORDER BY {key}, score, p.price, p.id) p"));
     sql.bind(" ORDER BY score, p.id LIMIT ?", rows);
     sql
 }
@@ -215,8 +164,10 @@ pub fn examples() -> &'static [String] {
             }
         }
         for (words, matching) in readings() {
-            sql.push(count_statement(&words).into_sql());
-            sql.push(suggest_statement(&words, matching, 1).into_sql());
+            sql.push(count_statement(&words, Visibility::Published).into_sql());
+            sql.extend(
+                [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&words, matching, unit, 1).into_sql()),
+            );
         }
         sql
     });
@@ -243,6 +194,7 @@ fn readings() -> Vec<(Words, Matching)> {
         within: Some(String::new()),
         prefix: String::new(),
         compared: Vec::new(),
+        phrases: vec![String::new()],
     };
     let operators = Words { syntax: Syntax::Operators, within: None, ..part.clone() };
     vec![(part.clone(), Matching::Exact), (part, Matching::Similar), (operators, Matching::Exact)]
@@ -253,10 +205,18 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
     let money = Money::zero(Currency::EUR);
     let mut searches = Vec::new();
     for (words, matching) in readings() {
-        for filters in 0..7 {
-            let given = |filter: u8| filters == filter || filters == 6;
+        for filters in 0..9 {
+            let given = |filter: u8| filters == filter || filters == 8;
             searches.push(Search {
                 categories: given(1).then(|| vec![CategoryId::new(); usize::from(filters)]),
+                also_in: given(7).then(Vec::new),
+                membership: if filters == 8 { Membership::Any } else { Membership::Main },
+                visibility: Visibility::Published,
+                unit: if given(6) { Unit::Group } else { Unit::Variant },
+                brands: given(7).then(Vec::new),
+                tags: given(7).then(Vec::new),
+                options: Vec::from_iter(given(7).then(|| vec![ProductOption::new("", "")])),
+                max_stock: given(5).then_some(0),
                 words: (given(2) || order == ProductSort::Relevance).then(|| words.clone()),
                 matching,
                 min_price: given(3).then_some(money),

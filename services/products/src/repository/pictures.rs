@@ -28,7 +28,10 @@ database::statements! {
             WHERE uploaded_by IS NOT NULL AND used_at < now() - $1::float8 * interval '1 second'
               AND $2::text || file NOT IN (
                   SELECT image FROM products p CROSS JOIN LATERAL unnest(p.images || p.image_url) AS image
-                  WHERE image LIKE $2::text || '%')
+                  WHERE image LIKE $2::text || '%'
+                  UNION ALL
+                  SELECT image FROM product_groups g CROSS JOIN LATERAL unnest(g.images) AS image
+                  WHERE image LIKE $2::text || '%' AND EXISTS (SELECT FROM products WHERE group_id = g.id AND options <> '[]'))
             ORDER BY file LIMIT $3 FOR UPDATE SKIP LOCKED) useless
         WHERE pictures.file = useless.file";
 }

@@ -13,15 +13,17 @@ database::statements! {
     LOCK = "SELECT pg_advisory_xact_lock(hashtext(current_schema() || '.seed'))";
     /// Which of these are there, or were.
     KNOWN_SKUS = "SELECT sku FROM products WHERE sku = ANY($1)";
+    /// Which of these slugs are in use.
+    KNOWN_SLUGS = "SELECT slug FROM product_groups WHERE slug = ANY($1) AND deleted_at IS NULL";
     /// Which of these are there.
     KNOWN_PICTURES = "SELECT file FROM pictures WHERE file = ANY($1)";
     /// Categories that are not there.
     CATEGORIES = "INSERT INTO categories (id, name, description)
         SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[])
-        ON CONFLICT (lower(name)) WHERE deleted_at IS NULL DO NOTHING";
-    /// The ids of categories by name.
+        ON CONFLICT (parent_id, lower(name)) WHERE deleted_at IS NULL DO NOTHING";
+    /// The ids of top-level categories by name.
     CATEGORY_IDS = "SELECT id, lower(name) AS name FROM categories
-        WHERE lower(name) = ANY($1) AND deleted_at IS NULL";
+        WHERE lower(name) = ANY($1) AND parent_id IS NULL AND deleted_at IS NULL";
     /// New products with their opening stock.
     PRODUCTS = concat!("WITH p AS (
             INSERT INTO products (id, name, sku, price, currency, description, stock_quantity, category_id, image_url,
@@ -55,6 +57,11 @@ pub async fn lock(tx: &Connection) -> Result<(), Error> {
 /// Those of the SKUs that are taken, by deleted products too: what an admin took out stays out.
 pub async fn known_skus(tx: &Connection, skus: &[&str]) -> Result<Vec<String>, Error> {
     Ok(tx.query(KNOWN_SKUS, &[&skus]).await?.iter().map(|row| row.get("sku")).collect())
+}
+
+/// Those of the slugs that are taken.
+pub async fn known_slugs(tx: &Connection, slugs: &[&str]) -> Result<Vec<String>, Error> {
+    Ok(tx.query(KNOWN_SLUGS, &[&slugs]).await?.iter().map(|row| row.get("slug")).collect())
 }
 
 /// Those of the files that are there.

@@ -11,7 +11,7 @@ use service::{Error, OnConstraint, Page, PageQuery};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use super::price;
+use super::{price, stock_policy};
 use crate::model::entry::StockChange;
 use crate::model::stock::{Changes, Hold, OnShelf, OrderStock, Shelf, Standing};
 
@@ -31,7 +31,7 @@ database::statements! {
     LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, p.*
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
-            SELECT id, name, price, currency, stock_quantity, deleted_at IS NOT NULL AS is_deleted
+            SELECT id, name, price, currency, stock_quantity, stock_policy, deleted_at IS NOT NULL OR is_draft AS is_deleted
             FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
     /// Everything that a batch changed. Fails if another replica has decided about one of the new orders meanwhile.
     WRITE = "WITH moved AS (
@@ -122,8 +122,9 @@ fn order_stock(row: &Row) -> Result<OrderStock, HandlerError> {
 
 /// `None` where the order never held anything.
 fn hold(row: &Row) -> Option<Hold> {
-    let product_ids: Vec<ProductId> = row.get::<_, Option<_>>("product_ids")?;
-    let quantities: Vec<i32> = row.get::<_, Option<_>>("quantities")?;
+    // An order of untracked products has no lines.
+    let product_ids: Vec<ProductId> = row.get::<_, Option<_>>("product_ids").unwrap_or_default();
+    let quantities: Vec<i32> = row.get::<_, Option<_>>("quantities").unwrap_or_default();
     let lines = product_ids.into_iter().zip(quantities);
     Some(Hold {
         reservation_id: row.get::<_, Option<_>>("reservation_id")?,
@@ -147,10 +148,12 @@ pub async fn lock_products(tx: &Connection, ids: &[ProductId], hold_for: Duratio
     for row in &rows {
         shelf.hold_until = row.get("hold_until");
         let Some(id) = row.get::<_, Option<ProductId>>("id") else { continue };
+        let unreadable = |error| HandlerError::Reject(format!("product {id}: {error:?}"));
         let product = OnShelf {
             name: row.get("name"),
-            price: price(row).map_err(|error| HandlerError::Reject(format!("product {id}: {error:?}")))?,
+            price: price(row).map_err(unreadable)?,
             available: row.get("stock_quantity"),
+            policy: stock_policy(row).map_err(unreadable)?,
             is_deleted: row.get("is_deleted"),
         };
         shelf.products.insert(id, product);
@@ -224,13 +227,16 @@ pub async fn adjust(
         StockChange::Set(units) => (Some(units), None),
         StockChange::Adjust(units) => (None, Some(units)),
     };
+    let too_few = || Error::conflict("insufficient_stock", "there are not so many to take away");
     let row = tx
         .query_opt(ADJUST, &[&id, &set, &adjust, &Uuid::now_v7(), &reason.trim(), &actor])
         .await
-        .on_constraint("products_stock_not_negative", || {
-            Error::conflict("insufficient_stock", "there are not so many to take away")
-        })?;
-    Ok(row.as_ref().map(entry))
+        .on_constraint("products_stock_not_negative", too_few)?;
+    match row.as_ref().map(entry) {
+        // Only orders take stock below zero.
+        Some(entry) if entry.change < 0 && entry.stock_quantity < 0 => Err(too_few()),
+        entry => Ok(entry),
+    }
 }
 
 /// Notes the opening stock of a product.

@@ -143,7 +143,7 @@ async fn what_is_cached_needs_no_database() {
     let shop = Shop::quiet().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let service = Products::with_cache(database.clone(), Default::default(), trusted());
-    let category = CreateCategory { name: "Tea".into(), description: None };
+    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = service.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), ..new_product("TEA", 3) };
     let tea = service.create_product(&shop.admin, new).await.unwrap();
@@ -157,7 +157,7 @@ async fn what_is_cached_needs_no_database() {
         assert_eq!(service.products_by_ids(anyone, &[tea.id]).await.unwrap(), std::slice::from_ref(&tea));
         assert_eq!(service.categories(anyone, &page).await.unwrap().items, std::slice::from_ref(&category));
         assert_eq!(service.category(anyone, category.id).await.unwrap(), category);
-        let typed = SuggestionQuery { q: "product t".into(), limit: None };
+        let typed = SuggestionQuery { q: "product t".into(), limit: None, grouped: None };
         assert_eq!(service.suggestions(anyone, &typed).await.unwrap(), std::slice::from_ref(&tea));
         let related = RelatedQuery { ids: vec![tea.id], limit: None };
         assert_eq!(service.related_products(anyone, &related).await.unwrap()[0].products, []);
@@ -194,7 +194,7 @@ async fn every_write_is_seen_at_once() {
     assert_eq!(shop.products.product(anyone, tea.id).await.unwrap_err().code, "product_not_found");
 
     assert!(shop.products.all_categories(anyone).await.unwrap().is_empty());
-    let category = CreateCategory { name: "Tea".into(), description: None };
+    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     shop.products.create_category(&shop.admin, category).await.unwrap();
     assert_eq!(shop.products.all_categories(anyone).await.unwrap().len(), 1);
 }
@@ -310,10 +310,10 @@ async fn every_change_makes_another_version_and_no_read_does() {
     let shop = alone().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let mut seen = vec![products.version().unwrap()];
-    let category = CreateCategory { name: "Tea".into(), description: None };
+    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = products.create_category(admin, category).await.unwrap().id;
     another_version(&shop, &mut seen, "a new category").await;
-    let rename = UpdateCategory { name: Some("Coffee".into()), description: None };
+    let rename = UpdateCategory { name: Some("Coffee".into()), description: None, parent_id: None };
     products.update_category(admin, category, rename).await.unwrap();
     another_version(&shop, &mut seen, "another name of a category").await;
     products.delete_category(admin, category).await.unwrap();

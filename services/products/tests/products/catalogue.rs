@@ -21,7 +21,7 @@ fn refusal(status: u16, code: &str) -> (u16, String) {
 #[tokio::test]
 async fn a_new_product_is_read_published_and_accounted_for() {
     let shop = Shop::quiet().await;
-    let category = CreateCategory { name: "Tea".into(), description: None };
+    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct {
         description: Some("A fine tea".into()),
@@ -49,7 +49,7 @@ async fn only_admins_write() {
     let product = shop.product("A", 1).await;
     let customer = caller(&shop.keys, Role::User);
     for (who, expected) in [(&shop.anyone, refusal(401, "unauthenticated")), (&customer, refusal(403, "forbidden"))] {
-        let category = CreateCategory { name: "Tea".into(), description: None };
+        let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
         let (api, seen) = (&shop.products, Precondition::Exists);
         assert_eq!(code(api.create_product(who, new_product("B", 1)).await), expected);
         assert_eq!(code(api.update_product(who, product.id, seen, UpdateProduct::default()).await), expected);
@@ -87,7 +87,7 @@ async fn a_sku_is_unique_among_the_living() {
 #[tokio::test]
 async fn an_edit_needs_the_present_version() {
     let shop = Shop::quiet().await;
-    let category = CreateCategory { name: "Tea".into(), description: None };
+    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), description: Some("?".into()), ..new_product("A", 3) };
     let product = shop.products.create_product(&shop.admin, new).await.unwrap();
@@ -197,7 +197,8 @@ async fn of_two_edits_at_once_one_is_refused() {
 async fn a_category_is_unique_whatever_its_case() {
     let shop = Shop::quiet().await;
     let create = |name: &str| {
-        shop.products.create_category(&shop.admin, CreateCategory { name: name.to_owned(), description: None })
+        shop.products
+            .create_category(&shop.admin, CreateCategory { name: name.to_owned(), description: None, parent_id: None })
     };
     let mut ids = Vec::new();
     for name in ["Tea", "beer", "Coffee"] {
@@ -221,7 +222,8 @@ async fn a_category_is_unique_whatever_its_case() {
 async fn a_category_is_renamed_and_everything_follows_at_once() {
     let shop = Shop::quiet().await;
     let (products, admin, anyone) = (&shop.products, &shop.admin, &shop.anyone);
-    let new = |name: &str| CreateCategory { name: name.to_owned(), description: Some("Leaves".to_owned()) };
+    let new =
+        |name: &str| CreateCategory { name: name.to_owned(), description: Some("Leaves".to_owned()), parent_id: None };
     let [tea, coffee] = [new("Tea"), new("Coffee")].map(|new| products.create_category(admin, new));
     let (tea, coffee) = (tea.await.unwrap(), coffee.await.unwrap());
     let inside = CreateProduct { category_id: Some(tea.id), ..new_product("A", 1) };
@@ -234,7 +236,7 @@ async fn a_category_is_renamed_and_everything_follows_at_once() {
         products.all_categories(anyone).await.unwrap().into_iter().map(|category| category.name).collect()
     };
     assert_eq!((found("tea").await.len(), names().await), (1, vec!["Coffee".to_owned(), "Tea".to_owned()]));
-    let named = |name: &str| UpdateCategory { name: Some(name.to_owned()), description: None };
+    let named = |name: &str| UpdateCategory { name: Some(name.to_owned()), description: None, parent_id: None };
 
     let renamed = products.update_category(admin, tea.id, named(" Infusions ")).await.unwrap();
     assert_eq!((renamed.name.as_str(), renamed.description.as_deref()), ("Infusions", Some("Leaves")));
@@ -244,7 +246,7 @@ async fn a_category_is_renamed_and_everything_follows_at_once() {
 
     let taken = refusal(409, "category_name_already_exists");
     assert_eq!(code(products.update_category(admin, tea.id, named("COFFEE")).await), taken);
-    let bare = UpdateCategory { name: None, description: Some(None) };
+    let bare = UpdateCategory { name: None, description: Some(None), parent_id: None };
     assert_eq!(products.update_category(admin, coffee.id, bare).await.unwrap().description, None);
     let nothing = UpdateCategory::default();
     assert_eq!(products.update_category(admin, tea.id, nothing.clone()).await.unwrap(), renamed);
@@ -256,7 +258,7 @@ async fn a_category_is_renamed_and_everything_follows_at_once() {
 async fn only_an_empty_category_is_deleted() {
     let shop = Shop::quiet().await;
     let (products, admin) = (&shop.products, &shop.admin);
-    let new = || CreateCategory { name: "Tea".into(), description: None };
+    let new = || CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let tea = products.create_category(admin, new()).await.unwrap();
     let inside = CreateProduct { category_id: Some(tea.id), ..new_product("A", 1) };
     let inside = products.create_product(admin, inside).await.unwrap();
@@ -283,7 +285,7 @@ async fn only_an_empty_category_is_deleted() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_category_changes_under_its_products() {
     let shop = Arc::new(Shop::quiet().await);
-    let new = CreateCategory { name: "Name 0".into(), description: None };
+    let new = CreateCategory { name: "Name 0".into(), description: None, parent_id: None };
     let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
     let is_in = Some(Some(id));
     let writers = (0..4).map(|writer| {
@@ -301,7 +303,7 @@ async fn a_category_changes_under_its_products() {
     });
     let writers: Vec<_> = writers.collect();
     for n in 1..=30 {
-        let name = UpdateCategory { name: Some(format!("Name {n}")), description: None };
+        let name = UpdateCategory { name: Some(format!("Name {n}")), description: None, parent_id: None };
         shop.products.update_category(&shop.admin, id, name).await.unwrap();
     }
     for writer in writers {
@@ -313,7 +315,7 @@ async fn a_category_changes_under_its_products() {
     assert_eq!(copies, [("Name 30".to_owned(), 40)]);
 
     for n in 0..20 {
-        let new = CreateCategory { name: format!("Short-lived {n}"), description: None };
+        let new = CreateCategory { name: format!("Short-lived {n}"), description: None, parent_id: None };
         let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
         let inside = CreateProduct { category_id: Some(id), ..new_product(&format!("LATE-{n}"), 1) };
         let (made, deleted) = tokio::join!(

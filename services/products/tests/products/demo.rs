@@ -7,13 +7,14 @@ use crate::support::Shop;
 #[tokio::test]
 async fn the_demo_catalogue_comes_once() {
     let shop = Shop::quiet().await;
-    let demo = demo_catalogue::products();
+    let variants: usize = demo_catalogue::groups().iter().map(|group| group.variants.len()).sum();
+    let count = demo_catalogue::products().len() + variants;
     let (first, second) = tokio::join!(products::seed(&shop.products), products::seed(&shop.products));
     let (first, second) = (first.unwrap(), second.unwrap());
-    assert_eq!(first.products + second.products, demo.len() as u64);
+    assert_eq!(first.products + second.products, count as u64);
     assert_eq!(first.categories + second.categories, demo_catalogue::categories().len() as u64);
-    assert_eq!(first.pictures + second.pictures, 3 * demo.len() as u64);
-    assert_eq!(shop.said::<ProductCreated>().await.len(), demo.len());
+    assert_eq!(first.pictures + second.pictures, demo_catalogue::pictures().len() as u64);
+    assert_eq!(shop.said::<ProductCreated>().await.len(), count);
 
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(20)).await.unwrap();
     for product in &page.items {
@@ -40,7 +41,7 @@ async fn a_second_seed_respects_the_admin() {
     shop.products.delete_product(&shop.admin, gone.id).await.unwrap();
     let change = UpdateProduct { name: Some("Mine".into()), ..Default::default() };
     shop.products.update_product(&shop.admin, renamed.id, Precondition::Exists, change).await.unwrap();
-    let change = UpdateCategory { name: Some("My department".into()), description: None };
+    let change = UpdateCategory { name: Some("My department".into()), ..Default::default() };
     shop.products.update_category(&shop.admin, renamed.category_id.unwrap(), change).await.unwrap();
 
     let again = products::seed(&shop.products).await.unwrap();

@@ -105,7 +105,7 @@ async fn what_cannot_be_is_refused_in_one_shape() {
     let price = json!({"amount": "5.50", "currency": "EUR"});
     let refused: [(Value, &str); 7] = [
         (json!({"name": "", "sku": "A", "price": price}), "name"),
-        (json!({"name": "A", "sku": "a b", "price": price}), "sku"),
+        (json!({"name": "A", "sku": "a\tb", "price": price}), "sku"),
         (json!({"name": "A", "sku": "A", "price": {"amount": "-1.00", "currency": "EUR"}}), "price"),
         (json!({"name": "A", "sku": "A", "price": {"amount": "1.999", "currency": "EUR"}}), "price"),
         (json!({"name": "A", "sku": "A", "price": 5.5}), "price"),
@@ -168,7 +168,7 @@ async fn the_description_of_the_endpoints_is_whole() {
     let shop = Shop::quiet().await;
     let (_, openapi) = products::router(shop.products.clone()).split_for_parts();
     let json = serde_json::to_value(&openapi).unwrap();
-    assert_eq!(json["paths"].as_object().unwrap().len(), 16);
+    assert_eq!(json["paths"].as_object().unwrap().len(), 23);
     let text = json.to_string();
     let references: Vec<&str> =
         text.split("\"$ref\":\"#").skip(1).map(|rest| rest.split('"').next().unwrap()).collect();
@@ -189,13 +189,13 @@ async fn both_clients_answer_alike() {
     let http = Http::new(&url).unwrap();
     let local: &dyn ProductsApi = &*shop.products;
 
-    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()) };
+    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), parent_id: None };
     let category = http.create_category(&shop.admin, category).await.unwrap();
-    let change = UpdateCategory { name: Some("Fine tea".into()), description: Some(None) };
+    let change = UpdateCategory { name: Some("Fine tea".into()), description: Some(None), parent_id: None };
     let category = http.update_category(&shop.admin, category.id, change).await.unwrap();
     assert_eq!((category.name.as_str(), &category.description), ("Fine tea", &None));
     assert_eq!(http.delete_category(&shop.admin, category.id).await, Ok(category.clone()));
-    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()) };
+    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), parent_id: None };
     let category = http.create_category(&shop.admin, category).await.unwrap();
     let mut made: Vec<Product> = Vec::new();
     for n in 0..3 {
@@ -267,7 +267,7 @@ async fn both_tell_alike(shop: &Shop, http: &Http, filter: &ProductFilter, ids: 
     }
     let of = [category];
     assert_eq!(http.facets_by_categories(anyone, &of).await, local.facets_by_categories(anyone, &of).await);
-    let typed = SuggestionQuery { q: "prod & uct".into(), limit: Some(2) };
+    let typed = SuggestionQuery { q: "prod & uct".into(), limit: Some(2), grouped: None };
     assert_eq!(http.suggestions(anyone, &typed).await, local.suggestions(anyone, &typed).await);
     let related = RelatedQuery { ids: ids.to_vec(), limit: Some(1) };
     assert_eq!(http.related_products(anyone, &related).await, local.related_products(anyone, &related).await);

@@ -131,7 +131,7 @@ async fn categories_list_their_products_in_one_go() {
     let shop = Shop::quiet().await;
     let mut categories = Vec::new();
     for name in ["Tea", "Coffee", "Empty"] {
-        let category = CreateCategory { name: name.into(), description: None };
+        let category = CreateCategory { name: name.into(), description: None, parent_id: None };
         categories.push(shop.products.create_category(&shop.admin, category).await.unwrap().id);
     }
     for n in 0..5 {

@@ -4,13 +4,18 @@
 
 mod caching;
 mod catalogue;
+mod category_tree;
 mod demo;
 mod holds;
 mod http;
+mod imports;
 mod lists;
 mod paging;
 mod plans;
 mod schema;
 mod search;
+mod stock_policies;
 mod support;
+mod upgrade;
 mod uploads;
+mod variants;

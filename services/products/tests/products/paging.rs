@@ -28,6 +28,7 @@ async fn the_shop_is_restocked(owner: &Client, last: Uuid, new: NewIds) {
     let beside = new.beside.map(|id| json!({"id": id}));
     for mut other in beside.into_iter().chain([first, end]) {
         other["sku"] = other["id"].clone();
+        other["group_id"] = json!(null);
         copy_row(owner, "catalog.products", "id", last, other).await;
     }
     let sold =
@@ -38,7 +39,7 @@ async fn the_shop_is_restocked(owner: &Client, last: Uuid, new: NewIds) {
 #[tokio::test]
 async fn pages_of_products_survive_writes_in_every_order() {
     let shop = Shop::quiet().await;
-    let category = CreateCategory { name: "Tea".to_owned(), description: None };
+    let category = CreateCategory { name: "Tea".to_owned(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap().id;
     for (number, (name, price)) in [
         ("Verbena tea", "3.00"),
@@ -97,7 +98,7 @@ async fn pages_of_products_survive_writes_in_every_order() {
 async fn pages_of_categories_survive_writes() {
     let shop = Shop::quiet().await;
     for number in 0..5 {
-        let category = CreateCategory { name: format!("Kind {number}"), description: None };
+        let category = CreateCategory { name: format!("Kind {number}"), description: None, parent_id: None };
         shop.products.create_category(&shop.admin, category).await.unwrap();
     }
     let products = shop.another(Backend::in_process()).await;

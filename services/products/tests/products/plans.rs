@@ -11,8 +11,9 @@ const CATALOGUE: &str = "
     INSERT INTO catalog.categories (id, name)
         SELECT ('00000000-0000-7000-8000-' || lpad(n::text, 12, '0'))::uuid, 'Category ' || n
         FROM generate_series(1, 50) n;
-    INSERT INTO catalog.products (id, name, sku, price, currency, description, stock_quantity, category_id)
-        SELECT gen_random_uuid(), adjective || ' ' || noun || ' ' || n, 'SKU-' || n, (n % 900) + 1, 'EUR',
+    INSERT INTO catalog.product_groups (id, name, slug) SELECT md5(n::text)::uuid, n, n FROM generate_series(1, 100000) n;
+    INSERT INTO catalog.products (id, group_id, name, sku, price, currency, description, stock_quantity, category_id)
+        SELECT md5(n::text)::uuid, md5(n::text)::uuid, adjective || ' ' || noun || ' ' || n, 'SKU-' || n, (n % 900) + 1, 'EUR',
             'Picked by hand in valley ' || n % 1000, n % 20,
             ('00000000-0000-7000-8000-' || lpad((n % 50 + 1)::text, 12, '0'))::uuid
         FROM generate_series(1, 100000) n,
@@ -73,6 +74,9 @@ fn filters() -> Vec<ProductFilter> {
         q("lemonad 500"),
         q("kombuhca 4711"),
         ProductFilter { category, ..q("valley 77") },
+        ProductFilter { grouped: Some(true), ..all() },
+        ProductFilter { grouped: Some(true), ..q("porter 4711") },
+        q("抹茶"),
     ]
 }
 
@@ -96,7 +100,7 @@ async fn searches_use_indexes() {
         measured.assert_indexed(&format!("the facets of {filter:?}"), read).await;
     }
     for typed in ["r", "ri", "ries", "rieslng", "late riesl", "sku-9", "4711"] {
-        let query = SuggestionQuery { q: typed.to_owned(), limit: None };
+        let query = SuggestionQuery { q: typed.to_owned(), limit: None, grouped: None };
         let read = || async { service.suggestions(anyone, &query).await.unwrap() };
         measured.assert_indexed(&format!("suggestions for {typed}"), read).await;
     }

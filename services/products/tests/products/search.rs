@@ -48,7 +48,7 @@ async fn search(shop: &Shop, filter: ProductFilter) -> Vec<String> {
 }
 
 async fn suggest(shop: &Shop, q: &str) -> Vec<String> {
-    let query = SuggestionQuery { q: q.to_owned(), limit: Some(3) };
+    let query = SuggestionQuery { q: q.to_owned(), limit: Some(3), grouped: None };
     names(shop.products.suggestions(&shop.anyone, &query).await.unwrap())
 }
 
@@ -73,6 +73,73 @@ async fn accents_make_no_difference_however_much_is_found_without_them() {
     assert_eq!(search(&shop, looking_for("rose")).await.len(), 5);
     assert_eq!(search(&shop, looking_for("rose cuvee")).await[0], "Rosé Cuvée");
     assert_eq!(search(&shop, looking_for("rosé")).await[0], "Rosé Cuvée");
+}
+
+async fn with_names(shop: &Shop, names: &[&str]) {
+    for (n, name) in names.iter().enumerate() {
+        let new = CreateProduct { name: (*name).into(), ..new_product(&format!("N{n}"), 1) };
+        shop.products.create_product(&shop.admin, new).await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn words_are_found_in_any_script_and_with_any_punctuation() {
+    let shop = Shop::quiet().await;
+    let wheat_beers = ["Weißbier Hell", "Weissbier Dunkel", "Weissbier Kristall", "Weissbier Bock"];
+    let others = [
+        "Żubrówka",
+        "Μέλι θυμαρίσιο",
+        "Ёлочная игрушка",
+        "Łyżka",
+        "Harbour Lamp - Brass",
+        "宇治抹茶",
+        "茶こしと抹布",
+        "ほうじ茶",
+    ];
+    with_names(&shop, &[&wheat_beers[..], &others].concat()).await;
+    shop.product("GL-48213/XL blue", 1).await;
+    let by_sku = CreateProduct { name: "Glass".into(), ..new_product("GL-77104/XS", 1) };
+    shop.products.create_product(&shop.admin, by_sku).await.unwrap();
+    for (typed, found) in [
+        ("zubrowka", "Żubrówka"),
+        ("ŻUBRÓWKA", "Żubrówka"),
+        ("μελι", "Μέλι θυμαρίσιο"),
+        ("ΘΥΜΑΡΙΣΙΟ", "Μέλι θυμαρίσιο"),
+        ("елочная", "Ёлочная игрушка"),
+        ("lyzka", "Łyżka"),
+        ("77104", "Glass"),
+        ("xs", "Glass"),
+        ("Harbour - Brass", "Harbour Lamp - Brass"),
+        ("\"Harbour Lamp\" - Brass", "Harbour Lamp - Brass"),
+        ("抹茶", "宇治抹茶"),
+        ("ほうじ", "ほうじ茶"),
+        ("抹茶 -lamp", "宇治抹茶"),
+    ] {
+        assert_eq!(search(&shop, looking_for(typed)).await, [found], "{typed}");
+    }
+    for typed in ["weissbier", "weißbier"] {
+        assert_eq!(search(&shop, looking_for(typed)).await.len(), wheat_beers.len(), "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn names_sort_alphabetically_across_pages() {
+    let shop = Shop::quiet().await;
+    let sorted = ["Apfelsaft", "banane", "Éclair", "Eis", "Łosoś", "Öl", "Zitrone", "Άλας", "βότανα", "Яблоко"];
+    let mut shuffled = sorted;
+    shuffled.reverse();
+    with_names(&shop, &shuffled).await;
+    let filter = ProductFilter { sort: Some(ProductSort::Name), ..Default::default() };
+    let (mut listed, mut page) = (Vec::new(), PageQuery::first(3));
+    loop {
+        let found = shop.products.products(&shop.anyone, &filter, &page).await.unwrap();
+        listed.extend(names(found.items));
+        page.cursor = found.next_cursor;
+        if page.cursor.is_none() {
+            break;
+        }
+    }
+    assert_eq!(listed, sorted);
 }
 
 #[tokio::test]
@@ -148,7 +215,7 @@ async fn suggestions_follow_the_typing() {
         suggest(&shop, odd).await;
     }
     for (q, limit) in [("tea", Some(0)), ("tea", Some(21)), (&*"x".repeat(201), None)] {
-        let query = SuggestionQuery { q: q.to_owned(), limit };
+        let query = SuggestionQuery { q: q.to_owned(), limit, grouped: None };
         let refused = shop.products.suggestions(&shop.anyone, &query).await.unwrap_err();
         assert_eq!(refused.code, "validation_failed");
     }
@@ -189,7 +256,7 @@ fn without_trigrams() -> migrate::Migrations {
 }
 
 async fn category(shop: &Shop, name: &str) -> events::CategoryId {
-    let new = CreateCategory { name: name.into(), description: None };
+    let new = CreateCategory { name: name.into(), description: None, parent_id: None };
     shop.products.create_category(&shop.admin, new).await.unwrap().id
 }
 

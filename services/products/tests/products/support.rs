@@ -11,8 +11,10 @@ use events::{
 };
 use messaging::{Relay, Transport};
 use products::{Products, ProductsConfig};
-use products_client::{CreateProduct, Product, ProductsApi, StockAdjustment};
-use service::{Caller, Claims, Error, Role, TokenKeys};
+use products_client::{
+    CreateProduct, Precondition, Product, ProductFilter, ProductSort, ProductsApi, StockAdjustment, UpdateProduct,
+};
+use service::{Caller, Claims, Error, PageQuery, Role, TokenKeys};
 use testkit::{TestDatabase, drain_until_idle, foundation_with};
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
@@ -104,6 +106,21 @@ impl Shop {
         self.products.create_product(&self.admin, new_product(sku, stock_quantity)).await.unwrap()
     }
 
+    pub async fn create(&self, new: CreateProduct) -> Product {
+        self.products.create_product(&self.admin, new).await.unwrap()
+    }
+
+    pub async fn update(&self, id: ProductId, change: UpdateProduct) -> Result<Product, Error> {
+        self.products.update_product(&self.admin, id, Precondition::Exists, change).await
+    }
+
+    /// The names on the first page of a list, as a shopper sees it.
+    pub async fn listed(&self, filter: &ProductFilter) -> Vec<String> {
+        let filter = ProductFilter { sort: filter.sort.or(Some(ProductSort::Name)), ..filter.clone() };
+        let page = self.products.products(&self.anyone, &filter, &PageQuery::default()).await.unwrap();
+        page.items.into_iter().map(|product| product.name).collect()
+    }
+
     pub async fn stock_of(&self, id: ProductId) -> Stock {
         let sql = "SELECT (SELECT stock_quantity::bigint FROM catalog.products WHERE id = $1) AS available,
             (SELECT coalesce(sum(change), 0)::bigint FROM catalog.inventory_history WHERE product_id = $1) AS received,
@@ -182,17 +199,7 @@ pub fn euros(amount: &str) -> Money {
 }
 
 pub fn new_product(sku: &str, stock_quantity: i32) -> CreateProduct {
-    CreateProduct {
-        name: format!("Product {sku}"),
-        sku: sku.to_owned(),
-        price: euros("5.00"),
-        description: None,
-        stock_quantity,
-        category_id: None,
-        image_url: None,
-        images: Vec::new(),
-        supplier_id: None,
-    }
+    CreateProduct { stock_quantity, ..CreateProduct::new(format!("Product {sku}"), sku, euros("5.00")) }
 }
 
 /// One order's side of the conversation.

@@ -4,8 +4,8 @@ use super::Shelf;
 use crate::DemoProduct;
 use crate::look::{Form, Glass, Motif, Palette, Style};
 
-const SHELF: Shelf = Shelf { category: "Coffee", glass: Glass::Clear, drink: "#3a2013", served: Form::Mug };
-const KESSEL_KORN: &str = "Kessel & Korn";
+pub(super) const SHELF: Shelf = Shelf { category: "Coffee", glass: Glass::Clear, drink: "#3a2013", served: Form::Mug };
+pub(super) const KESSEL_KORN: &str = "Kessel & Korn";
 const NORDLICHT_ROSTEREI: &str = "Nordlicht Rösterei";
 const POORT_COFFEE: &str = "Poort Coffee";
 

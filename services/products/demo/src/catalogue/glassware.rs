@@ -4,9 +4,10 @@ use super::Shelf;
 use crate::DemoProduct;
 use crate::look::{Form, Glass, Motif, Palette, Style};
 
-const SHELF: Shelf = Shelf { category: "Glassware", glass: Glass::Clear, drink: "#8a1a30", served: Form::WineGlass };
+pub(super) const SHELF: Shelf =
+    Shelf { category: "Glassware", glass: Glass::Clear, drink: "#8a1a30", served: Form::WineGlass };
 const GLASHUTTE_TANNWALD: &str = "Glashütte Tannwald";
-const TOPFEREI_KERN: &str = "Töpferei Kern";
+pub(super) const TOPFEREI_KERN: &str = "Töpferei Kern";
 
 pub(super) const PRODUCTS: &[DemoProduct] = &[
     SHELF

@@ -4,8 +4,9 @@ use super::Shelf;
 use crate::DemoProduct;
 use crate::look::{Form, Glass, Motif, Palette, Style};
 
-const SHELF: Shelf = Shelf { category: "Juice", glass: Glass::Clear, drink: "#f0942a", served: Form::Highball };
-const OBSTHOF_BRANDT: &str = "Obsthof Brandt";
+pub(super) const SHELF: Shelf =
+    Shelf { category: "Juice", glass: Glass::Clear, drink: "#f0942a", served: Form::Highball };
+pub(super) const OBSTHOF_BRANDT: &str = "Obsthof Brandt";
 const SAFTLADEN: &str = "Saftladen";
 const VALLE_SOL: &str = "Valle Sol";
 

@@ -8,7 +8,10 @@ mod hampers;
 mod juice;
 mod soda;
 mod tea;
+mod variants;
 mod wine;
+
+pub(crate) use variants::GROUPS;
 
 use crate::look::{Form, Glass, Look, Motif, Palette, Style};
 use crate::{DemoCategory, DemoProduct};

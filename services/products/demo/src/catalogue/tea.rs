@@ -4,8 +4,8 @@ use super::Shelf;
 use crate::DemoProduct;
 use crate::look::{Form, Glass, Motif, Palette, Style};
 
-const SHELF: Shelf = Shelf { category: "Tea", glass: Glass::Clear, drink: "#b3682a", served: Form::Mug };
-const GARTEN_KESSEL: &str = "Garten & Kessel";
+pub(super) const SHELF: Shelf = Shelf { category: "Tea", glass: Glass::Clear, drink: "#b3682a", served: Form::Mug };
+pub(super) const GARTEN_KESSEL: &str = "Garten & Kessel";
 const LUTTJENS_TEEKONTOR: &str = "Lüttjens Teekontor";
 const YAMA_TEA: &str = "Yama Tea";
 

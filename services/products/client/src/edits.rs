@@ -1,0 +1,324 @@
+//! Requests that create or change one product.
+//!
+//! Absent fields are left out when serialised, because idempotency keys hash the request.
+
+use events::{CategoryId, Money, ProductGroupId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::rules::{
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_label, is_picture_url, is_price,
+    is_slug, named, not_blank,
+};
+use crate::variant::{NetContent, ProductOption, StockPolicy, are_options, is_content};
+
+/// A new product.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CreateProduct {
+    /// Name as shown.
+    #[garde(length(chars, max = 200), custom(not_blank))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: String,
+    /// Stock keeping unit, unique and kept as written.
+    #[garde(custom(is_label))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub sku: String,
+    /// Price of one; not negative.
+    #[garde(custom(is_price))]
+    pub price: Money,
+    /// Plain description.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = MAX_DESCRIPTION_CHARS))]
+    #[schema(max_length = 50000)]
+    pub description: Option<String>,
+    /// Units on hand.
+    #[serde(default)]
+    #[garde(range(min = 0))]
+    #[schema(minimum = 0)]
+    pub stock_quantity: i32,
+    /// Its category.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub category_id: Option<CategoryId>,
+    /// The main image: a path on the gateway, or an https URL.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_picture_url)))]
+    #[schema(max_length = 2048)]
+    pub image_url: Option<String>,
+    /// Further images, in gallery order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = MAX_IMAGES), inner(custom(is_picture_url)))]
+    #[schema(max_items = 250)]
+    pub images: Vec<String>,
+    /// The supplier's id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub supplier_id: Option<Uuid>,
+    /// Adds a variant to this group. It inherits description, brand, tags, categories and images unless they are given.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub group_id: Option<ProductGroupId>,
+    /// Up to 3 options, with the same names as the other variants have. Their values are appended to the name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(are_options)))]
+    #[schema(max_items = 3)]
+    pub options: Option<Vec<ProductOption>>,
+    /// Shoppers cannot list, find or buy a draft.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub draft: Option<bool>,
+    /// The struck-out price: higher than `price`, in the same currency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_price)))]
+    pub compare_at_price: Option<Money>,
+    /// Whether stock limits sales.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub stock_policy: Option<StockPolicy>,
+    /// Shipping weight in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 0)))]
+    #[schema(minimum = 0)]
+    pub weight_grams: Option<i32>,
+    /// GTIN, ISBN or another barcode.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_label)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub barcode: Option<String>,
+    /// The quantity in one unit, for the unit price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_content)))]
+    pub net_content: Option<NetContent>,
+    /// Brand or vendor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_label)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub brand: Option<String>,
+    /// Tags for search and filters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
+    #[schema(max_items = 250)]
+    pub tags: Option<Vec<String>>,
+    /// All its categories, the main one first. Use this or `category_id`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_CATEGORIES)))]
+    #[schema(max_items = 50)]
+    pub category_ids: Option<Vec<CategoryId>>,
+    /// The group's URL name; derived from the name of a new product by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_slug)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub slug: Option<String>,
+    /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = MAX_HTML_CHARS)))]
+    #[schema(max_length = 100000)]
+    pub description_html: Option<String>,
+}
+
+impl CreateProduct {
+    /// A simple product with only the required fields.
+    pub fn new(name: impl Into<String>, sku: impl Into<String>, price: Money) -> CreateProduct {
+        CreateProduct {
+            name: name.into(),
+            sku: sku.into(),
+            price,
+            stock_quantity: 0,
+            images: Vec::new(),
+            description: None,
+            category_id: None,
+            image_url: None,
+            supplier_id: None,
+            group_id: None,
+            options: None,
+            draft: None,
+            compare_at_price: None,
+            stock_policy: None,
+            weight_grams: None,
+            barcode: None,
+            net_content: None,
+            brand: None,
+            tags: None,
+            category_ids: None,
+            slug: None,
+            description_html: None,
+        }
+    }
+}
+
+/// Changes to one variant. Absent fields keep their value; `null` clears it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct UpdateProduct {
+    /// Name as shown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200), inner(custom(not_blank)))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: Option<String>,
+    /// Stock keeping unit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_label)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub sku: Option<String>,
+    /// Price of one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_price)))]
+    pub price: Option<Money>,
+    /// Plain description.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(length(chars, max = MAX_DESCRIPTION_CHARS)))]
+    #[schema(value_type = Option<String>, max_length = 50000)]
+    pub description: Option<Option<String>>,
+    /// Its category.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<CategoryId>)]
+    pub category_id: Option<Option<CategoryId>>,
+    /// The main image.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_picture_url))))]
+    #[schema(value_type = Option<String>, max_length = 2048)]
+    pub image_url: Option<Option<String>>,
+    /// The complete new list of further images, in gallery order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
+    #[schema(max_items = 250)]
+    pub images: Option<Vec<String>>,
+    /// The supplier's id.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<Uuid>)]
+    pub supplier_id: Option<Option<Uuid>>,
+    /// The new available stock; reserved units are not affected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(range(min = 0))]
+    #[schema(minimum = 0)]
+    pub stock_quantity: Option<i32>,
+    /// Up to 3 options, with the same names as the other variants have. Their values are appended to the name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(are_options)))]
+    #[schema(max_items = 3)]
+    pub options: Option<Vec<ProductOption>>,
+    /// Shoppers cannot list, find or buy a draft.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub draft: Option<bool>,
+    /// The struck-out price: higher than `price`, in the same currency.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_price))))]
+    #[schema(value_type = Option<Money>)]
+    pub compare_at_price: Option<Option<Money>>,
+    /// Whether stock limits sales.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub stock_policy: Option<StockPolicy>,
+    /// Shipping weight in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(range(min = 0))))]
+    #[schema(value_type = Option<i32>, minimum = 0)]
+    pub weight_grams: Option<Option<i32>>,
+    /// GTIN, ISBN or another barcode.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_label))))]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub barcode: Option<Option<String>>,
+    /// The quantity in one unit, for the unit price.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_content))))]
+    #[schema(value_type = Option<NetContent>)]
+    pub net_content: Option<Option<NetContent>>,
+    /// Brand or vendor.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_label))))]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub brand: Option<Option<String>>,
+    /// Tags for search and filters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
+    #[schema(max_items = 250)]
+    pub tags: Option<Vec<String>>,
+    /// All its categories, the main one first. Use this or `category_id`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_CATEGORIES)))]
+    #[schema(max_items = 50)]
+    pub category_ids: Option<Vec<CategoryId>>,
+    /// The group's URL name; derived from the name of a new product by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_slug)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub slug: Option<String>,
+    /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
+    #[schema(value_type = Option<String>, max_length = 100000)]
+    pub description_html: Option<Option<String>>,
+}
+
+#[cfg(test)]
+mod tests {
+    use events::Currency;
+
+    use super::*;
+
+    fn euros(amount: &str) -> Money {
+        Money::parse(amount, Currency::EUR).unwrap()
+    }
+
+    #[test]
+    fn null_and_absent_are_told_apart() {
+        let change: UpdateProduct = serde_json::from_str(r#"{"description": null, "name": "Tea"}"#).unwrap();
+        assert_eq!(change, UpdateProduct { description: Some(None), name: Some("Tea".into()), ..Default::default() });
+        assert_eq!(serde_json::to_string(&change).unwrap(), r#"{"name":"Tea","description":null}"#);
+    }
+
+    #[test]
+    fn a_request_without_new_fields_serialises_as_released() {
+        let json = serde_json::to_value(CreateProduct::new("Tea", "T", euros("1.00"))).unwrap();
+        let mut fields: Vec<_> = json.as_object().unwrap().keys().collect();
+        fields.sort();
+        assert_eq!(fields, ["name", "price", "sku", "stock_quantity"]);
+    }
+
+    #[test]
+    fn values_are_checked() {
+        let good = CreateProduct {
+            image_url: Some("/images/cof-1.svg".into()),
+            images: vec!["/images/cof-1-detail.svg".into()],
+            slug: Some("抹茶-2".into()),
+            ..CreateProduct::new("Espresso", "Tyre 700/28 - Black", euros("9.90"))
+        };
+        assert!(good.validate().is_ok());
+        let options = |names: &[&str]| Some(names.iter().map(|name| ProductOption::new(*name, "x")).collect());
+        let bad = [
+            CreateProduct { name: "  ".into(), ..good.clone() },
+            CreateProduct { name: "x".repeat(201), ..good.clone() },
+            CreateProduct { sku: String::new(), ..good.clone() },
+            CreateProduct { sku: " a".into(), ..good.clone() },
+            CreateProduct { sku: "a\nb".into(), ..good.clone() },
+            CreateProduct { price: euros("-0.01"), ..good.clone() },
+            CreateProduct { price: euros("100000000.01"), ..good.clone() },
+            CreateProduct { stock_quantity: -1, ..good.clone() },
+            CreateProduct { image_url: Some("javascript:alert(1)".into()), ..good.clone() },
+            CreateProduct { image_url: Some("//evil.example/a.png".into()), ..good.clone() },
+            CreateProduct { images: vec!["data:text/html,x".into()], ..good.clone() },
+            CreateProduct { images: vec!["/a.png".into(); MAX_IMAGES + 1], ..good.clone() },
+            CreateProduct { slug: Some("a/b".into()), ..good.clone() },
+            CreateProduct { options: options(&["Size", "size"]), ..good.clone() },
+            CreateProduct { options: options(&["a", "b", "c", "d"]), ..good.clone() },
+        ];
+        for product in bad {
+            assert!(product.validate().is_err(), "{product:?}");
+        }
+        let blank = UpdateProduct { name: Some(" ".into()), ..Default::default() };
+        let long = Some(Some("x".repeat(MAX_DESCRIPTION_CHARS + 1)));
+        let long = UpdateProduct { description: long, ..Default::default() };
+        let script = UpdateProduct { image_url: Some(Some("data:text/html,x".into())), ..Default::default() };
+        let scripts = UpdateProduct { images: Some(vec!["javascript:1".into()]), ..Default::default() };
+        for change in [blank, long, script, scripts] {
+            assert!(change.validate().is_err(), "{change:?}");
+        }
+    }
+}

@@ -1,0 +1,257 @@
+//! Product groups: the variants of one product, read and edited together.
+
+use async_trait::async_trait;
+use events::{CategoryId, Money, ProductGroupId, ProductId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::rules::{
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_label, is_picture_url, is_price,
+    is_slug, named,
+};
+use crate::variant::are_option_names;
+use crate::{AttributeFacets, Http, MAX_LISTS, PastPrice, Product, ProductFilter};
+
+/// Groups, their variants and their attributes. Reads are public, and show drafts to admins only.
+#[async_trait]
+pub trait GroupsApi: Send + Sync {
+    /// Those of the groups that have a visible variant, in no particular order; at most [`MAX_LISTS`] ids.
+    async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error>;
+
+    /// Errors: 404 `product_group_not_found`.
+    async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error>;
+
+    /// The visible variants of a group, oldest first; empty if there is no such group.
+    async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error>;
+
+    /// Brands, tags and options of the products that pass `filter`.
+    async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error>;
+
+    /// The last 100 prices of each product, newest first (admin); at most [`MAX_LISTS`] ids.
+    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error>;
+
+    /// Changes a group and all its variants (admin).
+    ///
+    /// Errors: 404 `product_group_not_found`, 409 `slug_already_exists` or `variant_already_exists`, 412
+    /// `product_changed`, 422.
+    async fn update_group(
+        &self,
+        caller: &Caller,
+        id: ProductGroupId,
+        change: UpdateGroup,
+    ) -> Result<ProductGroup, Error>;
+
+    /// Changes all variants of several groups in one transaction (admin).
+    ///
+    /// Errors: 404 `product_group_not_found`, 422.
+    async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error>;
+
+    /// Deletes a group with all its variants (admin).
+    ///
+    /// Errors: 404 `product_group_not_found`.
+    async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error>;
+}
+
+/// A product with all its variants. The figures cover the variants that the caller can see.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ProductGroup {
+    /// Its id.
+    pub id: ProductGroupId,
+    /// The product's name, without options.
+    pub name: String,
+    /// Unique name for URLs.
+    pub slug: String,
+    /// Sanitised HTML; null if the description is plain text.
+    pub description_html: Option<String>,
+    /// The gallery.
+    pub images: Vec<String>,
+    /// The options with their values; empty for a simple product.
+    pub options: Vec<GroupOption>,
+    /// Number of variants.
+    pub variant_count: i32,
+    /// Number of variants that are drafts.
+    pub draft_count: i32,
+    /// The lowest price.
+    pub min_price: Money,
+    /// The highest price.
+    pub max_price: Money,
+    /// Whether any variant can be bought now.
+    pub in_stock: bool,
+    /// Total stock of the counted variants; null if all are untracked.
+    pub stock_quantity: Option<i32>,
+    /// Increases with every change to the group as a whole.
+    pub version: i64,
+}
+
+/// An option of a group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct GroupOption {
+    /// Its name, such as Size.
+    pub name: String,
+    /// The values in use, in the order of the variants.
+    pub values: Vec<String>,
+}
+
+/// Changes to a group and all its variants. Absent fields keep their value; `null` clears it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct UpdateGroup {
+    /// The product's name, without options.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_label)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub name: Option<String>,
+    /// Unique name for URLs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_slug)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub slug: Option<String>,
+    /// Plain description. Changing it alone removes the formatted one.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = MAX_DESCRIPTION_CHARS))))]
+    #[schema(value_type = Option<String>, max_length = 50000)]
+    pub description: Option<Option<String>>,
+    /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
+    #[schema(value_type = Option<String>, max_length = 100000)]
+    pub description_html: Option<Option<String>>,
+    /// Brand or vendor.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_label))))]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub brand: Option<Option<String>>,
+    /// Tags for search and filters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
+    #[schema(max_items = 250)]
+    pub tags: Option<Vec<String>>,
+    /// All its categories, the main one first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_CATEGORIES)))]
+    #[schema(max_items = 50)]
+    pub category_ids: Option<Vec<CategoryId>>,
+    /// The gallery. A variant keeps an image of its own unless that is removed from the gallery.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
+    #[schema(max_items = 250)]
+    pub images: Option<Vec<String>>,
+    /// Shoppers cannot list, find or buy a draft.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub draft: Option<bool>,
+    /// The complete new list of options.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(are_option_changes)))]
+    #[schema(max_items = 3)]
+    pub options: Option<Vec<OptionChange>>,
+    /// The version that was read. If it has changed since, nothing is written.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub expected_version: Option<i64>,
+}
+
+/// An option that a group keeps, renames or gains.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OptionChange {
+    /// Its name from now on.
+    pub name: String,
+    /// Its name so far, if it is renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous_name: Option<String>,
+    /// For a new option: the value of the existing variants.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<String>,
+}
+
+fn are_option_changes(options: &[OptionChange], (): &()) -> garde::Result {
+    are_option_names(options.iter().map(|option| option.name.as_str()))?;
+    options.iter().filter_map(|option| option.value.as_deref()).try_for_each(|value| is_label(value, &()))
+}
+
+/// One change to all variants of several groups.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct BulkUpdate {
+    /// The groups: 1 to 100, with at most 5,000 variants in total.
+    #[garde(length(min = 1, max = MAX_LISTS))]
+    #[schema(min_items = 1, max_items = 100)]
+    pub group_ids: Vec<ProductGroupId>,
+    /// Shoppers cannot list, find or buy a draft.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub draft: Option<bool>,
+    /// The new price. Use this or `price_change_percent`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_price)))]
+    pub price: Option<Money>,
+    /// A decimal number from -100 to 1000: `-10` lowers prices by 10 %. Results are rounded half up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub price_change_percent: Option<String>,
+    /// A category to add.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub add_category_id: Option<CategoryId>,
+    /// A category to remove.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub remove_category_id: Option<CategoryId>,
+}
+
+/// The result of a change to several variants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AffectedVariants {
+    /// Number of variants that were changed or deleted.
+    pub count: usize,
+}
+
+/// A lookup by slug.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SlugQuery {
+    /// The slug.
+    pub slug: String,
+}
+
+#[async_trait]
+impl GroupsApi for Http {
+    async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error> {
+        self.of_each(caller, "/product-groups/batch", ids, &()).await
+    }
+
+    async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error> {
+        self.client.get(caller, "/product-groups/by-slug").query(&[("slug", slug)]).send().await
+    }
+
+    async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
+        self.client.get(caller, &format!("/product-groups/{id}/variants")).send().await
+    }
+
+    async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error> {
+        self.client.get(caller, "/products/attributes").query(filter).send().await
+    }
+
+    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {
+        self.of_each(caller, "/products/prices", ids, &()).await
+    }
+
+    async fn update_group(
+        &self,
+        caller: &Caller,
+        id: ProductGroupId,
+        change: UpdateGroup,
+    ) -> Result<ProductGroup, Error> {
+        self.client.patch(caller, &format!("/product-groups/{id}")).json(&change).send().await
+    }
+
+    async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error> {
+        self.client.patch(caller, "/product-groups").json(&change).send().await
+    }
+
+    async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error> {
+        self.client.delete(caller, &format!("/product-groups/{id}")).send().await
+    }
+}

@@ -1,0 +1,387 @@
+//! Product imports and the export.
+//!
+//! An import is a stored job: create it, upload the file in chunks, request a preview, then start it. Previews and
+//! imports run in the background; poll [`ImportsApi::import`] for their progress.
+
+use std::fmt;
+use std::str::FromStr;
+
+use async_trait::async_trait;
+use axum::body::Bytes;
+use chrono::{DateTime, Utc};
+use events::{Currency, Money};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use utoipa::{IntoParams, ToSchema};
+use uuid::Uuid;
+
+use crate::Http;
+
+/// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
+pub const CHUNK_BYTES: usize = 512 * 1024;
+
+/// Product imports and the export. Every operation needs the role admin.
+#[async_trait]
+pub trait ImportsApi: Send + Sync {
+    /// Creates an import that waits for its file.
+    ///
+    /// Errors: 413 `file_too_large`.
+    async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error>;
+
+    /// Stores one chunk of the file. Chunks are numbered from 0, and can be sent again and in any order.
+    ///
+    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`, 422 for a wrong number or size.
+    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error>;
+
+    /// Queues a preview. It can be repeated with other options until the import starts.
+    ///
+    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`, 409 `upload_incomplete`.
+    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error>;
+
+    /// Queues the import, with the options of its preview.
+    ///
+    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`.
+    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+
+    /// Stops an import and deletes its file. Products that were already imported stay.
+    ///
+    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`.
+    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+
+    /// One import; 404 `import_not_found`.
+    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+
+    /// A page of the imports, newest first.
+    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error>;
+
+    /// A page of the preview or report, in file order; 404 `import_not_found`.
+    async fn import_lines(
+        &self,
+        caller: &Caller,
+        id: ImportId,
+        kind: LineKind,
+        page: &PageQuery,
+    ) -> Result<Page<ImportLine>, Error>;
+
+    /// One part of the catalogue as CSV, drafts included. The parts joined together are the file.
+    async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error>;
+}
+
+#[async_trait]
+impl ImportsApi for Http {
+    async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error> {
+        self.client.post(caller, "/imports").json(&new).send().await
+    }
+
+    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
+        let request = self.client.put(caller, &format!("/imports/{id}/chunks/{number}"));
+        request.bytes("application/octet-stream", bytes).send().await
+    }
+
+    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error> {
+        self.client.post(caller, &format!("/imports/{id}/preview")).json(&options).send().await
+    }
+
+    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        self.client.post(caller, &format!("/imports/{id}/start")).send().await
+    }
+
+    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        self.client.post(caller, &format!("/imports/{id}/cancel")).send().await
+    }
+
+    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        self.client.get(caller, &format!("/imports/{id}")).send().await
+    }
+
+    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
+        self.client.get(caller, "/imports").query(page).send().await
+    }
+
+    async fn import_lines(
+        &self,
+        caller: &Caller,
+        id: ImportId,
+        kind: LineKind,
+        page: &PageQuery,
+    ) -> Result<Page<ImportLine>, Error> {
+        self.client.get(caller, &format!("/imports/{id}/lines")).query(&LineQuery { kind }).query(page).send().await
+    }
+
+    async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
+        self.client.get(caller, "/exports/products").query(query).send().await
+    }
+}
+
+/// The id of an import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(transparent)]
+#[schema(value_type = Uuid)]
+pub struct ImportId(pub Uuid);
+
+impl fmt::Display for ImportId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+impl FromStr for ImportId {
+    type Err = uuid::Error;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        Uuid::parse_str(text).map(ImportId)
+    }
+}
+
+/// A file that is about to be uploaded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CreateImport {
+    /// The name to show. The format is detected from the contents.
+    #[garde(length(chars, min = 1, max = 255))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub file_name: String,
+    /// The file's size; 200 MB at most.
+    #[garde(skip)]
+    pub size_bytes: u64,
+}
+
+/// How a file is read and applied.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(default, deny_unknown_fields)]
+pub struct ImportOptions {
+    /// Currency of prices for which the file names none. By default new variants get the shop's currency, and
+    /// existing ones keep theirs.
+    #[garde(skip)]
+    #[schema(value_type = Option<String>, example = "EUR")]
+    pub currency: Option<Currency>,
+    /// Headings that are read as other headings.
+    #[garde(length(max = 1000), dive)]
+    #[schema(max_items = 1000)]
+    pub heading_map: Vec<HeadingMapping>,
+    /// Encoding of a CSV file, such as `windows-1250`. Detected by default.
+    #[garde(length(chars, max = 40))]
+    #[schema(max_length = 40)]
+    pub encoding: Option<String>,
+    /// Detected by default.
+    #[garde(skip)]
+    pub decimal_separator: Option<DecimalSeparator>,
+    /// Sets the stock of existing variants to the file's, even if units have been sold since the last import.
+    #[garde(skip)]
+    pub reset_stock: bool,
+}
+
+/// A heading of the file and its meaning.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct HeadingMapping {
+    /// The heading in the file.
+    #[garde(length(chars, max = 1000))]
+    pub from: String,
+    /// A standard heading; empty ignores the column.
+    #[garde(length(chars, max = 1000))]
+    pub to: String,
+}
+
+/// The sign before the fraction of a number.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DecimalSeparator {
+    /// 1,299.50
+    Point,
+    /// 1.299,50
+    Comma,
+}
+
+/// An import job. It is deleted 7 days after its last change.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct Import {
+    /// Its id.
+    pub id: ImportId,
+    /// The name of its file.
+    pub file_name: String,
+    /// The size of its file.
+    pub size_bytes: u32,
+    /// Its state.
+    pub status: ImportStatus,
+    /// The options of the last preview.
+    pub options: ImportOptions,
+    /// The preview's counts and, once the import has started, the report's. Null until the file has been read.
+    pub summary: Option<ImportSummary>,
+    /// Why it failed.
+    pub failure: Option<ImportFailure>,
+    /// The headings that a heading of the file can be mapped to.
+    pub standard_headings: Vec<String>,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+}
+
+/// The state of an import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ImportStatus {
+    /// Waits for its file.
+    Uploading,
+    /// The preview is queued or running.
+    Previewing,
+    /// The preview is complete, and nothing has been changed.
+    Ready,
+    /// The import is queued or running.
+    Importing,
+    /// Every row was imported, skipped or refused.
+    Completed,
+    /// The file cannot be read, or the import could not continue. It can be previewed again.
+    Failed,
+    /// Stopped on request.
+    Cancelled,
+}
+
+/// The totals of a preview or an import, so far.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct ImportSummary {
+    /// Shopify, WooCommerce, Vendure, Medusa or Prost.
+    pub format: String,
+    /// The encoding in which the file was read.
+    pub encoding: String,
+    /// All headings of the file.
+    pub headings: Vec<String>,
+    /// Columns that have data and are not imported.
+    pub unused_columns: Vec<String>,
+    /// Variants in the file, without rows that could not be read.
+    pub total: u32,
+    /// How many of `total` are done.
+    pub processed: u32,
+    /// New products.
+    pub created_products: u32,
+    /// New variants.
+    pub created: u32,
+    /// Changed variants.
+    pub changed: u32,
+    /// Variants that already match the file.
+    pub unchanged: u32,
+    /// Rows that are not something to sell.
+    pub skipped: u32,
+    /// Invalid rows.
+    pub refused: u32,
+    /// Notices about rows that are imported.
+    pub notices: u32,
+    /// Variants that shoppers cannot see.
+    pub drafts: u32,
+    /// Existing variants whose stock differs from the file's afterwards.
+    pub stock_kept: u32,
+    /// New categories.
+    pub created_categories: u32,
+    /// The first 100 new categories, such as `Clothing > Hats`.
+    pub category_paths: Vec<String>,
+    /// The first prices, to check the currency and the decimal separator.
+    pub sample_prices: Vec<SamplePrice>,
+}
+
+/// A price as it is imported.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct SamplePrice {
+    /// The line in the file.
+    pub line: u32,
+    /// The variant's name.
+    pub name: String,
+    /// Its price.
+    pub price: Money,
+}
+
+/// Why an import failed as a whole.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ImportFailure {
+    /// Machine code, such as `UNKNOWN_FORMAT`.
+    pub code: String,
+    /// The cause and the fix, in English.
+    pub message: String,
+    /// All headings of the file, if the failure is about headings.
+    pub headings: Vec<String>,
+    /// The headings that need a mapping.
+    pub unknown_headings: Vec<String>,
+}
+
+/// A section of a preview or report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum LineKind {
+    /// New variants.
+    Created,
+    /// Changed variants.
+    Changed,
+    /// Rows that are not something to sell.
+    Skipped,
+    /// Invalid rows.
+    Refused,
+    /// Notices about rows that are imported.
+    Notice,
+}
+
+/// Selects a section of a preview or report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct LineQuery {
+    /// The section.
+    #[param(inline)]
+    pub kind: LineKind,
+}
+
+/// One entry of a preview or report.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct ImportLine {
+    /// The line on which the row starts, counted from 1.
+    pub line: u32,
+    /// The variant's SKU.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
+    /// The name of a new or changed variant.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The price of a new or changed variant.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
+    /// The changes to an existing variant.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<FieldChange>,
+    /// The notice, or why the row is left out, in English.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+}
+
+/// A changed field. Long values are shortened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FieldChange {
+    /// Such as `price` or `compare_at_price`.
+    pub field: String,
+    /// The value before the import.
+    pub from: String,
+    /// The value after the import.
+    pub to: String,
+}
+
+/// Selects a part of the export.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct ExportQuery {
+    /// `next_cursor` of the previous part; absent for the first, which has the headings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+    /// `point` by default. With `comma`, cells are separated by semicolons.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(inline)]
+    pub decimal_separator: Option<DecimalSeparator>,
+}
+
+/// A part of the export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportPart {
+    /// Complete CSV rows.
+    pub csv: String,
+    /// The number of variants in this part.
+    pub variants: u32,
+    /// Null in the last part.
+    pub next_cursor: Option<String>,
+}

@@ -1,0 +1,77 @@
+//! Limits of product data, and the validators that enforce them.
+
+use events::Money;
+use serde::{Deserialize, Deserializer};
+
+/// Maximum number of images of a product, not counting `image_url`.
+pub const MAX_IMAGES: usize = 250;
+/// Maximum number of options of a product.
+pub const MAX_OPTIONS: usize = 3;
+/// Maximum number of variants of a product.
+pub const MAX_VARIANTS: usize = 2048;
+/// Maximum number of tags of a product.
+pub const MAX_TAGS: usize = 250;
+/// Maximum number of categories of a product.
+pub const MAX_CATEGORIES: usize = 50;
+/// Maximum characters in a SKU, slug, barcode, brand, tag, option name or option value.
+pub const MAX_LABEL_CHARS: usize = 255;
+/// Maximum characters in a plain description.
+pub const MAX_DESCRIPTION_CHARS: usize = 50_000;
+/// Maximum characters in a formatted description.
+pub const MAX_HTML_CHARS: usize = 100_000;
+/// The highest price, in minor units (100,000,000.00 EUR): the fullest cart of such products still has a total.
+pub const MAX_PRICE_MINOR: i64 = 10_000_000_000;
+
+/// Distinguishes `null` from an absent field.
+pub(crate) fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<Option<T>>, D::Error> {
+    Option::deserialize(deserializer).map(Some)
+}
+
+pub(crate) fn not_blank(text: &str, (): &()) -> garde::Result {
+    if text.trim().is_empty() { Err(garde::Error::new("must not be blank")) } else { Ok(()) }
+}
+
+/// One line of text, which is compared as written.
+pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
+    if !(1..=MAX_LABEL_CHARS).contains(&text.chars().count()) {
+        return Err(garde::Error::new(format!("must be 1 to {MAX_LABEL_CHARS} characters")));
+    }
+    if text.trim() != text || text.contains(char::is_control) {
+        return Err(garde::Error::new("must not begin or end with a space, or contain control characters"));
+    }
+    Ok(())
+}
+
+pub(crate) fn is_slug(slug: &str, (): &()) -> garde::Result {
+    is_label(slug, &())?;
+    let is_allowed =
+        |c: char| !c.is_uppercase() && !c.is_whitespace() && (!c.is_ascii() || c.is_ascii_alphanumeric() || c == '-');
+    if slug.chars().all(is_allowed) {
+        Ok(())
+    } else {
+        Err(garde::Error::new("must consist of lower-case letters, digits and hyphens"))
+    }
+}
+
+pub(crate) fn is_price(price: &Money, (): &()) -> garde::Result {
+    if price.is_negative() {
+        return Err(garde::Error::new("must not be negative"));
+    }
+    match Money::from_minor(MAX_PRICE_MINOR, price.currency()) {
+        Ok(highest) if price.minor() > MAX_PRICE_MINOR => Err(garde::Error::new(format!("must be at most {highest}"))),
+        _ => Ok(()),
+    }
+}
+
+/// No other scheme: the address ends up in pages.
+pub(crate) fn is_picture_url(url: &str, (): &()) -> garde::Result {
+    let is_local = url.starts_with('/') && !url.starts_with("//");
+    let is_clean = url.len() <= 2048 && !url.contains(|c: char| c.is_whitespace() || c.is_control());
+    if is_clean && (is_local || url.starts_with("https://")) {
+        Ok(())
+    } else {
+        Err(garde::Error::new("must be a path such as /images/a.svg, or an https URL"))
+    }
+}

@@ -1,0 +1,226 @@
+//! The transactions that create, change and delete products.
+//!
+//! Locks are taken in one order: categories, groups, products by id, then uploads. Sales lock only products, also by id.
+
+use cache::Backend;
+use database::{Connection, outbox};
+use events::{CategoryId, CorrelationId, Draft, ProductGroupId, ProductId, ProductUpdated};
+use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, UpdateProduct};
+use service::{Caller, Error};
+
+use crate::cached::{CATALOGUE, STOCK, product_tag};
+use crate::model::entry::{self, StockChange};
+use crate::model::picture::{no_upload, uploads};
+use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
+use crate::repository::{batch, catalogue, categories, groups, pictures, stock};
+use crate::{Products, SERVICE};
+
+/// Writes on behalf of one admin request, with its events and cache invalidation.
+pub struct Editor {
+    actor: String,
+    correlation_id: CorrelationId,
+    cache: Backend,
+}
+
+impl Editor {
+    /// Errors: 401 or 403 unless the caller is an admin.
+    pub fn new(service: &Products, caller: &Caller) -> Result<Editor, Error> {
+        Ok(Editor {
+            actor: caller.admin()?.user_id.to_string(),
+            correlation_id: caller.correlation_id,
+            cache: service.cached.backend.clone(),
+        })
+    }
+
+    /// Creates a product, or another variant of one.
+    pub async fn create(self, tx: &Connection, mut new: CreateProduct) -> Result<Product, Error> {
+        let id = ProductId::new();
+        use_categories(tx, "category_id", new.category_id.as_slice()).await?;
+        use_categories(tx, "category_ids", new.category_ids.as_deref().unwrap_or_default()).await?;
+        let (group, sibling) = match new.group_id {
+            Some(group_id) => lock_for_new_variant(tx, group_id, id).await?,
+            None => (groups::create(tx, ProductGroupId(id.0), new.name.trim()).await?, None),
+        };
+        use_uploads(tx, new.image_url.iter().chain(&new.images)).await?;
+        if sibling.is_some() && new.draft.is_none() {
+            new.draft = Some(groups::summaries(tx, &[group.id], Visibility::Published).await?.is_empty());
+        }
+        let mut changed_group = group.clone();
+        entry::replace(&mut changed_group.slug, new.slug.take());
+        if let Some(html) = new.description_html.take() {
+            check_sole_variant(sibling.as_ref())?;
+            let description =
+                Description { text: None, html: None }.edited(new.description.map(Some), Some(Some(html)))?;
+            (new.description, changed_group.description_html) = (description.text, description.html);
+        }
+        let product = entry::created(id, new, sibling.as_ref())?;
+        match &sibling {
+            Some(sibling) => check_same_options(&product, sibling)?,
+            None if product.options.is_empty() => {}
+            None => changed_group.images.clone_from(&product.images),
+        }
+        if changed_group != group {
+            groups::update(tx, &[changed_group]).await?;
+        }
+        batch::insert(tx, std::slice::from_ref(&product)).await?;
+        self.invalidate(tx, [id]).await;
+        if product.stock_quantity > 0 {
+            stock::open(tx, id, product.stock_quantity, "initial stock", &self.actor).await?;
+        }
+        let product = find(tx, id).await?;
+        outbox::record(tx, &[self.draft(&entry::created_event(&product), &product)]).await?;
+        Ok(product)
+    }
+
+    /// Changes one variant, if it is still as it was `seen`.
+    pub async fn update(
+        self,
+        tx: &Connection,
+        id: ProductId,
+        seen: Precondition,
+        mut change: UpdateProduct,
+    ) -> Result<Product, Error> {
+        use_categories(tx, "category_id", change.category_id.flatten().as_slice()).await?;
+        use_categories(tx, "category_ids", change.category_ids.as_deref().unwrap_or_default()).await?;
+        let group = groups::lock_of_product(tx, id).await?.ok_or_else(no_product)?;
+        let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
+        entry::check_unchanged(&product, &seen, &change)?;
+        let sibling = if product.options.is_empty() { None } else { groups::sibling(tx, group.id, id).await? };
+        let stock = change.stock_quantity.filter(|units| *units != product.stock_quantity);
+
+        let mut changed_group = group.clone();
+        entry::replace(&mut changed_group.slug, change.slug.take());
+        if change.description_html.is_some() {
+            check_sole_variant(sibling.as_ref())?;
+        }
+        if sibling.is_none() {
+            let description = Description { text: product.description.clone(), html: group.description_html.clone() }
+                .edited(change.description.take(), change.description_html.take())?;
+            (change.description, changed_group.description_html) = (Some(description.text), description.html);
+        }
+        let title = change.name.as_deref().unwrap_or(group.title(&product)).trim().to_owned();
+        let changed = entry::changed(&product, group.title(&product), change)?;
+        match &sibling {
+            Some(sibling) => check_same_options(&changed, sibling)?,
+            None if product.options.is_empty() && !changed.options.is_empty() => {
+                (changed_group.name, changed_group.images) = (title, changed.images.clone());
+            }
+            None => {}
+        }
+
+        if let Some(units) = stock {
+            tx.keep_until_end(self.cache.changing(vec![STOCK, product_tag(&id)]).await);
+            let set = StockChange::Set(units);
+            stock::adjust(tx, id, set, "set with the product", &self.actor).await?.ok_or_else(no_product)?;
+        }
+        if changed_group != group || changes_shared_fields(&product, &changed) {
+            groups::update(tx, std::slice::from_ref(&changed_group)).await?;
+        }
+        if changed != product || changed_group != group {
+            replace_images(tx, &product.images, &changed.images).await?;
+            self.write(tx, &[changed]).await?;
+        }
+        find(tx, id).await
+    }
+
+    /// Deletes one variant, and its group with the last one.
+    pub async fn delete(self, tx: &Connection, id: ProductId) -> Result<Product, Error> {
+        let group = groups::lock_of_product(tx, id).await?.ok_or_else(no_product)?;
+        self.delete_variants(tx, group.id, &[id]).await?.pop().ok_or_else(no_product)
+    }
+
+    /// Deletes variants of a locked group, and the group if none is left.
+    pub async fn delete_variants(
+        &self,
+        tx: &Connection,
+        group: ProductGroupId,
+        ids: &[ProductId],
+    ) -> Result<Vec<Product>, Error> {
+        let deleted = catalogue::delete(tx, ids).await?;
+        groups::delete_if_empty(tx, group).await?;
+        self.invalidate(tx, ids.iter().copied()).await;
+        let draft = |product| self.draft(&ProductUpdated { deleted: true, ..entry::updated_event(product) }, product);
+        outbox::record(tx, &deleted.iter().map(draft).collect::<Vec<_>>()).await?;
+        Ok(deleted)
+    }
+
+    /// Writes locked products and records their events. Cached lists and groups are invalidated even if there are none.
+    pub async fn write(&self, tx: &Connection, products: &[Product]) -> Result<(), Error> {
+        self.invalidate(tx, products.iter().map(|product| product.id)).await;
+        if products.is_empty() {
+            return Ok(());
+        }
+        let written = batch::update(tx, products).await?;
+        let drafts: Vec<Draft> = written.iter().map(|one| self.draft(&entry::updated_event(one), one)).collect();
+        Ok(outbox::record(tx, &drafts).await?)
+    }
+
+    async fn invalidate(&self, tx: &Connection, ids: impl IntoIterator<Item = ProductId>) {
+        let tags = ids.into_iter().map(|id| product_tag(&id)).chain([CATALOGUE]).collect();
+        tx.keep_until_end(self.cache.changing(tags).await);
+    }
+
+    fn draft(&self, event: &impl events::Event, product: &Product) -> Draft {
+        Draft::new(event, product.version, self.correlation_id, SERVICE)
+    }
+}
+
+async fn find(tx: &Connection, id: ProductId) -> Result<Product, Error> {
+    catalogue::find(tx, id).await?.ok_or_else(no_product)
+}
+
+/// The group, and the variant from which a new one inherits.
+async fn lock_for_new_variant(
+    tx: &Connection,
+    group_id: ProductGroupId,
+    id: ProductId,
+) -> Result<(Group, Option<Product>), Error> {
+    let group = groups::lock(tx, &[group_id]).await?.pop().ok_or_else(no_group)?;
+    if groups::count_variants(tx, &[group_id]).await? >= MAX_VARIANTS {
+        return Err(Error::invalid("group_id", "too_many", format!("a product has at most {MAX_VARIANTS} variants")));
+    }
+    let sibling = groups::sibling(tx, group_id, id).await?.ok_or_else(no_group)?;
+    let images = group.gallery(&sibling).to_vec();
+    Ok((group, Some(Product { image_url: images.first().cloned(), images, ..sibling })))
+}
+
+/// Whether an edit of one variant overlaps with what an edit of its group writes, and so must raise the group's version.
+fn changes_shared_fields(old: &Product, new: &Product) -> bool {
+    (&old.description, &old.brand, &old.tags, &old.category_ids)
+        != (&new.description, &new.brand, &new.tags, &new.category_ids)
+        || (old.options.is_empty() && (&old.name, &old.images) != (&new.name, &new.images))
+}
+
+fn check_sole_variant(sibling: Option<&Product>) -> Result<(), Error> {
+    let message = "applies to all variants of this product; change it on the product group";
+    sibling.map_or(Ok(()), |_| Err(Error::invalid("description_html", "shared", message)))
+}
+
+/// Restarts the grace period of the uploads on both sides. Errors: 422 if a new one does not exist.
+pub async fn replace_images(tx: &Connection, old: &[String], new: &[String]) -> Result<(), Error> {
+    if old != new {
+        use_uploads(tx, new).await?;
+        pictures::touch(tx, &uploads(old.iter().map(String::as_str))?).await?;
+    }
+    Ok(())
+}
+
+/// Keeps uploads from being pruned. Errors: 422 if one does not exist.
+async fn use_uploads<'a>(tx: &Connection, images: impl IntoIterator<Item = &'a String>) -> Result<(), Error> {
+    let files = uploads(images.into_iter().map(String::as_str))?;
+    let found = pictures::touch(tx, &files).await?;
+    if found == files.len() as u64 { Ok(()) } else { Err(no_upload()) }
+}
+
+/// Keeps categories from being renamed or deleted meanwhile. Errors: 422 on `field` if one does not exist.
+pub async fn use_categories(tx: &Connection, field: &'static str, ids: &[CategoryId]) -> Result<(), Error> {
+    if ids.is_empty() || categories::hold(tx, ids).await? {
+        return Ok(());
+    }
+    Err(Error::invalid(field, "unknown", "there is no such category"))
+}
+
+/// 404.
+pub fn no_product() -> Error {
+    Error::not_found("product_not_found", "there is no such product")
+}

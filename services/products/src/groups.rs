@@ -1,0 +1,158 @@
+//! Handlers for product groups: reading them, and editing all their variants together.
+
+mod api;
+
+use async_trait::async_trait;
+use axum::http::StatusCode;
+use database::Connection;
+use events::{ProductGroupId, ProductId};
+use products_client::{
+    AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, MAX_LISTS, PastPrice, Product, ProductFilter,
+    ProductGroup, UpdateGroup,
+};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Page, validate};
+
+pub use api::router;
+
+use crate::cached::{CATALOGUE, FacetsKey, GroupsKey, ListKey};
+use crate::editor::{Editor, replace_images, use_categories};
+use crate::handlers::{check_count, check_may_list, resolved};
+use crate::model::entry::distinct;
+use crate::model::list::Search;
+use crate::model::variants::{self, Repricing, Visibility, no_group};
+use crate::repository::{attributes, groups};
+use crate::{Products, SERVICE};
+
+/// Maximum number of variants in one bulk edit. Orders for them wait until it commits.
+const MAX_BULK_VARIANTS: usize = 5000;
+
+#[async_trait]
+impl GroupsApi for Products {
+    async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error> {
+        check_count(ids.len(), MAX_LISTS)?;
+        let visibility = Visibility::of(caller);
+        let read = || async { groups::summaries(&self.database.read().await?, ids, visibility).await };
+        let found = self.cached.groups.get_or_load(GroupsKey(ids.to_vec(), visibility), &GroupsKey::TAGS, read).await?;
+        Ok(Vec::clone(&found))
+    }
+
+    async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error> {
+        if slug.contains('\0') {
+            return Err(no_group());
+        }
+        let find = || async { groups::find_by_slug(&self.database.read().await?, slug).await?.ok_or_else(no_group) };
+        let id = self.cached.slugs.get_or_load(slug.to_owned(), &[CATALOGUE], find).await?;
+        self.groups_by_ids(caller, &[*id]).await?.pop().ok_or_else(no_group)
+    }
+
+    async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
+        let list = || async {
+            let items = groups::variants(&self.database.read().await?, id).await?;
+            Ok(vec![Page { items, next_cursor: None, cursors: Vec::new() }])
+        };
+        let pages = self.cached.list(ListKey::Variants(id), list, |ids| self.find_many(ids)).await?;
+        let visibility = Visibility::of(caller);
+        Ok(pages.into_iter().flat_map(|page| page.items).filter(|variant| visibility.shows(variant)).collect())
+    }
+
+    async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error> {
+        check_may_list(caller, filter)?;
+        let filter = ProductFilter { sort: None, ..filter.clone() };
+        let search = Search::of_facets(&filter, self.config.currency)?;
+        let count = || async {
+            let db = self.database.read().await?;
+            attributes::facets(&db, &resolved(&db, search).await?).await
+        };
+        let tags = crate::cached::filter_tags(&filter);
+        let found = self.cached.attributes.get_or_load(FacetsKey::Filter(filter), &tags, count).await?;
+        Ok(AttributeFacets::clone(&found))
+    }
+
+    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {
+        caller.admin()?;
+        check_count(ids.len(), MAX_LISTS)?;
+        groups::past_prices(&self.database.read().await?, ids).await
+    }
+
+    async fn update_group(
+        &self,
+        caller: &Caller,
+        id: ProductGroupId,
+        change: UpdateGroup,
+    ) -> Result<ProductGroup, Error> {
+        let editor = Editor::new(self, caller)?;
+        validate(&change)?;
+        let input = (id, &change);
+        let operation = Operation::new(SERVICE, "PATCH /product-groups/{id}", StatusCode::OK, caller, None, &input)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(update(tx, editor, id, change))).await
+    }
+
+    async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error> {
+        let editor = Editor::new(self, caller)?;
+        validate(&change)?;
+        let operation = Operation::new(SERVICE, "PATCH /product-groups", StatusCode::OK, caller, None, &change)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(update_in_bulk(tx, editor, change))).await
+    }
+
+    async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error> {
+        let editor = Editor::new(self, caller)?;
+        let operation = Operation::new(SERVICE, "DELETE /product-groups/{id}", StatusCode::OK, caller, None, &id)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                groups::lock(tx, &[id]).await?.pop().ok_or_else(no_group)?;
+                let ids: Vec<ProductId> = groups::lock_variants(tx, &[id]).await?.iter().map(|one| one.id).collect();
+                Ok(AffectedVariants { count: editor.delete_variants(tx, id, &ids).await?.len() })
+            })
+        })
+        .await
+    }
+}
+
+async fn update(
+    tx: &Connection,
+    editor: Editor,
+    id: ProductGroupId,
+    change: UpdateGroup,
+) -> Result<ProductGroup, Error> {
+    use_categories(tx, "category_ids", change.category_ids.as_deref().unwrap_or_default()).await?;
+    let group = groups::lock(tx, &[id]).await?.pop().ok_or_else(no_group)?;
+    let before = groups::lock_variants(tx, &[id]).await?;
+    let (changed, after) = variants::changed_group(&group, &before, change)?;
+    let old_gallery = before.first().map(|first| group.gallery(first)).unwrap_or_default();
+    replace_images(tx, old_gallery, &changed.images).await?;
+    // Exports carry the versions of variants only, so these must also reflect a new slug or formatting.
+    let changes_page = (&changed.slug, &changed.description_html) != (&group.slug, &group.description_html);
+    let edited = if changes_page { after } else { differing(&before, after) };
+    if changed != group || !edited.is_empty() {
+        groups::update(tx, &[changed]).await?;
+        editor.write(tx, &edited).await?;
+    }
+    groups::summaries(tx, &[id], Visibility::All).await?.pop().ok_or_else(no_group)
+}
+
+async fn update_in_bulk(tx: &Connection, editor: Editor, change: BulkUpdate) -> Result<AffectedVariants, Error> {
+    let repricing = Repricing::of(&change)?;
+    use_categories(tx, "add_category_id", change.add_category_id.as_slice()).await?;
+    let ids = distinct(change.group_ids.iter().copied());
+    let mut locked = groups::lock(tx, &ids).await?;
+    if locked.len() < ids.len() {
+        return Err(no_group());
+    }
+    let count = groups::count_variants(tx, &ids).await?;
+    if count > MAX_BULK_VARIANTS {
+        let message = format!("these products have {count} variants; edit at most {MAX_BULK_VARIANTS} at once");
+        return Err(Error::invalid("group_ids", "too_many", message));
+    }
+    let before = groups::lock_variants(tx, &ids).await?;
+    let after = before.iter().map(|variant| variants::changed_in_bulk(variant, &change, repricing));
+    let edited = differing(&before, after.collect::<Result<_, _>>()?);
+    locked.retain(|group| edited.iter().any(|variant| variant.group_id == group.id));
+    groups::update(tx, &locked).await?;
+    editor.write(tx, &edited).await?;
+    Ok(AffectedVariants { count: edited.len() })
+}
+
+fn differing(before: &[Product], after: Vec<Product>) -> Vec<Product> {
+    after.into_iter().zip(before).filter(|(after, before)| after != *before).map(|(after, _)| after).collect()
+}

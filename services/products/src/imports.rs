@@ -1,0 +1,47 @@
+//! Product imports and the export (ADR 32).
+//!
+//! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
+//! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
+//! pure planner; only the second locks and writes.
+
+mod api;
+mod batch;
+mod handlers;
+mod model;
+mod reader;
+mod repository;
+mod worker;
+
+use std::sync::Arc;
+
+use cache::Backend;
+use database::Database;
+use events::Currency;
+use tokio::sync::Notify;
+
+pub use api::router;
+pub use repository::statements;
+pub use worker::work;
+
+use crate::Products;
+
+/// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
+pub struct Imports {
+    database: Database,
+    cache: Backend,
+    currency: Currency,
+    /// Wakes this process's worker. Other processes find the job by polling.
+    queued: Notify,
+}
+
+impl Imports {
+    /// An importer that shares the service's database and cache.
+    pub fn new(products: &Products) -> Arc<Imports> {
+        Arc::new(Imports {
+            database: products.database.clone(),
+            cache: products.cached.backend.clone(),
+            currency: products.config.currency,
+            queued: Notify::new(),
+        })
+    }
+}

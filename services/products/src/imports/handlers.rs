@@ -1,0 +1,168 @@
+//! Handlers of imports and the export, used by HTTP and in-process clients alike.
+
+use async_trait::async_trait;
+use axum::body::Bytes;
+use axum::http::StatusCode;
+use catalogue_files::Writer;
+use database::Connection;
+use events::ProductGroupId;
+use products_client::imports::{
+    CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi,
+    LineKind,
+};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Page, PageQuery, pagination, validate};
+use sha2::{Digest, Sha256};
+use uuid::Uuid;
+
+use super::Imports;
+use super::model::categories::Tree;
+use super::model::export;
+use super::model::job::{self, Command, no_import};
+use super::repository::{files, jobs, lines, shop};
+use crate::SERVICE;
+
+/// A part of the export ends with the product that reaches this many variants.
+const EXPORT_VARIANTS: i64 = 500;
+
+#[async_trait]
+impl ImportsApi for Imports {
+    async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error> {
+        let actor = admin_actor(caller)?;
+        validate(&new)?;
+        let size_bytes = job::checked_size(new.size_bytes)?;
+        let operation = Operation::new(SERVICE, "POST /imports", StatusCode::CREATED, caller, None, &new)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { jobs::insert(tx, &new.file_name, size_bytes, &actor).await })
+        })
+        .await
+    }
+
+    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
+        caller.admin()?;
+        let (action, input) = ("PUT /imports/{id}/chunks/{number}", (id, number, hex::encode(Sha256::digest(&bytes))));
+        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let import = lock_for(tx, id, Command::Upload).await?;
+                job::check_chunk(import.size_bytes, number, bytes.len())?;
+                files::store(tx, id, number, &bytes).await
+            })
+        })
+        .await
+    }
+
+    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error> {
+        caller.admin()?;
+        validate(&options)?;
+        let input = (id, &options);
+        let operation =
+            Operation::new(SERVICE, "POST /imports/{id}/preview", StatusCode::ACCEPTED, caller, None, &input)?;
+        let queue = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let import = lock_for(tx, id, Command::Preview).await?;
+                if files::count(tx, id).await? < job::chunk_count(import.size_bytes) {
+                    return Err(Error::conflict("upload_incomplete", "the file has not been uploaded completely"));
+                }
+                jobs::queue_preview(tx, id, &options).await
+            })
+        });
+        queue.await.inspect(|_| self.queued.notify_one())
+    }
+
+    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        let actor = admin_actor(caller)?;
+        let operation = Operation::new(SERVICE, "POST /imports/{id}/start", StatusCode::ACCEPTED, caller, None, &id)?;
+        let queue = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                lock_for(tx, id, Command::Start).await?;
+                jobs::queue_import(tx, id, &actor).await
+            })
+        });
+        queue.await.inspect(|_| self.queued.notify_one())
+    }
+
+    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        caller.admin()?;
+        let operation = Operation::new(SERVICE, "POST /imports/{id}/cancel", StatusCode::OK, caller, None, &id)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                lock_for(tx, id, Command::Cancel).await?;
+                files::delete(tx, id).await?;
+                let import = jobs::cancel(tx, id).await?;
+                if import.summary.is_none() {
+                    lines::delete(tx, id).await?;
+                }
+                Ok(import)
+            })
+        })
+        .await
+    }
+
+    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        caller.admin()?;
+        jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)
+    }
+
+    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
+        caller.admin()?;
+        jobs::list(&self.database.read().await?, page).await
+    }
+
+    async fn import_lines(
+        &self,
+        caller: &Caller,
+        id: ImportId,
+        kind: LineKind,
+        page: &PageQuery,
+    ) -> Result<Page<ImportLine>, Error> {
+        caller.admin()?;
+        let db = self.database.read().await?;
+        jobs::find(&db, id).await?.ok_or_else(no_import)?;
+        lines::list(&db, id, kind, page).await
+    }
+
+    async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
+        caller.admin()?;
+        let after: Option<ProductGroupId> = query.cursor.as_deref().map(pagination::decode).transpose()?;
+        let db = self.database.read().await?;
+        let next = shop::next_groups(&db, after.unwrap_or(ProductGroupId(Uuid::nil())), EXPORT_VARIANTS + 1).await?;
+        let group_ids = export::part(&next, EXPORT_VARIANTS);
+        let products = shop::products(&db, &group_ids, &shop::variant_ids(&db, &group_ids).await?).await?;
+        let mut categories = Tree::default();
+        shop::add_categories(&db, &products, &mut categories).await?;
+        drop(db);
+
+        let separator = export::decimal_separator(query.decimal_separator.unwrap_or(DecimalSeparator::Point));
+        let mut writer = Writer::new(Vec::new(), separator).map_err(Error::internal)?;
+        if after.is_some() {
+            writer.get_mut().clear();
+        }
+        for product in products.values().filter_map(|shop| export::product(shop, &categories)) {
+            writer.write(&product).map_err(Error::internal)?;
+        }
+        let variants: usize = products.values().map(|shop| shop.variants.len()).sum();
+        Ok(ExportPart {
+            csv: String::from_utf8(writer.into_inner()).map_err(Error::internal)?,
+            variants: u32::try_from(variants).map_err(Error::internal)?,
+            next_cursor: group_ids
+                .last()
+                .filter(|_| group_ids.len() < next.len())
+                .map(pagination::encode)
+                .transpose()?,
+        })
+    }
+}
+
+/// Locks an import whose status allows the command.
+async fn lock_for(tx: &Connection, id: ImportId, command: Command) -> Result<Import, Error> {
+    let import = jobs::lock(tx, id).await?.ok_or_else(no_import)?;
+    job::check(import.status, command)?;
+    Ok(import)
+}
+
+/// An admin as the inventory history names them: a user id, or `shell:` and a login.
+fn admin_actor(caller: &Caller) -> Result<String, Error> {
+    caller.admin()?;
+    Ok(caller.actor()?.trim_start_matches("user:").to_owned())
+}

@@ -1,0 +1,152 @@
+//! The planner: turns a batch of a file and a snapshot of the shop into writes and report entries.
+
+use std::collections::HashSet;
+
+use catalogue_files::{self as file, Catalogue, Format};
+use events::{Currency, ProductId};
+use products_client::Product;
+use products_client::imports::ImportOptions;
+
+use super::categories::Node;
+use super::matching::{self, Claims, Target};
+use super::report::Report;
+use super::snapshot::{LastImport, Snapshot};
+use super::stock::StockMode;
+use crate::model::variants::Group;
+
+mod product;
+mod row;
+
+use product::PlannedProduct;
+use row::PlannedRow;
+
+/// Settings that apply to a whole file.
+#[derive(Debug)]
+pub struct Rules {
+    pub format: Format,
+    /// The currency that the merchant chose.
+    pub currency: Option<Currency>,
+    pub stock: StockMode,
+    /// All handles of the file.
+    pub handles: HashSet<String>,
+}
+
+impl Rules {
+    /// The rules for a file.
+    pub fn new(catalogue: &Catalogue, options: &ImportOptions) -> Rules {
+        Rules {
+            format: catalogue.format,
+            currency: options.currency,
+            stock: if options.reset_stock { StockMode::Reset } else { StockMode::of(catalogue.format) },
+            handles: catalogue.products.iter().filter_map(|product| product.handle.clone()).collect(),
+        }
+    }
+}
+
+/// The state that the planner carries from batch to batch.
+#[derive(Debug, Default)]
+pub struct Carried {
+    claims: Claims,
+    /// Paths in lower case. A preview creates no categories, so each batch finds the same ones missing.
+    reported_categories: HashSet<Vec<String>>,
+}
+
+impl Carried {
+    /// For the import pass, where the snapshot shows whether an earlier batch committed its categories.
+    pub fn forget_categories(&mut self) {
+        self.reported_categories.clear();
+    }
+}
+
+/// The writes of one batch.
+#[derive(Debug, Default)]
+pub struct Plan {
+    /// Parents first.
+    pub new_categories: Vec<Node>,
+    pub new_groups: Vec<Group>,
+    pub changed_groups: Vec<Group>,
+    pub new_variants: Vec<Product>,
+    pub changed_variants: Vec<Product>,
+    /// Changed variants whose options change.
+    pub changed_options: Vec<ProductId>,
+    /// Changes to the stock of existing variants.
+    pub stock_changes: Vec<StockChange>,
+    pub last_imports: Vec<(ProductId, LastImport)>,
+}
+
+/// An entry of the inventory history.
+#[derive(Debug, Clone, Copy)]
+pub struct StockChange {
+    pub product_id: ProductId,
+    pub change: i32,
+    pub stock_after: i32,
+}
+
+/// Plans a batch, and adds every row of it to the report.
+pub fn plan(
+    products: &[file::Product],
+    mut snapshot: Snapshot,
+    rules: &Rules,
+    carried: &mut Carried,
+    report: &mut Report,
+) -> Plan {
+    let mut plan = Plan::default();
+    for product in products {
+        let target = matching::target(product, &snapshot, rules, &mut carried.claims);
+        let planned = target.and_then(|target| {
+            let planned = product::plan(product, target, &snapshot, rules)?;
+            Ok((matches!(target, Target::New), planned))
+        });
+        match planned {
+            Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
+            Ok((is_new, PlannedProduct { group, new_categories, rows, siblings })) => {
+                for node in new_categories {
+                    snapshot.categories.insert(node.clone());
+                    let path = snapshot.categories.path(node.id);
+                    if carried.reported_categories.insert(path.iter().map(|name| name.to_lowercase()).collect()) {
+                        report.category(path.join(" > "));
+                    }
+                    plan.new_categories.push(node);
+                }
+                match group {
+                    Some(group) if is_new => {
+                        snapshot.taken_slugs.insert(group.slug.clone());
+                        report.summary.created_products += 1;
+                        plan.new_groups.push(group);
+                    }
+                    group => plan.changed_groups.extend(group),
+                }
+                plan.changed_variants.extend(siblings);
+                for (row, planned) in product.variants.iter().zip(rows) {
+                    match planned {
+                        Ok(planned) => plan.add_row(row, planned, report),
+                        Err(reason) => report.refused(row, reason),
+                    }
+                }
+            }
+        }
+    }
+    plan
+}
+
+impl Plan {
+    fn add_row(&mut self, row: &file::Variant, planned: PlannedRow, report: &mut Report) {
+        let PlannedRow { variant, update, last_import, notices } = planned;
+        notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
+        self.last_imports.extend(last_import.map(|last| (variant.id, last)));
+        let Some(update) = update else {
+            report.created(row.line, &variant);
+            self.new_variants.push(variant);
+            return;
+        };
+        report.matched(row.line, &variant, update.changes.0);
+        let in_file = row.stock_counted.or(row.stock).map(u32::cast_signed);
+        report.summary.stock_kept += u32::from(in_file.is_some_and(|stock| stock != update.stock_after.max(0)));
+        if update.stock_after != update.stock_before {
+            let change = update.stock_after - update.stock_before;
+            self.stock_changes.push(StockChange { product_id: variant.id, change, stock_after: update.stock_after });
+        }
+        self.changed_options.extend(update.changes_options.then_some(variant.id));
+        self.changed_variants.extend(update.changes_variant.then_some(variant));
+    }
+}

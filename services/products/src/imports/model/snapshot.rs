@@ -1,0 +1,88 @@
+//! The part of the shop that a batch of a file concerns.
+
+use std::collections::{HashMap, HashSet};
+
+use events::{ProductGroupId, ProductId};
+use products_client::Product;
+
+use super::categories::Tree;
+use crate::model::variants::Group;
+
+/// The input of the planner, besides the file.
+#[derive(Debug, Default)]
+pub struct Snapshot {
+    /// Categories that the batch names or that its products are in, with their ancestors.
+    pub categories: Tree,
+    /// Products that the batch may change.
+    pub products: HashMap<ProductGroupId, ShopProduct>,
+    /// Products by the batch's handles.
+    pub slugs: HashMap<String, ProductGroupId>,
+    /// Variants by the batch's SKUs.
+    pub skus: HashMap<String, SkuOwner>,
+    /// An existing SKU for each [`similarity_key`] of the batch.
+    pub similar_skus: HashMap<String, String>,
+    /// Variants by the batch's ids. An id of another shop is absent.
+    pub ids: HashMap<ProductId, KnownId>,
+    /// The last import of each variant in `products`.
+    pub last_imports: HashMap<ProductId, LastImport>,
+    /// The slug of each name that has no handle.
+    pub derived_slugs: HashMap<String, String>,
+    /// Derived slugs that are in use.
+    pub taken_slugs: HashSet<String>,
+    /// Paths of uploaded images that the batch names and this shop lacks.
+    pub missing_uploads: HashSet<String>,
+}
+
+/// A product of the shop.
+#[derive(Debug, Clone)]
+pub struct ShopProduct {
+    pub group: Group,
+    /// All its variants in creation order, or only those that [single rows](super::matching::is_single_row) name.
+    pub variants: Vec<Product>,
+}
+
+impl ShopProduct {
+    /// The name without option values.
+    pub fn title(&self) -> &str {
+        self.variants.first().map_or(&self.group.name, |first| self.group.title(first))
+    }
+
+    /// The images that its variants share.
+    pub fn gallery(&self) -> &[String] {
+        self.variants.first().map_or(&self.group.images, |first| self.group.gallery(first))
+    }
+
+    /// A variant's image, unless it only shows the gallery's first.
+    pub fn own_image<'a>(&self, variant: &'a Product) -> Option<&'a String> {
+        variant.image_url.as_ref().filter(|image| Some(*image) != self.gallery().first())
+    }
+}
+
+/// The variant that has a SKU.
+#[derive(Debug, Clone, Copy)]
+pub struct SkuOwner {
+    pub id: ProductId,
+    pub group_id: ProductGroupId,
+}
+
+/// A variant that an exported id belongs to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum KnownId {
+    /// It has this SKU.
+    Existing(String),
+    Deleted,
+}
+
+/// The values with which a variant was last imported.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct LastImport {
+    pub stock: Option<i32>,
+    pub handle: Option<String>,
+    /// Its id in the Prost shop that exported it.
+    pub source_id: Option<String>,
+}
+
+/// Equal for SKUs that differ only in case or leading zeros. The index `products_by_similar_sku` has the same key.
+pub fn similarity_key(sku: &str) -> String {
+    sku.trim_start_matches('0').to_ascii_lowercase()
+}

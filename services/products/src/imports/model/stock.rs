@@ -1,0 +1,114 @@
+//! The effect of a file on the stock of an existing variant.
+
+use catalogue_files::Format;
+
+/// The meaning of a file's stock column for existing variants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StockMode {
+    /// Prost's format: it is only the opening stock of new variants.
+    Keep,
+    /// Other formats: the difference to the last import is applied.
+    Difference,
+    /// It replaces the shop's stock.
+    Reset,
+}
+
+impl StockMode {
+    /// The mode of a format unless a reset is requested.
+    pub fn of(format: Format) -> StockMode {
+        if format == Format::Prost { StockMode::Keep } else { StockMode::Difference }
+    }
+}
+
+/// The stock figures of one existing variant.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Figures {
+    /// In the shop; negative if units are backordered.
+    pub current: i32,
+    /// In the file of the last import.
+    pub last: Option<i32>,
+    /// In this file.
+    pub file: Option<i32>,
+    /// This file's stock-take.
+    pub counted: Option<i32>,
+}
+
+/// The stock after the import, or why the row is refused.
+pub fn after_import(mode: StockMode, Figures { current, last, file, counted }: Figures) -> Result<i32, String> {
+    // An export shows backordered variants with stock 0.
+    let shown = current.max(0);
+    if let Some(counted) = counted {
+        return match file {
+            None => Err("stock_counted needs the stock that was exported, in the column stock.".to_owned()),
+            Some(_) if counted == shown => Ok(current),
+            Some(expected) if expected == shown => Ok(counted),
+            Some(expected) => Err(format!("The stock was {expected} at the export and is {shown} now. Count again.")),
+        };
+    }
+    Ok(match (mode, file, last) {
+        (StockMode::Reset, Some(file), _) => file,
+        (StockMode::Difference, Some(file), Some(last)) if file != last && file != current => {
+            // The cap keeps a delivery that was also entered by hand from counting twice.
+            current.saturating_add(file - last).min(file).max(current.min(0))
+        }
+        (StockMode::Keep | StockMode::Difference | StockMode::Reset, _, _) => current,
+    })
+}
+
+/// The figure to record as the last import. A reduction that stopped at zero stays pending, so that the units which it
+/// could not remove do not return with a later file.
+pub fn recorded(mode: StockMode, Figures { current, last, file, .. }: Figures, after: i32) -> Option<i32> {
+    match (mode, file, last) {
+        (StockMode::Keep, ..) | (_, None, _) => last,
+        (StockMode::Difference, Some(file), Some(last)) if file != current => {
+            let unapplied = after.saturating_sub(current.saturating_add(file - last));
+            Some(file.saturating_add(unapplied.max(0)))
+        }
+        (StockMode::Difference | StockMode::Reset, Some(file), _) => Some(file),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sold_units_stay_sold() {
+        for (last, current, file, expected) in [
+            (Some(10), 7, 10, 7),
+            (Some(10), 7, 20, 17),
+            (Some(10), 7, 7, 7),
+            (Some(10), 7, 1, 0),
+            (Some(10), 50, 45, 45),
+            (Some(10), 50, 10, 50),
+            (Some(2), -3, 4, -1),
+            (Some(2), -3, 0, -3),
+            (None, 9, 3, 9),
+        ] {
+            let figures = Figures { current, last, file: Some(file), counted: None };
+            assert_eq!(after_import(StockMode::Difference, figures), Ok(expected), "{figures:?}");
+            assert_eq!(after_import(StockMode::Keep, figures), Ok(current));
+            assert_eq!(after_import(StockMode::Reset, figures), Ok(file));
+        }
+    }
+
+    #[test]
+    fn sold_units_do_not_return_after_a_reduction_below_them() {
+        let (mut current, mut last) = (7, Some(10));
+        for (file, expected) in [(1, 0), (1, 0), (10, 7), (20, 17), (15, 12)] {
+            let figures = Figures { current, last, file: Some(file), counted: None };
+            current = after_import(StockMode::Difference, figures).unwrap();
+            last = recorded(StockMode::Difference, figures, current);
+            assert_eq!(current, expected, "{figures:?}");
+        }
+    }
+
+    #[test]
+    fn a_stock_take_needs_the_stock_that_was_exported() {
+        let counted =
+            |current, file| after_import(StockMode::Keep, Figures { current, last: None, file, counted: Some(12) });
+        assert_eq!(counted(10, Some(10)), Ok(12));
+        assert_eq!(counted(12, Some(10)), Ok(12));
+        assert!(counted(9, Some(10)).is_err() && counted(10, None).is_err());
+    }
+}

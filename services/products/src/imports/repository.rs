@@ -1,0 +1,14 @@
+//! SQL of imports and the export.
+
+pub mod files;
+pub mod jobs;
+pub mod leases;
+pub mod lines;
+pub mod shop;
+pub mod snapshot;
+pub mod writes;
+
+/// Every statement, by name, for the tests that prepare and plan them.
+pub fn statements() -> Vec<(&'static str, &'static str)> {
+    [files::ALL, jobs::ALL, leases::ALL, lines::ALL, shop::ALL, snapshot::ALL, writes::ALL].concat()
+}

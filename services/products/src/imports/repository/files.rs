@@ -1,0 +1,42 @@
+//! Uploaded files, stored in chunks.
+
+use database::Connection;
+use products_client::imports::ImportId;
+use service::Error;
+
+database::statements! {
+    STORE_CHUNK = "INSERT INTO import_chunks (import_id, number, bytes) VALUES ($1, $2, $3)
+        ON CONFLICT (import_id, number) DO UPDATE SET bytes = excluded.bytes";
+    COUNT_CHUNKS = "SELECT count(*) FROM import_chunks WHERE import_id = $1";
+    READ_CHUNK = "SELECT bytes FROM import_chunks WHERE import_id = $1 AND number = $2";
+    DELETE_CHUNKS = "DELETE FROM import_chunks WHERE import_id = $1";
+}
+
+/// Stores or replaces a chunk.
+pub async fn store(tx: &Connection, id: ImportId, number: u32, bytes: &[u8]) -> Result<(), Error> {
+    tx.execute(STORE_CHUNK, &[&id.0, &number.cast_signed(), &bytes]).await?;
+    Ok(())
+}
+
+/// The number of stored chunks.
+pub async fn count(db: &Connection, id: ImportId) -> Result<usize, Error> {
+    usize::try_from(db.query_one(COUNT_CHUNKS, &[&id.0]).await?.get::<_, i64>(0)).map_err(Error::internal)
+}
+
+/// The whole file; `None` if it has been deleted. It is read chunk by chunk, so that it is in memory only once.
+pub async fn read(db: &Connection, id: ImportId, size_bytes: u32) -> Result<Option<Vec<u8>>, Error> {
+    let mut file = Vec::with_capacity(size_bytes as usize);
+    let mut number = 0_i32;
+    while file.len() < size_bytes as usize {
+        let Some(row) = db.query_opt(READ_CHUNK, &[&id.0, &number]).await? else { return Ok(None) };
+        file.extend_from_slice(row.get("bytes"));
+        number += 1;
+    }
+    Ok(Some(file))
+}
+
+/// Deletes the file.
+pub async fn delete(tx: &Connection, id: ImportId) -> Result<(), Error> {
+    tx.execute(DELETE_CHUNKS, &[&id.0]).await?;
+    Ok(())
+}

@@ -1,0 +1,53 @@
+//! The entries of a preview or report.
+
+use database::{Command, Connection};
+use products_client::imports::{ImportId, ImportLine, LineKind};
+use service::{Error, Page, PageQuery};
+use tokio_postgres::types::Json;
+
+database::statements! {
+    INSERT_LINES = "INSERT INTO import_lines (import_id, kind, line, details)
+        SELECT $1::uuid, * FROM unnest($2::text[], $3::int[], $4::jsonb[])";
+    LIST_LINES = "SELECT line, number, details FROM import_lines
+        WHERE import_id = $1 AND kind = $2 AND (line, number) > ($3, $4)
+        ORDER BY line, number LIMIT $5";
+    DELETE_LINES = "DELETE FROM import_lines WHERE import_id = $1";
+}
+
+/// Adds entries.
+pub async fn insert(tx: &Connection, id: ImportId, lines: &[(LineKind, ImportLine)]) -> Result<(), Error> {
+    if lines.is_empty() {
+        return Ok(());
+    }
+    let command = Command::new(INSERT_LINES)
+        .with(id.0)
+        .column(lines, |(kind, _)| name(*kind))
+        .column(lines, |(_, line)| line.line.cast_signed())
+        .column(lines, |(_, line)| Json(line));
+    tx.run(&command).await?;
+    Ok(())
+}
+
+/// A page of one section, in file order.
+pub async fn list(db: &Connection, id: ImportId, kind: LineKind, query: &PageQuery) -> Result<Page<ImportLine>, Error> {
+    let (line, number): (i32, i64) = query.after()?.unwrap_or_default();
+    let rows = db.query(LIST_LINES, &[&id.0, &name(kind), &line, &number, &query.rows()?]).await?;
+    let page = Page::new(query, rows, |row| (row.get::<_, i32>("line"), row.get::<_, i64>("number")))?;
+    Ok(page.map(|row| row.get::<_, Json<ImportLine>>("details").0))
+}
+
+/// Deletes all entries of an import.
+pub async fn delete(tx: &Connection, id: ImportId) -> Result<(), Error> {
+    tx.execute(DELETE_LINES, &[&id.0]).await?;
+    Ok(())
+}
+
+fn name(kind: LineKind) -> &'static str {
+    match kind {
+        LineKind::Created => "created",
+        LineKind::Changed => "changed",
+        LineKind::Skipped => "skipped",
+        LineKind::Refused => "refused",
+        LineKind::Notice => "notice",
+    }
+}

@@ -1,0 +1,165 @@
+//! Loads the [`Snapshot`] of a batch. Every lookup uses an index, so an import takes linear time.
+
+use std::collections::{BTreeSet, HashSet};
+
+use catalogue_files as file;
+use database::Connection;
+use events::{ProductGroupId, ProductId};
+use products_client::UPLOADS;
+use service::Error;
+
+use super::shop;
+use crate::imports::model::matching::is_single_row;
+use crate::imports::model::snapshot::{KnownId, LastImport, SkuOwner, Snapshot, similarity_key};
+use crate::repository::{categories, groups};
+
+macro_rules! categories_by_name {
+    () => {
+        "SELECT id, parent_id, name FROM categories
+         WHERE (fold_text(name) COLLATE \"C\") = ANY (ARRAY(SELECT fold_text(wanted) FROM unnest($1::text[]) AS wanted))
+           AND deleted_at IS NULL"
+    };
+}
+
+database::statements! {
+    CATEGORIES_BY_NAME = categories_by_name!();
+    HOLD_CATEGORIES_BY_NAME = concat!(categories_by_name!(), " ORDER BY id FOR SHARE");
+    GROUPS_BY_SLUG = "SELECT id, slug FROM product_groups WHERE slug = ANY($1) AND deleted_at IS NULL";
+    SIMILAR_SKUS = "SELECT id, group_id, sku, deleted_at IS NULL AS is_living FROM products
+        WHERE ltrim(lower(sku COLLATE \"C\"), '0') = ANY($1)";
+    KNOWN_IDS = "SELECT id, sku, deleted_at IS NOT NULL AS is_deleted FROM products WHERE id = ANY($1)";
+    LOCK_IMPORTED = "SELECT id FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
+    LAST_IMPORTS = "SELECT product_id, stock, handle, source_id FROM imported_variants WHERE product_id = ANY($1)";
+    DERIVE_SLUGS = "SELECT name, slug_of(name) AS slug FROM unnest($1::text[]) AS name";
+    STORED_UPLOADS = "SELECT file FROM pictures WHERE file = ANY($1)";
+}
+
+/// One of the two passes over a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Pass {
+    /// Takes no locks on the catalogue.
+    Preview,
+    /// Locks in the service's order: category tree, categories, groups, variants.
+    Import,
+}
+
+/// Reads the part of the shop that these products concern.
+pub async fn load(tx: &Connection, products: &[file::Product], pass: Pass) -> Result<Snapshot, Error> {
+    let mut snapshot = Snapshot::default();
+    load_categories(tx, products, pass, &mut snapshot).await?;
+    load_keys(tx, products, &mut snapshot).await?;
+    load_products(tx, products, pass, &mut snapshot).await?;
+    load_derived_slugs(tx, products, &mut snapshot).await?;
+    load_missing_uploads(tx, products, &mut snapshot).await?;
+    Ok(snapshot)
+}
+
+async fn load_categories(
+    tx: &Connection,
+    products: &[file::Product],
+    pass: Pass,
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
+    let names: BTreeSet<&String> =
+        products.iter().flat_map(|product| &product.categories).flatten().flatten().collect();
+    if names.is_empty() {
+        return Ok(());
+    }
+    let sql = match pass {
+        Pass::Preview => CATEGORIES_BY_NAME,
+        Pass::Import => {
+            categories::lock_tree(tx).await?;
+            HOLD_CATEGORIES_BY_NAME
+        }
+    };
+    tx.query(sql, &[&Vec::from_iter(names)]).await?.iter().for_each(|row| snapshot.categories.insert(shop::node(row)));
+    Ok(())
+}
+
+/// Looks up the handles, SKUs and ids.
+async fn load_keys(tx: &Connection, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
+    let rows = || products.iter().flat_map(|product| &product.variants);
+    let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
+    let keys: Vec<String> = rows().map(|row| similarity_key(&row.sku)).collect();
+    let ids: Vec<ProductId> = rows().filter_map(|row| row.id.as_ref()?.parse().ok()).collect();
+    for row in tx.query(GROUPS_BY_SLUG, &[&handles]).await? {
+        snapshot.slugs.insert(row.get("slug"), row.get("id"));
+    }
+    for row in tx.query(SIMILAR_SKUS, &[&keys]).await?.iter().filter(|row| row.get("is_living")) {
+        let sku: String = row.get("sku");
+        snapshot.similar_skus.insert(similarity_key(&sku), sku.clone());
+        snapshot.skus.insert(sku, SkuOwner { id: row.get("id"), group_id: row.get("group_id") });
+    }
+    for row in tx.query(KNOWN_IDS, &[&ids]).await? {
+        let known = if row.get("is_deleted") { KnownId::Deleted } else { KnownId::Existing(row.get("sku")) };
+        snapshot.ids.insert(row.get("id"), known);
+    }
+    Ok(())
+}
+
+async fn load_products(
+    tx: &Connection,
+    products: &[file::Product],
+    pass: Pass,
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
+    let mut whole: BTreeSet<ProductGroupId> = snapshot.slugs.values().copied().collect();
+    let mut single = Vec::new();
+    for product in products {
+        let owners = product.variants.iter().filter_map(|row| snapshot.skus.get(&row.sku).copied());
+        // A price list may name one variant each of many large products, so their siblings are not read.
+        if is_single_row(product) { single.extend(owners) } else { whole.extend(owners.map(|owner| owner.group_id)) }
+    }
+    let group_ids: BTreeSet<_> = single.iter().map(|owner| owner.group_id).chain(whole.iter().copied()).collect();
+    if group_ids.is_empty() {
+        return Ok(());
+    }
+    let group_ids = Vec::from_iter(group_ids);
+    if pass == Pass::Import {
+        groups::lock(tx, &group_ids).await?;
+    }
+    let mut variant_ids = shop::variant_ids(tx, &Vec::from_iter(whole)).await?;
+    variant_ids.extend(single.iter().map(|owner| owner.id));
+    if pass == Pass::Import {
+        tx.execute(LOCK_IMPORTED, &[&variant_ids]).await?;
+    }
+    let found = shop::products(tx, &group_ids, &variant_ids).await?;
+    shop::add_categories(tx, &found, &mut snapshot.categories).await?;
+    snapshot.products.extend(found);
+    for row in tx.query(LAST_IMPORTS, &[&variant_ids]).await? {
+        let last = LastImport { stock: row.get("stock"), handle: row.get("handle"), source_id: row.get("source_id") };
+        snapshot.last_imports.insert(row.get("product_id"), last);
+    }
+    Ok(())
+}
+
+async fn load_derived_slugs(tx: &Connection, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
+    let without_handle = products.iter().filter(|product| product.handle.is_none());
+    let names: Vec<&String> = without_handle.flat_map(|product| &product.name).collect();
+    if names.is_empty() {
+        return Ok(());
+    }
+    let derived = tx.query(DERIVE_SLUGS, &[&names]).await?;
+    snapshot.derived_slugs = derived.iter().map(|row| (row.get("name"), row.get("slug"))).collect();
+    let slugs: Vec<&String> = snapshot.derived_slugs.values().collect();
+    snapshot.taken_slugs = tx.query(GROUPS_BY_SLUG, &[&slugs]).await?.iter().map(|row| row.get("slug")).collect();
+    Ok(())
+}
+
+async fn load_missing_uploads(
+    tx: &Connection,
+    products: &[file::Product],
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
+    let galleries = products.iter().flat_map(|product| &product.images).flatten();
+    let own = products.iter().flat_map(|product| &product.variants).filter_map(|row| row.image.value());
+    let files: Vec<&str> = galleries.chain(own).filter_map(|image| image.strip_prefix(UPLOADS)).collect();
+    if files.is_empty() {
+        return Ok(());
+    }
+    let stored: HashSet<String> =
+        tx.query(STORED_UPLOADS, &[&files]).await?.iter().map(|row| row.get("file")).collect();
+    let missing = files.into_iter().filter(|file| !stored.contains(*file));
+    snapshot.missing_uploads = missing.map(|file| format!("{UPLOADS}{file}")).collect();
+    Ok(())
+}
