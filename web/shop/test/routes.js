@@ -18,6 +18,7 @@ export const routes = [
       await page.waitForLoadState('networkidle')
     },
   },
+  { name: 'product-variants', path: '/products/sunday-roast', prepare: (page) => page.getByRole('radio', { name: '1 kg' }).click() },
   {
     name: 'search-suggestions',
     path: '/',

@@ -25,7 +25,10 @@ for (const question of firstQuestions(location)) {
 // The first one takes the browser longest: a phone 50 ms, which it has now, and not when it shows prices.
 numberFormat(regionOf(preferredLocale()))
 
-/** Into the browser's cache, where the page finds it; not ahead of the application. */
+/**
+ * Into the browser's cache, where the page finds it; not ahead of the application. The content security policy allows
+ * `fetch` only for the shop's own images.
+ */
 function fetchPicture(address: string) {
-  fetch(address, { priority: 'low' }).catch(ignore)
+  if (address.startsWith('/')) fetch(address, { priority: 'low' }).catch(ignore)
 }

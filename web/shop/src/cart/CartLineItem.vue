@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
+import { stockLevel } from '@/catalog/stockLevel'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import { warningsOf } from './lineWarnings'
 import type { CartLine } from './useCart'
@@ -18,19 +20,11 @@ const catalogLanguage = useCatalogLanguage()
 
 <template>
   <li class="grid grid-cols-[5rem_1fr] gap-x-4 py-5 sm:grid-cols-[6rem_1fr] sm:gap-x-6">
-    <div class="self-start overflow-hidden rounded-md bg-elevated">
-      <img
-        v-if="line.product?.imageUrl"
-        :src="line.product.imageUrl"
-        alt=""
-        width="800"
-        height="800"
-        loading="lazy"
-        class="aspect-square w-full object-cover"
-        :class="{ 'opacity-55 grayscale': !line.product.inStock }"
-      />
-      <div v-else class="aspect-square" />
-    </div>
+    <ProductImage
+      :src="line.product?.imageUrl"
+      class="w-full self-start rounded-md"
+      :class="{ 'opacity-55 grayscale': line.product && !line.product.inStock }"
+    />
 
     <div class="flex min-w-0 flex-col">
       <div class="flex items-baseline justify-between gap-4">
@@ -51,6 +45,9 @@ const catalogLanguage = useCatalogLanguage()
       </div>
       <p class="mt-0.5 text-sm text-muted">
         {{ $t('cart.each') }} <MoneyText :value="line.unitPrice" />
+      </p>
+      <p v-if="line.product && stockLevel(line.product, line.quantity) === 'backorder'" class="mt-0.5 text-sm text-muted">
+        {{ $t('catalog.stock.backorder') }}
       </p>
 
       <ul v-if="warnings.length > 0" class="mt-2 space-y-1 text-sm text-warning">

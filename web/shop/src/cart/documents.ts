@@ -24,7 +24,9 @@ export const CartFields = graphql(`
       product {
         id
         imageUrl
+        draft
         stockQuantity
+        stockPolicy
         inStock
         price {
           amount

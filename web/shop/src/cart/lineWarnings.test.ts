@@ -4,7 +4,10 @@ import type { CartLine } from './useCart'
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 
-function line(quantity: number, product: { stockQuantity: number; price?: string } | null): CartLine {
+type Product = NonNullable<CartLine['product']>
+type Given = Partial<Pick<Product, 'draft' | 'stockPolicy'>> & { stockQuantity: number; price?: string }
+
+function line(quantity: number, product: Given | null): CartLine {
   return {
     id: 'line',
     name: 'Assam',
@@ -14,6 +17,8 @@ function line(quantity: number, product: { stockQuantity: number; price?: string
     product: product && {
       id: 'assam',
       imageUrl: null,
+      draft: product.draft ?? false,
+      stockPolicy: product.stockPolicy ?? 'TRACKED',
       stockQuantity: product.stockQuantity,
       inStock: product.stockQuantity > 0,
       price: euros(product.price ?? '12.00'),
@@ -29,6 +34,14 @@ describe('a line of the cart', () => {
   it('warns when there is less than wanted, and when there is nothing left', () => {
     expect(warningsOf(line(3, { stockQuantity: 2 }))).toEqual([{ kind: 'short', available: 2 }])
     expect(warningsOf(line(1, { stockQuantity: 0 }))).toEqual([{ kind: 'soldOut' }])
+  })
+
+  it('has no limit if stock is untracked or can be backordered', () => {
+    for (const stockPolicy of ['UNTRACKED', 'BACKORDER'] as const) expect(warningsOf(line(3, { stockQuantity: 0, stockPolicy }))).toEqual([])
+  })
+
+  it('treats a draft as gone', () => {
+    expect(warningsOf(line(1, { stockQuantity: 9, draft: true }))).toEqual([{ kind: 'gone' }])
   })
 
   it('warns when the price is another, cheaper or dearer', () => {

@@ -10,11 +10,13 @@ export type LineWarning =
 
 export function warningsOf(line: CartLine): LineWarning[] {
   const { product, unitPrice, quantity } = line
-  if (!product) return [{ kind: 'gone' }]
+  // An admin receives drafts, but cannot buy them either.
+  if (!product || product.draft) return [{ kind: 'gone' }]
 
   const warnings: LineWarning[] = []
-  if (product.stockQuantity <= 0) warnings.push({ kind: 'soldOut' })
-  else if (product.stockQuantity < quantity) warnings.push({ kind: 'short', available: product.stockQuantity })
+  const available = product.stockPolicy === 'TRACKED' ? product.stockQuantity : Infinity
+  if (available <= 0) warnings.push({ kind: 'soldOut' })
+  else if (available < quantity) warnings.push({ kind: 'short', available })
 
   const { price } = product
   const isSamePrice = price.amount === unitPrice.amount && price.currencyCode === unitPrice.currencyCode

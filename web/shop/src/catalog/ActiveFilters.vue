@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
+import { facetsOf } from './facets'
 import type { ListState } from './listState'
 
 /** The filters that are on, each to be taken off with one press. The department is plain to see beside the list. */
@@ -19,8 +20,12 @@ const filters = computed(() => {
     { text: t('catalog.list.to', { price: price(max || '0') }), without: { max: '' }, isOn: max !== '' },
     { text: t('catalog.list.inStock'), without: { inStock: false }, isOn: inStock },
   ]
-  return all.filter((filter) => filter.isOn)
+  const values = facetsOf(props.state).flatMap(({ label, chosen, toggle }) =>
+    chosen.map((value) => ({ text: `${'option' in label ? label.option : t(label.message)}: ${value}`, without: toggle(value) })),
+  )
+  return [...all.filter((filter) => filter.isOn), ...values]
 })
+const clearAll = () => emit('change', { q: '', min: '', max: '', inStock: false, brands: [], tags: [], options: [] })
 </script>
 
 <template>
@@ -36,6 +41,11 @@ const filters = computed(() => {
         @click="emit('change', filter.without)"
       >
         {{ filter.text }}
+      </UButton>
+    </li>
+    <li v-if="filters.length > 1">
+      <UButton color="neutral" variant="link" size="sm" class="underline underline-offset-4" @click="clearAll">
+        {{ $t('catalog.list.clearAll') }}
       </UButton>
     </li>
   </ul>

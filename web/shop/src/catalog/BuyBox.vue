@@ -1,30 +1,37 @@
 <script setup lang="ts">
 import { useElementVisibility } from '@vueuse/core'
-import { computed, ref, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useCart } from '@/cart/useCart'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import NamedText from './NamedText.vue'
-import type { Product } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
+import type { Variant } from './useProduct'
 
 /** How many of it, and into the basket. On a phone the button stays within reach of the thumb. */
-const props = defineProps<{ product: Product }>()
+const props = defineProps<{ variant: Variant }>()
 
 const { addToCart, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
 const quantity = ref(1)
 /** How many the last press put into the basket, to be told. */
 const added = ref(0)
-const isAdding = computed(() => addingProduct.value === props.product.id)
+const isAdding = computed(() => addingProduct.value === props.variant.id)
+const isForSale = computed(() => props.variant.inStock && !props.variant.draft)
+
+watch(
+  () => props.variant.id,
+  () => (added.value = 0),
+)
 
 const place = useTemplateRef('place')
 const isInView = useElementVisibility(place, { initialValue: true })
 
 async function add() {
+  const { id } = props.variant
   added.value = 0
-  if (await addToCart(props.product.id, quantity.value)) added.value = quantity.value
+  if ((await addToCart(id, quantity.value)) && id === props.variant.id) added.value = quantity.value
 }
 </script>
 
@@ -37,30 +44,32 @@ async function add() {
         size="xl"
         class="grow justify-center"
         :loading="isAdding"
-        :disabled="!product.inStock"
+        :disabled="!isForSale"
         icon="i-lucide-shopping-basket"
       >
-        {{ product.inStock ? $t('catalog.product.add') : $t('catalog.product.soldOut') }}
+        {{ variant.inStock ? $t('catalog.product.add') : $t('catalog.product.soldOut') }}
       </UButton>
     </div>
 
     <p role="status" class="mt-3 min-h-6 text-toned [overflow-wrap:anywhere]">
       <template v-if="added > 0">
         <UIcon name="i-lucide-check" class="mr-1 inline-block size-4 align-[-0.125em] text-success" />
-        <NamedText message="catalog.product.added" :name="product.name" :values="{ n: added }" />
+        <NamedText message="catalog.product.added" :name="variant.name" :values="{ n: added }" />
       </template>
     </p>
     <ActionErrors :errors="addErrors" :fault="addFault" domain="cart" class="mt-3" />
 
     <div
-      v-if="!isInView && product.inStock"
+      v-if="!isInView && isForSale"
       class="fixed inset-x-0 bottom-0 z-20 flex items-center gap-4 border-t border-default bg-default px-5 py-3 md:hidden"
     >
       <p class="min-w-0 grow">
-        <span :lang="catalogLanguage" class="block truncate text-sm text-muted">{{ product.name }}</span>
-        <MoneyText :value="product.price" class="font-semibold text-highlighted" />
+        <span :lang="catalogLanguage" class="block truncate text-sm text-muted">
+          {{ variant.options.map(({ value }) => value).join(' / ') || variant.name }}
+        </span>
+        <MoneyText :value="variant.price" class="font-semibold text-highlighted" />
       </p>
-      <UButton type="submit" size="lg" :loading="isAdding">{{ $t('catalog.product.add') }}</UButton>
+      <UButton type="submit" size="lg" class="shrink-0" :loading="isAdding">{{ $t('catalog.product.add') }}</UButton>
     </div>
   </form>
 </template>

@@ -1,8 +1,14 @@
 <script setup lang="ts">
+import ProductImage from '@/ui/ProductImage.vue'
 import type { ProductSummary } from './useCatalog'
 
 /** The first screen: what we think, and three pictures that show it. */
-defineProps<{ products: readonly ProductSummary[]; waiting: boolean }>()
+defineProps<{
+  products: readonly ProductSummary[]
+  /** Upright bottles can be cut at the sides; other products are shown whole. */
+  cropped: boolean
+  waiting: boolean
+}>()
 
 /** Where each picture stands in the composition, and how it is cut. */
 const PLACES = [
@@ -24,20 +30,13 @@ const PLACES = [
       </div>
     </div>
     <div v-if="waiting || products.length > 0" class="grid grid-cols-6 grid-rows-2 gap-3 md:col-span-6 md:gap-4" aria-hidden="true">
-      <div
-        v-for="(place, index) in PLACES"
-        :key="place"
-        class="relative overflow-hidden rounded-md bg-elevated"
-        :class="place"
-      >
-        <img
-          v-if="products[index]?.imageUrl"
+      <div v-for="(place, index) in PLACES" :key="place" class="relative rounded-md bg-elevated" :class="place">
+        <ProductImage
+          v-if="products[index]"
           :src="products[index].imageUrl"
-          alt=""
-          width="800"
-          height="800"
-          :fetchpriority="index === 0 ? 'high' : 'auto'"
-          class="absolute size-full object-cover"
+          eager
+          class="absolute size-full rounded-md"
+          :class="{ 'object-cover!': cropped }"
         />
       </div>
     </div>

@@ -12,11 +12,11 @@ import { useHome } from './useCatalog'
 
 const { departments, evening, morning, fresh, error, fetching, retry } = useHome()
 
-const pictures = computed(() => heroProducts(evening.value, morning.value))
+const pictures = computed(() => heroProducts(evening.value, morning.value, fresh.value))
 </script>
 
 <template>
-  <HomeHero :products="pictures" :waiting="fetching" />
+  <HomeHero :products="pictures" :cropped="evening.length > 0" :waiting="fetching" />
 
   <div v-if="error" class="page py-16"><FaultNotice :fault="error" @retry="retry" /></div>
   <!-- As high as the screen: what stands below stays out of sight until there is something to stand above it. -->
@@ -50,7 +50,7 @@ const pictures = computed(() => heroProducts(evening.value, morning.value))
         />
       </LaterPart>
 
-      <LaterPart>
+      <LaterPart v-if="fresh.length > 0">
         <section class="page">
           <div class="border-t border-default pt-16 md:pt-20">
             <div class="mb-8 flex items-baseline justify-between gap-4">

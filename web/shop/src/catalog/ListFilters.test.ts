@@ -7,8 +7,8 @@ import { readListState } from './listState'
 import type { Facets } from './useCatalog'
 
 const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: texts } as never })
-const tea = { id: 'c1', name: 'Tea', description: null }
-const coffee = { id: 'c2', name: 'Coffee', description: null }
+const tea = { id: 'c1', name: 'Tea', description: null, parentId: null }
+const coffee = { id: 'c2', name: 'Coffee', description: null, parentId: null }
 
 function shown(isExact: boolean) {
   const facets: Facets = {
@@ -19,6 +19,9 @@ function shown(isExact: boolean) {
     currencyCode: 'CHF',
     minPrice: null,
     maxPrice: null,
+    brands: [],
+    tags: [],
+    options: [],
   }
   const page = mount(ListFilters, {
     props: { state: readListState({}), categories: [tea, coffee], awaiting: false, facets },
@@ -30,12 +33,12 @@ function shown(isExact: boolean) {
 
 it('says how much each choice would show', () => {
   expect(shown(true)).toEqual({
-    departments: ['All departments', 'Tea7', 'Coffee0'],
+    departments: ['All categories', 'Tea7', 'Coffee0'],
     stock: 'In stock only (5)',
     price: 'Price in CHF',
   })
 })
 
 it('shows no numbers where there is too much to be counted', () => {
-  expect(shown(false)).toMatchObject({ departments: ['All departments', 'Tea', 'Coffee'], stock: 'In stock only' })
+  expect(shown(false)).toMatchObject({ departments: ['All categories', 'Tea', 'Coffee'], stock: 'In stock only' })
 })

@@ -1,47 +1,56 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
-import MoneyText from '@/ui/MoneyText.vue'
-import StockBadge from './StockBadge.vue'
+import ProductImage from '@/ui/ProductImage.vue'
+import CardPrice from './CardPrice.vue'
+import { cardLink } from './productLink'
+import { stockLevel } from './stockLevel'
+import UnitPrice from './UnitPrice.vue'
 import type { ProductSummary } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import { useDepartmentText } from './useDepartmentText'
 
-/** A product on a shelf: its picture does the talking, and the whole card is one link. */
-defineProps<{ product: ProductSummary; eager?: boolean }>()
+/** A product with all its variants, in a list. The whole card is one link. */
+const props = defineProps<{ product: ProductSummary; eager?: boolean }>()
 const catalogLanguage = useCatalogLanguage()
 const { departmentText, departmentLang } = useDepartmentText()
+
+const isSoldOut = computed(() => !(props.product.group ?? props.product).inStock)
+/** The stock and the unit price of one variant say nothing about the others. */
+const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
 </script>
 
 <template>
   <article class="group relative">
-    <div class="overflow-hidden rounded-md bg-elevated">
-      <img
-        v-if="product.imageUrl"
+    <div class="overflow-hidden rounded-md">
+      <ProductImage
         :src="product.imageUrl"
-        alt=""
-        width="800"
-        height="800"
-        :loading="eager ? 'eager' : 'lazy'"
-        :fetchpriority="eager ? 'high' : 'auto'"
-        decoding="async"
-        class="aspect-square w-full object-cover transition-transform duration-500 ease-out group-hover:scale-[1.03]"
-        :class="{ 'opacity-55 grayscale': !product.inStock }"
+        :eager="eager"
+        class="w-full rounded-md transition-transform duration-500 ease-out group-hover:scale-[1.03]"
+        :class="{ 'opacity-55 grayscale': isSoldOut }"
       />
-      <p v-else class="grid aspect-square place-items-center p-4 text-sm text-muted">{{ $t('catalog.product.noPicture') }}</p>
     </div>
-    <div class="mt-3 gap-4 sm:flex sm:items-baseline sm:justify-between">
-      <h3 :lang="catalogLanguage" class="min-w-0 font-medium wrap-break-word hyphens-auto text-highlighted">
-        <RouterLink :to="`/products/${product.id}`" class="group-hover:underline after:absolute after:inset-0">
-          {{ product.name }}
-        </RouterLink>
-      </h3>
-      <MoneyText :value="product.price" class="text-toned" />
-    </div>
-    <div class="mt-0.5 flex flex-wrap items-baseline justify-between gap-x-4">
-      <p :lang="departmentLang(product.category?.name)" class="text-sm text-muted">
-        {{ departmentText(product.category?.name) }}
-      </p>
-      <StockBadge :quantity="product.stockQuantity" />
-    </div>
+    <h3 :lang="catalogLanguage" class="mt-3 font-medium text-wrap wrap-break-word hyphens-auto text-highlighted">
+      <RouterLink :to="cardLink(product)" class="line-clamp-3 group-hover:underline after:absolute after:inset-0">
+        {{ product.group?.name }}
+      </RouterLink>
+    </h3>
+    <p :lang="departmentLang(product.category?.name)" class="truncate text-sm text-muted">
+      {{ departmentText(product.category?.name) }}
+    </p>
+    <p class="mt-1 flex flex-wrap items-baseline gap-x-3 text-toned">
+      <CardPrice :product="product" />
+      <UnitPrice v-if="isSingle && product.unitPrice" :value="product.unitPrice" />
+      <span v-if="isSingle && stockLevel(product) === 'low'" class="text-sm text-warning">
+        {{ $t('catalog.stock.low', { n: product.stockQuantity }) }}
+      </span>
+    </p>
+    <p
+      v-if="isSoldOut || product.compareAtPrice"
+      class="pointer-events-none absolute top-2 left-2 rounded-full px-2.5 py-0.5 text-xs font-medium text-inverted"
+      :class="isSoldOut ? 'bg-inverted' : 'bg-error'"
+    >
+      {{ $t(isSoldOut ? 'catalog.stock.out' : 'catalog.price.badge') }}
+    </p>
   </article>
 </template>

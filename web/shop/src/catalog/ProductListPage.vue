@@ -5,9 +5,14 @@ import { RouterLink } from 'vue-router'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import PageTurns from '@/ui/PageTurns.vue'
+import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import ActiveFilters from './ActiveFilters.vue'
+import CategoryPath from './CategoryPath.vue'
+import { pathTo } from './categoryTree'
 import ListFilters from './ListFilters.vue'
+import { SORTS } from './listState'
+import type { Sort } from './listState'
 import { useNamedDepartments } from './namedDepartments'
 import ProductGrid from './ProductGrid.vue'
 import { FIRST_ROW } from './screen'
@@ -22,7 +27,8 @@ const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry 
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
-const category = computed(() => categories.value.find((candidate) => candidate.id === state.value.category))
+const path = computed(() => pathTo(categories.value, state.value.category))
+const category = computed(() => path.value.at(-1))
 /** A department's page, headed by the catalogue's own words. */
 const isDepartment = computed(() => category.value !== undefined && state.value.q === '')
 const title = computed(() => {
@@ -32,35 +38,42 @@ const title = computed(() => {
 /** Whoever searches for "coffee" may mean all of it. */
 const named = useNamedDepartments(categories, () => state.value.q)
 const isEmpty = computed(() => !fetching.value && products.value.length === 0)
+const sorts = computed(() =>
+  SORTS.filter((sort) => sort !== 'RELEVANCE' || state.value.q !== '').map((sort) => ({
+    value: sort,
+    text: t(`catalog.list.sorts.${sort}`),
+  })),
+)
 
 usePageTitle(() => title.value)
 </script>
 
 <template>
-  <div class="page pt-10 md:pt-14">
+  <div class="page" :class="state.category ? 'pt-2 md:pt-6' : 'pt-10 md:pt-14'">
+    <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
     <h1
       :lang="isDepartment ? departmentLang(category?.name) : undefined"
       class="text-title font-semibold text-highlighted [overflow-wrap:anywhere]"
     >
       {{ title }}
     </h1>
-    <p v-if="isDepartment" :lang="departmentLang(category?.description)" class="mt-3 max-w-[52ch] text-lg text-muted">
+    <p v-if="isDepartment && category?.description" :lang="departmentLang(category?.description)" class="mt-3 max-w-[52ch] text-lg text-muted">
       {{ departmentText(category?.description) }}
     </p>
     <p v-if="named.length > 0" class="mt-3 flex flex-wrap gap-x-4 text-lg text-muted">
       {{ $t('catalog.list.category') }}
       <RouterLink
-        v-for="{ id, name } in named"
+        v-for="{ id, name, label } in named"
         :key="id"
         :to="{ name: 'products', query: { category: id } }"
         :lang="departmentLang(name)"
         class="font-medium text-primary underline underline-offset-4"
       >
-        {{ departmentText(name) }}
+        {{ label }}
       </RouterLink>
     </p>
 
-    <div class="mt-10 grid grid-cols-1 gap-10 lg:grid-cols-[13rem_1fr] lg:gap-14">
+    <div class="mt-6 grid grid-cols-1 gap-6 lg:mt-10 lg:grid-cols-[14rem_minmax(0,1fr)] lg:gap-12">
       <ListFilters
         :state="state"
         :categories="categories"
@@ -72,12 +85,21 @@ usePageTitle(() => title.value)
       <div>
         <p class="sr-only" role="status">{{ fetching ? $t('catalog.list.loading') : '' }}</p>
         <!-- There from the start: what stands below may not jump when the number is known. -->
-        <div v-if="total || fetching" class="mb-6 flex min-h-8 flex-wrap items-center gap-x-3 gap-y-2">
-          <p v-if="total" class="mr-auto text-muted">
+        <div class="mb-5 flex items-center gap-3">
+          <p v-if="total" class="text-muted">
             {{ $t(isTotalExact ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(total) }, total) }}
           </p>
-          <ActiveFilters :state="state" :currency="facets?.currencyCode" @change="change" />
+          <SelectField
+            :model-value="state.sort"
+            :label="$t('catalog.list.sort')"
+            :options="sorts"
+            class="ml-auto shrink-0"
+            label-hidden
+            large
+            @update:model-value="change({ sort: $event as Sort })"
+          />
         </div>
+        <ActiveFilters :state="state" :currency="facets?.currencyCode" class="mb-6" @change="change" />
         <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
         <div v-else-if="isEmpty" class="py-10">
           <h2 class="text-heading font-semibold text-highlighted">{{ $t('catalog.list.empty.title') }}</h2>

@@ -5,73 +5,107 @@ import { RouterLink } from 'vue-router'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LaterPart from '@/ui/LaterPart.vue'
-import MoneyText from '@/ui/MoneyText.vue'
+import RichText from '@/ui/RichText.vue'
+import { useFormat } from '@/ui/useFormat'
 import { useStructuredData } from '@/ui/useStructuredData'
 import BuyBox from './BuyBox.vue'
+import CategoryPath from './CategoryPath.vue'
+import { pathTo } from './categoryTree'
+import OptionPicker from './OptionPicker.vue'
 import PictureGallery from './PictureGallery.vue'
 import ProductGrid from './ProductGrid.vue'
+import ProductTags from './ProductTags.vue'
+import SalePrice from './SalePrice.vue'
 import StockNote from './StockNote.vue'
 import { structuredProduct } from './structuredProduct'
-import { useProduct } from './useCatalog'
+import UnitPrice from './UnitPrice.vue'
+import { useCategories } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
-import { useDepartmentText } from './useDepartmentText'
+import { useProduct } from './useProduct'
 
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ slug: string }>()
 const { t } = useI18n()
-const { product, isGone, error, waiting, retry } = useProduct(() => props.id)
+const { product, variants, variant, details, choose, isGone, error, waiting, retry } = useProduct(() => props.slug)
+const { categories } = useCategories()
 const catalogLanguage = useCatalogLanguage()
-const { departmentText, departmentLang } = useDepartmentText()
+const { money } = useFormat()
 
-/** The text is written with blank lines between paragraphs. */
-const paragraphs = computed(() => product.value?.description?.split(/\n\s*\n/) ?? [])
+/** The gallery is square, and narrow enough to fit a low screen together with its thumbnails. */
+const COLUMNS = 'grid grid-cols-1 items-start gap-8 md:grid-cols-[min(56%,max(28rem,100dvh-13rem))_1fr] lg:gap-x-14'
+
+/** A name with more characters is set smaller. */
+const LONG_NAME = 32
+
+/** Plain text is written with blank lines between paragraphs. */
+const paragraphs = computed(() => details.value?.description?.split(/\n\s*\n/) ?? [])
 
 usePageTitle(() => product.value?.name ?? (isGone.value ? t('catalog.product.gone.title') : undefined))
-useStructuredData(() => product.value && structuredProduct(product.value, window.location.origin))
+useStructuredData(() => product.value && structuredProduct(product.value, details.value?.description, window.location.origin))
 </script>
 
 <template>
-  <div class="page pt-6 md:pt-10">
-    <template v-if="product">
-      <nav :aria-label="$t('catalog.product.path')" class="mb-5 text-sm text-muted">
-        <RouterLink :to="{ name: 'products' }" class="py-1 underline-offset-4 hover:underline">
-          {{ $t('catalog.list.title') }}
-        </RouterLink>
-        <template v-if="product.category">
-          <span aria-hidden="true" class="mx-2">/</span>
-          <RouterLink
-            :to="{ name: 'products', query: { category: product.category.id } }"
-            :lang="departmentLang(product.category.name)"
-            class="py-1 underline-offset-4 hover:underline"
-          >
-            {{ departmentText(product.category.name) }}
-          </RouterLink>
-        </template>
-      </nav>
+  <div class="page pt-5 md:pt-9">
+    <template v-if="product && variant">
+      <CategoryPath :path="pathTo(categories, variant.category?.id)" class="mb-4" />
 
-      <article class="grid gap-x-14 gap-y-8 md:grid-cols-12">
-        <PictureGallery :images="product.images" :name="product.name" class="md:col-span-7" />
-        <div class="md:col-span-5">
-          <div class="md:sticky md:top-28">
-            <h1 :lang="catalogLanguage" class="text-title font-semibold text-highlighted [overflow-wrap:anywhere]">
-              {{ product.name }}
-            </h1>
-            <p class="mt-4 text-heading text-highlighted"><MoneyText :value="product.price" /></p>
-            <StockNote :quantity="product.stockQuantity" class="mt-4" />
-            <BuyBox :key="product.id" :product="product" class="mt-7" />
-            <div :lang="catalogLanguage" class="mt-9 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
-              <p v-for="paragraph in paragraphs" :key="paragraph">{{ paragraph }}</p>
-            </div>
-            <p class="mt-7 border-t border-default pt-4 text-sm text-muted [overflow-wrap:anywhere]">
-              {{ $t('catalog.product.sku', { sku: product.sku }) }}
+      <article :key="product.id" :class="COLUMNS">
+        <PictureGallery :images="product.images" :featured="variant.imageUrl" :name="product.name" class="min-w-0 md:sticky md:top-24" />
+        <div class="min-w-0">
+          <RouterLink
+            v-if="variant.brand"
+            :to="{ name: 'products', query: { brand: variant.brand } }"
+            :lang="catalogLanguage"
+            class="mb-1 inline-block py-1 text-sm font-medium text-muted underline-offset-4 [overflow-wrap:anywhere] hover:underline"
+          >
+            {{ variant.brand }}
+          </RouterLink>
+          <h1
+            :lang="catalogLanguage"
+            class="font-semibold text-highlighted [overflow-wrap:anywhere]"
+            :class="product.name.length > LONG_NAME ? 'text-heading' : 'text-title'"
+          >
+            {{ product.name }}
+          </h1>
+          <!-- Announced when another variant is chosen. -->
+          <div aria-live="polite" aria-atomic="true">
+            <p class="mt-4 flex flex-wrap items-baseline gap-x-4">
+              <SalePrice :price="variant.price" :compare-at-price="variant.compareAtPrice" class="text-heading" />
+              <UnitPrice v-if="variant.unitPrice" :value="variant.unitPrice" />
             </p>
+            <p v-if="variant.lowestPriorPrice" class="mt-1 text-sm text-muted">
+              {{ $t('catalog.price.lowestPrior', { price: money(variant.lowestPriorPrice) }) }}
+            </p>
+            <p v-if="variant.draft" class="mt-4 text-warning">{{ $t('catalog.product.draft') }}</p>
+            <StockNote v-else :stock="variant" class="mt-4" />
           </div>
+          <OptionPicker
+            v-if="product.options.length > 0"
+            :options="product.options"
+            :variants="variants"
+            :variant="variant"
+            class="mt-6"
+            @choose="choose"
+          />
+          <BuyBox :variant="variant" class="mt-7" />
+          <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
+            <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />
+            <template v-else>
+              <p v-for="(paragraph, index) in paragraphs" :key="index" class="whitespace-pre-line">{{ paragraph }}</p>
+            </template>
+          </div>
+          <template v-if="details">
+            <p class="mt-7 border-t border-default pt-4 text-sm text-muted [overflow-wrap:anywhere]">
+              {{ $t('catalog.product.sku', { sku: variant.sku }) }}
+            </p>
+            <ProductTags v-if="details.tags.length > 0" :tags="details.tags" class="mt-4" />
+          </template>
         </div>
       </article>
 
-      <LaterPart v-if="product.related.length > 0">
+      <LaterPart v-if="details && details.related.length > 0">
         <section class="mt-20 border-t border-default pt-12 md:mt-28 md:pt-16">
           <h2 class="mb-8 text-heading font-semibold text-highlighted">{{ $t('catalog.product.related') }}</h2>
-          <ProductGrid :products="product.related" />
+          <ProductGrid :products="details.related" />
         </section>
       </LaterPart>
     </template>
@@ -84,10 +118,10 @@ useStructuredData(() => product.value && structuredProduct(product.value, window
       <UButton :to="{ name: 'products' }" size="lg" class="mt-8">{{ $t('catalog.home.browse') }}</UButton>
     </div>
 
-    <div v-else class="grid gap-x-14 gap-y-8 pt-10 md:grid-cols-12" :aria-busy="waiting">
+    <div v-else class="pt-11" :class="COLUMNS" :aria-busy="waiting">
       <p class="sr-only" role="status">{{ $t('catalog.product.loading') }}</p>
-      <USkeleton class="aspect-square w-full md:col-span-7" />
-      <div class="space-y-5 md:col-span-5">
+      <USkeleton class="aspect-square w-full" />
+      <div class="space-y-5">
         <USkeleton class="h-12 w-4/5" />
         <USkeleton class="h-8 w-28" />
         <USkeleton class="h-12 w-full" />

@@ -2,6 +2,7 @@
 import { computed, ref, useId, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useNamedDepartments } from './namedDepartments'
+import { cardLink } from './productLink'
 import SearchSuggestions from './SearchSuggestions.vue'
 import type { Choice } from './SearchSuggestions.vue'
 import { useCategories, useSuggestions } from './useCatalog'
@@ -74,7 +75,7 @@ function search() {
 
 function open({ id, product }: Choice) {
   close()
-  void router.push(product ? { name: 'product', params: { id } } : { name: 'products', query: { category: id } })
+  void router.push(product ? cardLink(product) : { name: 'products', query: { category: id } })
 }
 
 /** The list closes when the focus leaves the field and the list. */

@@ -1,14 +1,16 @@
 <script lang="ts">
 /** A department or a product. */
 export type Choice = { id: string } & (
-  | { department: Category; product?: undefined }
-  | { product: Suggestion; department?: undefined }
+  | { department: NamedDepartment; product?: undefined }
+  | { product: ProductSummary; department?: undefined }
 )
 </script>
 
 <script setup lang="ts">
-import MoneyText from '@/ui/MoneyText.vue'
-import type { Category, Suggestion } from './useCatalog'
+import ProductImage from '@/ui/ProductImage.vue'
+import CardPrice from './CardPrice.vue'
+import type { NamedDepartment } from './namedDepartments'
+import type { ProductSummary } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import { useDepartmentText } from './useDepartmentText'
 
@@ -37,26 +39,19 @@ const { departmentText, departmentLang } = useDepartmentText()
       @click="$emit('choose', choice)"
     >
       <template v-if="choice.product">
-        <img
-          v-if="choice.product.imageUrl"
-          :src="choice.product.imageUrl"
-          alt=""
-          width="96"
-          height="96"
-          class="size-11 shrink-0 rounded-sm object-cover"
-        />
+        <ProductImage :src="choice.product.imageUrl" class="size-11 shrink-0 rounded-sm" />
         <span class="min-w-0">
-          <span :lang="catalogLanguage" class="block truncate font-medium text-highlighted">{{ choice.product.name }}</span>
+          <span :lang="catalogLanguage" class="block truncate font-medium text-highlighted">{{ choice.product.group?.name }}</span>
           <span :lang="departmentLang(choice.product.category?.name)" class="block truncate text-sm text-muted">
             {{ departmentText(choice.product.category?.name) }}
           </span>
         </span>
-        <MoneyText :value="choice.product.price" class="ml-auto text-toned" />
+        <CardPrice :product="choice.product" class="ml-auto shrink-0 text-sm text-toned" />
       </template>
       <template v-else>
         <span class="text-muted">{{ $t('catalog.list.category') }}</span>
-        <span :lang="departmentLang(choice.department.name)" class="font-medium text-highlighted">
-          {{ departmentText(choice.department.name) }}
+        <span :lang="departmentLang(choice.department.name)" class="truncate font-medium text-highlighted">
+          {{ choice.department.label }}
         </span>
       </template>
     </li>

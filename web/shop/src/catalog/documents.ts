@@ -1,20 +1,46 @@
 import { graphql } from '@/graphql/tada'
 
-/** What a product's card shows. */
+/** A product's card. In a grouped list each row is the cheapest matching variant of its group. */
 export const ProductCardFields = graphql(`
   fragment ProductCardFields on Product @_unmask {
     id
-    name
     price {
       amount
       currencyCode
     }
+    compareAtPrice {
+      amount
+      currencyCode
+    }
+    unitPrice {
+      price {
+        amount
+        currencyCode
+      }
+      unit
+    }
     stockQuantity
+    stockPolicy
     inStock
     imageUrl
     category {
       id
       name
+    }
+    group {
+      id
+      name
+      slug
+      variantCount
+      inStock
+      minPrice {
+        amount
+        currencyCode
+      }
+      maxPrice {
+        amount
+        currencyCode
+      }
     }
   }
 `)
@@ -25,6 +51,7 @@ export const CategoriesQuery = graphql(`
       id
       name
       description
+      parentId
     }
   }
 `)
@@ -62,6 +89,21 @@ export const ProductsQuery = graphql(
           maxPrice {
             amount
           }
+          brands {
+            value
+            count
+          }
+          tags {
+            value
+            count
+          }
+          options {
+            name
+            values {
+              value
+              count
+            }
+          }
         }
       }
     }
@@ -69,15 +111,70 @@ export const ProductsQuery = graphql(
   [ProductCardFields],
 )
 
-/** Everything a product's own page shows. */
-export const ProductQuery = graphql(
-  `
-    query Product($id: ID!) {
-      product(id: $id) {
-        ...ProductCardFields
-        description
+/** A product's page, with everything that changes at once when another variant is chosen. */
+export const ProductQuery = graphql(`
+  query Product($slug: String!) {
+    productGroup(slug: $slug) {
+      id
+      name
+      slug
+      descriptionHtml
+      images
+      options {
+        name
+        values
+      }
+      variants {
+        id
+        name
         sku
-        images
+        draft
+        brand
+        imageUrl
+        stockQuantity
+        stockPolicy
+        inStock
+        options {
+          name
+          value
+        }
+        price {
+          amount
+          currencyCode
+        }
+        compareAtPrice {
+          amount
+          currencyCode
+        }
+        lowestPriorPrice {
+          amount
+          currencyCode
+        }
+        unitPrice {
+          price {
+            amount
+            currencyCode
+          }
+          unit
+        }
+        category {
+          id
+          name
+        }
+      }
+    }
+  }
+`)
+
+/** The fields that are too large to load for every variant. */
+export const VariantDetailsQuery = graphql(
+  `
+    query VariantDetails($id: ID!) {
+      product(id: $id) {
+        id
+        groupId
+        description
+        tags
         related(first: 4) {
           ...ProductCardFields
         }
@@ -87,25 +184,32 @@ export const ProductQuery = graphql(
   [ProductCardFields],
 )
 
-export const SuggestionsQuery = graphql(`
-  query Suggestions($q: String!) {
-    suggestions(q: $q, first: 6) {
+/** Finds the page of a link that names a variant by its id. */
+export const ProductSlugQuery = graphql(`
+  query ProductSlug($id: ID!) {
+    product(id: $id) {
       id
-      name
-      price {
-        amount
-        currencyCode
-      }
-      imageUrl
-      category {
+      group {
         id
-        name
+        slug
+        variantCount
       }
     }
   }
 `)
 
-/** The home page in one request: each department with its first products, two shelves, and what is new. */
+export const SuggestionsQuery = graphql(
+  `
+    query Suggestions($q: String!) {
+      suggestions(q: $q, first: 6, grouped: true) {
+        ...ProductCardFields
+      }
+    }
+  `,
+  [ProductCardFields],
+)
+
+/** The home page in one request: each category with the image of its first product, two shelves, and what is new. */
 export const HomeQuery = graphql(
   `
     query Home($evening: String!, $morning: String!) {
@@ -113,29 +217,31 @@ export const HomeQuery = graphql(
         id
         name
         description
+        parentId
         products(first: 1) {
           edges {
             node {
-              ...ProductCardFields
+              id
+              imageUrl
             }
           }
         }
       }
-      evening: products(first: 3, filter: { q: $evening, inStock: true }) {
+      evening: products(first: 3, filter: { q: $evening, inStock: true, grouped: true }) {
         edges {
           node {
             ...ProductCardFields
           }
         }
       }
-      morning: products(first: 3, filter: { q: $morning, inStock: true }) {
+      morning: products(first: 3, filter: { q: $morning, inStock: true, grouped: true }) {
         edges {
           node {
             ...ProductCardFields
           }
         }
       }
-      fresh: products(first: 4, sort: NEWEST, filter: { inStock: true }) {
+      fresh: products(first: 4, sort: NEWEST, filter: { inStock: true, grouped: true }) {
         edges {
           node {
             ...ProductCardFields

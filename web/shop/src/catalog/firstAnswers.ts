@@ -1,9 +1,15 @@
 import { createRequest } from '@urql/core'
 import type { SSRData } from '@urql/core'
 import { takeAnswers } from '@/graphql/headStart'
-import { CategoriesQuery, HomeQuery, ProductQuery, ProductsQuery } from './documents'
+import { CategoriesQuery, HomeQuery, ProductQuery, ProductSlugQuery, ProductsQuery } from './documents'
 
-const DOCUMENTS = { Home: HomeQuery, Products: ProductsQuery, Product: ProductQuery, Categories: CategoriesQuery }
+const DOCUMENTS = {
+  Home: HomeQuery,
+  Products: ProductsQuery,
+  Product: ProductQuery,
+  ProductSlug: ProductSlugQuery,
+  Categories: CategoriesQuery,
+}
 const isKnown = (name: string): name is keyof typeof DOCUMENTS => name in DOCUMENTS
 
 /** What was asked ahead and is here already, by the key of the page's own request. */

@@ -3,6 +3,7 @@ import type { Question } from '@/graphql/headStart'
 import { FIRST_QUERIES } from '@/graphql/generated/firstQueries'
 import type { HomeQuery, ProductQuery, ProductsQuery } from './documents'
 import { readListState, toVariables } from './listState'
+import { chosenVariant, isId } from './productLink'
 import { FIRST_ROW } from './screen'
 import { heroProducts, SHELVES } from './shelves'
 
@@ -20,12 +21,26 @@ type Picture = { imageUrl: string | null }
  */
 export function firstQuestions({ pathname, search }: Pick<Location, 'pathname' | 'search'>): FirstQuestion[] {
   if (pathname === '/') return [question('Home', SHELVES, picturesOfHome)]
+  const params = new URLSearchParams(search)
+  const categories = question('Categories', undefined, () => [])
   if (pathname === '/products') {
-    const state = readListState(Object.fromEntries(new URLSearchParams(search)))
-    return [question('Products', toVariables(state), picturesOfList), question('Categories', undefined, () => [])]
+    const valueOf = (key: string) => (params.getAll(key).length > 1 ? params.getAll(key) : params.get(key))
+    const state = readListState(Object.fromEntries([...params.keys()].map((key) => [key, valueOf(key)])))
+    return [question('Products', toVariables(state), picturesOfList), categories]
   }
-  const id = /^\/products\/([0-9a-f-]{36})$/.exec(pathname)?.[1]
-  return id ? [question('Product', { id }, picturesOfProduct)] : []
+  const slug = slugIn(pathname)
+  if (!slug) return []
+  if (isId(slug)) return [question('ProductSlug', { id: slug }, () => []), categories]
+  return [question('Product', { slug }, picturesOfProduct(params.get('variant'))), categories]
+}
+
+function slugIn(pathname: string): string | undefined {
+  try {
+    return decodeURIComponent(/^\/products\/([^/]+)$/.exec(pathname)?.[1] ?? '')
+  } catch {
+    // Not valid percent-encoding: the page asks for itself.
+    return undefined
+  }
 }
 
 function question<Data>(
@@ -44,7 +59,9 @@ function question<Data>(
 const urls = (products: readonly Picture[]) => products.map(({ imageUrl }) => imageUrl)
 const nodes = ({ edges }: { edges: readonly { node: Picture }[] }) => edges.map(({ node }) => node)
 
-const picturesOfHome = ({ evening, morning }: ResultOf<typeof HomeQuery>) =>
-  urls(heroProducts(nodes(evening), nodes(morning)))
+const picturesOfHome = ({ evening, morning, fresh }: ResultOf<typeof HomeQuery>) =>
+  urls(heroProducts(nodes(evening), nodes(morning), nodes(fresh)))
 const picturesOfList = ({ products }: ResultOf<typeof ProductsQuery>) => urls(nodes(products).slice(0, FIRST_ROW))
-const picturesOfProduct = ({ product }: ResultOf<typeof ProductQuery>) => [product?.images[0]]
+const picturesOfProduct =
+  (variantId: string | null) =>
+  ({ productGroup }: ResultOf<typeof ProductQuery>) => [chosenVariant(productGroup?.variants ?? [], variantId)?.imageUrl]

@@ -7,6 +7,16 @@ describe('the state of the product list', () => {
     expect(writeListState(readListState(query))).toEqual(query)
   })
 
+  it('keeps several values of a facet, each once, whatever characters they have', () => {
+    const state = readListState({ brand: 'A & B', tag: ['new', 'a,b', 'new'], 'option.Size: EU': ['40', '41'] })
+    expect(writeListState(state)).toEqual({ brand: ['A & B'], tag: ['new', 'a,b'], 'option.Size: EU': ['40', '41'] })
+    expect(toVariables(state).filter).toMatchObject({
+      brands: ['A & B'],
+      tags: ['new', 'a,b'],
+      options: ['40', '41'].map((value) => ({ name: 'Size: EU', value })),
+    })
+  })
+
   it('leaves defaults out of the URL', () => {
     expect(writeListState(readListState({}))).toEqual({})
     expect(writeListState(readListState({ q: 'tea', sort: 'relevance' }))).toEqual({ q: 'tea' })
@@ -15,11 +25,13 @@ describe('the state of the product list', () => {
   it('takes nothing from the URL that the server would refuse', () => {
     const state = readListState({ min: 'cheap', max: '-1', sort: 'RELEVANCE', stock: 'maybe', q: ['a', 'b'] })
     expect(state).toMatchObject({ min: '', max: '', sort: 'NEWEST', inStock: false, q: '' })
+    const facets = readListState({ brand: [' ', null], tag: 'x'.repeat(256), 'option.': 'M', 'option.Size': '' })
+    expect(facets).toMatchObject({ brands: [], tags: [], options: [] })
   })
 
   it('asks the server only for what was chosen', () => {
     const { filter, sort } = toVariables(readListState({ q: 'tea' }))
     expect(sort).toBe('RELEVANCE')
-    expect(filter).toEqual({ q: 'tea', categoryId: null, minPrice: null, maxPrice: null, inStock: null })
+    expect(Object.entries(filter ?? {}).filter(([, value]) => value !== null)).toEqual([['q', 'tea'], ['grouped', true]])
   })
 })

@@ -12,16 +12,27 @@ export interface ListState {
   min: string
   max: string
   inStock: boolean
+  brands: string[]
+  tags: string[]
+  options: { name: string; value: string }[]
   sort: Sort
   after: string
 }
 
 const PER_PAGE = 24
 const PRICE = /^\d{1,9}(\.\d{1,2})?$/
+/** An option's values are in the URL as `option.Size=M&option.Size=L`. */
+const OPTION = 'option.'
+/** The server's limit for a brand, a tag, an option's name and its value, in characters. */
+const LONGEST_VALUE = 255
+
+const isValue = (text: string | null | undefined): text is string => !!text?.trim() && [...text].length <= LONGEST_VALUE
 
 export function readListState(query: LocationQuery): ListState {
   const text = (key: string) => (typeof query[key] === 'string' ? query[key].trim() : '')
   const price = (key: string) => (PRICE.test(text(key)) ? text(key) : '')
+  const values = (key: string) => [...new Set([query[key]].flat().filter(isValue))]
+  const optionNames = Object.keys(query).flatMap((key) => (key.startsWith(OPTION) ? key.slice(OPTION.length) : []))
   const q = text('q')
   const sort = SORTS.find((candidate) => candidate === text('sort').toUpperCase())
   return {
@@ -30,6 +41,9 @@ export function readListState(query: LocationQuery): ListState {
     min: price('min'),
     max: price('max'),
     inStock: text('stock') === 'in',
+    brands: values('brand'),
+    tags: values('tag'),
+    options: optionNames.filter(isValue).flatMap((name) => values(OPTION + name).map((value) => ({ name, value }))),
     sort: sort && (q || sort !== 'RELEVANCE') ? sort : defaultSort(q),
     after: text('after'),
   }
@@ -37,18 +51,24 @@ export function readListState(query: LocationQuery): ListState {
 
 /** The URL's query of a state, without what is the default anyway. */
 export function writeListState(state: ListState): LocationQueryRaw {
-  const { q, category, min, max, inStock, sort, after } = state
+  const { q, category, min, max, inStock, brands, tags, options, sort, after } = state
+  const valuesOf = (name: string) => options.filter((option) => option.name === name).map(({ value }) => value)
   const query = {
     q,
     category,
     min,
     max,
     stock: inStock ? 'in' : '',
+    brand: brands,
+    tag: tags,
+    ...Object.fromEntries(options.map(({ name }) => [OPTION + name, valuesOf(name)])),
     sort: sort === defaultSort(q) ? '' : sort.toLowerCase(),
     after,
   }
-  return Object.fromEntries(Object.entries(query).filter(([, value]) => value !== ''))
+  return Object.fromEntries(Object.entries(query).filter(([, value]) => value.length > 0))
 }
+
+const unlessEmpty = <T>(list: T[]) => (list.length > 0 ? list : null)
 
 export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery> {
   return {
@@ -61,6 +81,10 @@ export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery>
       minPrice: state.min || null,
       maxPrice: state.max || null,
       inStock: state.inStock || null,
+      brands: unlessEmpty(state.brands),
+      tags: unlessEmpty(state.tags),
+      options: unlessEmpty(state.options),
+      grouped: true,
     },
   }
 }

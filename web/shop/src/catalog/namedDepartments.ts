@@ -5,6 +5,14 @@ import { useDepartmentText } from './useDepartmentText'
 
 /** A text that is too short names nothing. */
 const SHORTEST = 2
+const MOST_NAMED = 3
+
+export interface NamedDepartment {
+  id: string
+  name: string
+  /** With the parent's name, because names are unique only among siblings. */
+  label: string
+}
 
 const plain = (text: string) =>
   text
@@ -25,9 +33,12 @@ export function isNamed(name: string, search: string): boolean {
  */
 export function useNamedDepartments(categories: MaybeRefOrGetter<readonly Category[]>, search: MaybeRefOrGetter<string>) {
   const { departmentText } = useDepartmentText()
-  return computed(() =>
-    toValue(categories).filter(({ name }) =>
-      [name, departmentText(name)].some((candidate) => isNamed(candidate, toValue(search))),
-    ),
-  )
+  return computed((): NamedDepartment[] => {
+    const all = toValue(categories)
+    const named = all.filter(({ name }) => [name, departmentText(name)].some((candidate) => isNamed(candidate, toValue(search))))
+    return named.slice(0, MOST_NAMED).map(({ id, name, parentId }) => {
+      const parent = all.find((category) => category.id === parentId)
+      return { id, name, label: (parent ? `${departmentText(parent.name)} / ` : '') + departmentText(name) }
+    })
+  })
 }

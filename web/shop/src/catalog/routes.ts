@@ -15,7 +15,7 @@ export const catalogRoutes: RouteRecordRaw[] = [
     meta: { title: 'catalog.list.title' },
   },
   {
-    path: 'products/:id',
+    path: 'products/:slug',
     name: 'product',
     component: productPage,
     props: true,

@@ -1,7 +1,11 @@
 /** What the two shelves of the home page hold, as searches: they fill themselves from any catalogue of drinks. */
 export const SHELVES = { evening: 'Bordeaux or Riesling', morning: 'espresso or breakfast' }
 
-/** One picture of each shelf, for the first screen: what the shop is about, in a glance. */
-export function heroProducts<Product>(evening: readonly Product[], morning: readonly Product[]): Product[] {
-  return [morning[0], evening[2], evening[0]].filter((product) => product !== undefined)
+/** Up to three products for the first screen: from the shelves or, where those are empty, the newest. */
+export function heroProducts<Product extends { imageUrl: string | null }>(
+  evening: readonly Product[],
+  morning: readonly Product[],
+  fresh: readonly Product[],
+): Product[] {
+  return [morning[0], evening[2], evening[0], ...fresh].filter((product): product is Product => !!product?.imageUrl).slice(0, 3)
 }

@@ -1,22 +1,37 @@
 import { expect, it } from 'vitest'
 import { structuredProduct } from './structuredProduct'
+import type { Product, Variant } from './useProduct'
 
-const product = {
-  id: 'p1',
+const ORIGIN = 'https://shop.example'
+const variant: Variant = {
+  id: 'v1',
   name: 'A Riesling',
   sku: 'W-1',
-  description: null,
+  draft: false,
+  brand: null,
+  options: [],
   price: { amount: '12.90', currencyCode: 'EUR' },
+  compareAtPrice: null,
+  lowestPriorPrice: null,
+  unitPrice: null,
   stockQuantity: 0,
+  stockPolicy: 'TRACKED',
   inStock: false,
   imageUrl: '/pictures/w-1.svg',
-  images: ['/pictures/w-1.svg'],
   category: { id: 'c1', name: 'Wine' },
-  related: [],
+}
+const product: Product = {
+  id: 'g1',
+  name: 'A Riesling',
+  slug: 'a-riesling',
+  descriptionHtml: null,
+  images: ['/pictures/w-1.svg'],
+  options: [],
+  variants: [variant],
 }
 
 it('tells machines the exact price, where the product is, and that there is none left', () => {
-  expect(structuredProduct(product, 'https://shop.example')).toEqual({
+  expect(structuredProduct(product, null, ORIGIN)).toEqual({
     '@type': 'Product',
     name: 'A Riesling',
     sku: 'W-1',
@@ -24,11 +39,33 @@ it('tells machines the exact price, where the product is, and that there is none
     image: ['https://shop.example/pictures/w-1.svg'],
     offers: {
       '@type': 'Offer',
-      url: 'https://shop.example/products/p1',
+      url: 'https://shop.example/products/a-riesling',
       price: '12.90',
       priceCurrency: 'EUR',
       availability: 'https://schema.org/OutOfStock',
       itemCondition: 'https://schema.org/NewCondition',
     },
   })
+})
+
+it('describes each published variant with its own offer', () => {
+  const magnum: Variant = { ...variant, options: [{ name: 'Size', value: '1.5 l' }], stockPolicy: 'BACKORDER', inStock: true }
+  const group = { ...product, options: [{ name: 'Size', values: ['1.5 l'] }], variants: [magnum, { ...variant, draft: true }] }
+  expect(structuredProduct(group, 'Dry.', ORIGIN)).toMatchObject({
+    '@type': 'ProductGroup',
+    description: 'Dry.',
+    productGroupID: 'g1',
+    variesBy: ['https://schema.org/size'],
+    hasVariant: [
+      {
+        sku: 'W-1',
+        size: '1.5 l',
+        offers: { url: 'https://shop.example/products/a-riesling?variant=v1', availability: 'https://schema.org/BackOrder' },
+      },
+    ],
+  })
+})
+
+it('says nothing of a draft', () => {
+  expect(structuredProduct({ ...product, variants: [{ ...variant, draft: true }] }, null, ORIGIN)).toBeUndefined()
 })

@@ -1,22 +1,60 @@
-import type { Product } from './useCatalog'
+import { stockLevel } from './stockLevel'
+import type { Product, Variant } from './useProduct'
 
-/** A product as schema.org describes one; `origin` makes its addresses complete. */
-export function structuredProduct(product: Product, origin: string): object {
-  const { id, name, sku, description, price, inStock, images, category } = product
-  return {
-    '@type': 'Product',
-    name,
-    sku,
+/** The options that schema.org has a property for. */
+const PROPERTIES = new Map([
+  ['color', /^(colou?r|farbe)$/i],
+  ['size', /^(size|größe)$/i],
+  ['material', /^material$/i],
+  ['pattern', /^(pattern|muster)$/i],
+])
+
+const propertyOf = (option: string) => [...PROPERTIES].find(([, names]) => names.test(option))?.[0]
+
+/**
+ * A product as schema.org describes one: a `ProductGroup` if it has options, else a `Product`. Drafts are left out.
+ * `origin` makes its addresses complete.
+ */
+export function structuredProduct(product: Product, description: string | null | undefined, origin: string): object | undefined {
+  const variants = product.variants.filter(({ draft }) => !draft)
+  const [first] = variants
+  if (!first) return undefined
+  const url = `${origin}/products/${encodeURIComponent(product.slug)}`
+  const absolute = (image: string) => (image.startsWith('/') ? origin + image : image)
+  const shared = {
+    name: product.name,
     ...(description && { description }),
-    ...(category && { category: category.name }),
-    image: images.map((image) => new URL(image, origin).href),
-    offers: {
-      '@type': 'Offer',
-      url: `${origin}/products/${id}`,
-      price: price.amount,
-      priceCurrency: price.currencyCode,
-      availability: inStock ? 'https://schema.org/InStock' : 'https://schema.org/OutOfStock',
-      itemCondition: 'https://schema.org/NewCondition',
-    },
+    ...(first.brand && { brand: { '@type': 'Brand', name: first.brand } }),
+    ...(first.category && { category: first.category.name }),
+    image: product.images.map(absolute),
+  }
+  if (product.options.length === 0) return { '@type': 'Product', ...shared, sku: first.sku, offers: offer(first, url) }
+  return {
+    '@type': 'ProductGroup',
+    ...shared,
+    url,
+    productGroupID: product.id,
+    variesBy: product.options.flatMap(({ name }) => propertyOf(name) ?? []).map((property) => `https://schema.org/${property}`),
+    hasVariant: variants.map((variant) => ({
+      '@type': 'Product',
+      name: variant.name,
+      sku: variant.sku,
+      ...(variant.imageUrl && { image: absolute(variant.imageUrl) }),
+      ...Object.fromEntries(variant.options.map(({ name, value }) => [propertyOf(name), value]).filter(([property]) => property)),
+      offers: offer(variant, `${url}?variant=${variant.id}`),
+    })),
+  }
+}
+
+const AVAILABILITY = { plenty: 'InStock', low: 'InStock', out: 'OutOfStock', backorder: 'BackOrder' }
+
+function offer(variant: Variant, url: string) {
+  return {
+    '@type': 'Offer',
+    url,
+    price: variant.price.amount,
+    priceCurrency: variant.price.currencyCode,
+    availability: `https://schema.org/${AVAILABILITY[stockLevel(variant)]}`,
+    itemCondition: 'https://schema.org/NewCondition',
   }
 }

@@ -3,15 +3,13 @@ import { refDebounced } from '@vueuse/core'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { CategoriesQuery, HomeQuery, ProductQuery, ProductsQuery, SuggestionsQuery } from './documents'
+import { CategoriesQuery, HomeQuery, ProductsQuery, SuggestionsQuery } from './documents'
 import type { ProductCardFields } from './documents'
 import { SHELVES } from './shelves'
 
 export type ProductSummary = ResultOf<typeof ProductCardFields>
 export type Category = ResultOf<typeof CategoriesQuery>['categories'][number]
-export type Product = NonNullable<ResultOf<typeof ProductQuery>['product']>
 export type Facets = ResultOf<typeof ProductsQuery>['products']['facets']
-export type Suggestion = ResultOf<typeof SuggestionsQuery>['suggestions'][number]
 export type Department = ResultOf<typeof HomeQuery>['categories'][number]
 
 const nodes = (connection: { edges: { node: ProductSummary }[] } | undefined) =>
@@ -50,23 +48,6 @@ export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof Produ
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),
     error,
     fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
-}
-
-/** A product by its id; `isGone` if the catalogue has none with it. What a list knew of it shows at once. */
-export function useProduct(id: MaybeRefOrGetter<string>) {
-  const { data, error, fetching, stale, executeQuery } = useQuery({
-    query: ProductQuery,
-    variables: computed(() => ({ id: toValue(id) })),
-    requestPolicy: 'cache-and-network',
-  })
-  const waiting = computed(() => fetching.value || stale.value)
-  return {
-    product: computed(() => data.value?.product ?? undefined),
-    isGone: computed(() => !waiting.value && data.value?.product === null),
-    error,
-    waiting,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }

@@ -2,6 +2,7 @@
 import type { Cart } from '@/cart/useCart'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
 import ChargeLines from './ChargeLines.vue'
 import type { TaxKind } from './destinations'
@@ -19,18 +20,9 @@ const { money } = useFormat()
       <h2 class="font-semibold text-highlighted">{{ $t('checkout.summary') }}</h2>
       <ul class="mt-4 space-y-4">
         <li v-for="line in cart.items" :key="line.id" class="flex items-center gap-4">
-          <div class="size-14 shrink-0 overflow-hidden rounded-md bg-elevated">
-            <img
-              v-if="line.product?.imageUrl"
-              :src="line.product.imageUrl"
-              alt=""
-              width="800"
-              height="800"
-              class="size-full object-cover"
-            />
-          </div>
+          <ProductImage :src="line.product?.imageUrl" class="size-14 shrink-0 rounded-md" />
           <p class="min-w-0 flex-1">
-            <span :lang="catalogLanguage" class="block truncate">{{ line.name }}</span>
+            <span :lang="catalogLanguage" class="block [overflow-wrap:anywhere]">{{ line.name }}</span>
             <span class="block text-sm text-muted">{{ $t('checkout.pieces', { n: line.quantity }) }}</span>
           </p>
           <MoneyText :value="line.lineTotal" />

@@ -83,7 +83,9 @@ export interface Subject {
 export async function anyProduct(): Promise<Subject> {
   const ENOUGH = 3
   const { products } = await ask(CandidatesQuery, {})
-  const candidates = products.edges.map(({ node }) => node).filter(({ stockQuantity }) => stockQuantity >= ENOUGH)
+  const candidates = products.edges
+    .map(({ node }) => node)
+    .filter(({ stockQuantity, stockPolicy }) => stockPolicy === 'TRACKED' && stockQuantity >= ENOUGH)
   return given(candidates[Math.floor(Math.random() * candidates.length)], [])
 }
 

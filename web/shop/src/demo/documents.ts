@@ -21,6 +21,7 @@ export const CandidatesQuery = graphql(`
           id
           name
           stockQuantity
+          stockPolicy
         }
       }
     }

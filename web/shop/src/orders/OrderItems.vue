@@ -4,6 +4,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import ChargeLines from '@/checkout/ChargeLines.vue'
 import { taxKindIn } from '@/checkout/destinations'
 import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
 import type { Order } from './useOrder'
 
@@ -18,17 +19,7 @@ const catalogLanguage = useCatalogLanguage()
     <h2 class="text-heading font-semibold text-highlighted">{{ $t('orders.items') }}</h2>
     <ul class="mt-4 divide-y divide-default border-y border-default">
       <li v-for="item in order.items" :key="item.product?.id ?? item.name" class="flex items-center gap-5 py-4">
-        <div class="size-16 shrink-0 overflow-hidden rounded-md bg-elevated">
-          <img
-            v-if="item.product?.imageUrl"
-            :src="item.product.imageUrl"
-            alt=""
-            width="800"
-            height="800"
-            loading="lazy"
-            class="size-full object-cover"
-          />
-        </div>
+        <ProductImage :src="item.product?.imageUrl" class="size-16 shrink-0 rounded-md" />
         <div class="min-w-0 flex-1 [overflow-wrap:anywhere]">
           <RouterLink
             v-if="item.product"

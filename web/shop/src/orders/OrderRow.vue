@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
 import StatusText from './StatusText.vue'
 import type { OrderSummary } from './useOrders'
@@ -13,24 +14,19 @@ const { date } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 
 const SHOWN = 3
-const pictures = computed(() => props.order.items.flatMap(({ product }) => product?.imageUrl ?? []).slice(0, SHOWN))
+const pictures = computed(() => props.order.items.slice(0, SHOWN).map(({ product }) => product?.imageUrl))
 const names = computed(() => props.order.items.map(({ name }) => name))
 </script>
 
 <template>
   <li class="group relative flex items-center gap-5 py-4">
     <div class="flex w-14 shrink-0 sm:w-32 sm:-space-x-6" aria-hidden="true">
-      <img
-        v-for="picture in pictures"
-        :key="picture"
+      <ProductImage
+        v-for="(picture, index) in pictures"
+        :key="index"
         :src="picture"
-        alt=""
-        width="800"
-        height="800"
-        loading="lazy"
-        class="size-14 shrink-0 rounded-md bg-elevated object-cover ring-2 ring-bg not-first:max-sm:hidden"
+        class="size-14 shrink-0 rounded-md ring-2 ring-bg not-first:max-sm:hidden"
       />
-      <span v-if="pictures.length === 0" class="size-14 rounded-md bg-elevated" />
     </div>
     <div class="min-w-0 flex-1">
       <RouterLink

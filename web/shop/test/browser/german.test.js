@@ -69,7 +69,7 @@ test('a German word finds the department that the catalogue calls otherwise', as
 test('the departments of the catalogue have German names', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/products')
-  const departments = page.getByRole('navigation', { name: 'Abteilungen' })
+  const departments = page.getByRole('navigation', { name: 'Kategorien' })
   await departments.getByRole('link', { name: /^Kaffee/ }).first().click()
   await heading(page, 'Kaffee')
   await titled(page, 'Kaffee · Prost')

@@ -18,8 +18,8 @@ export async function firstPages(shop) {
   const answer = await fetch(`${shop}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ query: '{ products(first: 1) { edges { node { id } } } }' }),
+    body: JSON.stringify({ query: '{ products(first: 1) { edges { node { group { slug } } } } }' }),
   })
   const { data } = await answer.json()
-  return { home: '/', products: '/products', product: `/products/${data.products.edges[0].node.id}` }
+  return { home: '/', products: '/products', product: `/products/${data.products.edges[0].node.group.slug}` }
 }

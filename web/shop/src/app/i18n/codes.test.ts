@@ -10,7 +10,7 @@ const SOURCES: Record<string, string[]> = {
   'services/cart/src': ['cart', 'checkout', 'console'],
   'services/orders/src': ['console', 'orders'],
   'services/payments/src': ['console'],
-  'services/products/src': ['console'],
+  'services/products/src': ['console', 'consoleImports'],
   'services/users/src': ['account', 'console'],
 }
 
@@ -44,7 +44,8 @@ function codesIn(folder: string): string[] {
 }
 
 function errorsOf(domain: string, locale: string): object {
-  const path = join(import.meta.dirname, `../../${domain}/i18n/${locale}.json`)
+  const folder = domain === 'consoleImports' ? 'console/imports' : domain
+  const path = join(import.meta.dirname, `../../${folder}/i18n/${locale}.json`)
   return JSON.parse(readFileSync(path, 'utf8'))[domain].errors
 }
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useCategories } from '@/catalog/useCatalog'
 import { useDepartmentText } from '@/catalog/useDepartmentText'
@@ -7,6 +8,9 @@ import { useDemo } from '@/demo/useDemo'
 const { categories } = useCategories()
 const { departmentText, departmentLang } = useDepartmentText()
 const { demo } = useDemo()
+
+const MOST_CATEGORIES = 11
+const topLevel = computed(() => categories.value.filter(({ parentId }) => !parentId).slice(0, MOST_CATEGORIES))
 </script>
 
 <template>
@@ -18,13 +22,18 @@ const { demo } = useDemo()
       </div>
       <nav class="md:col-span-5" :aria-label="$t('app.footer.departments')">
         <h2 class="text-sm font-semibold text-highlighted">{{ $t('app.footer.departments') }}</h2>
-        <ul class="mt-4 columns-2 gap-8 text-sm">
-          <li v-for="category in categories" :key="category.id" :lang="departmentLang(category.name)">
+        <ul class="mt-4 columns-2 gap-8 text-sm [overflow-wrap:anywhere]">
+          <li v-for="category in topLevel" :key="category.id" :lang="departmentLang(category.name)">
             <RouterLink
               :to="{ name: 'products', query: { category: category.id } }"
               class="inline-block py-1.5 text-toned hover:text-primary hover:underline"
             >
               {{ departmentText(category.name) }}
+            </RouterLink>
+          </li>
+          <li>
+            <RouterLink :to="{ name: 'products' }" class="inline-block py-1.5 text-toned hover:text-primary hover:underline">
+              {{ $t('app.allProducts') }}
             </RouterLink>
           </li>
         </ul>

@@ -1,0 +1,92 @@
+<script setup lang="ts">
+import { computed, ref, useId } from 'vue'
+import { useI18n } from 'vue-i18n'
+import SelectField from '@/ui/SelectField.vue'
+import { useCatalogLanguage } from './useCatalogLanguage'
+import type { Product, Variant } from './useProduct'
+import { pickerOptions, variantAfter } from './variants'
+import type { PickerOption } from './variants'
+
+/** Chooses a variant, option by option. Sold-out and unavailable values are marked but stay selectable. */
+const props = defineProps<{ options: Product['options']; variants: readonly Variant[]; variant: Variant }>()
+const emit = defineEmits<{ choose: [variant: Variant] }>()
+const { t } = useI18n()
+const catalogLanguage = useCatalogLanguage()
+const id = useId()
+
+/** An option with more values is a drop-down list. */
+const MOST_BUTTONS = 20
+
+const LOOKS = {
+  available: 'border-accented text-highlighted',
+  soldOut: 'border-default bg-muted text-muted line-through',
+  unavailable: 'border-dashed border-accented text-muted line-through',
+}
+
+const picker = computed(() => pickerOptions(props.options, props.variants, props.variant))
+const listed = ({ values }: PickerOption) =>
+  values.map(({ value, availability }) => ({
+    value,
+    text: availability === 'available' ? value : `${value} – ${t(`catalog.product.${availability}`)}`,
+  }))
+
+/** The values that had to change with the last choice, because its combination does not exist. */
+const changed = ref('')
+
+function choose(name: string, value: string) {
+  const next = variantAfter(props.variants, props.variant, { name, value })
+  changed.value = next.options
+    .filter((option) => option.name !== name && picker.value.some((was) => was.name === option.name && was.chosen !== option.value))
+    .map((option) => `${option.name}: ${option.value}`)
+    .join(', ')
+  emit('choose', next)
+}
+</script>
+
+<template>
+  <div class="[overflow-wrap:anywhere]">
+    <div class="space-y-5">
+      <template v-for="(option, index) in picker" :key="option.name">
+        <SelectField
+          v-if="option.values.length > MOST_BUTTONS"
+          :model-value="option.chosen ?? ''"
+          :label="option.name"
+          :options="listed(option)"
+          large
+          @update:model-value="choose(option.name, $event)"
+        />
+        <fieldset v-else class="min-w-0">
+          <legend :lang="catalogLanguage" class="mb-2 text-sm font-medium text-default">
+            {{ option.name }}<span aria-hidden="true" class="font-normal text-muted">: {{ option.chosen }}</span>
+          </legend>
+          <div class="flex flex-wrap gap-2">
+            <label
+              v-for="{ value, availability } in option.values"
+              :key="value"
+              class="relative grid min-h-10 min-w-11 place-items-center rounded-md border px-3.5 py-1.5 text-sm outline-offset-2 outline-primary hover:border-inverted has-focus-visible:outline-2"
+              :class="
+                value === option.chosen
+                  ? ['border-inverted bg-inverted text-inverted forced-colors:border-4', { 'line-through': availability === 'soldOut' }]
+                  : LOOKS[availability]
+              "
+              :title="availability === 'available' ? undefined : $t(`catalog.product.${availability}`)"
+            >
+              <input
+                type="radio"
+                :name="`${id}-${index}`"
+                :checked="value === option.chosen"
+                class="absolute inset-0 size-full cursor-pointer opacity-0"
+                @change="choose(option.name, value)"
+              />
+              <span :lang="catalogLanguage">{{ value }}</span>
+              <span v-if="availability !== 'available'" class="sr-only">{{ $t(`catalog.product.${availability}`) }}</span>
+            </label>
+          </div>
+        </fieldset>
+      </template>
+    </div>
+    <p role="status" class="text-sm text-muted" :class="{ 'mt-3': changed }">
+      {{ changed && $t('catalog.product.changed', { options: changed }) }}
+    </p>
+  </div>
+</template>

@@ -1,0 +1,57 @@
+import type { ListState } from './listState'
+import type { Facets } from './useCatalog'
+
+/** A filter with several values, any of which may match: an option, the brand or the tags. */
+export interface Facet {
+  key: string
+  /** An option is labelled with its name, the others with a text of the shop. */
+  label: { option: string } | { message: string }
+  chosen: readonly string[]
+  /** Most frequent first. Includes every chosen value, so that it can be cleared. */
+  values: readonly { value: string; count: number }[]
+  /** The change of the list that checks or clears a value. */
+  toggle: (value: string) => Partial<ListState>
+}
+
+/** The facets that have something to choose or to clear. */
+export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'brands' | 'tags'>): Facet[] {
+  const counted = new Map(counts?.options.map(({ name, values }) => [name, values]))
+  const names = new Set([...counted.keys(), ...state.options.map(({ name }) => name)])
+  const options = [...names].map((name) => {
+    const others = state.options.filter((option) => option.name !== name)
+    const chosen = state.options.filter((option) => option.name === name).map(({ value }) => value)
+    return facet(`option.${name}`, { option: name }, chosen, counted.get(name), (values) => ({
+      options: [...others, ...values.map((value) => ({ name, value }))],
+    }))
+  })
+  return [
+    facet('brand', { message: 'catalog.list.brand' }, state.brands, counts?.brands, (brands) => ({ brands })),
+    ...options,
+    facet('tag', { message: 'catalog.list.tag' }, state.tags, counts?.tags, (tags) => ({ tags })),
+  ].filter(({ values }) => values.length > 0)
+}
+
+function facet(
+  key: string,
+  label: Facet['label'],
+  chosen: readonly string[],
+  counted: Facet['values'] = [],
+  changeTo: (values: string[]) => Partial<ListState>,
+): Facet {
+  const uncounted = chosen.filter((value) => !counted.some((other) => other.value === value))
+  return {
+    key,
+    label,
+    chosen,
+    values: [...counted, ...uncounted.map((value) => ({ value, count: 0 }))],
+    toggle: (value) => changeTo(chosen.includes(value) ? chosen.filter((other) => other !== value) : [...chosen, value]),
+  }
+}
+
+const SIZES = ['xxs', 'xs', 'x-small', 's', 'small', 'm', 'medium', 'l', 'large', 'xl', 'x-large', 'xxl', '2xl', 'xxxl', '3xl']
+
+/** Clothing sizes from small to large, then everything else alphabetically, with "9 cm" before "10 cm". */
+export function compareValues(a: string, b: string): number {
+  const rank = (value: string) => SIZES.indexOf(value.toLowerCase()) + 1 || SIZES.length + 1
+  return rank(a) - rank(b) || a.localeCompare(b, undefined, { numeric: true })
+}

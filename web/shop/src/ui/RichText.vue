@@ -1,0 +1,12 @@
+<script setup lang="ts">
+/**
+ * A formatted description. This is the only component that renders HTML: pass it nothing but `descriptionHtml`, which the
+ * server has sanitised.
+ */
+defineProps<{ html: string }>()
+</script>
+
+<template>
+  <!-- eslint-disable-next-line vue/no-v-html -->
+  <div class="rich-text" v-html="html" />
+</template>
