@@ -71,10 +71,41 @@ const someProduct = {
   path: '/console/products?sort=NAME',
   prepare: async (page) => {
     await page.getByRole('row').nth(1).getByRole('link').click()
-    await page.getByRole('button', { name: 'Change stock' }).waitFor()
+    await page.getByRole('button', { name: 'Adjust stock' }).waitFor()
     await page.waitForLoadState('networkidle')
   },
 }
+
+const withVariants = {
+  path: '/console/products?q=Sunday+Roast',
+  prepare: async (page) => {
+    await opens('Sunday Roast', 'Sunday Roast')(page)
+    await page.getByRole('table', { name: 'Variants' }).waitFor()
+  },
+}
+
+const someVariant = {
+  ...withVariants,
+  prepare: async (page) => {
+    await withVariants.prepare(page)
+    await page.getByRole('table', { name: 'Variants' }).getByRole('button').first().click()
+    await page.getByRole('dialog').getByRole('heading', { name: 'Price history' }).waitFor()
+  },
+}
+
+const newVariants = {
+  path: '/console/products/new',
+  prepare: async (page) => {
+    await page.getByRole('button', { name: 'Add formatting' }).click()
+    await page.getByRole('button', { name: 'Choose categories' }).click()
+    await page.getByRole('button', { name: /^Add options/ }).click()
+    await page.getByLabel('Option 1 values').fill('Small')
+    await page.keyboard.press('Enter')
+    await page.getByRole('group', { name: 'Small' }).waitFor()
+  },
+}
+
+const allSelected = { path: '/console/products', prepare: (page) => page.getByLabel('Select all on this page').click() }
 
 const someCustomer = { path: '/console/customers', prepare: opens(/@prost\.example/, /@prost\.example/) }
 const stuck = { needs: (page) => page.getByRole('row').nth(1) }
@@ -116,11 +147,18 @@ export const consoleRoutes = [
     name: 'console-product-wrong',
     path: '/console/products/new',
     prepare: async (page) => {
-      await page.getByRole('button', { name: 'Create product' }).click()
-      await page.getByText('A name is needed.').waitFor()
+      await page.getByRole('button', { name: 'Save' }).click()
+      await page.getByText('Enter a title.').waitFor()
     },
   },
   { name: 'console-product', ...someProduct },
+  { name: 'console-products-selected', ...allSelected },
+  { name: 'console-products-reprice', ...asks(allSelected, 'Change prices') },
+  { name: 'console-product-new-variants', ...newVariants },
+  { name: 'console-product-variants', ...withVariants },
+  { name: 'console-product-options', ...asks(withVariants, 'Edit options') },
+  { name: 'console-variant', ...someVariant },
+  { name: 'console-variant-new', ...asks(withVariants, 'Add variant') },
   { name: 'console-conflict', path: '/console/products', prepare: (page) => editAtOnce(page) },
   { name: 'console-import', path: '/console/products/import' },
   {
@@ -130,7 +168,7 @@ export const consoleRoutes = [
       const list = ['sku,name,price,stock', 'BEE-TRI-330,Abbey Tripel,3.80,48', 'NEW-001,Test Soda,1.10,12', 'NEW-002,,free,1']
       const file = { name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list.join('\n')) }
       await page.locator('input[type=file]').setInputFiles(file)
-      await page.getByRole('button', { name: /^Import \d/ }).waitFor()
+      await page.getByRole('button', { name: /^Import (one|\d)/ }).waitFor()
     },
   },
   { name: 'console-categories', path: '/console/categories' },
@@ -194,9 +232,9 @@ async function editAtOnce(page) {
   const { products } = await ask(page, `{ products(first: 1, filter: { q: "${sku}" }) { edges { node { id price { amount } } } } }`)
   const { id, price } = products.edges[0].node
   await page.goto(`/console/products/${id}`)
-  await page.getByLabel('Price').fill('1.50')
+  await page.getByLabel('Price', { exact: true }).fill('1.50')
   const input = { id, price: { amount: price.amount === '1.20' ? '1.30' : '1.20', currencyCode: 'EUR' } }
   await ask(page, 'mutation ($input: UpdateProductInput!) { updateProduct(input: $input) { userErrors { code } } }', { input }, token)
   await page.getByRole('button', { name: 'Save' }).click()
-  await page.getByRole('button', { name: 'Put mine on top' }).waitFor()
+  await page.getByRole('button', { name: 'Keep my changes' }).waitFor()
 }

@@ -74,8 +74,8 @@ export const consoleRoutes: RouteRecordRaw[] = [
       {
         path: 'products/import',
         name: 'console-import',
-        component: () => import('./products/ImportPage.vue'),
-        meta: { title: 'consoleProducts.import.title' },
+        component: () => import('./imports/ImportPage.vue'),
+        meta: { title: 'consoleImports.title' },
       },
       {
         path: 'products/:id',

@@ -1,6 +1,5 @@
 // The operator's work, in a browser against a whole shop.
 import assert from 'node:assert/strict'
-import { readFile } from 'node:fs/promises'
 import { after, before, describe, test } from 'node:test'
 import { closeWhenDone, replayDeadLetter } from './consoleJourneys.js'
 import { focusIsOn, keys } from './keys.js'
@@ -39,18 +38,18 @@ after(() => shop?.close())
 const descriptionOf = (field) =>
   field.evaluate((input) => document.getElementById(input.getAttribute('aria-describedby')).textContent.trim())
 
-/** What the list of products shows of each. */
+/** The listed products without variants: the others show the totals of all variants, whichever matched. */
 const productsOn = (page) =>
-  page.locator('tbody tr').evaluateAll((rows) =>
-    rows.map(({ cells: [, name, , stock, price] }) => ({
+  page.locator('tbody tr', { hasNotText: /\d+ variants/ }).evaluateAll((rows) =>
+    rows.map(({ cells: [, , name, , stock, , , price] }) => ({
       name: name.innerText,
       stock: stock.innerText,
-      price: Number(price.innerText.replace('€', '')),
+      price: parseFloat(price.innerText.replace('€', '')),
     })),
   )
 const areCheapestFirst = (products) =>
   products.length > 1 && products.every(({ price }, index) => index === 0 || products[index - 1].price <= price)
-const areSoldOut = (products) => products.length > 0 && products.every(({ stock }) => stock === 'sold out')
+const areSoldOut = (products) => products.length > 0 && products.every(({ stock }) => stock === 'Out of stock')
 
 /** Does something in the console of this shop. */
 const withConsole = (path, work) => visitConsole(shop, path, work)
@@ -69,26 +68,26 @@ describe('products', () => {
 
   test('one is created, with a picture, once its fields are right', () =>
     withConsole('/console/products/new', async (page) => {
-      await page.getByRole('button', { name: 'Create product' }).click()
-      await page.getByText('A name is needed.').waitFor()
-      await page.getByText('An amount like 12.50, please.').waitFor()
+      await page.getByRole('button', { name: 'Save' }).click()
+      await page.getByText('Enter a title.').waitFor()
+      await page.getByText('Enter an amount like 12.50.').waitFor()
 
-      await page.getByLabel('Name').fill('Test Tonic')
+      await page.getByLabel('Title').fill('Test Tonic')
       await page.getByLabel('SKU').fill(SKU)
-      await page.getByLabel('Price').fill('2,40')
+      await page.getByLabel('Price', { exact: true }).fill('2,40')
       await page.locator('input[type=file]').setInputFiles({ name: 'tonic.png', mimeType: 'image/png', buffer: PIXEL })
-      await page.getByRole('img', { name: 'Picture 1' }).waitFor()
-      await page.getByRole('button', { name: 'Create product' }).click()
+      await page.getByRole('img', { name: 'Image 1' }).waitFor()
+      await page.getByRole('button', { name: 'Save' }).click()
       await page.getByRole('heading', { level: 1, name: 'Test Tonic' }).waitFor()
-      assert.match(await page.getByRole('img', { name: 'Picture 1' }).getAttribute('src'), /^\/pictures\/[0-9a-f]{64}\.webp$/)
+      assert.match(await page.getByRole('img', { name: 'Image 1' }).getAttribute('src'), /^\/pictures\/[0-9a-f]{64}\.webp$/)
     }))
 
   test('a SKU that is taken is said beside the field', () =>
     withConsole('/console/products/new', async (page) => {
-      await page.getByLabel('Name').fill('Another')
+      await page.getByLabel('Title').fill('Another')
       await page.getByLabel('SKU').fill(SKU)
-      await page.getByLabel('Price').fill('1')
-      await page.getByRole('button', { name: 'Create product' }).click()
+      await page.getByLabel('Price', { exact: true }).fill('1')
+      await page.getByRole('button', { name: 'Save' }).click()
       await page.getByText('Another product has this SKU.').waitFor()
     }))
 
@@ -102,11 +101,11 @@ describe('products', () => {
       await tab(description)
       await page.keyboard.type('Bitter.')
       await enter(page.getByRole('button', { name: 'Save' }))
-      await page.getByText('Everything is saved').waitFor()
+      await page.getByText('All changes saved').waitFor()
 
-      await tab(page.getByRole('radio', { name: 'Add or take' }))
+      await tab(page.getByRole('radio', { name: 'Add or remove' }))
       await page.keyboard.press('ArrowRight')
-      await tab(page.getByLabel('Counted'))
+      await tab(page.getByLabel('Available quantity'))
       await page.keyboard.type('7')
       await tab(page.getByLabel('Reason'))
       await page.keyboard.type('Found behind the door')
@@ -117,11 +116,11 @@ describe('products', () => {
   test('stock is counted, with a reason that stays', () =>
     withConsole(`/console/products?q=${SKU}`, async (page) => {
       await page.getByRole('link', { name: 'Test Tonic' }).click()
-      await page.getByText('Count', { exact: true }).click()
-      await page.getByLabel('Counted').fill('40')
+      await page.getByText('Set quantity').click()
+      await page.getByLabel('Available quantity').fill('40')
       await page.getByLabel('Reason').fill('First delivery')
-      await page.getByText('makes 40').waitFor()
-      await page.getByRole('button', { name: 'Change stock' }).click()
+      await page.getByText('New quantity: 40').waitFor()
+      await page.getByRole('button', { name: 'Adjust stock' }).click()
       await page.getByRole('listitem').filter({ hasText: 'First delivery' }).filter({ hasText: '+33' }).waitFor()
     }))
 
@@ -136,41 +135,12 @@ describe('products', () => {
       })
 
       await page.getByRole('button', { name: 'Save' }).click()
-      await page.getByText('Somebody else was faster').waitFor()
-      await page.getByRole('button', { name: 'Put mine on top' }).click()
+      await page.getByText('Someone else changed this product').waitFor()
+      await page.getByRole('button', { name: 'Keep my changes' }).click()
       await page.getByRole('button', { name: 'Save' }).click()
-      await page.getByText('Everything is saved').waitFor()
-      assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Test Tonic Extra')
+      await page.getByText('All changes saved').waitFor()
+      assert.equal(await page.getByLabel('Title').inputValue(), 'Test Tonic Extra')
       assert.equal(await page.getByLabel('Description', { exact: true }).inputValue(), 'Bitter, on purpose.')
-    }))
-
-  test('a list is looked at first, and then brought in', () =>
-    withConsole('/console/products/import', async (page) => {
-      const list = ['sku,name,price,stock', `${SKU},Test Tonic Dry,2.60,40`, 'TEST-002,Test Soda,1.10,12', 'TEST-003,,free,1']
-      const file = { name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list.join('\n')) }
-      await page.locator('input[type=file]').setInputFiles(file)
-      await page.getByText('An amount like 12.50, please.').waitFor()
-      await page.getByRole('button', { name: 'Import 2 products' }).click()
-      await page.getByText('2 of 2 imported').waitFor()
-      const { products } = await operator('{ products(first: 5, filter: { q: "TEST-002" }) { edges { node { name stockQuantity } } } }')
-      assert.deepEqual(products.edges[0].node, { name: 'Test Soda', stockQuantity: 12 })
-    }))
-
-  test('the list is carried away as a file that can be brought in again', () =>
-    withConsole(`/console/products?q=${SKU}`, async (page) => {
-      await page.getByRole('link', { name: /Test Tonic/ }).waitFor()
-      const [download] = await Promise.all([
-        page.waitForEvent('download'),
-        page.getByRole('button', { name: 'Export' }).click(),
-      ])
-      assert.match(download.suggestedFilename(), /\.csv$/)
-      const exported = await readFile(await download.path())
-      assert.match(exported.toString(), /^\uFEFF?sku,name,price,currency,stock,category,description,images,id,version\r?\n/)
-      assert.match(exported.toString(), new RegExp(`^${SKU},`, 'm'))
-
-      await page.goto('/console/products/import')
-      await page.locator('input[type=file]').setInputFiles({ name: 'back.csv', mimeType: 'text/csv', buffer: exported })
-      await page.getByRole('row').filter({ hasText: SKU }).getByText('Unchanged').waitFor()
     }))
 
   test('the list is sorted and filtered in the address', () =>
@@ -203,7 +173,7 @@ test('a category is made, renamed, and deleted once it is empty', () =>
     await page.getByRole('button', { name: 'Edit “Tonics”' }).click()
     await dialog.getByLabel('Name').fill('Coffee')
     await dialog.getByRole('button', { name: 'Save' }).click()
-    await dialog.getByText('There is a category with this name.').waitFor()
+    await dialog.getByText('A category with this name already exists at this level.').waitFor()
     await dialog.getByLabel('Name').fill('Bitters')
     await dialog.getByRole('button', { name: 'Save' }).click()
     await page.getByRole('link', { name: 'Bitters' }).waitFor()

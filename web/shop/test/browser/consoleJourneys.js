@@ -4,14 +4,14 @@ import assert from 'node:assert/strict'
 /** A product is created, and is in the shop. */
 export async function createProduct(page, sku) {
   await page.goto('/console/products')
-  await page.getByRole('link', { name: 'New product' }).click()
-  await page.getByRole('button', { name: 'Create product' }).waitFor() // the table, too, has fields called Name
-  await page.getByLabel('Name').fill(`Tonic ${sku}`)
+  await page.getByRole('link', { name: 'Add product' }).click()
+  await page.getByRole('button', { name: 'Save' }).waitFor()
+  await page.getByLabel('Title').fill(`Tonic ${sku}`)
   await page.getByLabel('SKU').fill(sku)
-  await page.getByLabel('Price').fill('2.40')
-  await page.getByRole('button', { name: 'Create product' }).click()
+  await page.getByLabel('Price', { exact: true }).fill('2.40')
+  await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('heading', { level: 1, name: `Tonic ${sku}` }).waitFor()
-  await page.getByRole('link', { name: 'In the shop' }).click()
+  await page.getByRole('link', { name: 'View in store' }).click()
   await page.getByText('€2.40').first().waitFor()
 }
 

@@ -1,9 +1,10 @@
 import customers from '../customers/i18n/de.json'
 import destinations from '../destinations/i18n/de.json'
+import imports from '../imports/i18n/de.json'
 import messages from '../messages/i18n/de.json'
 import orders from '../orders/i18n/de.json'
 import overview from '../overview/i18n/de.json'
 import products from '../products/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...overview, ...orders, ...products, ...messages, ...customers, ...destinations }
+export default { ...shell, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations }

@@ -13,28 +13,36 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import PageHead from '../parts/PageHead.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { useErrorText } from '@/ui/useErrorText'
+import CategorySelect from './CategorySelect.vue'
+import { possibleParents } from './categoryTree'
+import type { CategoryNode } from './categoryTree'
 import DeleteCategoryDialog from './DeleteCategoryDialog.vue'
 import { CreateCategoryMutation } from './documents'
 import EditCategoryDialog from './EditCategoryDialog.vue'
-import { useCategoryTable } from './useProducts'
-import type { CategoryRow } from './useProducts'
+import { useCategoryCounts, useCategoryTree } from './useProducts'
 
 const { t } = useI18n()
 const toast = useToast()
 const catalogLanguage = useCatalogLanguage()
 const textOf = useErrorText('console')
-const { categories, error, fetching, retry } = useCategoryTable()
+const { categories, error, fetching, retry } = useCategoryTree()
+const counts = useCategoryCounts()
 const { run, pending, userErrors, fault } = useAction(CreateCategoryMutation)
 
 const columns = computed(() => [
-  { id: 'name', header: t('consoleProducts.name') },
-  { id: 'description', header: t('consoleProducts.description'), class: 'w-full max-sm:hidden' },
+  { id: 'name', header: t('consoleProducts.categories.name'), class: 'w-full sm:w-1/3' },
+  { id: 'description', header: t('consoleProducts.fields.description'), class: 'w-1/2 max-sm:hidden' },
   { id: 'count', header: t('console.products'), numeric: true },
-  { id: 'acts', header: t('consoleProducts.categories.acts'), hideHeader: true, class: 'w-0' },
+  { id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0' },
 ])
 
-const editing = shallowRef<CategoryRow | null>(null)
-const deleting = shallowRef<CategoryRow | null>(null)
+const collapsed = ref(new Set<string>())
+const rows = computed(() => categories.value.filter(({ ancestorIds }) => !ancestorIds.some((id) => collapsed.value.has(id))))
+const toggle = (id: string) => collapsed.value.delete(id) || collapsed.value.add(id)
+const isNested = computed(() => categories.value.some(({ hasChildren }) => hasChildren))
+
+const editing = shallowRef<CategoryNode | null>(null)
+const deleting = shallowRef<CategoryNode | null>(null)
 
 function close() {
   editing.value = null
@@ -43,22 +51,24 @@ function close() {
 
 function finish() {
   close()
+  counts.retry()
   return retry()
 }
 
-const form = ref({ name: '', description: '' })
+const form = ref({ name: '', description: '', parentId: '' })
 const uForm = useTemplateRef('uForm')
-const otherErrors = computed(() => userErrors.value.filter((problem) => !problem.field?.length))
+const otherErrors = computed(() => userErrors.value.filter(({ field }) => !['name', 'description'].includes(field?.[0] ?? '')))
 
 const validate = (state: { name?: string }) =>
-  state.name?.trim() ? [] : [{ name: 'name', message: t('consoleProducts.problems.name_required') }]
+  state.name?.trim() ? [] : [{ name: 'name', message: t('consoleProducts.problems.nameRequired') }]
 
 async function create() {
   const name = form.value.name.trim()
-  const done = await run({ name, description: form.value.description.trim() || null })
+  const done = await run({ name, description: form.value.description.trim() || null, parentId: form.value.parentId || null })
   if (!done) return uForm.value?.setErrors(fieldErrors(userErrors.value, textOf))
   toast.add({ title: () => h(NamedText, { message: 'consoleProducts.categories.created', name }), icon: 'i-lucide-check' })
-  form.value = { name: '', description: '' }
+  // The parent stays, for the next subcategory.
+  form.value = { ...form.value, name: '', description: '' }
   await retry()
 }
 </script>
@@ -70,34 +80,49 @@ async function create() {
       <FaultNotice v-if="error && categories.length === 0" :fault="error" @retry="retry" />
       <DataTable
         v-else
-        :rows="categories"
+        :rows="rows"
         :columns="columns"
         :label="$t('console.categories')"
-        :row-key="(category: CategoryRow) => category.id"
+        :row-key="(category: CategoryNode) => category.id"
         :fetching="fetching"
         :empty="{ title: $t('consoleProducts.categories.none') }"
       >
         <template #name="{ row }">
-          <RouterLink
-            :to="{ name: 'console-products', query: { category: row.id } }"
-            :lang="catalogLanguage"
-            class="font-medium text-highlighted after:absolute after:inset-0 hover:underline"
-          >
-            {{ row.name }}
-          </RouterLink>
+          <div class="flex items-center gap-1" :style="{ paddingLeft: `${row.ancestorIds.length * 1.25}rem` }">
+            <UButton
+              v-if="row.hasChildren"
+              :icon="collapsed.has(row.id) ? 'i-lucide-chevron-right' : 'i-lucide-chevron-down'"
+              color="neutral"
+              variant="ghost"
+              size="xs"
+              class="relative z-10"
+              :aria-expanded="!collapsed.has(row.id)"
+              :aria-label="$t('consoleProducts.categories.subcategoriesOf', { name: row.path })"
+              @click="toggle(row.id)"
+            />
+            <span v-else-if="isNested" class="w-6 shrink-0" />
+            <RouterLink
+              :to="{ name: 'console-products', query: { category: row.id } }"
+              :lang="catalogLanguage"
+              :aria-label="row.path"
+              class="font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
+            >
+              {{ row.name }}
+            </RouterLink>
+          </div>
         </template>
         <template #description="{ row }">
           <span :lang="catalogLanguage" class="line-clamp-2 whitespace-normal text-toned">{{ row.description }}</span>
         </template>
-        <template #count="{ row }">{{ row.products.totalCount }}</template>
-        <template #acts="{ row }">
+        <template #count="{ row }">{{ counts.countOf(row.id) ?? '–' }}{{ counts.countOf(row.id) && !counts.areExact.value ? '+' : '' }}</template>
+        <template #actions="{ row }">
           <div class="relative z-10 flex">
             <UButton
               icon="i-lucide-pencil"
               color="neutral"
               variant="ghost"
               size="sm"
-              :aria-label="$t('consoleProducts.categories.edit.of', { name: row.name })"
+              :aria-label="$t('consoleProducts.categories.edit.of', { name: row.path })"
               @click="editing = row"
             />
             <UButton
@@ -105,7 +130,7 @@ async function create() {
               color="neutral"
               variant="ghost"
               size="sm"
-              :aria-label="$t('consoleProducts.categories.deleteOf', { name: row.name })"
+              :aria-label="$t('consoleProducts.delete.of', { name: row.path })"
               @click="deleting = row"
             />
           </div>
@@ -114,11 +139,17 @@ async function create() {
     </div>
     <section>
       <SectionHead :title="$t('consoleProducts.categories.new')" />
-      <UForm ref="uForm" :state="form" :validate="validate" class="space-y-4" @submit="create">
-        <UFormField name="name" :label="$t('consoleProducts.name')" required>
+      <UForm ref="uForm" :state="form" :validate="validate" :validate-on="['input']" class="space-y-4" @submit="create">
+        <UFormField name="name" :label="$t('consoleProducts.categories.name')" required>
           <UInput v-model="form.name" maxlength="100" class="w-full" autocomplete="off" />
         </UFormField>
-        <UFormField name="description" :label="$t('consoleProducts.description')">
+        <CategorySelect
+          v-model="form.parentId"
+          :categories="possibleParents(categories)"
+          :label="$t('consoleProducts.categories.parent')"
+          :none="$t('consoleProducts.categories.noParent')"
+        />
+        <UFormField name="description" :label="$t('consoleProducts.fields.description')">
           <UTextarea v-model="form.description" :rows="3" class="w-full" />
         </UFormField>
         <ActionErrors domain="console" :errors="otherErrors" :fault="fault" />
@@ -126,6 +157,6 @@ async function create() {
       </UForm>
     </section>
   </div>
-  <EditCategoryDialog v-if="editing" :category="editing" @done="finish" @close="close" />
-  <DeleteCategoryDialog v-if="deleting" :category="deleting" @done="finish" @close="close" />
+  <EditCategoryDialog v-if="editing" :category="editing" :categories="categories" @done="finish" @close="close" />
+  <DeleteCategoryDialog v-if="deleting" :category="deleting" :count="counts.countOf(deleting.id) ?? 0" @done="finish" @close="close" />
 </template>

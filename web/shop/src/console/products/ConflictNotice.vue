@@ -1,29 +1,45 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, onMounted, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { conflictOf, formOf, mergeOnto } from './productForm'
-import type { Product, ProductForm } from './productForm'
-import { useCategoryTable, useProduct } from './useProducts'
+import type { Field, Product, ProductForm, Scope } from './productForm'
+import { useCategoryTree, useProduct } from './useProducts'
+import { titleOf } from './variants'
 
-/** Somebody else saved first: what they changed, and the ways to go on. */
-const props = defineProps<{ id: string; form: ProductForm; original: ProductForm }>()
+/** Shows what someone else saved first, and offers to keep or discard this form's changes. */
+const props = defineProps<{ id: string; scope: Scope; form: ProductForm; original: ProductForm }>()
 const emit = defineEmits<{ adopt: [newer: Product, form: ProductForm] }>()
 const { t } = useI18n()
-const { categories } = useCategoryTable()
+const { pathOf } = useCategoryTree()
 const { product, isOld, error, retry } = useProduct(() => props.id)
 
-// The page has read the product before: that is not what the others made of it.
+// The cached product is the version that this form started from.
 const newer = computed(() => (isOld.value ? null : product.value))
-const theirs = computed(() => newer.value && formOf(newer.value))
+const theirs = computed(() => newer.value && formOf(newer.value, props.scope))
 const conflict = computed(() => theirs.value && conflictOf(props.form, props.original, theirs.value))
 
-/** A field as people know it: a category by its name, pictures by their number. */
-function shown(form: ProductForm, field: keyof ProductForm): string {
-  if (field === 'images') return t('consoleProducts.pictures.count', form.images.length)
-  if (field !== 'categoryId') return form[field]
-  const category = categories.value.find(({ id }) => id === form.categoryId)
-  return category?.name ?? t('consoleProducts.noCategory')
+const notice = useTemplateRef('notice')
+onMounted(() => notice.value?.scrollIntoView({ block: 'center' }))
+
+const MAX_SHOWN_LENGTH = 200
+
+function shown(form: ProductForm, field: Field): string {
+  const { amount, unit } = form.netContent
+  const texts: Record<Field, string> = {
+    ...form,
+    status: t(`consoleProducts.statuses.${form.status}`),
+    description: form.description.format === 'html' ? form.description.text.replace(/<[^>]*>/g, ' ') : form.description.text,
+    images: t('consoleProducts.images.count', form.images.length),
+    imageUrl: t('consoleProducts.images.count', form.imageUrl ? 1 : 0),
+    tags: form.tags.join(', '),
+    categoryIds: form.categoryIds.map(pathOf).join(', '),
+    options: titleOf(form.options),
+    stockPolicy: t(`consoleProducts.policies.${form.stockPolicy}`),
+    netContent: amount && `${amount} ${t(`consoleProducts.units.${unit}`)}`,
+  }
+  const text = texts[field] || '–'
+  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text
 }
 
 const take = (next: 'theirs' | 'both') => {
@@ -34,7 +50,7 @@ const take = (next: 'theirs' | 'both') => {
 
 <template>
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
-  <div v-else role="alert" class="rounded-md border border-warning p-5">
+  <div v-else ref="notice" role="alert" class="rounded-md border border-warning p-5">
     <p class="flex items-center gap-2 font-semibold text-highlighted">
       <UIcon name="i-lucide-git-merge" class="size-5 shrink-0 text-warning" /> {{ $t('consoleProducts.conflict.title') }}
     </p>

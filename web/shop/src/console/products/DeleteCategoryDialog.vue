@@ -1,18 +1,17 @@
 <script setup lang="ts">
-import { computed, h } from 'vue'
+import { h } from 'vue'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
+import type { CategoryNode } from './categoryTree'
 import { DeleteCategoryMutation } from './documents'
-import type { CategoryRow } from './useProducts'
 
-/** Takes an empty category away; of another it says what has to happen to its products first. */
-const props = defineProps<{ category: CategoryRow }>()
+/** Deletes an empty category, or explains how to empty it. `count` is the number of its products. */
+const props = defineProps<{ category: CategoryNode; count: number }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(DeleteCategoryMutation)
-const count = computed(() => props.category.products.totalCount)
 
 async function remove() {
   const { id, name } = props.category
@@ -26,9 +25,9 @@ async function remove() {
   <ActionDialog
     open
     :title="$t('consoleProducts.delete.title', { name: category.name })"
-    :text="count > 0 ? $t('consoleProducts.categories.inUse', count) : $t('consoleProducts.categories.unused')"
+    :text="category.hasChildren ? $t('consoleProducts.categories.hasChildren') : $t('consoleProducts.categories.inUse', count)"
     :confirm="$t('consoleProducts.delete.action')"
-    :disabled="count > 0"
+    :disabled="count > 0 || category.hasChildren"
     destructive
     :pending="pending"
     :errors="userErrors"
@@ -44,7 +43,7 @@ async function remove() {
       class="px-0"
       trailing-icon="i-lucide-arrow-right"
     >
-      {{ $t('consoleProducts.import.toProducts') }}
+      {{ $t('consoleProducts.categories.toProducts') }}
     </UButton>
   </ActionDialog>
 </template>

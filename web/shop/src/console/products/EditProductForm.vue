@@ -1,63 +1,68 @@
 <script setup lang="ts">
-import { computed, ref, useTemplateRef } from 'vue'
+import { watchEffect } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
-import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
 import ConflictNotice from './ConflictNotice.vue'
-import { UpdateProductMutation } from './documents'
-import { changedFields, formOf, toUpdateInput } from './productForm'
-import type { Product, ProductForm } from './productForm'
+import OptionValueFields from './OptionValueFields.vue'
+import { problemsOf } from './productForm'
+import type { Product, Scope } from './productForm'
 import ProductFields from './ProductFields.vue'
-import { useCategoryTable } from './useProducts'
-import { useProductRules } from './useProductRules'
+import StatusSelect from './StatusSelect.vue'
+import { useProductEditor } from './useProductEditor'
+import { stateOf, useProductRules } from './useProductRules'
+import { useProductReload } from './useProducts'
+import VariantFields from './VariantFields.vue'
+import VariantImageField from './VariantImageField.vue'
 
-/** Edits a product. What was read is kept beside the form: only what differs is sent, and only if nobody was faster. */
-const props = defineProps<{ product: Product }>()
+/** Edits a product or one variant. Give it a new key when the scope changes. */
+const props = defineProps<{ product: Product; scope: Scope }>()
+const emit = defineEmits<{ saved: []; dirty: [isDirty: boolean] }>()
 const { t } = useI18n()
 const toast = useToast()
-const { categories } = useCategoryTable()
-const { validate, beside, elsewhere } = useProductRules()
-const { run, pending, userErrors, fault } = useAction(UpdateProductMutation)
+const translate = useProductRules()
+const reload = useProductReload()
+const { form, original, changeCount, errors, isConflict, pending, fault, adopt, discard, save } = useProductEditor(
+  () => props.product,
+  props.scope,
+  () => reload(props.product.id),
+)
 
-const original = ref(formOf(props.product))
-const version = ref(props.product.version)
-const form = ref(formOf(props.product))
-const uForm = useTemplateRef('uForm')
-
-const changes = computed(() => changedFields(form.value, original.value))
-const isConflict = computed(() => userErrors.value.some((error) => error.code === 'PRODUCT_CHANGED'))
-const otherErrors = computed(() => elsewhere(userErrors.value).filter((error) => error.code !== 'PRODUCT_CHANGED'))
-
-async function save() {
-  const payload = await run(toUpdateInput(props.product.id, form.value, original.value, version.value))
-  if (!payload?.product) return uForm.value?.setErrors(beside(userErrors.value))
-  adopt(payload.product, formOf(payload.product))
+async function submit() {
+  if (changeCount.value === 0 || !(await save())) return
   toast.add({ title: t('consoleProducts.saved'), icon: 'i-lucide-check' })
+  emit('saved')
 }
 
-/** Goes on from a newer version, with this in the form. */
-function adopt(newer: Product, next: ProductForm) {
-  original.value = formOf(newer)
-  version.value = newer.version
-  form.value = next
-  userErrors.value = []
-}
-
-onBeforeRouteLeave(() => changes.value.length === 0 || window.confirm(t('consoleProducts.leave')))
+watchEffect(() => emit('dirty', changeCount.value > 0))
+onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consoleProducts.leave')))
 </script>
 
 <template>
-  <UForm ref="uForm" :state="form" :validate="validate" class="min-w-0 space-y-5" @submit="save">
-    <ConflictNotice v-if="isConflict" :id="product.id" :form="form" :original="original" @adopt="adopt" />
-    <ProductFields v-model:form="form" :categories="categories" />
-    <ActionErrors domain="console" :errors="otherErrors" :fault="fault" />
-    <div class="flex items-center gap-4 border-t border-default pt-5">
-      <UButton type="submit" :loading="pending" :disabled="changes.length === 0">{{ $t('console.save') }}</UButton>
-      <p class="text-sm text-muted" role="status">
-        {{ changes.length > 0 ? $t('consoleProducts.unsaved', changes.length) : $t('consoleProducts.allSaved') }}
-      </p>
+  <FieldForm :state="stateOf(form)" domain="console" :errors="errors.atFields" :rules="() => translate(problemsOf(form, original))" class="min-w-0 **:scroll-mb-20" @submit="submit">
+    <template v-if="scope === 'variant'">
+      <OptionValueFields v-model="form.options" :group="product.group" />
+      <StatusSelect v-model="form.status" />
+      <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
+      <VariantFields v-model:form="form" />
+    </template>
+    <ProductFields v-else v-model:form="form" :saved="original">
+      <VariantFields v-if="scope === 'simple'" v-model:form="form" />
+    </ProductFields>
+    <ConflictNotice v-if="isConflict" :id="product.id" :scope="scope" :form="form" :original="original" @adopt="adopt" />
+    <div class="space-y-3 border-t border-default bg-default py-3" :class="changeCount > 0 && ['sticky z-10', scope === 'variant' ? '-bottom-4 sm:-bottom-6' : 'bottom-0']">
+      <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
+      <div class="flex flex-wrap items-center gap-x-3 gap-y-2">
+        <UButton type="submit" :loading="pending" :disabled="changeCount === 0">{{ $t('console.save') }}</UButton>
+        <UButton v-if="changeCount > 0" color="neutral" variant="ghost" :disabled="pending" @click="discard">
+          {{ $t('consoleProducts.discard') }}
+        </UButton>
+        <p class="text-sm text-muted" role="status">
+          {{ changeCount > 0 ? $t('consoleProducts.unsaved', changeCount) : $t('consoleProducts.allSaved') }}
+        </p>
+      </div>
     </div>
-  </UForm>
+  </FieldForm>
 </template>

@@ -1,47 +1,41 @@
 <script setup lang="ts">
-import { computed, h, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { usePageTitle } from '@/app/usePageTitle'
-import NamedText from '@/catalog/NamedText.vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ActionDialog from '../parts/ActionDialog.vue'
 import PageHead from '../parts/PageHead.vue'
-import { DeleteProductMutation } from './documents'
+import DeleteDialog from './DeleteDialog.vue'
 import EditProductForm from './EditProductForm.vue'
+import PriceHistory from './PriceHistory.vue'
+import { statusOf } from './productForm'
+import StatusTag from './StatusTag.vue'
 import StockPanel from './StockPanel.vue'
 import { useProduct } from './useProducts'
+import VariantsSection from './VariantsSection.vue'
 
+/** The editor of a product. `id` is any of its variants, since orders and reports link by variant. */
 const props = defineProps<{ id: string }>()
 const router = useRouter()
-const { t } = useI18n()
-const toast = useToast()
 const { product, error, fetching, retry } = useProduct(() => props.id)
-const removal = useAction(DeleteProductMutation)
 const catalogLanguage = useCatalogLanguage()
-usePageTitle(() => product.value?.name)
+
+const scope = computed(() => (product.value?.group.options.length ? 'group' : 'simple'))
+const name = computed(() => (scope.value === 'group' ? product.value?.group.name : product.value?.name))
+usePageTitle(() => name.value)
 
 const isDeleting = ref(false)
-const name = computed(() => product.value?.name ?? t('consoleProducts.product'))
-
-async function remove() {
-  if (!(await removal.run({ id: props.id }))) return
-  const deleted = name.value
-  toast.add({ title: () => h(NamedText, { message: 'consoleProducts.delete.done', name: deleted }), icon: 'i-lucide-check' })
-  await router.push({ name: 'console-products' })
-}
+const isDirty = ref(false)
 </script>
 
 <template>
   <PageHead
-    :title="name"
+    :title="name ?? $t('consoleProducts.product')"
     :lang="product ? catalogLanguage : undefined"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   >
-    <template v-if="product">
+    <template #beside><StatusTag v-if="product" :status="statusOf(product.group)" class="text-sm" /></template>
+    <template v-if="product" #default>
       <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
       </UButton>
@@ -55,21 +49,26 @@ async function remove() {
     <USkeleton v-for="index in 5" :key="index" class="h-12 w-full" />
   </div>
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
-  <div v-else class="grid gap-x-14 gap-y-10 xl:grid-cols-[minmax(0,1fr)_24rem]">
-    <EditProductForm :key="product.id" :product="product" />
-    <StockPanel :id="product.id" :quantity="product.stockQuantity" />
+  <div v-else :key="product.group.id" class="space-y-8">
+    <EditProductForm :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event" />
+    <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
+      <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="product.id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
+      <PriceHistory :product="product" />
+    </div>
+    <VariantsSection
+      :product="product"
+      :has-unsaved-changes="isDirty"
+      @changed="retry"
+      @replace="router.replace({ name: 'console-product', params: { id: $event } })"
+    />
+    <DeleteDialog
+      v-if="isDeleting"
+      :id="product.group.id"
+      kind="group"
+      :name="name ?? ''"
+      :text="$t('consoleProducts.delete.text', product.group.variantCount)"
+      @close="isDeleting = false"
+      @done="router.push({ name: 'console-products' })"
+    />
   </div>
-  <ActionDialog
-    v-model:open="isDeleting"
-    :title="$t('consoleProducts.delete.title', { name })"
-    :text="$t('consoleProducts.delete.text')"
-    :confirm="$t('consoleProducts.delete.action')"
-    destructive
-    :pending="removal.pending.value"
-    :errors="removal.userErrors.value"
-    :fault="removal.fault.value"
-    @confirm="remove"
-  >
-    <template v-if="product" #title><NamedText message="consoleProducts.delete.title" :name="name" /></template>
-  </ActionDialog>
 </template>

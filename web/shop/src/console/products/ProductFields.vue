@@ -1,59 +1,42 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
-import SelectField from '@/ui/SelectField.vue'
-import PictureField from './PictureField.vue'
+import CategoryPicker from './CategoryPicker.vue'
+import DescriptionField from './DescriptionField.vue'
+import FormSection from './FormSection.vue'
+import ImagesField from './ImagesField.vue'
 import type { ProductForm } from './productForm'
-import { useCurrencies } from './useProducts'
-import type { CategoryRow } from './useProducts'
+import StatusSelect from './StatusSelect.vue'
 
-/** The fields that a new product and an old one share. */
-const props = defineProps<{ categories: readonly CategoryRow[] }>()
+/** The fields that all variants of a product share. The slot continues the main column. */
+defineProps<{ saved?: ProductForm }>()
 const form = defineModel<ProductForm>('form', { required: true })
-
-const { t } = useI18n()
-
-const { currencies, ownCurrency } = useCurrencies()
-
-/** The shop's own first; a product keeps its currency, whatever has become of that. */
-const currencyOptions = computed(() => {
-  const codes = new Set([ownCurrency.value, form.value.currencyCode, ...currencies.value].filter(Boolean))
-  return [...codes].map((code) => ({ value: code, text: code }))
-})
-// A new product is priced as the others are, once that is known.
-watchEffect(() => (form.value.currencyCode ||= ownCurrency.value))
-
-const categoryOptions = computed(() => [
-  { value: '', text: t('consoleProducts.noCategory') },
-  ...props.categories.map(({ id, name }) => ({ value: id, text: name })),
-])
 </script>
 
 <template>
-  <UFormField name="name" :label="$t('consoleProducts.name')" required>
-    <UInput v-model="form.name" maxlength="200" class="w-full" autocomplete="off" />
-  </UFormField>
-  <div class="grid gap-5 sm:grid-cols-2">
-    <UFormField name="sku" :label="$t('consoleProducts.sku')" required :help="$t('consoleProducts.skuHelp')">
-      <UInput v-model="form.sku" maxlength="64" class="w-full font-mono" autocomplete="off" spellcheck="false" />
-    </UFormField>
-    <div class="grid grid-cols-[1fr_6rem] gap-2">
-      <UFormField name="price" :label="$t('consoleProducts.price')" required>
-        <UInput v-model="form.price" inputmode="decimal" class="w-full" autocomplete="off" />
+  <div class="grid gap-x-12 gap-y-6 xl:grid-cols-[minmax(0,1fr)_20rem]">
+    <div class="min-w-0 space-y-5">
+      <UFormField name="name" :label="$t('consoleProducts.fields.name')" required>
+        <UInput v-model="form.name" class="w-full" autocomplete="off" />
       </UFormField>
-      <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" />
+      <DescriptionField v-model="form.description" :saved="saved?.description" />
+      <UFormField name="images" :label="$t('consoleProducts.fields.images')" :help="$t('consoleProducts.images.help')">
+        <ImagesField v-model="form.images" />
+      </UFormField>
+      <slot />
+    </div>
+    <div class="min-w-0 space-y-5">
+      <StatusSelect v-model="form.status" :saved="saved?.status" />
+      <FormSection :title="$t('consoleProducts.sections.organization')">
+        <UFormField name="categoryIds"><CategoryPicker v-model="form.categoryIds" /></UFormField>
+        <UFormField name="brand" :label="$t('consoleProducts.fields.brand')">
+          <UInput v-model="form.brand" class="w-full" autocomplete="off" />
+        </UFormField>
+        <UFormField name="tags" :label="$t('consoleProducts.fields.tags')" :help="$t('consoleProducts.help.tags')">
+          <UInputTags v-model="form.tags" add-on-blur add-on-paste class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+        </UFormField>
+        <UFormField name="slug" :label="$t('consoleProducts.fields.slug')" :help="$t(saved ? 'consoleProducts.help.slug' : 'consoleProducts.help.newSlug')">
+          <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
+        </UFormField>
+      </FormSection>
     </div>
   </div>
-  <SelectField
-    v-model="form.categoryId"
-    :label="$t('consoleProducts.category')"
-    :options="categoryOptions"
-    class="sm:w-72"
-  />
-  <UFormField name="description" :label="$t('consoleProducts.description')">
-    <UTextarea v-model="form.description" :rows="5" autoresize class="w-full" />
-  </UFormField>
-  <UFormField name="images" :label="$t('consoleProducts.pictures.title')" :help="$t('consoleProducts.pictures.help')">
-    <PictureField v-model="form.images" />
-  </UFormField>
 </template>

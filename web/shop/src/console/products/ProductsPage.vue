@@ -1,153 +1,126 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
-import { useToast } from '@nuxt/ui/composables/useToast'
-import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import MoneyText from '@/ui/MoneyText.vue'
+import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
-import DataTable from '../parts/DataTable.vue'
-import { save } from '../parts/download'
+import FilterTabs from '../parts/FilterTabs.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import SearchBox from '../parts/SearchBox.vue'
-import TimeText from '../parts/TimeText.vue'
 import { useFilters } from '../parts/useFilters'
-import { toCsv } from './csv'
-import ProductFilters from './ProductFilters.vue'
-import StockFigure from './StockFigure.vue'
-import { useCategoryTable, useProductTable, useWholeCatalogue } from './useProducts'
-import type { ProductRow } from './useProducts'
+import BulkDialog from './BulkDialog.vue'
+import { BULK_ACTIONS } from './bulkEdit'
+import type { BulkAction, BulkTarget } from './bulkEdit'
+import CategorySelect from './CategorySelect.vue'
+import { filterOf, LOW_STOCK } from './productFilter'
+import ProductTable from './ProductTable.vue'
+import { useCategoryTree, useProductTable } from './useProducts'
 
-const PER_PAGE = 25
+const PER_PAGE = 50
 const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 
 const { t } = useI18n()
-const { number, region } = useFormat()
-const toast = useToast()
-const catalogLanguage = useCatalogLanguage()
-const { filters, withChanges, change, retype } = useFilters('q', 'category', 'stock', 'sort')
-const { categories } = useCategoryTable()
+const { number } = useFormat()
+const { filters, withChanges, change, retype } = useFilters('q', 'status', 'category', 'stock', 'sort')
+const { categories } = useCategoryTree()
 
-const filter = computed(() => ({
-  q: filters.value.q || null,
-  categoryId: filters.value.category || null,
-  inStock: { in: true, out: false }[filters.value.stock] ?? null,
-}))
-const sort = computed(() => SORTS.find((candidate) => candidate === filters.value.sort) ?? null)
 const { products, total, isTotalExact, pageInfo, error, fetching, retry } = useProductTable(() => ({
   first: PER_PAGE,
   after: filters.value.after || null,
-  filter: filter.value,
-  sort: sort.value,
+  filter: filterOf(filters.value),
+  sort: SORTS.find((candidate) => candidate === filters.value.sort) ?? null,
 }))
+const isShopEmpty = computed(() => {
+  const { q, status, category, stock } = filters.value
+  return total.value === 0 && !fetching.value && !(q || status || category || stock)
+})
 
-const columns = computed(() => [
-  { id: 'picture', header: t('consoleProducts.picture'), hideHeader: true, class: 'w-0' },
-  { id: 'name', header: t('consoleProducts.name'), class: 'w-full', sorts: ['NAME'] },
-  { id: 'category', header: t('consoleProducts.category'), class: 'max-md:hidden' },
-  { id: 'stock', header: t('consoleProducts.stock.title'), numeric: true },
-  {
-    id: 'price',
-    header: t('consoleProducts.price'),
-    numeric: true,
-    sorts: ['PRICE_ASC', 'PRICE_DESC'],
-    descending: 'PRICE_DESC',
-  },
-  { id: 'updated', header: t('consoleProducts.updated'), numeric: true, class: 'max-lg:hidden' },
-])
+const tabs = computed(() =>
+  ['', 'active', 'draft'].map((status) => ({
+    value: status,
+    text: status ? t(`consoleProducts.statuses.${status}`) : t('console.all'),
+    to: withChanges({ status }),
+  })),
+)
+const stockOptions = computed(() =>
+  ['', 'in', 'low', 'out'].map((value) => ({ value, text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: LOW_STOCK }) })),
+)
 
-const { readProducts } = useWholeCatalogue()
-const isExporting = ref(false)
+const selected = ref<string[]>([])
+watch(filters, () => (selected.value = []))
+const targets = computed(() =>
+  products.value
+    .filter(({ group }) => selected.value.includes(group.id))
+    .map(({ group }) => ({ id: group.id, variantCount: group.variantCount, currencyCode: group.minPrice.currencyCode })),
+)
+/** The open dialog keeps the selection that it was opened with. */
+const bulk = shallowRef<{ action: BulkAction; targets: BulkTarget[] } | null>(null)
 
-/** What the filters show, all pages of it. */
-async function exportCsv() {
-  isExporting.value = true
-  try {
-    save('products.csv', 'text/csv', toCsv(await readProducts(filter.value), region.value))
-  } catch {
-    toast.add({ title: t('ui.fault.title'), description: t('ui.fault.text'), color: 'error' })
-  } finally {
-    isExporting.value = false
-  }
+function finish() {
+  bulk.value = null
+  selected.value = []
+  return retry()
 }
 </script>
 
 <template>
   <PageHead
     :title="$t('console.products')"
-    :text="total === null ? undefined : $t(isTotalExact ? 'consoleProducts.count' : 'consoleProducts.countMore', { n: number(total) }, total)"
+    :text="total === null || isShopEmpty ? undefined : $t(isTotalExact ? 'consoleProducts.count' : 'consoleProducts.countMore', { n: number(total) }, total)"
   >
-    <UButton color="neutral" variant="ghost" icon="i-lucide-download" :loading="isExporting" @click="exportCsv">
-      {{ $t('consoleProducts.export') }}
-    </UButton>
-    <UButton :to="{ name: 'console-import' }" color="neutral" variant="ghost" icon="i-lucide-upload">
-      {{ $t('consoleProducts.import.action') }}
-    </UButton>
-    <UButton :to="{ name: 'console-product-new' }" icon="i-lucide-plus">{{ $t('consoleProducts.new') }}</UButton>
+    <template v-if="!isShopEmpty" #default>
+      <UButton :to="{ name: 'console-import', hash: '#export' }" color="neutral" variant="ghost" icon="i-lucide-download">
+        {{ $t('consoleProducts.export') }}
+      </UButton>
+      <UButton :to="{ name: 'console-import' }" color="neutral" variant="ghost" icon="i-lucide-upload">
+        {{ $t('consoleProducts.importAction') }}
+      </UButton>
+      <UButton :to="{ name: 'console-product-new' }" icon="i-lucide-plus">{{ $t('consoleProducts.new') }}</UButton>
+    </template>
   </PageHead>
-  <div class="mb-4 flex flex-wrap items-center gap-3">
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleProducts.search')"
-      class="w-full sm:w-80"
-      @update:model-value="retype({ q: $event, sort: '' })"
-    />
-    <ProductFilters
-      :categories="categories"
-      :category="filters.category"
-      :stock="filters.stock"
-      @change="change"
-    />
-  </div>
-  <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
+  <section v-if="isShopEmpty" class="grid justify-items-center gap-3 rounded-md bg-muted px-6 py-16 text-center">
+    <UIcon name="i-lucide-package-open" class="size-10 text-dimmed" />
+    <h2 class="text-lg font-semibold text-highlighted">{{ $t('consoleProducts.empty.title') }}</h2>
+    <p class="max-w-md text-toned">{{ $t('consoleProducts.empty.text') }}</p>
+    <div class="mt-2 flex flex-wrap justify-center gap-2">
+      <UButton :to="{ name: 'console-import' }" icon="i-lucide-upload">{{ $t('consoleProducts.empty.import') }}</UButton>
+      <UButton :to="{ name: 'console-product-new' }" color="neutral" variant="outline" icon="i-lucide-plus">{{ $t('consoleProducts.new') }}</UButton>
+    </div>
+  </section>
   <template v-else>
-    <DataTable
-      :rows="products"
-      :columns="columns"
-      :label="$t('console.products')"
-      :row-key="(product: ProductRow) => product.id"
-      :fetching="fetching"
-      :sorting="filters.sort"
-      :empty="{ title: $t('consoleProducts.none'), text: $t('consoleProducts.noneText') }"
-      @sort="change({ sort: $event })"
+    <FilterTabs :tabs="tabs" :current="filters.status" :label="$t('consoleProducts.fields.status')" />
+    <div class="my-4 grid grid-cols-2 gap-3 sm:flex sm:flex-wrap">
+      <SearchBox :model-value="filters.q" :label="$t('consoleProducts.search')" class="col-span-2 sm:w-80" @update:model-value="retype({ q: $event, sort: '' })" />
+      <CategorySelect
+        label-hidden
+        class="sm:max-w-64"
+        :model-value="filters.category"
+        :categories="categories"
+        :label="$t('consoleProducts.category')"
+        :none="$t('consoleProducts.everyCategory')"
+        @update:model-value="change({ category: $event })"
+      />
+      <SelectField label-hidden :model-value="filters.stock" :label="$t('consoleProducts.stock.title')" :options="stockOptions" @update:model-value="change({ stock: $event })" />
+    </div>
+    <p v-if="filters.stock" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.stockFilter.help') }}</p>
+    <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
+    <template v-else>
+      <ProductTable v-model:selected="selected" :products="products" :fetching="fetching" :sorting="filters.sort" @sort="change({ sort: $event })" />
+      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    </template>
+    <p class="sr-only" role="status">{{ targets.length > 0 ? $t('consoleProducts.bulk.selected', { n: targets.length }) : '' }}</p>
+    <div
+      v-if="targets.length > 0"
+      role="group"
+      :aria-label="$t('consoleProducts.bulk.actions')"
+      class="sticky bottom-4 z-20 mx-auto mt-4 flex w-fit flex-wrap items-center justify-center gap-2 rounded-lg border border-accented bg-default px-4 py-2.5 shadow-lg"
     >
-      <template #picture="{ row }">
-        <img
-          v-if="row.imageUrl"
-          :src="row.imageUrl"
-          alt=""
-          width="36"
-          height="36"
-          loading="lazy"
-          class="size-9 min-w-9 rounded bg-elevated object-cover"
-        />
-        <div v-else class="grid size-9 place-items-center rounded bg-elevated text-dimmed">
-          <UIcon name="i-lucide-image-off" class="size-4" />
-        </div>
-      </template>
-      <template #name="{ row }">
-        <RouterLink
-          :to="{ name: 'console-product', params: { id: row.id } }"
-          :lang="catalogLanguage"
-          class="font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
-        >
-          {{ row.name }}
-        </RouterLink>
-        <p class="mt-0.5 font-mono text-xs text-muted">{{ row.sku }}</p>
-      </template>
-      <template #category="{ row }">
-        <span :lang="catalogLanguage" class="text-toned">{{ row.category?.name ?? '–' }}</span>
-      </template>
-      <template #stock="{ row }"><StockFigure :quantity="row.stockQuantity" /></template>
-      <template #price="{ row }"><MoneyText :value="row.price" /></template>
-      <template #updated="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
-    </DataTable>
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
-    />
+      <p class="mr-2 text-sm font-medium text-highlighted" aria-hidden="true">{{ $t('consoleProducts.bulk.selected', { n: targets.length }) }}</p>
+      <UButton v-for="action in BULK_ACTIONS" :key="action" color="neutral" variant="outline" size="sm" @click="bulk = { action, targets }">
+        {{ $t(`consoleProducts.bulk.${action}.action`) }}
+      </UButton>
+    </div>
   </template>
+  <BulkDialog v-if="bulk" v-bind="bulk" @done="finish" @close="bulk = null" />
 </template>

@@ -36,7 +36,7 @@ it('a count goes with the stock that was shown, which is read again when it was 
   const refusal = { code: 'STOCK_CHANGED', field: null, message: '' }
   executeMutation.mockResolvedValue({ data: { adjustStock: { product: null, userErrors: [refusal] } } })
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
-  const page = mount(StockPanel, { props: { id: 'tea', quantity: 8 }, global: { plugins: [i18n], stubs } })
+  const page = mount(StockPanel, { props: { id: 'tea', quantity: 8, backordered: 0 }, global: { plugins: [i18n], stubs } })
 
   await page.findAll('input[type=radio]')[1]?.setValue()
   await page.get('input[type=number]').setValue('9')

@@ -10,8 +10,8 @@ import TimeText from '../parts/TimeText.vue'
 import { AdjustStockMutation } from './documents'
 import { useStockHistory } from './useProducts'
 
-/** What can be sold, a change of it with its reason, and all changes before. */
-const props = defineProps<{ id: string; quantity: number }>()
+/** A variant's available quantity, a form to adjust it, and the adjustment history. */
+const props = defineProps<{ id: string; quantity: number; backordered: number }>()
 const { t } = useI18n()
 const toast = useToast()
 
@@ -27,11 +27,14 @@ const reason = ref('')
 const current = computed(() => history.stockQuantity.value ?? props.quantity)
 const after = computed(() => {
   if (amount.value === null) return null
-  return mode.value === 'setTo' ? amount.value : current.value + amount.value
+  return mode.value === 'setTo' ? amount.value : current.value - props.backordered + amount.value
 })
-const isValid = computed(
-  () => after.value !== null && after.value >= 0 && after.value !== current.value && reason.value.trim() !== '',
-)
+const isValid = computed(() => {
+  if (after.value === null || reason.value.trim() === '') return false
+  // A delivery may cover only some of the backorders.
+  const before = current.value - props.backordered
+  return after.value !== before && after.value >= Math.min(before, 0)
+})
 
 async function adjust() {
   if (!isValid.value || amount.value === null) return
@@ -57,6 +60,9 @@ async function adjust() {
     <SectionHead :title="$t('consoleProducts.stock.title')">
       <p class="text-heading font-semibold text-highlighted">{{ current }}</p>
     </SectionHead>
+    <p v-if="backordered > 0" class="mb-3 text-sm font-medium text-warning">
+      {{ $t('consoleProducts.stock.backordered', { n: backordered }) }}
+    </p>
     <form class="space-y-4 rounded-md bg-muted p-4" @submit.prevent="adjust">
       <div class="grid grid-cols-2 gap-1 rounded-md bg-elevated p-1 text-sm" role="radiogroup" :aria-label="$t('consoleProducts.stock.how')">
         <label
@@ -69,15 +75,16 @@ async function adjust() {
           {{ $t(`consoleProducts.stock.${option}`) }}
         </label>
       </div>
-      <div class="grid grid-cols-[8rem_1fr] items-end gap-3">
+      <div class="grid grid-cols-[10rem_1fr] items-end gap-3">
         <UFormField :label="$t(`consoleProducts.stock.${mode}Label`)">
           <UInputNumber v-model="amount" :min="mode === 'setTo' ? 0 : -current" class="w-full" />
         </UFormField>
         <p class="pb-1.5 text-sm text-muted" role="status">
-          <template v-if="after !== null">{{ $t('consoleProducts.stock.after', { n: after }) }}</template>
+          <template v-if="after !== null">{{ $t('consoleProducts.stock.after', { n: Math.max(after, 0) }) }}</template>
         </p>
       </div>
-      <UFormField :label="$t('consoleProducts.stock.reason')">
+      <p v-if="mode === 'setTo'" class="text-sm text-muted">{{ $t('consoleProducts.stock.setToHelp') }}</p>
+      <UFormField :label="$t('consoleProducts.stock.reason')" required>
         <UInput v-model="reason" maxlength="500" class="w-full" :placeholder="$t('consoleProducts.stock.reasonHint')" />
       </UFormField>
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />

@@ -1,34 +1,106 @@
 import { graphql } from '@/graphql/tada'
 
+/** A row of the product list: a product, represented by one of its variants. */
 export const ProductRowFields = graphql(`
   fragment ProductRowFields on Product @_unmask {
     id
-    name
     sku
+    imageUrl
+    brand
+    category {
+      id
+      name
+    }
+    group {
+      id
+      name
+      variantCount
+      draftCount
+      stockQuantity
+      inStock
+      minPrice {
+        amount
+        currencyCode
+      }
+      maxPrice {
+        amount
+        currencyCode
+      }
+    }
+  }
+`)
+
+export const VariantRowFields = graphql(`
+  fragment VariantRowFields on Product @_unmask {
+    id
+    sku
+    imageUrl
+    draft
+    options {
+      name
+      value
+    }
     price {
       amount
       currencyCode
     }
     stockQuantity
-    imageUrl
-    updatedAt
-    category {
-      id
-      name
-    }
+    stockPolicy
+    backorderedQuantity
   }
 `)
 
 export const ProductFormFields = graphql(
   `
     fragment ProductFormFields on Product @_unmask {
-      ...ProductRowFields
+      ...VariantRowFields
+      name
       description
       images
       version
+      brand
+      tags
+      barcode
+      weightGrams
+      categories {
+        id
+      }
+      compareAtPrice {
+        amount
+        currencyCode
+      }
+      lowestPriorPrice {
+        amount
+        currencyCode
+      }
+      priceHistory {
+        price {
+          amount
+          currencyCode
+        }
+        endedAt
+      }
+      netContent {
+        amount
+        unit
+      }
+      group {
+        id
+        name
+        slug
+        descriptionHtml
+        images
+        version
+        variantCount
+        draftCount
+        options {
+          name
+          values
+        }
+      }
     }
   `,
-  [ProductRowFields],
+  [VariantRowFields],
 )
 
 export const ProductTableQuery = graphql(
@@ -88,61 +160,50 @@ export const StockHistoryQuery = graphql(`
   }
 `)
 
-/** Products with all that an export or an import needs. */
-export const ExportQuery = graphql(
+export const VariantTableQuery = graphql(
   `
-    query ProductExport($after: String, $filter: ProductFilter) {
-      products(first: 100, after: $after, filter: $filter, sort: NAME) {
-        edges {
-          node {
-            ...ProductFormFields
-          }
-        }
-        pageInfo {
-          hasNextPage
-          endCursor
+    query VariantTable($id: ID!) {
+      productGroup(id: $id) {
+        id
+        variants {
+          ...VariantRowFields
         }
       }
     }
   `,
-  [ProductFormFields],
+  [VariantRowFields],
 )
 
-export const CreateProductMutation = graphql(
-  `
-    mutation CreateProduct($input: CreateProductInput!) {
-      createProduct(input: $input) {
-        product {
-          ...ProductFormFields
-        }
-        userErrors {
-          code
-          field
-          message
-        }
+export const CreateProductMutation = graphql(`
+  mutation CreateProduct($input: CreateProductInput!) {
+    createProduct(input: $input) {
+      product {
+        id
+        groupId
+      }
+      userErrors {
+        code
+        field
+        message
       }
     }
-  `,
-  [ProductFormFields],
-)
+  }
+`)
 
-export const UpdateProductMutation = graphql(
-  `
-    mutation UpdateProduct($input: UpdateProductInput!) {
-      updateProduct(input: $input) {
-        product {
-          ...ProductFormFields
-        }
-        userErrors {
-          code
-          field
-          message
-        }
+export const UpdateProductMutation = graphql(`
+  mutation UpdateProduct($input: UpdateProductInput!) {
+    updateProduct(input: $input) {
+      product {
+        id
+      }
+      userErrors {
+        code
+        field
+        message
       }
     }
-  `,
-  [ProductFormFields],
-)
+  }
+`)
 
 export const DeleteProductMutation = graphql(`
   mutation DeleteProduct($input: DeleteProductInput!) {
@@ -159,12 +220,11 @@ export const DeleteProductMutation = graphql(`
   }
 `)
 
-export const AdjustStockMutation = graphql(`
-  mutation AdjustStock($input: AdjustStockInput!) {
-    adjustStock(input: $input) {
-      product {
+export const UpdateProductGroupMutation = graphql(`
+  mutation UpdateProductGroup($input: UpdateProductGroupInput!) {
+    updateProductGroup(input: $input) {
+      group {
         id
-        stockQuantity
       }
       userErrors {
         code
@@ -175,20 +235,78 @@ export const AdjustStockMutation = graphql(`
   }
 `)
 
-export const CategoryTableQuery = graphql(`
-  query CategoryTable {
-    categories {
-      id
-      name
-      description
-      products(first: 0) {
-        totalCount
+export const UpdateProductsMutation = graphql(`
+  mutation UpdateProducts($input: UpdateProductsInput!) {
+    updateProducts(input: $input) {
+      changedCount
+      userErrors {
+        code
+        field
+        message
       }
     }
   }
 `)
 
-/** What a shop may sell in, and what it does. */
+export const DeleteProductGroupMutation = graphql(`
+  mutation DeleteProductGroup($input: DeleteProductGroupInput!) {
+    deleteProductGroup(input: $input) {
+      deletedCount
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const AdjustStockMutation = graphql(`
+  mutation AdjustStock($input: AdjustStockInput!) {
+    adjustStock(input: $input) {
+      product {
+        id
+        stockQuantity
+        backorderedQuantity
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const CategoryTreeQuery = graphql(`
+  query ConsoleCategoryTree {
+    categories {
+      id
+      name
+      description
+      parentId
+    }
+  }
+`)
+
+/** Products per category, including drafts and subcategories. */
+export const CategoryCountsQuery = graphql(`
+  query CategoryCounts {
+    products(first: 0, filter: { grouped: true, includeDrafts: true }) {
+      facets {
+        categories {
+          category {
+            id
+          }
+          count
+        }
+        categoriesAreExact
+      }
+    }
+  }
+`)
+
+/** The supported currencies, and the shop's own. */
 export const CurrenciesQuery = graphql(`
   query Currencies {
     currencies
@@ -207,6 +325,7 @@ export const CreateCategoryMutation = graphql(`
         id
         name
         description
+        parentId
       }
       userErrors {
         code
@@ -224,6 +343,7 @@ export const UpdateCategoryMutation = graphql(`
         id
         name
         description
+        parentId
       }
       userErrors {
         code
@@ -261,4 +381,3 @@ export const UploadPictureMutation = graphql(`
     }
   }
 `)
-

@@ -1,140 +1,281 @@
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { digitsOfCurrency, toMinor } from '@/ui/money'
-import type { CreateProductMutation, ProductFormFields, UpdateProductMutation } from './documents'
+import type { CreateProductMutation, ProductFormFields, UpdateProductGroupMutation, UpdateProductMutation } from './documents'
 
-export type Product = ResultOf<typeof ProductFormFields>
-type CreateInput = VariablesOf<typeof CreateProductMutation>['input']
+type Fields = ResultOf<typeof ProductFormFields>
+export type Group = NonNullable<Fields['group']>
+/** A variant together with the product (group) that it belongs to. */
+export type Product = Fields & { group: Group }
+export type CreateInput = VariablesOf<typeof CreateProductMutation>['input']
 type UpdateInput = VariablesOf<typeof UpdateProductMutation>['input']
+type GroupInput = VariablesOf<typeof UpdateProductGroupMutation>['input']
 
-/** A product as it stands in the form: everything is text, as it is typed. */
+export const STOCK_POLICIES = ['TRACKED', 'BACKORDER', 'UNTRACKED'] as const
+export const CONTENT_UNITS = ['G', 'KG', 'ML', 'L', 'M', 'M2', 'ITEM'] as const
+
+/** `mixed`: some variants are drafts. */
+export type Status = 'active' | 'draft' | 'mixed'
+
+/** The part that a form edits: a whole product without options, the fields shared by variants, or one variant. */
+export type Scope = 'simple' | 'group' | 'variant'
+
+export interface Description {
+  format: 'plain' | 'html'
+  text: string
+}
+
+/** The state of the product editor. Numbers are text, as typed. */
 export interface ProductForm {
   name: string
-  sku: string
-  price: string
-  currencyCode: string
-  description: string
-  categoryId: string
+  slug: string
+  status: Status
+  description: Description
   images: string[]
+  brand: string
+  tags: string[]
+  categoryIds: string[]
+  options: { name: string; value: string }[]
+  /** The image of one variant. */
+  imageUrl: string
+  sku: string
+  barcode: string
+  price: string
+  compareAtPrice: string
+  currencyCode: string
+  stockPolicy: (typeof STOCK_POLICIES)[number]
+  weightGrams: string
+  netContent: { amount: string; unit: (typeof CONTENT_UNITS)[number] }
 }
 
-/** What is wrong: the key of a text, and what that text has to name. */
-export interface Mistake {
+export type Field = keyof ProductForm
+
+/** A broken rule: the field, the key of the message, and the limit that the message names. */
+export interface Problem {
+  name: string
   problem: string
-  value?: string | number
+  value?: number
 }
 
-/** What the form's rules are about; the server has the last word. */
-export type Problem = Mistake & { name: keyof ProductForm | 'stockQuantity' }
-
-/** A hundred million euros, or as many of the smallest units of any other currency: the service takes no higher price. */
-const HIGHEST_PRICE_MINOR = 10_000_000_000
-const SKU = /^[A-Za-z0-9._-]{1,64}$/
-const LONGEST_NAME = 200
-const MOST_PICTURES = 9
+/** The service's highest price, in minor units of any currency. */
+const MAX_PRICE_MINOR = 10_000_000_000
+const MAX_NAME_LENGTH = 200
+const MAX_LABEL_LENGTH = 255
+const MAX_DESCRIPTION_LENGTH = { plain: 50_000, html: 100_000 }
+const MAX_ITEMS = { images: 250, tags: 250, categoryIds: 50 }
+const SLUG = /^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}-]+$/u
 
 export function emptyForm(currencyCode: string): ProductForm {
-  return { name: '', sku: '', price: '', currencyCode, description: '', categoryId: '', images: [] }
+  return {
+    name: '',
+    slug: '',
+    status: 'active',
+    description: { format: 'plain', text: '' },
+    images: [],
+    brand: '',
+    tags: [],
+    categoryIds: [],
+    options: [],
+    imageUrl: '',
+    sku: '',
+    barcode: '',
+    price: '',
+    compareAtPrice: '',
+    currencyCode,
+    stockPolicy: 'TRACKED',
+    weightGrams: '',
+    netContent: { amount: '', unit: 'G' },
+  }
 }
 
-export function formOf(product: Product): ProductForm {
-  return {
-    name: product.name,
+export function statusOf({ draftCount, variantCount }: Pick<Group, 'draftCount' | 'variantCount'>): Status {
+  if (draftCount === 0) return 'active'
+  return draftCount === variantCount ? 'draft' : 'mixed'
+}
+
+export const versionOf = (product: Product, scope: Scope) => (scope === 'group' ? product.group.version : product.version)
+
+/** Fields outside the scope stay empty, so that they never count as changed or conflicting. */
+export function formOf(product: Product, scope: Scope): ProductForm {
+  const { group } = product
+  const shared = {
+    slug: group.slug,
+    description: group.descriptionHtml
+      ? ({ format: 'html', text: group.descriptionHtml } as const)
+      : ({ format: 'plain', text: product.description ?? '' } as const),
+    brand: product.brand ?? '',
+    tags: [...product.tags],
+    categoryIds: product.categories.map(({ id }) => id),
+  }
+  if (scope === 'group') return { ...emptyForm(''), ...shared, name: group.name, images: [...group.images], status: statusOf(group) }
+
+  const variant: ProductForm = {
+    ...emptyForm(product.price.currencyCode),
+    status: product.draft ? 'draft' : 'active',
     sku: product.sku,
+    barcode: product.barcode ?? '',
     price: product.price.amount,
-    currencyCode: product.price.currencyCode,
-    description: product.description ?? '',
-    categoryId: product.category?.id ?? '',
-    images: [...product.images],
+    compareAtPrice: product.compareAtPrice?.amount ?? '',
+    stockPolicy: product.stockPolicy,
+    weightGrams: String(product.weightGrams ?? ''),
+    netContent: { amount: product.netContent?.amount ?? '', unit: product.netContent?.unit ?? 'G' },
   }
+  if (scope === 'simple') return { ...variant, ...shared, name: product.name, images: [...product.images] }
+  return { ...variant, imageUrl: product.imageUrl ?? '', options: product.options.map(({ name, value }) => ({ name, value })) }
 }
 
-/** What is wrong with a form, each beside its field; keys of texts. */
-export function problemsOf(form: ProductForm): Problem[] {
+/** One spelling per number: "04,50" becomes "4.5". */
+export const decimalOf = (text: string) =>
+  text
+    .trim()
+    .replace(',', '.')
+    .replace(/^0+(?=\d)/, '')
+    .replace(/(\.\d*?)0+$/, '$1')
+    .replace(/\.$/, '')
+
+// The service decides whether a currency without decimals accepts "100.00".
+const minorOf = (price: string, currencyCode: string) => toMinor(price, Math.max(digitsOfCurrency(currencyCode), 2))
+
+export function priceProblem(name: string, price: string, currencyCode: string): Problem | false {
+  const highest = MAX_PRICE_MINOR / 10 ** digitsOfCurrency(currencyCode)
+  const minor = minorOf(price, currencyCode)
+  if (minor === null || minor < 0n) return { name, problem: 'price' }
+  return minor > (minorOf(String(highest), currencyCode) ?? 0n) && { name, problem: 'tooHigh', value: highest }
+}
+
+const tooLong = (name: string, text: string, value = MAX_LABEL_LENGTH): Problem | false =>
+  [...text.trim()].length > value && { name, problem: 'tooLong', value }
+
+export function skuProblem(name: string, sku: string): Problem | false {
+  if (sku.trim() === '') return { name, problem: 'skuRequired' }
+  return /\p{Cc}/u.test(sku.trim()) ? { name, problem: 'controlCharacters' } : tooLong(name, sku)
+}
+
+function compareAtProblem({ price, compareAtPrice, currencyCode }: ProductForm): Problem | false {
+  if (compareAtPrice.trim() === '') return false
+  const isHigher = (minorOf(compareAtPrice, currencyCode) ?? 0n) > (minorOf(price, currencyCode) ?? -1n)
+  return priceProblem('compareAtPrice', compareAtPrice, currencyCode) || (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
+}
+
+/** Checks a form; the server has the last word. With `original`, only the changed fields are checked. */
+export function problemsOf(form: ProductForm, original?: ProductForm): Problem[] {
+  const slug = form.slug.trim()
+  const amount = decimalOf(form.netContent.amount)
+  const isSlugValid = slug === '' ? !original : SLUG.test(slug)
   const problems: (Problem | false)[] = [
-    form.name.trim() === '' && { name: 'name', problem: 'required' },
-    form.name.trim().length > LONGEST_NAME && { name: 'name', problem: 'tooLong' },
-    !SKU.test(form.sku.trim()) && { name: 'sku', problem: form.sku.trim() === '' ? 'required' : 'sku' },
-    problemOfPrice(form),
-    form.images.length > MOST_PICTURES && { name: 'images', problem: 'images' },
+    form.name.trim() === '' ? { name: 'name', problem: 'titleRequired' } : tooLong('name', form.name, MAX_NAME_LENGTH),
+    tooLong('description', form.description.text, MAX_DESCRIPTION_LENGTH[form.description.format]),
+    form.options.some(({ value }) => value.trim() === '') && { name: 'options', problem: 'valuesRequired' },
+    priceProblem('price', form.price, form.currencyCode),
+    compareAtProblem(form),
+    skuProblem('sku', form.sku),
+    tooLong('barcode', form.barcode),
+    !/^\d{0,9}$/.test(form.weightGrams.trim()) && { name: 'weightGrams', problem: 'wholeNumber' },
+    amount !== '' && (toMinor(amount, 3) ?? 0n) <= 0n && { name: 'netContent', problem: 'positiveNumber' },
+    tooLong('brand', form.brand),
+    form.tags.map((tag) => tooLong('tags', tag)).find(Boolean) ?? false,
+    isSlugValid ? tooLong('slug', slug) : { name: 'slug', problem: 'slug' },
+    ...(['images', 'tags', 'categoryIds'] as const).map(
+      (name) => form[name].length > MAX_ITEMS[name] && { name, problem: 'tooMany', value: MAX_ITEMS[name] },
+    ),
   ]
-  return problems.filter((problem) => problem !== false)
+  const found = problems.filter((problem) => problem !== false)
+  if (!original) return found
+  const checked = new Set<string>(changedFields(form, original))
+  if (checked.has('price')) checked.add('compareAtPrice')
+  return found.filter(({ name }) => checked.has(name))
 }
 
-function problemOfPrice({ price, currencyCode }: ProductForm): Problem | false {
-  const highest = HIGHEST_PRICE_MINOR / 10 ** digitsOfCurrency(currencyCode)
-  // Yen may be written with hundredths, as long as there are none: that is for the service to judge.
-  const digits = Math.max(digitsOfCurrency(currencyCode), 2)
-  const minor = toMinor(price, digits)
-  if (minor === null || minor < 0n) return { name: 'price', problem: 'price' }
-  return minor > BigInt(highest * 10 ** digits) && { name: 'price', problem: 'tooHigh', value: highest }
+export const moneyOf = (price: string, currencyCode: string) => ({ amount: decimalOf(price), currencyCode })
+
+/** The server derives the plain text from HTML, so a formatted description never sends `description`. */
+function descriptionInput({ format, text }: Description) {
+  const trimmed = text.trim() || null
+  return format === 'html' && trimmed ? { descriptionHtml: trimmed } : { description: trimmed, descriptionHtml: null }
 }
 
-const amount = (price: string) => price.trim().replace(',', '.')
-
-/** Two prices are one if they are as much: 4.5 and 4.50. */
-const canonical = (price: string) => {
-  const [whole = '', fraction = ''] = amount(price).split('.')
-  return `${whole.replace(/^0+(?=\d)/, '')}.${fraction.padEnd(3, '0')}`
-}
-
-export const priceOf = ({ price, currencyCode }: ProductForm) => ({ amount: amount(price), currencyCode })
-
-export function toCreateInput(form: ProductForm, stockQuantity: number): CreateInput {
-  const [imageUrl, ...images] = form.images
+/** The part of a mutation's input that each field stands for. */
+function inputsOf(form: ProductForm) {
+  const [imageUrl = null, ...images] = form.images
+  const { amount, unit } = form.netContent
   return {
-    name: form.name.trim(),
-    sku: form.sku.trim(),
-    price: priceOf(form),
-    description: form.description.trim() || null,
-    categoryId: form.categoryId || null,
-    imageUrl: imageUrl ?? null,
-    images,
-    stockQuantity,
-  }
+    name: { name: form.name.trim() },
+    slug: form.slug.trim() ? { slug: form.slug.trim() } : {},
+    status: form.status === 'mixed' ? {} : { draft: form.status === 'draft' },
+    description: descriptionInput(form.description),
+    images: { imageUrl, images },
+    brand: { brand: form.brand.trim() || null },
+    tags: { tags: [...new Set(form.tags.map((tag) => tag.trim()).filter(Boolean))] },
+    categoryIds: { categoryIds: form.categoryIds },
+    options: form.options.length > 0 ? { options: form.options.map(({ name, value }) => ({ name, value: value.trim() })) } : {},
+    imageUrl: { imageUrl: form.imageUrl || null },
+    sku: { sku: form.sku.trim() },
+    barcode: { barcode: form.barcode.trim() || null },
+    price: { price: moneyOf(form.price, form.currencyCode) },
+    compareAtPrice: { compareAtPrice: form.compareAtPrice.trim() ? moneyOf(form.compareAtPrice, form.currencyCode) : null },
+    currencyCode: { price: moneyOf(form.price, form.currencyCode) },
+    stockPolicy: { stockPolicy: form.stockPolicy },
+    weightGrams: { weightGrams: form.weightGrams.trim() ? Number(form.weightGrams) : null },
+    netContent: { netContent: amount.trim() ? { amount: decimalOf(amount), unit } : null },
+  } satisfies Record<Field, Partial<UpdateInput>>
 }
 
-/** The fields in which a form differs from what it began with. */
-export function changedFields(form: ProductForm, original: ProductForm): (keyof ProductForm)[] {
-  const isSame: Record<keyof ProductForm, boolean> = {
-    name: form.name.trim() === original.name,
-    sku: form.sku.trim() === original.sku,
-    price: canonical(form.price) === canonical(original.price),
-    currencyCode: form.currencyCode === original.currencyCode,
-    description: form.description.trim() === original.description,
-    categoryId: form.categoryId === original.categoryId,
-    images: form.images.join('\n') === original.images.join('\n'),
-  }
-  return (Object.keys(isSame) as (keyof ProductForm)[]).filter((field) => !isSame[field])
+export function changedFields(form: ProductForm, original: ProductForm): Field[] {
+  // Each field is compared alone: several of them share an input.
+  const before = inputsOf(original)
+  return (Object.keys(before) as Field[]).filter((field) => {
+    if (field === 'weightGrams') return form.weightGrams.trim() !== original.weightGrams.trim()
+    const after = inputsOf({ ...original, [field]: form[field] })
+    return JSON.stringify(after[field]) !== JSON.stringify(before[field])
+  })
 }
 
-/** Only what was changed goes to the server, together with the version that was read. */
+function inputOf(form: ProductForm, fields: readonly Field[]) {
+  const inputs = inputsOf(form)
+  return Object.assign({}, ...fields.map((field) => inputs[field]))
+}
+
+const VARIANT_FIELDS: Field[] = ['status', 'options', 'sku', 'barcode', 'price', 'compareAtPrice', 'stockPolicy', 'weightGrams', 'netContent']
+const SHARED_FIELDS: Field[] = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds']
+
+const initialStock = (form: ProductForm, quantity: number) => (form.stockPolicy === 'UNTRACKED' ? 0 : quantity)
+
+/** Creates a product with its first variant. */
+export function toCreateInput(form: ProductForm, stockQuantity: number): CreateInput {
+  return { ...inputOf(form, [...SHARED_FIELDS, ...VARIANT_FIELDS]), stockQuantity: initialStock(form, stockQuantity) }
+}
+
+/** Adds a variant, which inherits the shared fields from its product. */
+export function toVariantInput(groupId: string, form: ProductForm, stockQuantity: number): CreateInput {
+  const fields: Field[] = ['name', ...VARIANT_FIELDS, ...(form.imageUrl ? (['imageUrl'] as const) : [])]
+  return { ...inputOf(form, fields), groupId, stockQuantity: initialStock(form, stockQuantity) }
+}
+
+/** Sends only the changed fields, with the version that was read. */
 export function toUpdateInput(id: string, form: ProductForm, original: ProductForm, version: number): UpdateInput {
-  const changed = new Set(changedFields(form, original))
-  const [imageUrl, ...images] = form.images
-  const isPriced = changed.has('price') || changed.has('currencyCode')
+  const changed = changedFields(form, original)
+  if (changed.includes('currencyCode')) changed.push('compareAtPrice')
+  return { id, expectedVersion: version, ...inputOf(form, changed) }
+}
+
+export function toGroupInput(id: string, form: ProductForm, original: ProductForm, version: number): GroupInput {
+  const changed = changedFields(form, original)
   return {
     id,
     expectedVersion: version,
-    ...(changed.has('name') && { name: form.name.trim() }),
-    ...(changed.has('sku') && { sku: form.sku.trim() }),
-    ...(isPriced && { price: priceOf(form) }),
-    ...(changed.has('description') && { description: form.description.trim() || null }),
-    ...(changed.has('categoryId') && { categoryId: form.categoryId || null }),
-    ...(changed.has('images') && { imageUrl: imageUrl ?? null, images }),
+    ...inputOf(form, changed.filter((field) => field !== 'images')),
+    ...(changed.includes('images') && { images: form.images }),
   }
 }
 
-/** Somebody else was faster: what they changed, and what of it this form changes, too. */
+/** The fields that someone else changed, and those among them that this form changes to another value. */
 export function conflictOf(form: ProductForm, original: ProductForm, theirs: ProductForm) {
   const mine = new Set(changedFields(form, original))
+  const differing = new Set(changedFields(form, theirs))
   const changedByThem = changedFields(theirs, original)
-  return {
-    theirs: changedByThem,
-    both: changedByThem.filter((field) => mine.has(field) && changedFields(form, theirs).includes(field)),
-  }
+  return { theirs: changedByThem, both: changedByThem.filter((field) => mine.has(field) && differing.has(field)) }
 }
 
-/** Their version, with what was changed here on top. */
+/** Their version, with this form's changes applied. */
 export function mergeOnto(form: ProductForm, original: ProductForm, theirs: ProductForm): ProductForm {
   const mine = changedFields(form, original)
   return { ...theirs, ...Object.fromEntries(mine.map((field) => [field, form[field]])) }

@@ -1,30 +1,34 @@
+import { useI18n } from 'vue-i18n'
 import type { UserError } from '@/graphql/errors'
-import { fieldErrors } from '@/graphql/errors'
-import { useErrorText } from '@/ui/useErrorText'
-import { problemsOf } from './productForm'
-import type { ProductForm } from './productForm'
-import { useProblemText } from './useProblemText'
+import { useFormat } from '@/ui/useFormat'
+import type { Problem, Scope } from './productForm'
 
-/** Fields of the gateway's input that the form calls otherwise. */
-const FORM_NAMES: Record<string, string> = { imageUrl: 'images', 'price.amount': 'price', 'price.currencyCode': 'currencyCode' }
+const SHARED = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds']
+const OF_VARIANT = ['sku', 'barcode', 'price', 'compareAtPrice', 'stockPolicy', 'weightGrams', 'netContent']
+const SHOWN: Record<Scope, string[]> = { simple: [...SHARED, ...OF_VARIANT], group: SHARED, variant: [...OF_VARIANT, 'options'] }
 
-/** The form's own rules, and what the server says, as errors beside their fields. */
+/** Input fields that the form knows by another name. */
+const FORM_NAMES: Record<string, string> = { imageUrl: 'images', descriptionHtml: 'description', categoryId: 'categoryIds' }
+
+/** Splits the server's errors into those at a field of the form, renamed to that field, and the others. */
+export function placeErrors(errors: readonly UserError[], scope: Scope) {
+  const placed = errors.map((error) => {
+    const [input = ''] = error.field ?? []
+    const name = FORM_NAMES[input] ?? input
+    return { ...error, field: SHOWN[scope].includes(name) ? [name] : null }
+  })
+  return { atFields: placed.filter(({ field }) => field), general: placed.filter(({ field }) => !field) }
+}
+
+/** The `state` of a `FieldForm`, which clears a field's error when its text changes. */
+export const stateOf = (fields: object) =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, JSON.stringify(value)]))
+
+/** Translates problems into the errors that a form shows. */
 export function useProductRules() {
-  const problemText = useProblemText()
-  const textOf = useErrorText('console')
+  const { t } = useI18n()
+  const { number } = useFormat()
 
-  const formName = (name: string) => FORM_NAMES[name] ?? name.replace(/^images\..*/, 'images')
-  const beside = (errors: readonly UserError[]) =>
-    fieldErrors(errors, textOf).map(({ name, message }) => ({ name: formName(name), message }))
-
-  return {
-    validate: (form: Partial<ProductForm>) =>
-      problemsOf(form as ProductForm).map(({ name, problem, value }) => ({
-        name,
-        message: problemText({ problem: `${name}_${problem}`, value }),
-      })),
-    beside,
-    /** Errors that belong to no field. */
-    elsewhere: (errors: readonly UserError[]) => errors.filter((error) => !error.field?.length),
-  }
+  return (problems: readonly Problem[]) =>
+    problems.map(({ name, problem, value = 0 }) => ({ name, message: t(`consoleProducts.problems.${problem}`, { value: number(value) }) }))
 }

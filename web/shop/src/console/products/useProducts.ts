@@ -3,12 +3,24 @@ import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useReading } from '../parts/useReading'
-import { CategoryTableQuery, CurrenciesQuery, ExportQuery, ProductFormQuery, ProductTableQuery, StockHistoryQuery } from './documents'
-import type { ProductRowFields } from './documents'
-import type { Product } from './productForm'
+import { treeOf } from './categoryTree'
+import {
+  CategoryCountsQuery,
+  CategoryTreeQuery,
+  CurrenciesQuery,
+  ProductFormQuery,
+  ProductTableQuery,
+  StockHistoryQuery,
+  VariantTableQuery,
+} from './documents'
+import type { VariantRowFields } from './documents'
 
-export type ProductRow = ResultOf<typeof ProductRowFields>
-export type CategoryRow = ResultOf<typeof CategoryTableQuery>['categories'][number]
+export type ProductRow = ReturnType<typeof useProductTable>['products']['value'][number]
+export type VariantRow = ResultOf<typeof VariantRowFields>
+
+/** `group` is null only if the product was deleted while it was being read. */
+const hasGroup = <Row extends { group: object | null }>(row: Row): row is Row & { group: NonNullable<Row['group']> } =>
+  row.group !== null
 
 export function useProductTable(variables: MaybeRefOrGetter<VariablesOf<typeof ProductTableQuery>>) {
   const { data, error, fetching, executeQuery } = useQuery({
@@ -17,7 +29,7 @@ export function useProductTable(variables: MaybeRefOrGetter<VariablesOf<typeof P
     requestPolicy: 'cache-and-network',
   })
   return {
-    products: computed(() => data.value?.products.edges.map((edge) => edge.node) ?? []),
+    products: computed(() => data.value?.products.edges.map((edge) => edge.node).filter(hasGroup) ?? []),
     total: computed(() => data.value?.products.totalCount ?? null),
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),
     pageInfo: computed(() => data.value?.products.pageInfo),
@@ -27,7 +39,7 @@ export function useProductTable(variables: MaybeRefOrGetter<VariablesOf<typeof P
   }
 }
 
-/** A product as it is now: a form that began with an old version would only run into a conflict. */
+/** Reads a variant and its product past the cache: a form that starts from an old version ends in a conflict. */
 export function useProduct(id: MaybeRefOrGetter<string>) {
   const { data, stale, error, fetching, executeQuery } = useQuery({
     query: ProductFormQuery,
@@ -35,12 +47,21 @@ export function useProduct(id: MaybeRefOrGetter<string>) {
     requestPolicy: 'network-only',
   })
   return {
-    product: computed(() => data.value?.product ?? null),
-    /** What was read before; the answer to this question is still under way. */
+    product: computed(() => (data.value?.product && hasGroup(data.value.product) ? data.value.product : null)),
+    /** `product` is a cached result, and the response is still pending. */
     isOld: stale,
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
+  }
+}
+
+/** Reads a variant again, which also updates every page that shows it. Returns null if that fails. */
+export function useProductReload() {
+  const read = useReading()
+  return async (id: string) => {
+    const result = await read(ProductFormQuery, { id }).catch(() => null)
+    return result?.product && hasGroup(result.product) ? result.product : null
   }
 }
 
@@ -60,16 +81,46 @@ export function useStockHistory(id: MaybeRefOrGetter<string>, count: MaybeRefOrG
   }
 }
 
-export function useCategoryTable() {
+export function useVariants(groupId: MaybeRefOrGetter<string>) {
   const { data, error, fetching, executeQuery } = useQuery({
-    query: CategoryTableQuery,
-    variables: {},
+    query: VariantTableQuery,
+    variables: computed(() => ({ id: toValue(groupId) })),
     requestPolicy: 'cache-and-network',
   })
   return {
-    categories: computed(() => data.value?.categories ?? []),
+    variants: computed(() => data.value?.productGroup?.variants ?? []),
     error,
     fetching,
+    retry: () => executeQuery({ requestPolicy: 'network-only' }),
+  }
+}
+
+/** All categories in tree order. */
+export function useCategoryTree() {
+  const { data, error, fetching, executeQuery } = useQuery({
+    query: CategoryTreeQuery,
+    variables: {},
+    requestPolicy: 'cache-and-network',
+  })
+  const categories = computed(() => treeOf(data.value?.categories ?? []))
+  const paths = computed(() => new Map(categories.value.map(({ id, path }) => [id, path])))
+  return {
+    categories,
+    pathOf: (id: string) => paths.value.get(id) ?? '',
+    error,
+    fetching,
+    retry: () => executeQuery({ requestPolicy: 'network-only' }),
+  }
+}
+
+export function useCategoryCounts() {
+  const { data, executeQuery } = useQuery({ query: CategoryCountsQuery, variables: {}, requestPolicy: 'cache-and-network' })
+  const facets = computed(() => data.value?.products.facets)
+  const counts = computed(() => new Map(facets.value?.categories.map(({ category, count }) => [category.id, count])))
+  return {
+    /** Null while the count is unknown. */
+    countOf: (id: string) => counts.value.get(id) ?? (facets.value?.categoriesAreExact ? 0 : null),
+    areExact: computed(() => facets.value?.categoriesAreExact ?? true),
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
@@ -81,27 +132,4 @@ export function useCurrencies() {
     currencies: computed(() => data.value?.currencies ?? []),
     ownCurrency: computed(() => data.value?.products.facets.currencyCode ?? ''),
   }
-}
-
-/** Reads all there is. */
-export function useWholeCatalogue() {
-  const read = useReading()
-
-  /** Page by page. */
-  async function readProducts(filter: VariablesOf<typeof ExportQuery>['filter']): Promise<Product[]> {
-    const found: Product[] = []
-    let after: string | null = null
-    do {
-      const { products }: ResultOf<typeof ExportQuery> = await read(ExportQuery, { after, filter })
-      found.push(...products.edges.map((edge) => edge.node))
-      after = products.pageInfo.hasNextPage ? products.pageInfo.endCursor : null
-    } while (after)
-    return found
-  }
-
-  const readCategories = async () => (await read(CategoryTableQuery, {})).categories
-
-  const readOwnCurrency = async () => (await read(CurrenciesQuery, {})).products.facets.currencyCode
-
-  return { readProducts, readCategories, readOwnCurrency }
 }

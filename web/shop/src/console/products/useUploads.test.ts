@@ -43,8 +43,8 @@ it('pictures that are dropped during an upload come after it, and those that fai
   await vi.waitUntil(() => waiting.value === 0)
   expect(taken).toEqual(['a.png', 'b.png'])
   expect(failures.value).toEqual([
-    '“notes.txt” is no picture that this browser can read.',
-    '“large.png” was not uploaded. This picture is too large.',
+    '“notes.txt” is not an image that this browser can read.',
+    '“large.png” was not uploaded. This image is too large.',
   ])
 
   add('c.png')

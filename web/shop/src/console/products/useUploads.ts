@@ -27,10 +27,10 @@ export function useUploads(take: (url: string) => void) {
   async function bring(file: File) {
     const { name } = file
     const blob = await shrink(file)
-    if (!blob) return void failures.value.push(t('consoleProducts.pictures.unreadable', { name }))
+    if (!blob) return void failures.value.push(t('consoleProducts.images.unreadable', { name }))
     const payload = await upload.run({ contentBase64: await toBase64(blob), contentType: blob.type })
     if (payload?.url) return take(payload.url)
-    failures.value.push(t('consoleProducts.pictures.refused', { name, reason: reasonOf(upload) }))
+    failures.value.push(t('consoleProducts.images.refused', { name, reason: reasonOf(upload) }))
   }
 
   return { add, uploading, failures }

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { useQuery } from '@urql/vue'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import { useFormat } from '@/ui/useFormat'
+import DataTable from '../parts/DataTable.vue'
+import FilterTabs from '../parts/FilterTabs.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import { useFilters } from '../parts/useFilters'
+import { ImportLinesQuery } from './documents'
+import type { LineKind, Summary } from './documents'
+
+/** The lines of a preview or report, one tab per kind. Those that need attention come first. */
+const props = defineProps<{ id: string; summary: Summary }>()
+const { t } = useI18n()
+const { money, number } = useFormat()
+const { filters, withChanges } = useFilters('import', 'lines')
+
+const tabs = computed(() => {
+  const { refused, notices, skipped, changed, created } = props.summary
+  const counts: [LineKind, number][] = [
+    ['REFUSED', refused],
+    ['NOTICE', notices],
+    ['SKIPPED', skipped],
+    ['CHANGED', changed],
+    ['CREATED', created],
+  ]
+  const tab = ([value, count]: [LineKind, number]) => ({
+    value,
+    text: `${t(`consoleImports.kinds.${value}`)} (${number(count)})`,
+    to: withChanges({ lines: value }),
+  })
+  return counts.filter(([, count]) => count > 0).map(tab)
+})
+const kind = computed(() => (tabs.value.find(({ value }) => value === filters.value.lines) ?? tabs.value[0])?.value ?? 'CREATED')
+
+const { data, error, fetching, executeQuery } = useQuery({
+  query: ImportLinesQuery,
+  variables: computed(() => ({ id: props.id, kind: kind.value, after: filters.value.after || null })),
+  requestPolicy: 'network-only',
+})
+const page = computed(() => data.value?.productImportLines)
+const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
+const columns = computed(() => [
+  { id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' },
+  ...(rows.value.some((row) => row.sku) ? [{ id: 'variant', header: t('consoleImports.lines.variant') }] : []),
+  { id: 'details', header: t('consoleImports.lines.details'), class: 'w-full' },
+])
+</script>
+
+<template>
+  <section v-if="tabs.length > 0">
+    <FilterTabs :tabs="tabs" :current="kind" :label="$t('consoleImports.lines.title')" />
+    <FaultNotice v-if="error" class="mt-4" :fault="error" @retry="executeQuery()" />
+    <DataTable
+      v-else
+      :rows="rows"
+      :columns="columns"
+      :label="$t(`consoleImports.kinds.${kind}`)"
+      :row-key="(row: { key: string }) => row.key"
+      :fetching="fetching"
+      :empty="{ title: $t('consoleImports.lines.none') }"
+    >
+      <template #line="{ row }"><span class="text-muted">{{ row.line }}</span></template>
+      <template #variant="{ row }">
+        <p class="font-medium text-highlighted">{{ row.name }}</p>
+        <p class="font-mono text-xs text-muted">{{ row.sku }}</p>
+      </template>
+      <template #details="{ row }">
+        <div class="min-w-56 whitespace-normal [overflow-wrap:anywhere]">
+          <p v-if="row.message" lang="en" :class="{ 'text-error': kind === 'REFUSED' }">{{ row.message }}</p>
+          <p v-else-if="row.price && row.changes.length === 0" class="figures">{{ money(row.price) }}</p>
+          <p v-for="change in row.changes" :key="change.field">
+            <span class="text-muted">{{ $t(`consoleImports.fields.${change.field}`) }}:</span>
+            {{ change.from || '–' }} → {{ change.to || '–' }}
+          </p>
+        </div>
+      </template>
+    </DataTable>
+    <PageTurner :after="filters.after" :next="page?.nextCursor" :page-at="(after) => withChanges({ after })" />
+  </section>
+</template>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import PageHead from '../parts/PageHead.vue'
+import { useFilters } from '../parts/useFilters'
+import ExportSection from './ExportSection.vue'
+import ImportJob from './ImportJob.vue'
+import ImportUpload from './ImportUpload.vue'
+import RecentImports from './RecentImports.vue'
+
+/** The import's id is in the URL, so a reload or a link shows the same preview, progress or report. */
+const { filters, change } = useFilters('import')
+</script>
+
+<template>
+  <PageHead
+    :title="$t('consoleImports.title')"
+    :text="filters.import ? undefined : $t('consoleImports.lead')"
+    :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
+  />
+  <ImportJob v-if="filters.import" :id="filters.import" :key="filters.import" />
+  <div v-else class="space-y-10">
+    <ImportUpload @uploaded="change({ import: $event })" />
+    <ExportSection />
+    <RecentImports />
+  </div>
+</template>

@@ -1,0 +1,182 @@
+import { graphql } from '@/graphql/tada'
+import type { ResultOf, VariablesOf } from '@/graphql/tada'
+
+export const ImportFields = graphql(`
+  fragment ImportFields on ProductImport @_unmask {
+    id
+    fileName
+    status
+    currencyCode
+    encoding
+    decimalSeparator
+    resetStock
+    standardHeadings
+    headingMap {
+      from
+      to
+    }
+    failure {
+      code
+      message
+      headings
+      unknownHeadings
+    }
+    summary {
+      format
+      encoding
+      headings
+      unusedColumns
+      total
+      processed
+      createdProducts
+      created
+      changed
+      unchanged
+      skipped
+      refused
+      notices
+      drafts
+      stockKept
+      createdCategories
+      categoryPaths
+      samplePrices {
+        line
+        name
+        price {
+          amount
+          currencyCode
+        }
+      }
+    }
+  }
+`)
+
+export const ImportQuery = graphql(
+  `
+    query ProductImport($id: ID!) {
+      productImport(id: $id) {
+        ...ImportFields
+      }
+    }
+  `,
+  [ImportFields],
+)
+
+export const RecentImportsQuery = graphql(`
+  query RecentImports {
+    productImports {
+      id
+      fileName
+      status
+      createdAt
+    }
+  }
+`)
+
+export const ImportLinesQuery = graphql(`
+  query ImportLines($id: ID!, $kind: ProductImportLineKind!, $after: String) {
+    productImportLines(id: $id, kind: $kind, first: 50, after: $after) {
+      nextCursor
+      items {
+        line
+        sku
+        name
+        message
+        price {
+          amount
+          currencyCode
+        }
+        changes {
+          field
+          from
+          to
+        }
+      }
+    }
+  }
+`)
+
+export const ExportQuery = graphql(`
+  query ProductExport($after: String, $decimalSeparator: DecimalSeparator) {
+    productExport(after: $after, decimalSeparator: $decimalSeparator) {
+      csv
+      variantCount
+      nextCursor
+    }
+  }
+`)
+
+export const CreateImportMutation = graphql(`
+  mutation CreateProductImport($input: CreateProductImportInput!) {
+    createProductImport(input: $input) {
+      productImport {
+        id
+        chunkBytes
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const PreviewImportMutation = graphql(
+  `
+    mutation PreviewProductImport($input: PreviewProductImportInput!) {
+      previewProductImport(input: $input) {
+        productImport {
+          ...ImportFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [ImportFields],
+)
+
+export const StartImportMutation = graphql(
+  `
+    mutation StartProductImport($input: StartProductImportInput!) {
+      startProductImport(input: $input) {
+        productImport {
+          ...ImportFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [ImportFields],
+)
+
+export const CancelImportMutation = graphql(
+  `
+    mutation CancelProductImport($input: CancelProductImportInput!) {
+      cancelProductImport(input: $input) {
+        productImport {
+          ...ImportFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [ImportFields],
+)
+
+export type Import = NonNullable<ResultOf<typeof ImportQuery>['productImport']>
+export type Summary = NonNullable<Import['summary']>
+export type LineKind = VariablesOf<typeof ImportLinesQuery>['kind']
+export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'headingMap'>

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { useId } from 'vue'
+import type { Group, ProductForm } from './productForm'
+
+/** A variant's value for each option. The values of the other variants are suggested. */
+defineProps<{ group: Group }>()
+const options = defineModel<ProductForm['options']>({ required: true })
+const id = useId()
+</script>
+
+<template>
+  <UFormField v-slot="{ error }" name="options">
+    <div class="grid gap-4 sm:auto-cols-fr sm:grid-flow-col">
+      <div v-for="(option, index) in options" :key="option.name">
+        <label :for="`${id}-${index}`" class="mb-1 block text-sm font-medium text-default">{{ option.name }}</label>
+        <input
+          :id="`${id}-${index}`"
+          v-model="option.value"
+          :list="`${id}-${index}-values`"
+          :aria-invalid="Boolean(error)"
+          maxlength="255"
+          autocomplete="off"
+          class="h-8 w-full rounded-md border border-accented bg-default px-2.5 text-base text-highlighted aria-invalid:border-error md:text-sm"
+        />
+        <datalist :id="`${id}-${index}-values`">
+          <option v-for="value in group.options.find(({ name }) => name === option.name)?.values" :key="value" :value="value" />
+        </datalist>
+      </div>
+    </div>
+  </UFormField>
+</template>

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
+import SelectField from '@/ui/SelectField.vue'
+import FormSection from './FormSection.vue'
+import { CONTENT_UNITS, STOCK_POLICIES } from './productForm'
+import type { ProductForm } from './productForm'
+import { useCurrencies } from './useProducts'
+
+/** The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. */
+defineProps<{ forSeveral?: boolean }>()
+const form = defineModel<ProductForm>('form', { required: true })
+
+const { t } = useI18n()
+const { currencies, ownCurrency } = useCurrencies()
+
+/** The shop's currency first. A product keeps its currency even if that is no longer supported. */
+const currencyOptions = computed(() => {
+  const codes = new Set([ownCurrency.value, form.value.currencyCode, ...currencies.value].filter(Boolean))
+  return [...codes].map((code) => ({ value: code, text: code }))
+})
+watchEffect(() => (form.value.currencyCode ||= ownCurrency.value))
+
+const policyOptions = computed(() => STOCK_POLICIES.map((value) => ({ value, text: t(`consoleProducts.policies.${value}`) })))
+const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: t(`consoleProducts.units.${value}`) })))
+</script>
+
+<template>
+  <FormSection :title="$t('consoleProducts.sections.pricing')">
+    <div class="grid gap-4 sm:grid-cols-2">
+      <div class="grid grid-cols-[1fr_6rem] gap-2">
+        <UFormField name="price" :label="$t('consoleProducts.fields.price')" required>
+          <UInput v-model="form.price" inputmode="decimal" class="w-full" autocomplete="off" />
+        </UFormField>
+        <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" />
+      </div>
+      <UFormField name="compareAtPrice" :label="$t('consoleProducts.fields.compareAtPrice')" :help="$t('consoleProducts.help.compareAtPrice')">
+        <UInput v-model="form.compareAtPrice" inputmode="decimal" class="w-full" autocomplete="off" />
+      </UFormField>
+      <div class="grid grid-cols-[1fr_6rem] gap-2">
+        <UFormField name="netContent" :label="$t('consoleProducts.fields.netContent')" :help="$t('consoleProducts.help.netContent')">
+          <UInput v-model="form.netContent.amount" inputmode="decimal" class="w-full" autocomplete="off" />
+        </UFormField>
+        <SelectField
+          :model-value="form.netContent.unit"
+          :label="$t('consoleProducts.unit')"
+          :options="unitOptions"
+          @update:model-value="form.netContent.unit = $event as ProductForm['netContent']['unit']"
+        />
+      </div>
+    </div>
+  </FormSection>
+  <FormSection :title="$t('consoleProducts.sections.inventory')">
+    <div class="grid gap-4 sm:grid-cols-2">
+      <UFormField name="sku" :label="$t('consoleProducts.sku')" required :help="forSeveral ? $t('consoleProducts.help.baseSku') : undefined">
+        <UInput v-model="form.sku" class="w-full" autocomplete="off" spellcheck="false" />
+      </UFormField>
+      <UFormField v-if="!forSeveral" name="barcode" :label="$t('consoleProducts.fields.barcode')">
+        <UInput v-model="form.barcode" class="w-full" autocomplete="off" spellcheck="false" />
+      </UFormField>
+      <UFormField name="stockPolicy">
+        <SelectField
+          :model-value="form.stockPolicy"
+          :label="$t('consoleProducts.fields.stockPolicy')"
+          :options="policyOptions"
+          @update:model-value="form.stockPolicy = $event as ProductForm['stockPolicy']"
+        />
+      </UFormField>
+      <slot name="quantity" />
+      <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
+        <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
+      </UFormField>
+    </div>
+  </FormSection>
+</template>

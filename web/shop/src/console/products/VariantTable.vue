@@ -1,0 +1,128 @@
+<script setup lang="ts">
+import { computed, reactive, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
+import SelectField from '@/ui/SelectField.vue'
+import DataTable from '../parts/DataTable.vue'
+import type { Group } from './productForm'
+import StatusTag from './StatusTag.vue'
+import StockFigure from './StockFigure.vue'
+import type { VariantRow } from './useProducts'
+import { filterVariants, titleOf } from './variants'
+
+/** All variants of a product, filtered and paged in the browser. */
+const props = defineProps<{ variants: readonly VariantRow[]; options: Group['options']; fetching: boolean }>()
+const emit = defineEmits<{ edit: [variant: VariantRow]; delete: [variant: VariantRow] }>()
+
+const PER_PAGE = 25
+const FILTERS_FROM = 8
+
+const { t } = useI18n()
+const catalogLanguage = useCatalogLanguage()
+
+const search = ref('')
+const chosen = reactive(new Map<string, string>())
+const hasFilters = computed(() => props.variants.length >= FILTERS_FROM)
+const matches = computed(() => (hasFilters.value ? filterVariants(props.variants, search.value, chosen) : props.variants))
+
+const wantedPage = ref(0)
+const lastPage = computed(() => Math.max(Math.ceil(matches.value.length / PER_PAGE) - 1, 0))
+const page = computed(() => Math.min(wantedPage.value, lastPage.value))
+const rows = computed(() => matches.value.slice(page.value * PER_PAGE, (page.value + 1) * PER_PAGE))
+watch([search, chosen], () => (wantedPage.value = 0))
+watch(
+  () => props.options,
+  (options) => {
+    for (const [name, value] of chosen) if (!options.some((option) => option.name === name && option.values.includes(value))) chosen.delete(name)
+  },
+)
+
+const choicesOf = ({ name, values }: Group['options'][number]) => [
+  { value: '', text: t('consoleProducts.variants.anyValue', { name }) },
+  ...values.map((value) => ({ value, text: value })),
+]
+
+const columns = computed(() => [
+  { id: 'image', header: t('consoleProducts.fields.imageUrl'), hideHeader: true, class: 'w-0 max-sm:hidden' },
+  { id: 'variant', header: t('consoleProducts.variants.variant'), class: 'w-full' },
+  { id: 'status', header: t('consoleProducts.fields.status'), class: 'max-sm:hidden' },
+  { id: 'stock', header: t('consoleProducts.sections.inventory') },
+  { id: 'price', header: t('consoleProducts.fields.price'), numeric: true },
+  { id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0 max-sm:pl-0' },
+])
+</script>
+
+<template>
+  <div v-if="hasFilters" class="mb-3 flex flex-wrap gap-3">
+    <UInput
+      v-model="search"
+      type="search"
+      icon="i-lucide-search"
+      class="w-full sm:w-64"
+      :aria-label="$t('consoleProducts.variants.search')"
+      :placeholder="$t('consoleProducts.variants.search')"
+    />
+    <SelectField
+      v-for="option in options"
+      :key="option.name"
+      label-hidden
+      class="max-w-56"
+      :model-value="chosen.get(option.name) ?? ''"
+      :label="option.name"
+      :options="choicesOf(option)"
+      @update:model-value="chosen.set(option.name, $event)"
+    />
+  </div>
+  <DataTable
+    :rows="rows"
+    :columns="columns"
+    :label="$t('consoleProducts.variants.title')"
+    :row-key="(variant: VariantRow) => variant.id"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleProducts.variants.none') }"
+  >
+    <template #image="{ row }"><ProductImage :src="row.imageUrl" class="size-10 min-w-10 rounded" /></template>
+    <template #variant="{ row }">
+      <button
+        type="button"
+        :lang="catalogLanguage"
+        class="cursor-pointer text-left font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
+        @click="emit('edit', row)"
+      >
+        {{ titleOf(row.options) || row.sku }}
+      </button>
+      <p class="mt-0.5 text-xs whitespace-normal text-muted [overflow-wrap:anywhere]">{{ row.sku }}</p>
+      <StatusTag v-if="row.draft" status="draft" class="text-xs sm:hidden" />
+    </template>
+    <template #status="{ row }"><StatusTag :status="row.draft ? 'draft' : 'active'" /></template>
+    <template #stock="{ row }">
+      <StockFigure
+        :quantity="row.stockPolicy === 'UNTRACKED' ? null : row.stockQuantity"
+        :in-stock="row.stockPolicy !== 'TRACKED'"
+        :backordered="row.backorderedQuantity"
+      />
+    </template>
+    <template #price="{ row }"><MoneyText :value="row.price" /></template>
+    <template #actions="{ row }">
+      <UButton
+        v-if="variants.length > 1"
+        icon="i-lucide-trash-2"
+        color="neutral"
+        variant="ghost"
+        size="sm"
+        class="relative"
+        :aria-label="$t('consoleProducts.delete.of', { name: titleOf(row.options) })"
+        @click="emit('delete', row)"
+      />
+    </template>
+  </DataTable>
+  <nav v-if="lastPage > 0" class="mt-3 flex items-center gap-2 text-sm" :aria-label="$t('console.pagesOfList')">
+    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-chevron-left" :disabled="page === 0" :aria-label="$t('console.previousPage')" @click="wantedPage = page - 1" />
+    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-chevron-right" :disabled="page === lastPage" :aria-label="$t('console.nextPage')" @click="wantedPage = page + 1" />
+    <p class="text-muted" role="status">
+      {{ $t('consoleProducts.variants.range', { from: page * PER_PAGE + 1, to: page * PER_PAGE + rows.length, total: matches.length }) }}
+    </p>
+  </nav>
+</template>

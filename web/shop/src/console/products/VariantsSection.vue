@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import AddVariantDialog from './AddVariantDialog.vue'
+import BulkDialog from './BulkDialog.vue'
+import DeleteDialog from './DeleteDialog.vue'
+import EditVariantDialog from './EditVariantDialog.vue'
+import OptionsDialog from './OptionsDialog.vue'
+import type { Product } from './productForm'
+import { useVariants } from './useProducts'
+import type { VariantRow } from './useProducts'
+import { titleOf } from './variants'
+import VariantTable from './VariantTable.vue'
+
+/** A product's options and variants. `replace` names another variant for the page's URL when `product` is deleted. */
+const props = defineProps<{ product: Product; hasUnsavedChanges: boolean }>()
+const emit = defineEmits<{ changed: []; replace: [id: string] }>()
+const catalogLanguage = useCatalogLanguage()
+
+const group = computed(() => props.product.group)
+const hasOptions = computed(() => group.value.options.length > 0)
+const { variants, error, fetching, retry } = useVariants(() => group.value.id)
+
+const dialog = ref<'options' | 'add' | 'price' | null>(null)
+const editing = shallowRef<VariantRow | null>(null)
+const deleting = shallowRef<VariantRow | null>(null)
+
+function close() {
+  dialog.value = null
+  editing.value = null
+  deleting.value = null
+}
+
+function finish() {
+  const other = deleting.value?.id === props.product.id && variants.value.find(({ id }) => id !== props.product.id)
+  if (other) emit('replace', other.id)
+  else emit('changed')
+  close()
+  return retry()
+}
+</script>
+
+<template>
+  <section>
+    <SectionHead :title="$t('consoleProducts.variants.title')" :count="hasOptions ? group.variantCount : undefined">
+      <div v-if="hasOptions" class="flex flex-wrap gap-2">
+        <UButton color="neutral" variant="ghost" size="sm" @click="dialog = 'price'">{{ $t('consoleProducts.bulk.price.action') }}</UButton>
+        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
+          {{ $t('consoleProducts.options.edit') }}
+        </UButton>
+        <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-plus" @click="dialog = 'add'">
+          {{ $t('consoleProducts.variants.add') }}
+        </UButton>
+      </div>
+    </SectionHead>
+    <UButton v-if="!hasOptions" color="neutral" variant="outline" icon="i-lucide-plus" :disabled="hasUnsavedChanges" class="mb-3" @click="dialog = 'options'">
+      {{ $t('consoleProducts.options.addFirst') }}
+    </UButton>
+    <p v-if="hasUnsavedChanges" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.options.saveFirst') }}</p>
+    <template v-if="hasOptions">
+      <dl :lang="catalogLanguage" class="mb-4 grid grid-cols-[fit-content(40%)_minmax(0,1fr)] gap-x-4 gap-y-1.5 text-sm">
+        <template v-for="option in group.options" :key="option.name">
+          <dt class="font-medium text-highlighted [overflow-wrap:anywhere]">{{ option.name }}</dt>
+          <dd class="line-clamp-2 text-toned">{{ option.values.join(' · ') }}</dd>
+        </template>
+      </dl>
+      <FaultNotice v-if="error" :fault="error" @retry="retry" />
+      <VariantTable v-else :variants="variants" :options="group.options" :fetching="fetching" @edit="editing = $event" @delete="deleting = $event" />
+    </template>
+
+    <OptionsDialog v-if="dialog === 'options'" :group="group" :variants="variants" @done="finish" @outdated="emit('changed')" @close="close" />
+    <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
+    <BulkDialog
+      v-if="dialog === 'price'"
+      action="price"
+      :targets="[{ id: group.id, variantCount: group.variantCount, currencyCode: product.price.currencyCode }]"
+      @done="finish"
+      @close="close"
+    />
+    <EditVariantDialog v-if="editing" :id="editing.id" :title="titleOf(editing.options)" :description="group.name" @done="finish" @close="close" />
+    <DeleteDialog
+      v-if="deleting"
+      :id="deleting.id"
+      kind="variant"
+      :name="titleOf(deleting.options)"
+      :text="$t('consoleProducts.variants.deleteText')"
+      @done="finish"
+      @close="close"
+    />
+  </section>
+</template>

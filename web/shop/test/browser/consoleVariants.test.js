@@ -1,0 +1,162 @@
+// A merchant's work on a product with variants. Each test continues from the one before.
+import assert from 'node:assert/strict'
+import { after, before, test } from 'node:test'
+import { caller, visitConsole } from './operator.js'
+import { openShop } from './shop.js'
+
+let shop, admin
+before(async () => {
+  shop = await openShop()
+  admin = await caller(shop, 'admin@prost.example', 'admin-password')
+})
+after(() => shop?.close())
+
+const LIST = '/console/products?q=Apron'
+const button = (within, name) => within.getByRole('button', { name, exact: true })
+const field = (within, label) => within.getByLabel(label, { exact: true })
+const rowOf = (page, text) => page.getByRole('row').filter({ hasText: text })
+
+async function apron() {
+  const { productGroup } = await admin(`{ productGroup(slug: "linen-apron") {
+    descriptionHtml
+    variants { id name sku draft stockQuantity brand price { amount } }
+  } }`)
+  return productGroup
+}
+
+async function confirm(page, name) {
+  await button(page.getByRole('dialog'), name).click()
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
+}
+
+async function save(page) {
+  await button(page, 'Save').click()
+  await page.getByText('All changes saved').waitFor()
+}
+
+test('creates a nested category', () =>
+  visitConsole(shop, '/console/categories', async (page) => {
+    await field(page, 'Name').fill('Textiles')
+    await button(page, 'Create category').click()
+    await page.getByRole('link', { name: 'Textiles' }).waitFor()
+    await field(page, 'Name').fill('Kitchen')
+    await page.getByLabel('Parent category').selectOption('Textiles')
+    await button(page, 'Create category').click()
+    await page.getByRole('link', { name: 'Textiles › Kitchen' }).waitFor()
+  }))
+
+test('creates a draft with variants, and continues after a SKU that is taken', () =>
+  visitConsole(shop, '/console/products/new', async (page) => {
+    await field(page, 'Title').fill('Linen Apron')
+    await field(page, 'Description').fill('Washed <linen>')
+    await button(page, 'Add formatting').click()
+    await page.keyboard.press('ControlOrMeta+A')
+    await button(page, 'Bold').click()
+    await page.getByLabel('Status').selectOption('Draft')
+    await field(page, 'Price').fill('20')
+    await field(page, 'SKU').fill('APRON 1/2')
+    await button(page, 'Choose categories').click()
+    await page.getByRole('checkbox', { name: 'Textiles › Kitchen' }).check()
+    await button(page, 'Add options like size or color').click()
+    await field(page, 'Option 1 name').fill('Size')
+    for (const size of ['Small', 'Large']) {
+      await field(page, 'Option 1 values').fill(size)
+      await page.keyboard.press('Enter')
+    }
+    await field(page.getByRole('group', { name: 'Small' }), 'Quantity').fill('2')
+    const large = page.getByRole('group', { name: 'Large' })
+    await field(large, 'Quantity').fill('30')
+    await field(large, 'Price').fill('25')
+    await field(large, 'SKU').fill('BEE-TRI-330')
+    await button(page, 'Save').click()
+    await large.getByText('Another product has this SKU.').waitFor()
+    await field(large, 'SKU').fill('')
+    await button(page, 'Save').click()
+    await rowOf(page, 'Large').getByText('30 in stock').waitFor()
+
+    const { variants, descriptionHtml } = await apron()
+    assert.equal(descriptionHtml, '<p><b>Washed &lt;linen&gt;</b></p>')
+    assert.deepEqual(
+      variants.map(({ sku, price, stockQuantity, draft }) => [sku, price.amount, stockQuantity, draft]),
+      [
+        ['APRON 1/2-Small', '20.00', 2, true],
+        ['APRON 1/2-Large', '25.00', 30, true],
+      ],
+    )
+  }))
+
+test('publishes and reprices in bulk', () =>
+  visitConsole(shop, LIST, async (page) => {
+    await page.getByLabel('Select “Linen Apron”').click()
+    await button(page, 'Set as active').click()
+    await confirm(page, 'Set as active')
+    await rowOf(page, 'Linen Apron').getByRole('cell', { name: 'Active' }).waitFor()
+
+    await page.getByLabel('Select “Linen Apron”').click()
+    await button(page, 'Change prices').click()
+    await page.getByRole('dialog').getByRole('combobox').selectOption('Decrease by a percentage')
+    await field(page, 'Percentage').fill('10')
+    await confirm(page, 'Change prices')
+    await rowOf(page, 'Linen Apron').getByRole('cell', { name: '€18.00 – €22.50' }).waitFor()
+  }))
+
+test('filters by parent category and by low stock', () =>
+  visitConsole(shop, '/console/products', async (page) => {
+    await page.getByLabel('Category').selectOption('Textiles')
+    await page.getByText('1 product', { exact: true }).waitFor()
+    await page.getByLabel('Stock').selectOption('out')
+    await page.getByText('No products found').waitFor()
+    await page.getByLabel('Stock').selectOption('low')
+    await rowOf(page, 'Linen Apron').getByText('2 variants').waitFor()
+  }))
+
+test('edits options and variants, and keeps the formatted description', async () => {
+  const { variants, descriptionHtml } = await apron()
+  await visitConsole(shop, `/console/products/${variants[0].id}`, async (page) => {
+    const dialog = page.getByRole('dialog')
+    await button(page, 'Edit options').click()
+    await button(dialog, 'Add another option').click()
+    await field(dialog, 'Option 2 name').fill('Color')
+    await field(dialog, 'Value for the 2 existing variants').fill('Blue')
+    await confirm(page, 'Save')
+
+    await button(page, 'Large / Blue').click()
+    await field(dialog, 'Price').fill('24')
+    await confirm(page, 'Save')
+    await rowOf(page, 'Large / Blue').getByText('€24.00').waitFor()
+
+    await button(page, 'Add variant').click()
+    await field(dialog, 'Size').fill('Large')
+    await field(dialog, 'Color').fill('Red')
+    await field(dialog, 'SKU').fill('APRON L/RED')
+    await confirm(page, 'Add variant')
+
+    // The page's URL names this variant.
+    await button(page, 'Delete “Small / Blue”').click()
+    await confirm(page, 'Delete')
+    await page.waitForURL(`**/${variants[1].id}`)
+
+    await field(page, 'Brand').fill('Flax')
+    await save(page)
+  })
+  const edited = await apron()
+  assert.equal(edited.descriptionHtml, descriptionHtml)
+  assert.deepEqual(
+    edited.variants.map(({ name, brand }) => [name, brand]),
+    [
+      ['Linen Apron - Large / Blue', 'Flax'],
+      ['Linen Apron - Large / Red', 'Flax'],
+    ],
+  )
+})
+
+test('previews HTML only after the server has sanitised it', () =>
+  visitConsole(shop, LIST, async (page) => {
+    await page.getByRole('link', { name: 'Linen Apron' }).click()
+    await button(page, 'Show HTML').click()
+    await page.locator('textarea').fill('<h3 onclick="alert(1)">Care</h3>')
+    assert.ok(await button(page, 'Show editor').isDisabled())
+    await save(page)
+    await button(page, 'Show editor').click()
+    assert.equal(await page.getByRole('textbox', { name: 'Description' }).innerHTML(), '<h3>Care</h3>')
+  }))
