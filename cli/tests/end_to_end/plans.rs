@@ -65,7 +65,7 @@ const UNLIMITED: f64 = 500_000.0;
 const ALLOWED: &[(&str, &str)] =
     &[("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away")];
 /// Pages of lists, no parts of batches: while a table is small, reading all of it is as good as any other way.
-const LISTS: &[&str] = &["catalog FACETS", "catalog LIST", "orders ORDERS"];
+const LISTS: &[&str] = &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST", "orders ORDERS"];
 /// What the server plans anew for each call, because the plan for all parameters is dearer; with parameters that are asked.
 const PER_CALL: &[(&str, &[&str])] = &[(
     "orders ORDERS",

@@ -1,4 +1,7 @@
 //! All SQL of the service: functions on a connection, unqualified table names (`search_path` is the schema).
+//!
+//! Lookups by product id write `num_nulls(deleted_at) = 1` for "not deleted". With `deleted_at IS NULL` and no statistics
+//! yet, the planner expects the partial indexes to be almost empty, and scans one of them instead of the primary key.
 
 pub mod attributes;
 pub mod batch;

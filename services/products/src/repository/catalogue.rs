@@ -22,13 +22,13 @@ macro_rules! is_neighbour {
 
 database::statements! {
     /// One product.
-    FIND = concat!("SELECT ", product_columns!(), " FROM products p WHERE p.id = $1 AND p.deleted_at IS NULL");
+    FIND = concat!("SELECT ", product_columns!(), " FROM products p WHERE p.id = $1 AND num_nulls(p.deleted_at) = 1");
     /// One product, kept as it is until the end of the transaction.
     FIND_LOCKED = concat!("SELECT ", product_columns!(),
-        " FROM products p WHERE p.id = $1 AND p.deleted_at IS NULL FOR NO KEY UPDATE");
+        " FROM products p WHERE p.id = $1 AND num_nulls(p.deleted_at) = 1 FOR NO KEY UPDATE");
     /// Several products.
     FIND_MANY = concat!("SELECT ", product_columns!(),
-        " FROM products p WHERE p.id = ANY($1) AND p.deleted_at IS NULL");
+        " FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1");
     /// A page by name of each category: its own products in index order, merged with those that it has through
     /// subcategories or as a further category.
     OF_CATEGORIES = concat!("SELECT wanted.id AS of_category, ", product_columns!(),
@@ -60,12 +60,12 @@ database::statements! {
               (SELECT true, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
                WHERE (fold_text(p.name) COLLATE "C", p.id) < (fold_text(one.name), one.id) AND "#, is_neighbour!(),
             " ORDER BY key, p.id LIMIT $2)) p
-          WHERE one.id = ANY($1) AND one.deleted_at IS NULL
+          WHERE one.id = ANY($1) AND num_nulls(one.deleted_at) = 1
           ORDER BY one.id, p.is_before, p.key, p.id");
     /// Deletes locked products.
     DELETE = concat!("UPDATE products p
          SET deleted_at = now(), updated_at = now(), version = version + 1
-         WHERE id = ANY($1) AND deleted_at IS NULL
+         WHERE id = ANY($1) AND num_nulls(deleted_at) = 1
          RETURNING ", product_columns!());
 }
 

@@ -31,7 +31,7 @@ database::statements! {
     /// The group with a slug.
     FIND_BY_SLUG = "SELECT id FROM product_groups WHERE slug = $1 AND deleted_at IS NULL";
     /// The group of a product, which never changes.
-    OF_PRODUCT = "SELECT group_id FROM products WHERE id = $1 AND deleted_at IS NULL";
+    OF_PRODUCT = "SELECT group_id FROM products WHERE id = $1 AND num_nulls(deleted_at) = 1";
     /// Locks groups in the order of their ids.
     LOCK = "SELECT id, name, slug, description_html, images, version FROM product_groups
         WHERE id = ANY($1) AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE";
@@ -40,7 +40,7 @@ database::statements! {
         " FROM products p WHERE p.group_id = $1 AND p.deleted_at IS NULL ORDER BY p.id");
     /// Locks the variants of groups in the order of their ids, as sales do.
     LOCK_VARIANTS = concat!("SELECT ", product_columns!(), " FROM products p
-        WHERE p.id = ANY (ARRAY(SELECT id FROM products WHERE group_id = ANY($1))) AND p.deleted_at IS NULL
+        WHERE p.id = ANY (ARRAY(SELECT id FROM products WHERE group_id = ANY($1))) AND num_nulls(p.deleted_at) = 1
         ORDER BY p.id FOR NO KEY UPDATE");
     /// The number of variants in groups.
     COUNT_VARIANTS = "SELECT count(*) FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";

@@ -16,7 +16,7 @@ database::statements! {
         WHERE id = ANY($1) AND deleted_at IS NULL";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
     READ_VARIANTS = concat!("SELECT ", product_columns!(),
-        " FROM products p WHERE p.id = ANY($1) AND p.deleted_at IS NULL ORDER BY p.id");
+        " FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
     READ_ANCESTORS = "WITH RECURSIVE family AS (
             SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
             UNION SELECT c.id, c.parent_id, c.name FROM categories c JOIN family ON c.id = family.parent_id)
