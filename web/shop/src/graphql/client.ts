@@ -19,13 +19,15 @@ export function createGraphql(session: Session) {
   const client = shallowRef(newClient())
 
   function newClient() {
+    // The head start asks anonymously, so its responses lack the drafts that an admin may see.
+    const isAdmin = session.isAdmin.value
     return new Client({
       url: '/graphql',
-      fetch: fetchOrTake,
+      fetch: isAdmin ? undefined : fetchOrTake,
       preferGetMethod: false,
       exchanges: [
         createCache(),
-        known,
+        ...(isAdmin ? [] : [known]),
         authentication(session),
         fetchExchange,
         subscriptionExchange({ forwardSubscription: live.forward }),

@@ -150,6 +150,9 @@ test('a draft is not found by a shopper, and an admin can look at it but not buy
   await page.goto(`/products/${id}`)
   await heading(page, 'This one is gone')
   await logInAsOperator(page)
+  // The page starts only after the session is restored, when the anonymous head start has already found nothing.
+  const restored = page.waitForResponse((response) => response.request().postData()?.includes('refreshSession'))
+  await page.route(/\/catalog-[^/]+\.js$/, (route) => restored.then(() => route.continue()))
   await page.goto(`/products/${id}`)
   await page.getByText(/^Draft: /).waitFor()
   assert.ok(await page.getByRole('button', { name: 'Add to cart' }).isDisabled())
