@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct Issue {
     /// Line on which the row starts. The headings' line for a notice about the whole file.
     pub line: u32,
-    /// What happened to the row. A row has at most one issue that is not a notice.
+    /// The outcome for the row. A row has at most one issue that is not a notice.
     pub severity: Severity,
     /// Machine code.
     pub code: IssueCode,
@@ -18,7 +18,7 @@ pub struct Issue {
     pub message: String,
 }
 
-/// What happened to a row.
+/// The outcome for a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Severity {

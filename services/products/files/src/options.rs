@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use events::Currency;
 use serde::{Deserialize, Serialize};
 
-/// What a file cannot say about itself.
+/// Settings that cannot be read from the file.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ReadOptions {
     /// Currency of prices for which the file names none. Also selects Medusa's price column.

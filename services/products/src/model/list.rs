@@ -21,11 +21,11 @@ pub struct Search {
     pub categories: Option<Vec<CategoryId>>,
     /// A second set of categories, if the filter gives both a list and a single one.
     pub also_in: Option<Vec<CategoryId>>,
-    /// Where products name these categories.
+    /// Whether further categories must be searched too.
     pub membership: Membership,
     /// Whether drafts are listed.
     pub visibility: Visibility,
-    /// What a row of the list stands for.
+    /// Whether variants or groups are listed.
     pub unit: Unit,
     /// Only of any of these brands.
     pub brands: Option<Vec<String>>,
@@ -55,7 +55,7 @@ pub struct Search {
     pub rows: i64,
 }
 
-/// Where the products of a category name it. The main category alone allows an ordered index scan.
+/// The columns that a category filter must check. The main category alone allows an ordered index scan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Membership {
     /// Always as their main category.

@@ -11,7 +11,7 @@ use crate::sheet::{Row, Sheet};
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{CategoryPath, ErrorCode, Field, IssueCode, OptionValue, Product, ReadError, Variant, assemble};
 
-/// What the product's cells say about its variants.
+/// Product-level values that apply to its variants.
 struct Shared {
     draft: Option<bool>,
     option_names: Option<OptionNames>,

@@ -8,7 +8,7 @@ use crate::sheet::{Row, Sheet};
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{CategoryPath, OptionValue, Product, Variant, assemble};
 
-/// What the product's row says about its variants.
+/// Product-level values that apply to its variants.
 struct Shared {
     draft: Option<bool>,
     option_names: Option<OptionNames>,

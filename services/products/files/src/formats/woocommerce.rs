@@ -13,7 +13,7 @@ use crate::values::description::{self, Descriptions};
 use crate::values::{self, images, list, price, quantity, text};
 use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, html, limits};
 
-/// What a variable row says about its variations.
+/// Values of a variable row that apply to its variations.
 struct Parent {
     draft: Option<bool>,
     weight_grams: Field<u32>,

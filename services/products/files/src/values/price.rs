@@ -9,7 +9,7 @@ use crate::issue::Rejection;
 use crate::sheet::Row;
 use crate::{Field, Format, IssueCode, limits};
 
-/// What a row says about `price` and `compare_at_price`.
+/// A row's `price` and `compare_at_price`.
 pub(crate) type Prices = (Option<Money>, Field<Money>);
 
 /// The price that is charged today and the struck-out one. Skips the row if its price cell is empty.
