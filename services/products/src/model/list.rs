@@ -64,7 +64,7 @@ pub enum Membership {
     Any,
 }
 
-/// What is listed and counted.
+/// The unit of a list and its counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Unit {
     /// Every variant.

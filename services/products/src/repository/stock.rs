@@ -227,7 +227,7 @@ pub async fn adjust(
         StockChange::Set(units) => (Some(units), None),
         StockChange::Adjust(units) => (None, Some(units)),
     };
-    let too_few = || Error::conflict("insufficient_stock", "there are not so many to take away");
+    let too_few = || Error::conflict("insufficient_stock", "not enough units are in stock");
     let row = tx
         .query_opt(ADJUST, &[&id, &set, &adjust, &Uuid::now_v7(), &reason.trim(), &actor])
         .await
