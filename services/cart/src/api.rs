@@ -1,4 +1,4 @@
-//! The REST interface: extracts, and calls the operation.
+//! REST API of the cart service. Each handler extracts the request and calls the matching [`CartApi`] operation.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use crate::model::{cart_not_found, destination_not_served};
 
 type Service = State<Arc<Carts>>;
 
-/// The endpoints of the cart.
+/// Builds the router with all cart endpoints.
 pub fn router(service: Arc<Carts>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(create_cart, active_cart))
@@ -37,13 +37,13 @@ pub fn router(service: Arc<Carts>) -> OpenApiRouter {
         .with_state(service)
 }
 
-/// Makes an empty cart.
+/// Creates an empty cart.
 #[utoipa::path(post, path = "/cart", tag = "cart", responses((status = 201, body = Cart)))]
 async fn create_cart(State(carts): Service, caller: Caller) -> Result<(StatusCode, Json<Cart>), Error> {
     Ok((StatusCode::CREATED, Json(carts.create(&caller).await?)))
 }
 
-/// The latest active cart of the caller (for admins: of any user).
+/// Returns the caller's latest active cart. Admins may request any user's.
 #[utoipa::path(get, path = "/cart", tag = "cart", params(WhoseCart),
     responses((status = 200, body = Cart), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
 async fn active_cart(
@@ -56,7 +56,7 @@ async fn active_cart(
     cart.map(Json).ok_or_else(cart_not_found)
 }
 
-/// Several carts; those that the caller may not see are left out.
+/// Returns several carts by id, omitting those that the caller may not see.
 #[utoipa::path(get, path = "/carts", tag = "cart", params(ListCarts),
     responses((status = 200, body = CartList), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn list_carts(
@@ -67,7 +67,7 @@ async fn list_carts(
     Ok(Json(CartList { items: carts.carts_by_ids(&caller, &query.ids).await? }))
 }
 
-/// The latest active carts of several users; those that the caller may not see are left out.
+/// Returns the latest active carts of several users, omitting those that the caller may not see.
 #[utoipa::path(get, path = "/carts/active", tag = "cart", params(ListActiveCarts),
     responses((status = 200, body = CartList), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
         (status = 422, body = ErrorBody)))]
@@ -79,7 +79,7 @@ async fn list_active_carts(
     Ok(Json(CartList { items: carts.active_carts_of_users(&caller, &query.user_ids).await? }))
 }
 
-/// Puts a product into a cart, or into a new one.
+/// Adds a product to an existing or new cart.
 #[utoipa::path(post, path = "/cart/items", tag = "cart", request_body = AddItem,
     responses((status = 201, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody),
         (status = 422, body = ErrorBody)))]
@@ -104,7 +104,7 @@ async fn update_item(
     Ok(Json(carts.update_item(&caller, item_id, input).await?))
 }
 
-/// Takes a line out.
+/// Removes a line from its cart.
 #[utoipa::path(delete, path = "/cart/items/{id}", tag = "cart", params(("id" = CartItemId, Path)),
     responses((status = 200, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn remove_item(
@@ -130,15 +130,15 @@ async fn delete_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Takes all lines out.
+/// Removes all lines from a cart.
 #[utoipa::path(delete, path = "/cart/{id}/items", tag = "cart", params(("id" = CartId, Path)),
     responses((status = 200, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn clear_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<CartId>) -> Result<Json<Cart>, Error> {
     Ok(Json(carts.clear(&caller, cart_id).await?))
 }
 
-/// Gives a cart without an owner to the caller, merged into the latest active cart if there is one. So is an older active
-/// cart of the caller's own.
+/// Assigns an anonymous cart to the caller and merges it into the caller's latest active cart, if there is one. An
+/// older active cart of the caller is merged the same way.
 #[utoipa::path(post, path = "/cart/{id}/adopt", tag = "cart", params(("id" = CartId, Path)),
     responses((status = 200, body = Cart), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
         (status = 409, body = ErrorBody)))]
@@ -150,7 +150,7 @@ async fn adopt_cart(
     Ok(Json(carts.adopt(&caller, cart_id).await?))
 }
 
-/// Begins the checkout, exactly once; orders calls it.
+/// Starts the checkout of a cart, exactly once. Called by the orders service.
 #[utoipa::path(post, path = "/cart/{id}/checkout", tag = "cart", request_body = CheckoutCart, params(("id" = CartId, Path)),
     responses((status = 200, body = CartCheckoutInitiated), (status = 401, body = ErrorBody),
         (status = 404, body = ErrorBody), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
@@ -163,7 +163,7 @@ async fn checkout_cart(
     Ok(Json(carts.checkout(&caller, cart_id, input).await?))
 }
 
-/// What it costs to send a cart to a country, tax and all.
+/// Quotes shipping, tax and total of a cart for a country.
 #[utoipa::path(get, path = "/cart/{id}/charges", tag = "cart", params(("id" = CartId, Path), SendTo),
     responses((status = 200, body = Quote), (status = 400, body = ErrorBody), (status = 404, body = ErrorBody),
         (status = 409, body = ErrorBody)))]
@@ -177,7 +177,7 @@ async fn quote_cart(
     of_cart.quote.map(Json).ok_or_else(|| destination_not_served(to.country_code))
 }
 
-/// The same of several carts; those that the caller may not see are left out.
+/// Quotes shipping, tax and total of several carts for a country, omitting carts that the caller may not see.
 #[utoipa::path(get, path = "/carts/charges", tag = "cart", params(ListQuotes),
     responses((status = 200, body = QuoteList), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn list_quotes(
@@ -188,13 +188,13 @@ async fn list_quotes(
     Ok(Json(QuoteList { items: carts.quotes(&caller, wanted.country_code, &wanted.ids).await? }))
 }
 
-/// Where the shop sends to, what that costs, and which tax is due there.
+/// Lists the shipping zones with their shipping and tax rates.
 #[utoipa::path(get, path = "/destinations", tag = "destinations", responses((status = 200, body = DestinationList)))]
 async fn list_destinations(State(carts): Service, caller: Caller) -> Result<Json<DestinationList>, Error> {
     Ok(Json(DestinationList { items: carts.destinations(&caller).await? }))
 }
 
-/// Sets what is due in a country, or everywhere else (`*`), for carts in the currency of `shipping` (admin).
+/// Sets the rates of a country, or of the rest of the world (`*`), for carts in the currency of `shipping` (admin).
 #[utoipa::path(put, path = "/destinations/{country_code}", tag = "destinations", request_body = Rate,
     params(("country_code" = String, Path)),
     responses((status = 200, body = Destination), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -208,7 +208,7 @@ async fn set_destination(
     Ok(Json(carts.set_destination(&caller, region, rate).await?))
 }
 
-/// Takes a destination away (admin).
+/// Removes a shipping zone (admin).
 #[utoipa::path(delete, path = "/destinations/{country_code}", tag = "destinations",
     params(("country_code" = String, Path), InCurrency),
     responses((status = 204), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),

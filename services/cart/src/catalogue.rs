@@ -1,4 +1,4 @@
-//! What the cart knows of products: in memory, in its table, and by asking.
+//! Product lookup for the cart: tries an in-memory cache, then the local read model, then the products service.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,12 +12,13 @@ use service::{Caller, Error};
 use crate::model::ProductCopy;
 use crate::repository::products;
 
-/// Products kept in memory, at most.
+/// Maximum number of products in the in-memory cache.
 const CACHED: u64 = 10_000;
-/// Another process may have learned of a change; whoever writes with a cached copy checks its version.
+/// Time to live of a cache entry. Another process may have consumed a change, so writes that use a cached product check
+/// its version.
 const CACHED_FOR: Duration = Duration::from_secs(60);
 
-/// The copy of the catalogue. Cheap to clone.
+/// The cart's read model of the catalogue, with an in-memory cache. Cheap to clone.
 #[derive(Clone)]
 pub struct Catalogue {
     database: Database,
@@ -27,15 +28,15 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// A copy in `database`; `api` is asked about what it does not know.
+    /// Creates the lookup on `database`. Products missing from the read model are fetched from `api`.
     pub fn new(database: Database, api: Arc<dyn ProductsApi>) -> Catalogue {
         let cache = Cache::builder().max_capacity(CACHED).time_to_live(CACHED_FOR).build();
         let table = Lookup::new(database.clone(), |db, ids| Box::pin(products::find_each(db, ids)));
         Catalogue { database, api, table, cache }
     }
 
-    /// A product, perhaps in an older version; `None` if there is none, deleted or never there. Not to be
-    /// called inside a transaction: it may ask the products service.
+    /// Finds a product, possibly in a stale version. `None` if it is deleted or never existed. Do not call this inside
+    /// a transaction: it may call the products service.
     pub async fn find(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
         if let Some(copy) = self.cache.get(&id) {
             return Ok(Some(copy).filter(|copy| !copy.deleted));
@@ -46,7 +47,7 @@ impl Catalogue {
         }
     }
 
-    /// The newest version that the table knows; deleted products too.
+    /// Reads a product from the read model, even a deleted one, and refreshes its cache entry.
     pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
         Ok(products::find(db, id).await?.map(|copy| self.remember(copy)))
     }
@@ -57,7 +58,7 @@ impl Catalogue {
         copy
     }
 
-    /// Drops what is in memory of these products.
+    /// Evicts these products from the in-memory cache.
     pub fn forget(&self, ids: impl IntoIterator<Item = ProductId>) {
         for id in ids {
             self.cache.invalidate(&id);

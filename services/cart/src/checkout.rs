@@ -1,4 +1,4 @@
-//! Carts check out: under load many of them in one transaction.
+//! Cart checkout. Under load, concurrent checkouts are batched into one transaction.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -16,23 +16,23 @@ use crate::model::{Checkout, StoredCart, cart_not_found};
 use crate::repository::destinations::Revision;
 use crate::repository::{carts, checkouts};
 
-/// Checkouts of many callers.
+/// Batcher for checkout requests.
 pub type Checkouts = Requests<Request, CartCheckoutInitiated>;
 
-/// Somebody wants to check out.
+/// A request to check out a cart.
 #[derive(Debug, Clone)]
 pub struct Request {
-    /// Who.
+    /// The user who checks out.
     pub user: UserId,
-    /// Which cart.
+    /// The cart to check out.
     pub cart_id: CartId,
-    /// Where to, and how it is paid.
+    /// Shipping address and payment method.
     pub input: CheckoutCart,
     /// The trace that the request belongs to.
     pub trace: Option<TraceParent>,
 }
 
-/// Gathers checkouts of carts in this database.
+/// Creates the checkout batcher for this database.
 pub fn gathering(database: Database, overdue_after: Duration) -> Checkouts {
     let remembered = Arc::new(Remembered::default());
     idempotency::gathering(database, move |tx, requests, attempt| {
@@ -41,7 +41,7 @@ pub fn gathering(database: Database, overdue_after: Duration) -> Checkouts {
     })
 }
 
-/// From active to checking out, once: who comes again is told the same.
+/// Moves carts from active to checking out, once. A repeated request gets the same response.
 async fn check_out(
     tx: &Connection,
     requests: &[Request],
@@ -57,7 +57,7 @@ async fn check_out(
     for request in requests {
         answers.push(match (carts.get_mut(&request.cart_id), attempt) {
             (Some(stored), _) => Some(begun.decide(tx, stored, request).await),
-            // It does not exist, or somebody has it: that is found out where nobody else waits.
+            // The cart is missing or locked. Retry it alone, where waiting for the lock does not delay the batch.
             (None, Attempt::Together) => None,
             (None, Attempt::Alone) => Some(Err(cart_not_found())),
         });
@@ -67,11 +67,11 @@ async fn check_out(
     Ok(answers)
 }
 
-/// What a batch begins.
+/// The checkouts that one batch starts.
 struct Begun {
-    /// Where to, and for how much.
+    /// The current shipping zones.
     sent: Arc<Revision>,
-    /// Each with the version of its cart.
+    /// Each checkout with the version of its cart.
     checkouts: Vec<(CartCheckoutInitiated, i64)>,
     drafts: Vec<Draft>,
 }
@@ -99,7 +99,7 @@ impl Begun {
         }
     }
 
-    /// Begun in this very batch, by somebody who came twice.
+    /// Finds a checkout started earlier in this batch, for a duplicate request.
     fn of(&self, order_id: OrderId) -> Option<CartCheckoutInitiated> {
         self.checkouts.iter().map(|(checkout, _)| checkout).find(|checkout| checkout.order_id == order_id).cloned()
     }

@@ -1,4 +1,5 @@
-//! What the cart learns from events: names and prices, the mirror of holds, and what became of its checkouts.
+//! Event consumers of the cart service. They update product names and prices, mirror stock reservations, and apply the
+//! outcome of checkouts.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +21,7 @@ use crate::repository::checkouts::{self, Hold};
 use crate::repository::products;
 use crate::{Carts, SERVICE};
 
-/// The consumers of this service, one per queue.
+/// Creates the consumers of this service, one per queue.
 pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {
     let handler = |exchange: Exchange| -> Option<Arc<dyn Handler>> {
         match exchange {
@@ -37,8 +38,9 @@ pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {
         .collect()
 }
 
-/// Nobody waits for the mirror of a hold, or for a cart to be called ordered: one transaction for those of a moment. A
-/// cart that is to come back waits for it only behind another message. The more there were, the more will come.
+/// How long to pause after a batch, so that the next transaction handles more events. No caller waits for a reservation
+/// to be mirrored or a cart to be marked as ordered, and reopening a cart is delayed only if it follows another
+/// message. The pause grows with the batch, because a large batch predicts more events.
 fn rest_after(handled: usize) -> Duration {
     const FOR_EACH: Duration = Duration::from_millis(25);
     const AT_MOST: u32 = 4;
@@ -49,7 +51,7 @@ fn unknown(envelope: &Envelope) -> HandlerError {
     DecodeError::UnknownType(envelope.event_type.clone()).into()
 }
 
-/// `products.events`: the copy of the catalogue, and the mirror of holds.
+/// Handles `products.events`: updates the catalogue read model and the mirror of stock reservations.
 struct CatalogueNews {
     carts: Arc<Carts>,
 }
@@ -81,7 +83,7 @@ impl Handler for CatalogueNews {
                 _ => return Err(unknown(envelope)),
             }
         }
-        // Checkouts before prices, and those before carts, everywhere.
+        // Lock order, everywhere: checkouts, then prices, then carts.
         let (held, released): (Vec<Hold>, Vec<Hold>) = (held.into_values().collect(), released.into_values().collect());
         let orders: BTreeSet<OrderId> = held.iter().chain(&released).map(|hold| hold.order_id).collect();
         if !orders.is_empty() {
@@ -104,7 +106,7 @@ impl Handler for CatalogueNews {
     }
 }
 
-/// Each product of a hold once, in an order in which no two batches wait for each other.
+/// Reservation lines, deduplicated and sorted so that concurrent batches cannot deadlock.
 type Holds = BTreeMap<(ReservationId, ProductId), Hold>;
 
 fn gather(
@@ -120,7 +122,7 @@ fn gather(
     }
 }
 
-/// The newest version of each product, and when a version of it in this batch was first made.
+/// The newest version of each product in a batch, with the time of its earliest event in that batch.
 type Copies = BTreeMap<ProductId, (ProductCopy, DateTime<Utc>)>;
 
 fn newest(copies: &mut Copies, copy: ProductCopy, at: DateTime<Utc>) {
@@ -154,7 +156,7 @@ async fn apply_copies(tx: &Connection, copies: Copies) -> Result<(), database::E
     checkouts::reprice_reopened(tx, &changes).await
 }
 
-/// `orders.events`: what became of a checkout.
+/// Handles `orders.events`: applies the outcome of a checkout to its cart.
 struct OrderNews;
 
 /// What one batch changes.
@@ -181,7 +183,7 @@ impl News<'_> {
         }
     }
 
-    /// The cart that is to come back.
+    /// Returns the cart that this event reopens, if any.
     fn reopens(&self) -> Option<CartId> {
         match self {
             News::Confirmed(_) => None,
@@ -203,7 +205,7 @@ impl Handler for OrderNews {
         let news: Vec<News<'_>> = batch.iter().map(News::read).collect::<Result<_, _>>()?;
         let (orders, carts): (Vec<OrderId>, Vec<CartId>) = news.iter().map(News::about).unzip();
         let reopening: Vec<CartId> = news.iter().filter_map(News::reopens).collect();
-        // Checkouts before prices, and those before carts, everywhere.
+        // Lock order, everywhere: checkouts, then prices, then carts.
         let standings = checkouts::lock_with_carts(tx, &orders, &reopening, &carts).await?;
         let outcome = decide(&news, standings.into_iter().map(|standing| (standing.cart_id, standing)).collect());
         let complete = checkouts::complete(&outcome.confirmed, &outcome.ordered);
@@ -229,7 +231,8 @@ fn decide(news: &[News<'_>], mut carts: BTreeMap<CartId, Standing>) -> Outcome {
                 outcome.confirmed.push(order_id);
             }
             News::Reopen(_, cause) => {
-                // Always answered: orders asks again until it hears. A deleted cart has no version any more.
+                // Always reply: the orders service retries until it gets `CartReopened`. A deleted cart reports version
+                // 0.
                 let (changed, version) = cart.map_or((false, 0), |cart| (cart.reopen(order_id), cart.version));
                 if changed {
                     outcome.reopened.push(cart_id);

@@ -1,4 +1,4 @@
-//! Where the shop sends to, by heart: every checkout needs it, and it changes once in a while.
+//! In-memory cache of the shipping zones, which every checkout needs and which rarely change.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -8,12 +8,12 @@ use uuid::Uuid;
 
 use crate::repository::destinations::{self, Revision};
 
-/// What this process read last. Whoever uses it says which revision holds, so it is never out of date.
+/// The shipping zones that this process read last. Callers pass the current revision, so stale zones are never used.
 #[derive(Default)]
 pub struct Remembered(RwLock<Arc<Revision>>);
 
 impl Remembered {
-    /// The destinations of this revision; those of a newer one, if they have changed since it was read.
+    /// Returns the shipping zones of `revision`, reloading them on a cache miss. A reload may return a newer revision.
     pub async fn at(&self, db: &Connection, revision: Option<Uuid>) -> Result<Arc<Revision>, Error> {
         let known = Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner));
         if known.id == revision {

@@ -1,4 +1,4 @@
-//! The first line of a new cart: under load many of them in one statement.
+//! Creation of a cart together with its first line. Under load, concurrent requests are batched into one statement.
 
 use std::slice;
 use std::sync::Arc;
@@ -14,28 +14,28 @@ use crate::catalogue::Catalogue;
 use crate::model::{ProductCopy, StoredCart, product_not_found};
 use crate::repository::carts::{self, NewCart};
 
-/// A product's price may change between reading and writing it; not that often.
+/// Maximum attempts when a product changes between reading its price and writing the cart.
 const ATTEMPTS: u32 = 5;
 
-/// New carts of many callers.
+/// Batcher for requests that create a cart.
 pub type NewCarts = Requests<Filling, Cart>;
 
-/// Somebody puts something into a cart that is not there yet.
+/// A request to add a product to a cart that does not exist yet.
 #[derive(Debug, Clone)]
 pub struct Filling {
     /// The cart, still empty.
     pub cart: StoredCart,
-    /// What is wanted.
+    /// The product and quantity to add.
     pub input: AddItem,
-    /// The product, as far as it is known; `None`: there is none.
+    /// The product, possibly stale. `None` if it does not exist.
     pub product: Option<Arc<ProductCopy>>,
-    /// Who asks.
+    /// Correlation id of the request.
     pub correlation_id: CorrelationId,
     /// The trace that the request belongs to.
     pub trace: Option<TraceParent>,
 }
 
-/// Gathers new carts for this database.
+/// Creates the batcher for new carts in this database.
 pub fn gathering(database: Database, catalogue: Catalogue) -> NewCarts {
     idempotency::gathering(database, move |db, fillings, attempt| {
         let catalogue = catalogue.clone();
@@ -54,7 +54,7 @@ pub fn gathering(database: Database, catalogue: Catalogue) -> NewCarts {
     })
 }
 
-/// One statement. Left out is whose product has changed since it was read.
+/// Stores the carts in one statement. A request whose product changed since it was read gets no result.
 async fn fill(db: &Connection, fillings: &[Filling]) -> Answers<Cart, Error> {
     let filled: Vec<Result<NewCart, Error>> = fillings.iter().map(Filling::first_line).collect();
     let new: Vec<&NewCart> = filled.iter().flatten().collect();

@@ -1,4 +1,4 @@
-//! The operations: who calls, may they, is the input sound, one transaction, the answer.
+//! Implementation of [`CartApi`]. Each operation authorises the caller, validates the input and runs one transaction.
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
@@ -153,7 +153,7 @@ impl CartApi for Carts {
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                // Checkouts before carts, everywhere: they outlive the cart, and its end is written to them.
+                // Lock checkouts before carts, as everywhere. Checkouts outlive the cart, and deleting it updates them.
                 checkouts::lock_of_cart(tx, cart_id).await?;
                 let stored = lock_for_change(tx, &caller, cart_id).await?;
                 outbox::record(tx, &cleared(&stored, &caller)).await?;
@@ -185,7 +185,7 @@ impl CartApi for Carts {
             validate(&input)?;
             let action = "POST /cart/{id}/checkout";
             let held = Some(cart_id.uuid());
-            // In whatever language: whoever repeats a checkout may have another by then.
+            // The language is not part of the idempotency fingerprint, because a retry may use a different one.
             let asked = CheckoutCart { language: None, ..input.clone() };
             let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &asked))?;
             let request = Request { user, cart_id, input, trace: traces::current() };
@@ -245,7 +245,7 @@ impl CartApi for Carts {
     }
 }
 
-/// What the trail tells of a destination that was set.
+/// Describes a shipping zone's new rates for the audit log.
 fn told(region: Region, rate: &Rate) -> String {
     let free = rate.free_from.map(|limit| format!(", free from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
@@ -264,14 +264,15 @@ async fn lock_for_change(tx: &Connection, caller: &Caller, cart_id: CartId) -> R
     Ok(stored)
 }
 
-/// The same, by one of its lines; for whoever may not use the cart the line does not exist either.
+/// Like `lock_for_change`, but finds the cart by one of its lines. Reports the line as not found if the caller may not
+/// use the cart.
 async fn lock_by_item(tx: &Connection, caller: &Caller, item_id: CartItemId) -> Result<StoredCart, Error> {
     let cart_id = carts::of_item(tx, item_id).await?.ok_or_else(item_not_found)?;
     let found = lock_for_change(tx, caller, cart_id).await;
     found.map_err(|error| if error.is_not_found() { item_not_found() } else { error })
 }
 
-/// Stores a changed cart, these of its lines, and what is told of it; all statements are on their way at once.
+/// Stores a changed cart, the given lines and the events. The statements are pipelined.
 async fn store(tx: &Connection, stored: &mut StoredCart, items: &[CartItem], drafts: &[Draft]) -> Result<(), Error> {
     let put = async {
         match items {
@@ -285,32 +286,32 @@ async fn store(tx: &Connection, stored: &mut StoredCart, items: &[CartItem], dra
     Ok(())
 }
 
-/// What is told when a cart holds less than before, or more of the same.
+/// Builds the `CartChanged` event, published when a line is removed or updated.
 fn changed(stored: &StoredCart, caller: &Caller) -> Draft {
     let event = CartChanged { cart_id: stored.cart.id, total: stored.cart.total };
     Draft::new(&event, stored.version, caller.correlation_id, SERVICE)
 }
 
-/// What is told when all lines are taken out: nothing if there were none.
+/// Builds the `CartCleared` event, or nothing if the cart was already empty.
 fn cleared(stored: &StoredCart, caller: &Caller) -> Vec<Draft> {
     let had_items = !stored.cart.items.is_empty();
     let draft = || Draft::new(&CartCleared { cart_id: stored.cart.id }, stored.version, caller.correlation_id, SERVICE);
     had_items.then(draft).into_iter().collect()
 }
 
-/// A product that can be had.
+/// Finds a product that is for sale.
 async fn offered(tx: &Connection, id: ProductId) -> Result<ProductCopy, Error> {
     products::find(tx, id).await?.filter(|copy| !copy.deleted).ok_or_else(product_not_found)
 }
 
-/// What the product of a line costs now.
+/// Returns the current price of a line's product.
 async fn present_price(tx: &Connection, stored: &StoredCart, item_id: CartItemId) -> Result<Money, Error> {
     let item = stored.cart.items.iter().find(|item| item.id == item_id).ok_or_else(item_not_found)?;
     Ok(offered(tx, item.product_id).await?.price)
 }
 
 async fn add_to_cart(tx: &Connection, caller: &Caller, cart_id: CartId, input: AddItem) -> Result<Cart, Error> {
-    // Both are awaited to their end: a refusal must not cut off a statement on its way.
+    // `join!` rather than `try_join!`: an error must not cancel a statement that is in flight.
     let (stored, product) = join!(lock_for_change(tx, caller, cart_id), offered(tx, input.product_id));
     let (mut stored, product) = (stored?, product?);
     let item = stored.add(&product, input.quantity)?;
@@ -321,7 +322,7 @@ async fn add_to_cart(tx: &Connection, caller: &Caller, cart_id: CartId, input: A
 }
 
 async fn adopt(tx: &Connection, caller: &Caller, user: UserId, cart_id: CartId) -> Result<Cart, Error> {
-    // Checkouts before carts, everywhere: those of a cart that came back outlive it.
+    // Lock checkouts before carts, as everywhere. The checkouts of a reopened cart outlive it.
     checkouts::lock_of_cart(tx, cart_id).await?;
     let latest = carts::latest_of_user(tx, user).await?.filter(|latest| *latest != cart_id);
     let ids: Vec<CartId> = latest.into_iter().chain([cart_id]).collect();
@@ -344,7 +345,7 @@ async fn adopt(tx: &Connection, caller: &Caller, user: UserId, cart_id: CartId) 
         }
         return Ok(given.cart);
     };
-    // What left one cart for the other: else the one would pass for left alone, with all that was in it.
+    // Publish the move as events. Otherwise the source cart would look abandoned with all its lines.
     let mut moved = cleared(&given, caller);
     for line in &given.cart.items {
         merged.version += 1;

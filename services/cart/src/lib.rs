@@ -1,12 +1,12 @@
-//! The cart: what a shopper means to buy, and the beginning of every checkout.
+//! The cart service: shopping carts, shipping zones and the first step of every checkout.
 //!
-//! Filling a cart never looks at stock: only the reservation decides. A line keeps the price that the shopper
-//! saw when it was last added; if the catalogue's price is another at checkout, the order is refused
-//! (`PRICE_CHANGED`), and the cart that comes back shows the present prices. So nobody pays a price that was
-//! not shown, and no cart changes its total behind the shopper's back.
+//! Adding to a cart never checks stock; only the stock reservation does. A line keeps the price that the shopper saw
+//! when it was last added. If the catalogue price differs at checkout, the order is rejected (`PRICE_CHANGED`) and the
+//! reopened cart shows the current prices. A shopper therefore never pays a price that was not shown, and a cart's
+//! total never changes unnoticed.
 //!
-//! Names and prices come from a copy of the catalogue, projected from its events; a product that the copy does
-//! not know yet is asked for, outside any transaction.
+//! Names and prices come from a read model of the catalogue, projected from product events. A product missing from the
+//! read model is fetched from the products service, outside any transaction.
 
 mod api;
 mod catalogue;
@@ -15,7 +15,7 @@ mod consumers;
 mod destinations;
 mod filling;
 mod handlers;
-/// Open for the proof, which calls these decisions.
+/// Public so that the `proof` crate can call these rules.
 #[doc(hidden)]
 pub mod model;
 mod pruning;
@@ -42,36 +42,37 @@ use filling::NewCarts;
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";
 
-/// The schema that it owns.
+/// Database schema that the service owns.
 pub const SCHEMA: &str = "cart";
 
-/// Its tables, besides those that every schema shares.
+/// The service's tables, excluding those that every schema has.
 pub const TABLES: &[&str] =
     &["products", "carts", "cart_items", "destinations", "destination_revisions", "saga_states", "inventory_locks"];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// Carts left alone are marked in batches of so many.
+/// Number of idle carts marked as abandoned per statement.
 const ABANDON_BATCH: i64 = 500;
 
-/// The schema's migrations.
+/// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// What can be set.
+/// Settings of the cart service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CartConfig {
-    /// A cart that nobody touched for so long is abandoned: an account begins with an empty one; a guest, whose browser
-    /// knows its id, goes on with it.
+    /// Idle time after which a cart is abandoned. A signed-in user then starts with an empty cart; a guest whose
+    /// browser still knows the id can continue with it.
     pub abandoned_after: Duration,
-    /// How often abandoned carts are looked for.
+    /// Interval between sweeps for abandoned carts.
     pub sweep_every: Duration,
-    /// A checkout undecided for so long counts as overdue (a metric; orders decides about it).
+    /// Time after which a pending checkout counts as overdue. Only reported here; the orders service decides the
+    /// outcome.
     pub checkout_overdue_after: Duration,
     /// The currency of an empty cart's total.
     pub default_currency: Currency,
-    /// Decided checkouts and abandoned carts are kept for so long.
+    /// Days to keep finished checkouts and abandoned carts.
     pub kept_days: i32,
 }
 
@@ -98,7 +99,7 @@ pub struct Carts {
 }
 
 impl Carts {
-    /// Builds the service on its database. `products` is asked about products that the copy does not know.
+    /// Builds the service on its database. Products missing from the read model are fetched from `products`.
     pub fn new(database: Database, products: Arc<dyn ProductsApi>, config: CartConfig) -> Arc<Carts> {
         let catalogue = Catalogue::new(database.clone(), products);
         let old_checkouts = pruning::checkouts(config.kept_days);
@@ -107,7 +108,7 @@ impl Carts {
         Arc::new(Carts { database, catalogue, checkouts, new_carts, old_checkouts, config })
     }
 
-    /// Marks carts as abandoned that nobody touched for long. Returns how many.
+    /// Marks idle carts as abandoned and returns their number.
     pub async fn abandon_idle_carts(&self) -> Result<u64, service::Error> {
         let mut abandoned = 0;
         loop {
@@ -123,7 +124,7 @@ impl Carts {
         }
     }
 
-    /// How many checkouts are undecided for too long?
+    /// Counts the checkouts that have been pending for too long.
     pub async fn overdue_checkouts(&self) -> Result<i64, service::Error> {
         let db = self.database.read().await?;
         Ok(repository::checkouts::overdue(&db).await?)
@@ -145,7 +146,7 @@ impl Carts {
     }
 }
 
-/// Looks for abandoned carts, overdue checkouts and what nobody needs any more, until `shutdown`.
+/// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
 pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
     let prune = service.old_checkouts.walk_daily(&service.database, "delete decided checkouts", &shutdown);
     tokio::join!(sweep(&service, &shutdown), prune);

@@ -1,4 +1,4 @@
-//! What may be done with a cart. No I/O.
+//! Business rules for carts. No I/O.
 
 mod destinations;
 
@@ -11,68 +11,68 @@ use service::{Caller, Error};
 
 pub use destinations::{Terms, destination_not_served};
 
-/// At most so many lines are in a cart.
+/// Maximum number of lines in a cart.
 pub const MAX_LINES: usize = 100;
 
-// However prices change while a cart is away, it can be read when it comes back.
+// A full cart at the maximum price must not overflow `Money`, so a cart stays readable after any repricing.
 const _: () = assert!(MAX_LINES as i64 * MAX_QUANTITY as i64 * products_client::MAX_PRICE_MINOR <= Money::MAX_MINOR);
 
-/// What the cart knows of a product.
+/// A product in the cart's read model of the catalogue.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ProductCopy {
-    /// The product.
+    /// Product id.
     pub id: ProductId,
-    /// Name as shown.
+    /// Display name.
     pub name: String,
     /// Stock keeping unit.
     pub sku: String,
-    /// Price of one.
+    /// Unit price.
     pub price: Money,
-    /// Path of its picture.
+    /// Path of the product's image.
     pub image_url: Option<String>,
-    /// Version of the product that this copies.
+    /// Product version that this entry reflects.
     pub version: i64,
-    /// Taken out of the catalogue?
+    /// Whether the product is deleted or a draft.
     pub deleted: bool,
 }
 
-/// A cart as stored: what others see of it, and what they do not.
+/// A cart as stored: its public view plus internal fields.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StoredCart {
-    /// What others see.
+    /// The public view.
     pub cart: Cart,
-    /// Counts changes.
+    /// Incremented on every change.
     pub version: i64,
-    /// The order that it is becoming or became.
+    /// The cart's pending or confirmed order.
     pub order_id: Option<OrderId>,
 }
 
-/// What a checkout of a cart means in its present state.
+/// The effect of a checkout request, given the cart's current state.
 #[derive(Debug, PartialEq)]
 pub enum Checkout {
-    /// It begins.
+    /// Start a new checkout.
     Begin,
-    /// It has begun before, with this order id: the same answer again.
+    /// A checkout with this order id has already started; return the same response.
     Begun(OrderId),
 }
 
-/// 404: there is no such cart, or it is somebody else's.
+/// Returns the 404 error for a cart that does not exist or belongs to someone else.
 pub fn cart_not_found() -> Error {
     Error::not_found("cart_not_found", "there is no such cart")
 }
 
-/// 404: no cart of the caller has this line.
+/// Returns the 404 error for a line that is in none of the caller's carts.
 pub fn item_not_found() -> Error {
     Error::not_found("cart_item_not_found", "there is no such line in a cart of yours")
 }
 
-/// 404: the catalogue does not have it, or no more.
+/// Returns the 404 error for a product that is not, or no longer, in the catalogue.
 pub fn product_not_found() -> Error {
     Error::not_found("product_not_found", "there is no such product")
 }
 
 impl StoredCart {
-    /// A cart with no lines, not yet stored. Its times are those of this process until it is.
+    /// Creates an empty, unsaved cart. Its timestamps come from this process's clock until it is stored.
     pub fn new(id: CartId, user_id: Option<UserId>, currency: Currency) -> StoredCart {
         let now = chrono::Utc::now();
         let cart = Cart {
@@ -88,17 +88,17 @@ impl StoredCart {
         StoredCart { cart, version: 1, order_id: None }
     }
 
-    /// May the caller look at it? An ownerless cart is open to whoever holds its id.
+    /// Checks that the caller may read the cart. Anyone who knows its id may read an anonymous cart.
     pub fn check_readable(&self, caller: &Caller) -> Result<(), Error> {
         if caller.is_admin() { Ok(()) } else { self.check_usable(caller.user_id()) }
     }
 
-    /// May this user, or a guest, use it?
+    /// Checks that this user, or an anonymous caller if `None`, may use the cart.
     pub fn check_usable(&self, user: Option<UserId>) -> Result<(), Error> {
         if self.cart.user_id.is_none() || self.cart.user_id == user { Ok(()) } else { Err(cart_not_found()) }
     }
 
-    /// May its lines be changed now? An abandoned cart comes back to life.
+    /// Checks that the lines may be changed, and increments the version. Reactivates an abandoned cart.
     pub fn reopen_for_change(&mut self) -> Result<(), Error> {
         match self.cart.status {
             CartStatus::Active | CartStatus::Abandoned => {
@@ -115,7 +115,7 @@ impl StoredCart {
         }
     }
 
-    /// Adds a product, or more of it; the line takes the present price, which the answer shows.
+    /// Adds a product or increases its quantity. Returns the line, updated to the current price.
     pub fn add(&mut self, product: &ProductCopy, quantity: i32) -> Result<CartItem, Error> {
         self.check_currency(product.price.currency())?;
         let lines = self.cart.items.len();
@@ -158,21 +158,22 @@ impl StoredCart {
         self.cart.items.iter().find(|item| item.id == item_id).cloned().ok_or_else(item_not_found)
     }
 
-    /// Takes a line out.
+    /// Removes a line.
     pub fn remove(&mut self, item_id: CartItemId) -> Result<(), Error> {
         let before = self.cart.items.len();
         self.cart.items.retain(|item| item.id != item_id);
         if self.cart.items.len() == before { Err(item_not_found()) } else { self.recount() }
     }
 
-    /// Takes all lines out.
+    /// Removes all lines.
     pub fn clear(&mut self) -> Result<(), Error> {
         self.cart.items.clear();
         self.recount()
     }
 
-    /// This cart with the lines of another: same products add up (to 999 at most). Where the other has no owner its shopper saw
-    /// its price last, so that is taken. `None` if one cart cannot hold both: two currencies, or too many lines.
+    /// Returns this cart merged with `other`. Quantities of the same product add up, capped at 999. If `other` is
+    /// anonymous its prices win, because the shopper saw them last. `None` if the currencies differ or there would be
+    /// too many lines.
     pub fn merged_with(&self, other: &StoredCart) -> Result<Option<StoredCart>, Error> {
         let mut merged = self.clone();
         for line in &other.cart.items {
@@ -193,7 +194,7 @@ impl StoredCart {
         Ok((merged.cart.items.len() <= MAX_LINES).then_some(merged))
     }
 
-    /// What does a checkout by this user mean now?
+    /// Decides whether a checkout request by this user starts a checkout or repeats one.
     pub fn checkout(&self, user: UserId) -> Result<Checkout, Error> {
         self.check_usable(Some(user))?;
         match (self.cart.status, self.order_id) {
@@ -207,9 +208,11 @@ impl StoredCart {
         }
     }
 
-    /// Begins the checkout: the cart is the user's and frozen, and its snapshot is the answer and the event.
+    /// Starts the checkout: assigns the cart to the user and freezes it. The returned snapshot is both the response and
+    /// the event.
     ///
-    /// Errors: 409 if nothing is sent there, or if the shopper was shown another total.
+    /// Errors: 409 if the shop does not ship to the address, or if the total differs from the one the shopper was
+    /// shown.
     pub fn begin_checkout(
         &mut self,
         user: UserId,
@@ -251,7 +254,7 @@ impl StoredCart {
         })
     }
 
-    /// What is told of a product that was added.
+    /// Builds the event for an added product.
     pub fn item_added(&self, item: &CartItem, quantity: i32) -> ItemAddedToCart {
         ItemAddedToCart {
             cart_id: self.cart.id,
@@ -275,7 +278,7 @@ impl StoredCart {
         Err(Error::conflict("currency_mismatch", message))
     }
 
-    /// Line totals, total and count from the lines.
+    /// Recomputes the line totals, the total and the item count.
     fn recount(&mut self) -> Result<(), Error> {
         let mut total = Money::zero(self.cart.total.currency());
         for item in &mut self.cart.items {
@@ -296,27 +299,27 @@ fn too_expensive(error: MoneyError) -> Error {
     Error::unprocessable("total_too_large", "the total of the cart is larger than can be paid").with_source(error)
 }
 
-/// What is known of a cart when news of its order arrive.
+/// The part of a cart's state that order events read and change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Standing {
-    /// The cart.
+    /// Cart id.
     pub cart_id: CartId,
-    /// Where it stands.
+    /// Cart status.
     pub status: CartStatus,
-    /// The order that it is becoming or became.
+    /// The cart's pending or confirmed order.
     pub order_id: Option<OrderId>,
-    /// Counts changes.
+    /// Incremented on every change.
     pub version: i64,
 }
 
 impl Standing {
-    /// The order is confirmed. Returns whether that changes the cart: only the order that it is becoming can.
+    /// Applies an order confirmation and returns whether the cart changed. Only the cart's pending order has an effect.
     pub fn confirm(&mut self, order_id: OrderId) -> bool {
         self.leave_checkout(order_id, CartStatus::Ordered)
     }
 
-    /// The order failed and gives the cart back. Returns whether that changes the cart: a late request of an
-    /// earlier order must not reopen a newer checkout, and an ordered cart stays ordered.
+    /// Reopens the cart after its order failed, and returns whether the cart changed. A late request from an earlier
+    /// order must not reopen a newer checkout, and an ordered cart stays ordered.
     pub fn reopen(&mut self, order_id: OrderId) -> bool {
         let changed = self.leave_checkout(order_id, CartStatus::Active);
         if changed {

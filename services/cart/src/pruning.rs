@@ -1,16 +1,18 @@
-//! Carts that nobody asks for any more. What was ordered is orders' business: once a checkout is decided, its snapshot
-//! with the address, the cart and the mirror of its hold only take up room, and the index of carts, whose ids are
-//! random, is touched all over by every new one.
+//! Deletion of old checkouts and abandoned carts.
+//!
+//! The orders service keeps the record of what was ordered. Once a checkout has finished, its snapshot (with the
+//! address), its cart and its mirrored stock reservation only take up space. Cart ids are random, so inserts touch the
+//! whole index, which should therefore stay small.
 
 use database::OldRows;
 
 use crate::Carts;
 
-/// Abandoned carts are deleted in batches of so many.
+/// Number of abandoned carts deleted per statement.
 const BATCH: i64 = 500;
 
 database::statements! {
-    /// A checkout that is not decided waits. A cart that came back, or that became another order, stays.
+    /// Skips pending checkouts. Keeps a cart that was reopened or that belongs to another order.
     PRUNE_CHECKOUTS = concat!("WITH page AS MATERIALIZED (
             SELECT id, status = 'started' AS waits FROM saga_states
             WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), "
@@ -29,18 +31,18 @@ database::statements! {
             ORDER BY abandoned_at LIMIT $2 FOR UPDATE SKIP LOCKED))";
 }
 
-/// Checkouts that began more than so many days ago.
+/// Creates the pruning job for checkouts that started more than `kept_days` days ago.
 pub(crate) fn checkouts(kept_days: i32) -> OldRows {
     OldRows::new(PRUNE_CHECKOUTS, kept_days)
 }
 
 impl Carts {
-    /// Deletes checkouts that were decided long ago, each with its cart if that was ordered. Returns how many.
+    /// Deletes old finished checkouts, each with its cart if that was ordered. Returns the number of checkouts deleted.
     pub async fn prune_checkouts(&self) -> Result<i64, service::Error> {
         self.old_checkouts.walk(&self.database).await
     }
 
-    /// Deletes carts that were abandoned long ago. Returns how many.
+    /// Deletes carts that were abandoned more than `kept_days` days ago, and returns their number.
     pub async fn prune_abandoned(&self) -> Result<u64, service::Error> {
         let (days, mut pruned) = (self.config.kept_days, 0);
         loop {

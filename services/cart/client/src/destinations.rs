@@ -1,4 +1,4 @@
-//! Where the shop sends to, what that costs, and which tax is due there.
+//! Shipping zones ("destinations" in the API), their shipping and tax rates, and cart quotes.
 
 use std::fmt;
 use std::str::FromStr;
@@ -10,13 +10,13 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// A country, or everywhere else. As text the ISO 3166-1 alpha-2 code, or `*`.
+/// A country, or the rest of the world. Serialised as an ISO 3166-1 alpha-2 code or `*`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub enum Region {
-    /// The country with this code, in capitals.
+    /// A country, identified by its upper-case code.
     Country([u8; 2]),
-    /// Every country that is not named.
+    /// Every country that has no shipping zone of its own.
     Elsewhere,
 }
 
@@ -55,24 +55,24 @@ impl From<Region> for String {
     }
 }
 
-/// A share of a hundred, 0 to 100, exact to a thousandth. As text without needless zeros: `19`, `8.875`.
+/// A percentage from 0 to 100 with up to three decimal places. Serialised without trailing zeros: `19`, `8.875`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(try_from = "String", into = "String")]
 #[schema(value_type = String, pattern = r"^[0-9]+(\.[0-9]+)?$", examples("19"))]
 pub struct Percent(u32);
 
 impl Percent {
-    /// In thousandths of a percent: 19 % are 19,000.
+    /// Returns the value in thousandths of a percent: 19 % is 19,000.
     pub fn thousandths(self) -> u32 {
         self.0
     }
 
-    /// For NUMERIC columns.
+    /// Returns the value as a decimal, for NUMERIC columns.
     pub fn decimal(self) -> Decimal {
         Decimal::new(self.0.into(), 3)
     }
 
-    /// From a column, or a parsed text. `None` if it is no such share.
+    /// Converts a decimal. Returns `None` if it is outside 0 to 100 or has more than three decimal places.
     pub fn from_decimal(percent: Decimal) -> Option<Percent> {
         let mut exact = percent.normalize();
         if exact.scale() > 3 {
@@ -115,21 +115,21 @@ impl From<Percent> for String {
     }
 }
 
-/// What is due where an order goes.
+/// The shipping and tax rates of a shipping zone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Rate {
-    /// What shipping costs. Its currency is that of the carts that this is for.
+    /// Shipping cost. The rate applies to carts in this amount's currency.
     #[garde(custom(not_negative))]
     pub shipping: Money,
-    /// From this subtotal on shipping is free; absent: never.
+    /// Minimum subtotal for free shipping. If absent, shipping is never free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(not_negative), custom(in_currency_of(&self.shipping))))]
     pub free_from: Option<Money>,
-    /// The tax.
+    /// Tax rate in percent.
     #[garde(skip)]
     pub tax_percent: Percent,
-    /// Do the prices contain the tax? Else it is added, to goods and shipping.
+    /// Whether prices include tax. If false, tax is added to both goods and shipping.
     #[garde(skip)]
     pub tax_included: bool,
 }
@@ -146,26 +146,27 @@ fn in_currency_of(other: &Money) -> impl FnOnce(&Money, &()) -> garde::Result {
     }
 }
 
-/// Where the shop sends to, and what is due there.
+/// A shipping zone with its shipping and tax rates.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Destination {
-    /// The country, or `*`: everywhere else.
+    /// ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
     #[schema(value_type = String, pattern = r"^([A-Z]{2}|\*)$", examples("DE"))]
     pub country_code: Region,
-    /// What is due there.
+    /// The zone's shipping and tax rates.
     pub rate: Rate,
-    /// When it was last set.
+    /// When the zone was last updated.
     pub updated_at: DateTime<Utc>,
 }
 
-/// Everywhere that the shop sends to.
+/// All shipping zones of the shop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DestinationList {
-    /// By country, then currency; `*` last. Empty: everywhere, free and untaxed.
+    /// Zones sorted by country, then currency, with `*` last. If empty, the shop ships everywhere for free and without
+    /// tax.
     pub items: Vec<Destination>,
 }
 
-/// For carts in which currency.
+/// Query that selects a shipping zone's currency.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct InCurrency {
@@ -174,52 +175,52 @@ pub struct InCurrency {
     pub currency: Currency,
 }
 
-/// Where to.
+/// Query that selects the country to ship to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct SendTo {
-    /// The country, e.g. `DE`.
+    /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
     #[param(value_type = String)]
     pub country_code: Region,
 }
 
-/// Which carts are sent where.
+/// Query for the quotes of several carts shipped to one country.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ListQuotes {
-    /// The country, e.g. `DE`.
+    /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
     #[param(value_type = String)]
     pub country_code: Region,
-    /// Ids of the carts, separated by commas; at most 100.
+    /// Comma-separated cart ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub ids: Vec<CartId>,
 }
 
-/// What it costs to send a cart somewhere, and what is paid in all.
+/// Shipping cost, tax and grand total of a cart for one country.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Quote {
     /// Shipping and taxes.
     #[serde(flatten)]
     pub charges: Charges,
-    /// What is paid: the cart's total, shipping and added tax.
+    /// Amount to pay: the cart's total plus shipping and any tax that prices do not include.
     pub total: Money,
 }
 
-/// The same of one of several carts.
+/// The quote for one cart in a batch request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CartQuote {
-    /// The cart.
+    /// Cart id.
     pub cart_id: CartId,
-    /// Absent: nothing is sent there.
+    /// The quote. Absent if the cart cannot be shipped to the country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quote: Option<Quote>,
 }
 
-/// What carts cost where they are sent.
+/// Quotes for several carts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct QuoteList {
-    /// In no particular order.
+    /// The quotes, in no particular order.
     pub items: Vec<CartQuote>,
 }
 

@@ -1,4 +1,4 @@
-//! The cart service over the network.
+//! HTTP client for the cart service.
 
 use async_trait::async_trait;
 use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
@@ -16,7 +16,7 @@ pub struct Http {
 }
 
 impl Http {
-    /// A client of the cart service at `base_url`, e.g. `http://127.0.0.1:8082`.
+    /// Creates a client for the cart service at `base_url`, e.g. `http://127.0.0.1:8082`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         Ok(Http { client: HttpClient::new("cart", base_url)? })
     }

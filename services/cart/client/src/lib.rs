@@ -1,6 +1,5 @@
-//! What the cart service offers to others: its operations as the trait [`CartApi`], the types of its REST
-//! interface, and [`Http`], the client that calls them over the network. The service itself implements
-//! the trait for callers in the same process.
+//! Public interface of the cart service: the [`CartApi`] trait, the types of its REST API, and the [`Http`] client. The
+//! service itself implements the trait for callers in the same process.
 
 mod destinations;
 mod http;
@@ -19,72 +18,71 @@ pub use types::{
     WhoseCart,
 };
 
-/// At most so many carts are read at once.
+/// Maximum number of carts in one batch request.
 pub const MAX_CARTS: usize = 100;
 
 /// The operations of the cart service.
 ///
-/// Who may: a cart without an owner is open to whoever holds its id (or the id of one of its lines), a
-/// user's cart to that user, and for reading also to admins. Everybody else learns `cart_not_found` (404),
-/// as for a cart that does not exist; a line that is not there is `cart_item_not_found` (404).
-/// Changing a cart that is checking out or ordered is `cart_not_active` (409); changing an abandoned one
-/// makes it active again.
+/// Access: anyone who knows the id of an anonymous cart (or of one of its lines) may use it. A user's cart can be used
+/// by that user and read by admins. Everyone else gets `cart_not_found` (404), as if the cart did not exist. A missing
+/// line is `cart_item_not_found` (404). Changing a cart that is checking out or ordered fails with `cart_not_active`
+/// (409). Changing an abandoned cart reactivates it.
 ///
-/// A line keeps the price at which it was last added, until it is told to take the present one. When a checkout is
-/// refused, all lines do ("the cart shows the new price"). So nobody pays a price that was not shown.
+/// Prices: a line keeps the price it had when it was last added, until the caller asks for the current price. When a
+/// checkout is rejected, all lines are repriced. A shopper therefore never pays a price that was not shown.
 ///
-/// The caller's idempotency key is honoured by every change.
+/// Every mutation honours the caller's idempotency key.
 #[async_trait]
 pub trait CartApi: Send + Sync + 'static {
-    /// Makes an empty cart: the caller's own, or without an owner for an anonymous caller.
+    /// Creates an empty cart, owned by the caller or anonymous if the caller is not signed in.
     async fn create(&self, caller: &Caller) -> Result<Cart, Error>;
 
     /// Reads a cart.
     async fn get(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error>;
 
-    /// Reads several carts, in no particular order; those that the caller may not see are left out.
-    /// For loaders. Errors: more than [`MAX_CARTS`] ids.
+    /// Reads several carts, in no particular order, omitting those that the caller may not see. Used by data loaders.
+    /// Errors: more than [`MAX_CARTS`] ids.
     async fn carts_by_ids(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<Cart>, Error>;
 
-    /// The latest active cart of a user; `None` if there is none, or if the caller is neither that user nor
-    /// an admin.
+    /// Returns a user's latest active cart. `None` if there is none, or if the caller is neither that user nor an
+    /// admin.
     async fn active_cart_of_user(&self, caller: &Caller, user_id: UserId) -> Result<Option<Cart>, Error>;
 
-    /// The same of several users, in no particular order; whoever has none, or is not the caller's business, is left out.
-    /// For loaders. Errors: 401 without login; more than [`MAX_CARTS`] users.
+    /// Returns the latest active cart of each user, in no particular order. Omits users who have none and carts that
+    /// the caller may not see. Used by data loaders. Errors: 401 if not signed in; more than [`MAX_CARTS`] users.
     async fn active_carts_of_users(&self, caller: &Caller, user_ids: &[UserId]) -> Result<Vec<Cart>, Error>;
 
-    /// Puts a product into a cart, or more of it; never looks at stock. Without a `cart_id` always into a
-    /// new cart.
+    /// Adds a product to a cart or increases its quantity. Does not check stock. Without a `cart_id` it always creates
+    /// a new cart.
     ///
     /// Errors: `product_not_found` (404), `currency_mismatch` (409), `quantity_too_large` (422, over 999 of
     /// one product), `cart_full` (409, over 100 lines).
     async fn add_item(&self, caller: &Caller, input: AddItem) -> Result<Cart, Error>;
 
-    /// Sets the quantity of a line, and has it take the present price where that is wanted.
+    /// Sets the quantity of a line and, on request, updates it to the product's current price.
     ///
-    /// Errors: `quantity_too_large` (422); for a new price as [`add_item`](CartApi::add_item).
+    /// Errors: `quantity_too_large` (422); when repricing, the same as [`add_item`](CartApi::add_item).
     async fn update_item(&self, caller: &Caller, item_id: CartItemId, input: UpdateItem) -> Result<Cart, Error>;
 
-    /// Takes a line out.
+    /// Removes a line from its cart.
     async fn remove_item(&self, caller: &Caller, item_id: CartItemId) -> Result<Cart, Error>;
 
-    /// Takes all lines out.
+    /// Removes all lines from a cart.
     async fn clear(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error>;
 
     /// Deletes a cart that is active or abandoned.
     async fn delete(&self, caller: &Caller, cart_id: CartId) -> Result<(), Error>;
 
-    /// Gives a cart without an owner to the caller: merged into the latest active cart of the caller, if
-    /// there is one (the answer is then that one, and the given id is gone). So is another active cart of
-    /// the caller's own. Where one cart cannot hold both, they stay two.
+    /// Assigns an anonymous cart to the caller. If the caller has an active cart, the given cart is merged into the
+    /// latest one and deleted, and the merged cart is returned. An older active cart of the caller is merged the same
+    /// way. Carts that do not fit into one stay separate.
     async fn adopt(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error>;
 
-    /// Turns an active cart into one that checks out, exactly once: fixes the order's id, its correlation id
-    /// and a snapshot, and publishes `CartCheckoutInitiated`, which is also the answer. A cart that already
-    /// checks out answers the same again, whatever the (valid) input. A cart without an owner becomes the caller's.
+    /// Starts the checkout of an active cart, exactly once. Assigns the order id and correlation id, takes a snapshot,
+    /// and publishes and returns `CartCheckoutInitiated`. A cart that is already checking out returns the same event
+    /// again for any valid input. An anonymous cart is assigned to the caller.
     ///
-    /// Errors: 401 without a login, `cart_empty` (409), `cart_changed` (409), `destination_not_served` (409),
+    /// Errors: 401 if not signed in, `cart_empty` (409), `cart_changed` (409), `destination_not_served` (409),
     /// `cart_not_found` (404), `cart_already_ordered` (409), `validation_failed` (422).
     async fn checkout(
         &self,
@@ -93,18 +91,17 @@ pub trait CartApi: Send + Sync + 'static {
         input: CheckoutCart,
     ) -> Result<CartCheckoutInitiated, Error>;
 
-    /// Where the shop sends to, and what is due there; everybody may know. None at all: it sends everywhere, free and
-    /// untaxed.
+    /// Lists the shipping zones (public). If there are none, the shop ships everywhere for free and without tax.
     async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error>;
 
-    /// Sets what is due in a country, or everywhere else, for carts in the rate's currency (admin). From the first
-    /// destination on nothing is sent to where there is none.
+    /// Sets the rates of a country, or of the rest of the world, for carts in the rate's currency (admin). Once any
+    /// shipping zone exists, the shop ships only to its zones.
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error>;
 
-    /// Takes a destination away (admin). Errors: `destination_not_found` (404).
+    /// Removes a shipping zone (admin). Errors: `destination_not_found` (404).
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error>;
 
-    /// What each of these carts costs if it is sent there now, in no particular order; those that the caller may not see
-    /// are left out. Errors: more than [`MAX_CARTS`] ids.
+    /// Quotes shipping, tax and total of each cart for a region, in no particular order. Omits carts that the caller
+    /// may not see. Errors: more than [`MAX_CARTS`] ids.
     async fn quotes(&self, caller: &Caller, region: Region, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error>;
 }

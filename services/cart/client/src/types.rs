@@ -1,4 +1,4 @@
-//! The types of the cart's REST interface.
+//! Request and response types of the cart REST API.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,20 +9,20 @@ use garde::Validate;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// At most so many of one product are in a cart.
+/// Maximum quantity of one product in a cart.
 pub const MAX_QUANTITY: i32 = 999;
 
-/// Where a cart stands.
+/// Status of a cart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum CartStatus {
-    /// Can be shopped with.
+    /// Open for changes and checkout.
     Active,
-    /// Its order is being decided; it cannot be changed meanwhile.
+    /// Its order is being processed. The cart cannot be changed meanwhile.
     CheckingOut,
-    /// Bought. Final.
+    /// Its order was confirmed. This status is final.
     Ordered,
-    /// Left alone for long; a change makes it active again.
+    /// Idle for a long time. Any change reactivates it.
     Abandoned,
 }
 
@@ -31,7 +31,7 @@ impl CartStatus {
     pub const ALL: [CartStatus; 4] =
         [CartStatus::Active, CartStatus::CheckingOut, CartStatus::Ordered, CartStatus::Abandoned];
 
-    /// As stored in tables and sent as JSON.
+    /// Returns the name used in the database and in JSON.
     pub fn as_str(self) -> &'static str {
         match self {
             CartStatus::Active => "active",
@@ -61,55 +61,55 @@ impl FromStr for CartStatus {
 /// A cart with its lines.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Cart {
-    /// The cart.
+    /// Cart id.
     pub id: CartId,
-    /// Its owner, if it has one.
+    /// Id of the owner. Null for an anonymous cart.
     pub user_id: Option<UserId>,
-    /// Where it stands.
+    /// Cart status.
     pub status: CartStatus,
-    /// Its lines, in the order in which they were first added.
+    /// The cart's lines, in the order in which they were first added.
     pub items: Vec<CartItem>,
     /// Sum of the lines.
     pub total: Money,
     /// Sum of the quantities.
     pub item_count: i64,
-    /// When it was made.
+    /// When the cart was created.
     pub created_at: DateTime<Utc>,
-    /// When it last changed.
+    /// When the cart last changed.
     pub updated_at: DateTime<Utc>,
 }
 
 /// One line of a cart.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartItem {
-    /// The line.
+    /// Line id.
     pub id: CartItemId,
-    /// The product.
+    /// Product id.
     pub product_id: ProductId,
-    /// The product's name, as the cart last learned it.
+    /// Product name, as last seen by the cart service.
     pub name: String,
-    /// Its stock keeping unit, likewise.
+    /// Product SKU, as last seen by the cart service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    /// How many.
+    /// Number of units.
     pub quantity: i32,
-    /// The price of one that the shopper sees and will pay.
+    /// Unit price that the shopper sees and will pay.
     pub unit_price: Money,
-    /// Price of the line.
+    /// Unit price times quantity.
     pub line_total: Money,
 }
 
-/// Puts a product into a cart.
+/// Request to add a product to a cart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct AddItem {
-    /// Into which cart; absent: into a new one.
+    /// Cart to add to. If absent, a new cart is created.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cart_id: Option<CartId>,
-    /// Which product.
+    /// Product to add.
     pub product_id: ProductId,
-    /// How many, 1 to 999; 1 unless told.
+    /// Number of units, 1 to 999. Defaults to 1.
     #[serde(default = "one")]
     #[schema(minimum = 1, maximum = 999, default = 1)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
@@ -120,46 +120,46 @@ fn one() -> i32 {
     1
 }
 
-/// Sets the quantity of a line.
+/// Request to update a cart line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateItem {
-    /// How many, 1 to 999.
+    /// New quantity, 1 to 999.
     #[schema(minimum = 1, maximum = 999)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
     pub quantity: i32,
-    /// The line takes the product's present price; else it keeps its own.
+    /// If true, the line is updated to the product's current price. By default it keeps its price.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub take_present_price: bool,
 }
 
-/// Checks a cart out.
+/// Request to check out a cart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct CheckoutCart {
-    /// E.g. `pm_card_visa`.
+    /// Payment method id, e.g. `pm_card_visa`.
     #[schema(min_length = 1, max_length = 100)]
     #[garde(custom(names_a_method), length(chars, max = 100))]
     pub payment_method: String,
-    /// Where it goes.
+    /// Shipping address.
     #[garde(dive)]
     pub shipping_address: Address,
-    /// What the shopper was shown to pay, shipping and tax and all: another sum is refused (409 `cart_changed`), so that
-    /// nobody pays a price that was not shown.
+    /// Total shown to the shopper, including shipping and tax. If the actual total differs, the checkout fails with 409
+    /// `cart_changed`, so the shopper never pays a price that was not shown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub expected_total: Option<Money>,
-    /// In which language the shopper is written to about the order; English if absent.
+    /// Language of the order's emails. Defaults to English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub language: Option<Language>,
 }
 
-/// As many digits in a row as a card's number has at least.
+/// Minimum number of digits in a card number.
 const CARD_DIGITS: usize = 13;
 
-/// A card's number would be kept with the order and in its events for years, so it has to be stopped here.
+/// Rejects card numbers, which would otherwise be stored with the order and its events for years.
 fn names_a_method(text: &str, (): &()) -> garde::Result {
     let text = text.trim();
     let is_name = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
@@ -170,30 +170,30 @@ fn names_a_method(text: &str, (): &()) -> garde::Result {
     Err(garde::Error::new("must name a payment method, such as pm_card_visa, and never a card's number"))
 }
 
-/// Whose active cart is wanted.
+/// Query for a user's active cart.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct WhoseCart {
-    /// The user; the caller unless told.
+    /// User id. Defaults to the caller.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user_id: Option<UserId>,
 }
 
-/// Which carts are wanted.
+/// Query for several carts by id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ListCarts {
-    /// Their ids, separated by commas; at most 100.
+    /// Comma-separated cart ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub ids: Vec<CartId>,
 }
 
-/// Whose active carts are wanted.
+/// Query for the active carts of several users.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ListActiveCarts {
-    /// Ids of users, separated by commas; at most 100.
+    /// Comma-separated user ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub user_ids: Vec<UserId>,

@@ -1,4 +1,4 @@
-//! What is due where a cart goes.
+//! Shipping and tax calculation for a cart.
 
 use cart_client::{Destination, Quote, Rate, Region};
 use events::{Charges, Currency, Money, MoneyError};
@@ -6,19 +6,19 @@ use service::Error;
 
 use super::too_expensive;
 
-/// What the shop says about sending a cart somewhere.
+/// The shipping terms that apply to a cart in one region.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Terms<'a> {
-    /// It has no destinations at all: it sends everywhere, free and untaxed.
+    /// The shop has no shipping zones, so it ships everywhere for free and without tax.
     Everywhere,
-    /// This is due.
+    /// A shipping zone with this rate applies.
     At(&'a Rate),
-    /// It has destinations, and this is none.
+    /// The shop has shipping zones, but none matches.
     Nowhere,
 }
 
 impl<'a> Terms<'a> {
-    /// What holds for a country, else what holds for everywhere else.
+    /// Finds the terms for a country and currency, falling back to the rest-of-world zone.
     pub fn of(destinations: &'a [Destination], region: Region, currency: Currency) -> Terms<'a> {
         let to = |region| {
             let is_it = |it: &&Destination| it.country_code == region && it.rate.shipping.currency() == currency;
@@ -31,7 +31,7 @@ impl<'a> Terms<'a> {
         }
     }
 
-    /// What is paid for goods of so much; `None` if they are not sent.
+    /// Computes the charges and total for a subtotal. `None` if the shop does not ship there.
     pub fn quote(self, subtotal: Money) -> Result<Option<Quote>, Error> {
         let charges = match self {
             Terms::Everywhere => Ok(Charges::none(subtotal.currency())),
@@ -46,7 +46,7 @@ impl<'a> Terms<'a> {
     }
 }
 
-/// 409: there is no destination for this country, or none in the cart's currency.
+/// Returns the 409 error for a country that has no shipping zone in the cart's currency.
 pub fn destination_not_served(region: Region) -> Error {
     let message = format!("this cart cannot be sent to {region}; choose an address in another country");
     Error::conflict("destination_not_served", message)
@@ -67,7 +67,7 @@ fn charges(rate: &Rate, subtotal: Money) -> Result<Charges, MoneyError> {
     Ok(Charges { shipping_total, tax_total, included_tax })
 }
 
-/// So many parts of an amount that is not negative, rounded half up.
+/// Computes `amount * parts / whole`, rounded half up. The amount must not be negative.
 fn share(amount: Money, parts: u32, whole: u32) -> Result<Money, MoneyError> {
     let (parts, whole) = (i128::from(parts), i128::from(whole));
     let minor = (2 * i128::from(amount.minor()) * parts + whole) / (2 * whole);

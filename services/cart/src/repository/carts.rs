@@ -1,4 +1,4 @@
-//! Carts and their lines.
+//! SQL for carts and their lines.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -33,8 +33,9 @@ macro_rules! select_carts {
     };
 }
 
-/// New carts, each with its first line and the event of it, and how that leaves. Those whose product is another by now
-/// are left out; the version is looked up for each by its key, however small the catalogue was when this was planned.
+/// Inserts carts, each with its first line and its event. `$leaves` is the SQL that publishes the events. Carts whose
+/// product version has changed are skipped. The scalar subquery forces a lookup by key, even if the statement was
+/// planned while the catalogue was small.
 macro_rules! create_with_items {
     ($leaves:literal) => {
         concat!(
@@ -68,29 +69,27 @@ macro_rules! create_with_items {
 database::statements! {
     /// Carts with their lines, one row per line.
     READ = select_carts!("c.id = ANY($1)");
-    /// The same, with what says whether destinations have changed: no statement of its own, since every checkout would
-    /// wait for it.
+    /// Like `READ`, plus the revision of the shipping zones. This saves every checkout a separate statement.
     READ_WITH_REVISION = select_carts!(", (SELECT revision FROM destination_revisions) AS revision", "c.id = ANY($1)");
     READ_LATEST_OF_USERS = select_carts!("c.id IN (SELECT DISTINCT ON (user_id) id FROM carts
                                                     WHERE user_id = ANY($1) AND status = 'active'
                                                     ORDER BY user_id, updated_at DESC)");
     LATEST_OF_USER = "SELECT id FROM carts WHERE user_id = $1 AND status = 'active' ORDER BY updated_at DESC LIMIT 1";
     OF_ITEM = "SELECT cart_id FROM cart_items WHERE id = $1";
-    /// In order of their ids, so that no two transactions wait for each other; without the key, so that nobody who
-    /// only refers to a cart waits. The lines are read by a second
-    /// statement: after a wait, this one would see the cart as it is now but its lines as they were.
+    /// Locks in id order to avoid deadlocks. `NO KEY` keeps foreign key checks from blocking. A second statement reads
+    /// the lines: after waiting for a lock, this one would see the current cart but its old lines.
     LOCK = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
-    /// The same, but for those that another transaction holds.
+    /// Like `LOCK`, but skips carts that another transaction has locked.
     LOCK_FREE = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE SKIP LOCKED";
     CREATE = "INSERT INTO carts (id, user_id, currency) VALUES ($1, $2, $3) RETURNING created_at";
-    /// The hot path: carts, lines, events and outbox rows in one statement, where the price is still the present one.
+    /// The hot path: inserts carts, lines, events and outbox rows in one statement, if the price is still current.
     CREATE_WITH_ITEMS = create_with_items!(
         "unsent AS (
              INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
              SELECT event_id, recorded_at, $18::uuid, coalesce(clock_timestamp() + $19::float8 * interval '1 second', now())
              FROM recorded)
          SELECT id, created_at, '{}'::text[] AS queues FROM cart");
-    /// The same where the queues lie beside the tables: the events go straight into them.
+    /// Like `CREATE_WITH_ITEMS`, with direct enqueue for queues in the same database.
     CREATE_WITH_ITEMS_AND_SEND = create_with_items!(
         "message AS (
              SELECT array_agg(event_id) AS ids, array_agg(event_type) AS types, array_agg(exchange) AS exchanges,
@@ -120,29 +119,29 @@ database::statements! {
              ORDER BY updated_at LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))";
 }
 
-/// Carts with their lines; those that do not exist are left out.
+/// Reads carts with their lines, omitting ids that do not exist.
 pub async fn read(db: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
     gather(&db.query(READ, &[&ids]).await?)
 }
 
-/// The latest active carts of users; whoever has none is left out.
+/// Reads the latest active cart of each user who has one.
 pub async fn read_latest_of_users(db: &Connection, user_ids: &[UserId]) -> Result<Vec<StoredCart>, Error> {
     gather(&db.query(READ_LATEST_OF_USERS, &[&user_ids]).await?)
 }
 
-/// Which cart is the latest active one of a user?
+/// Returns the id of a user's latest active cart.
 pub async fn latest_of_user(db: &Connection, user_id: UserId) -> Result<Option<CartId>, Error> {
     Ok(db.query_opt(LATEST_OF_USER, &[&user_id]).await?.map(|row| row.get("id")))
 }
 
-/// Which cart has this line?
+/// Returns the id of the cart that contains this line.
 pub async fn of_item(db: &Connection, item_id: CartItemId) -> Result<Option<CartId>, Error> {
     Ok(db.query_opt(OF_ITEM, &[&item_id]).await?.map(|row| row.get("cart_id")))
 }
 
-/// Locks carts, then reads them; both statements are on their way at once. Opens the transaction, if it is not open.
+/// Locks carts and reads them, with both statements pipelined. Opens the transaction if it is not open yet.
 pub async fn lock(tx: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
-    // Prepared beforehand, or the second could overtake the first.
+    // Prepare both first, or the read could overtake the lock.
     tx.prepare(LOCK).await?;
     tx.prepare(READ).await?;
     let params: [&(dyn database::ToSql + Sync); 1] = [&ids];
@@ -150,8 +149,8 @@ pub async fn lock(tx: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Er
     gather(&rows)
 }
 
-/// Carts that check out, locked as by [`lock`], and which revision of destinations holds. Those that another transaction
-/// holds are waited for only where nobody else waits, too.
+/// Locks and reads carts like [`lock`], and also returns the current revision of the shipping zones. A batch skips
+/// carts that another transaction has locked; a request that runs alone waits for them.
 pub async fn lock_for_checkout(
     tx: &Connection,
     ids: &[CartId],
@@ -186,16 +185,16 @@ pub struct NewCart {
     pub cart: Cart,
     /// The line.
     pub item: CartItem,
-    /// The version of its product that is meant.
+    /// Product version that the line's price came from.
     pub product_version: i64,
-    /// What is told of it.
+    /// The `ItemAddedToCart` event.
     pub draft: Draft,
-    /// The trace that this belongs to.
+    /// The trace that the request belongs to.
     pub trace: Option<TraceParent>,
 }
 
-/// Stores new carts with their first lines, and records the events of them; when each was stored. Nothing is stored of
-/// one whose product has another version at present.
+/// Stores new carts with their first lines and records their events. Returns the creation time of each stored cart.
+/// Skips carts whose product version has changed.
 pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<HashMap<CartId, DateTime<Utc>>, Error> {
     if new.is_empty() {
         return Ok(HashMap::new());
@@ -244,7 +243,7 @@ pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<Hash
     Ok(stored)
 }
 
-/// Stores everything of a cart but its lines.
+/// Saves a cart, except for its lines, and returns the new update time.
 pub async fn save(tx: &Connection, stored: &StoredCart) -> Result<DateTime<Utc>, Error> {
     let cart = &stored.cart;
     let saved = tx
@@ -264,7 +263,7 @@ pub async fn save(tx: &Connection, stored: &StoredCart) -> Result<DateTime<Utc>,
     saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart is gone"))
 }
 
-/// Stores lines of a cart: new ones, and new quantities and prices.
+/// Inserts new lines, and updates the quantity and price of existing ones.
 pub async fn put_items(tx: &Connection, cart: &Cart, items: &[CartItem]) -> Result<(), Error> {
     let command = Command::new(PUT_ITEMS)
         .column(items, |item| item.id)
@@ -277,7 +276,7 @@ pub async fn put_items(tx: &Connection, cart: &Cart, items: &[CartItem]) -> Resu
     Ok(())
 }
 
-/// Deletes all lines of a cart but those it still has.
+/// Deletes the stored lines that are no longer in `cart`.
 pub async fn drop_other_items(tx: &Connection, cart: &Cart) -> Result<(), Error> {
     let kept: Vec<CartItemId> = cart.items.iter().map(|item| item.id).collect();
     tx.execute(KEEP_ITEMS, &[&cart.id, &kept]).await?;
@@ -290,7 +289,7 @@ pub async fn delete(tx: &Connection, id: CartId) -> Result<(), Error> {
     Ok(())
 }
 
-/// Marks up to `limit` carts as abandoned that nobody touched for so long. Returns how many.
+/// Marks up to `limit` carts that were unchanged for `idle` as abandoned, and returns their number.
 pub async fn abandon(db: &Connection, idle: Duration, limit: i64) -> Result<u64, Error> {
     Ok(db.execute(ABANDON, &[&idle.as_secs_f64(), &limit]).await?)
 }

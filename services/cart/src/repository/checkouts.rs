@@ -1,4 +1,4 @@
-//! Checkouts, what becomes of their carts, and the mirror of their holds.
+//! SQL for checkouts, their effect on carts, and the mirror of their stock reservations.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::model::Standing;
 
 database::statements! {
-    /// These carts check out, each with its snapshot.
+    /// Marks carts as checking out and stores their snapshots.
     BEGIN = "WITH begun AS (
              SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::uuid[], $6::uuid[], $7::text[])
                  AS begun (id, cart_id, user_id, cart_version, order_id, correlation_id, payload)),
@@ -23,14 +23,14 @@ database::statements! {
          SELECT id, correlation_id, cart_id, order_id, payload::jsonb, now() + $8::float8 * interval '1 second' FROM begun";
     PAYLOAD = "SELECT payload FROM saga_states WHERE order_id = $1";
     OVERDUE = "SELECT count(*) AS overdue FROM saga_states WHERE status = 'started' AND expires_at < now()";
-    /// News of one order come over two queues at once: whoever handles them takes this lock first. In order,
-    /// so that no two batches wait for each other; always before carts.
+    /// Events for one order arrive on two queues concurrently, so both handlers take this lock first. Locks in id order
+    /// and always before carts, to avoid deadlocks.
     LOCK = "SELECT order_id FROM saga_states WHERE order_id = ANY($1) ORDER BY order_id FOR NO KEY UPDATE";
-    /// Those of one cart, before it is deleted.
+    /// Locks the checkouts of one cart, before it is deleted.
     LOCK_OF_CART = "SELECT order_id FROM saga_states WHERE cart_id = $1 ORDER BY order_id FOR NO KEY UPDATE";
-    /// What these carts hold, as the catalogue's copy has it: nobody writes a new price until the carts have taken the
-    /// present one. Whoever has written one and not committed is waited for. In the order in which prices are written,
-    /// after checkouts and before carts; the lines of a cart that is checking out do not change meanwhile.
+    /// Share-locks the read model's rows for the products in these carts, so that no price changes until the carts are
+    /// repriced. Waits for uncommitted price changes. Locks in the order in which prices are written, after checkouts
+    /// and before carts. The lines of a cart cannot change while it is checking out.
     LOCK_PRICES = "SELECT product_id FROM products
          WHERE product_id IN (SELECT product_id FROM cart_items WHERE cart_id = ANY($1))
          ORDER BY product_id FOR SHARE";
@@ -39,7 +39,7 @@ database::statements! {
          FROM products p
          WHERE cart_items.cart_id = ANY($1) AND p.product_id = cart_items.product_id
            AND NOT p.deleted AND p.currency = cart_items.currency AND p.price <> cart_items.price";
-    /// After REPRICE, whose effect only a later statement sees.
+    /// Runs after `REPRICE`, whose changes only a later statement can see.
     REOPEN = "UPDATE carts SET status = 'active', order_id = NULL, reopened_at = now(), updated_at = now(),
              version = version + 1,
              total = (SELECT coalesce(sum(price * quantity), 0) FROM cart_items WHERE cart_id = carts.id)
@@ -47,9 +47,9 @@ database::statements! {
     RETOTAL = "UPDATE carts SET updated_at = now(), version = version + 1,
              total = (SELECT coalesce(sum(price * quantity), 0) FROM cart_items WHERE cart_id = carts.id)
          WHERE id = ANY($1)";
-    /// Given back lately, with one of these products at another price. The change came before the refusal it caused,
-    /// however late it is told (the tiers of retries alone are 71 s), clocks apart by a minute at most; one that came
-    /// after it leaves the cart as the shopper saw it.
+    /// Locks recently reopened carts that have one of these products at an outdated price. A price change precedes the
+    /// rejection that it causes, but its event may arrive much later (the retry tiers alone take 71 s). Allows one
+    /// minute of clock skew. A change made after that leaves the cart as the shopper saw it.
     LOCK_STALE = "SELECT id FROM carts
          WHERE status = 'active' AND reopened_at > now() - interval '10 minutes'
            AND EXISTS (SELECT 1 FROM cart_items i JOIN products p USING (product_id)
@@ -57,7 +57,7 @@ database::statements! {
                        WHERE i.cart_id = carts.id AND i.price <> p.price
                          AND change.changed_at < carts.reopened_at + interval '1 minute')
          ORDER BY id FOR NO KEY UPDATE";
-    /// These orders are confirmed: their checkouts are complete, their holds sold, and these carts ordered.
+    /// Applies order confirmations: completes the checkouts, commits their reservations and marks the carts as ordered.
     COMPLETE = "WITH checkout AS (
              UPDATE saga_states SET status = 'completed', updated_at = now()
              WHERE order_id = ANY($1) AND status = 'started'),
@@ -76,7 +76,7 @@ database::statements! {
            AS held (id, order_id, reservation_id, product_id, quantity, expires_at)
          JOIN saga_states ON saga_states.order_id = held.order_id AND saga_states.cart_id IS NOT NULL
          ON CONFLICT (reservation_id, product_id) DO NOTHING";
-    /// A release may overtake its hold: the row is there then, and the hold changes nothing.
+    /// A release may arrive before its reservation. It then inserts the row, and the late reservation changes nothing.
     RELEASE = "INSERT INTO inventory_locks (id, cart_id, product_id, quantity, reservation_id, order_id, status, released_at)
          SELECT freed.id, saga_states.cart_id, freed.product_id, freed.quantity, freed.reservation_id, freed.order_id,
                 'released', now()
@@ -86,7 +86,8 @@ database::statements! {
          ON CONFLICT (reservation_id, product_id) DO UPDATE SET status = 'released', released_at = now()";
 }
 
-/// Checkouts with their snapshots, each with the version of its cart. After `overdue` an undecided one counts as such.
+/// Builds the command that starts checkouts, each given as a snapshot and its cart's version. A checkout that is still
+/// pending after `overdue` counts as overdue.
 pub fn begin(checkouts: &[(CartCheckoutInitiated, i64)], overdue: Duration) -> Option<Command<'_>> {
     let json = |checkout| serde_json::to_string(checkout).expect("structs of the published language serialise");
     (!checkouts.is_empty()).then(|| {
@@ -102,13 +103,13 @@ pub fn begin(checkouts: &[(CartCheckoutInitiated, i64)], overdue: Duration) -> O
     })
 }
 
-/// The snapshot of a checkout.
+/// Reads the snapshot of a checkout.
 pub async fn payload(tx: &Connection, order_id: OrderId) -> Result<CartCheckoutInitiated, Error> {
     let Json(payload) = tx.query_one(PAYLOAD, &[&order_id]).await?.get("payload");
     Ok(payload)
 }
 
-/// How many checkouts are undecided for too long?
+/// Counts the checkouts that have been pending for too long.
 pub async fn overdue(db: &Connection) -> Result<i64, Error> {
     Ok(db.query_one(OVERDUE, &[]).await?.get("overdue"))
 }
@@ -119,8 +120,8 @@ pub async fn lock(tx: &Connection, orders: &[OrderId]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Locks the checkouts of these orders, then the prices of what the carts `reopening` hold, until those have taken
-/// them, then `carts`; says where these stand. Those that are gone are left out.
+/// Locks the checkouts of `orders`, then the prices of the products in the `reopening` carts, then `carts`. Returns the
+/// state of each cart that still exists.
 pub async fn lock_with_carts(
     tx: &Connection,
     orders: &[OrderId],
@@ -143,12 +144,12 @@ pub async fn lock_of_cart(tx: &Connection, cart_id: CartId) -> Result<(), Error>
     Ok(())
 }
 
-/// These orders are confirmed, and these carts ordered.
+/// Builds the command that completes the checkouts of `orders` and marks `carts` as ordered.
 pub fn complete<'a>(orders: &'a [OrderId], carts: &'a [CartId]) -> Option<Command<'a>> {
     (!orders.is_empty()).then(|| Command::new(COMPLETE).with(orders).with(carts))
 }
 
-/// These orders gave their carts back: the lines take the present prices.
+/// Builds the commands that reopen the carts of failed orders and update their lines to the current prices.
 pub fn reopen<'a>(causes: &'a [(OrderId, EventId)], carts: &'a [CartId]) -> Vec<Command<'a>> {
     if causes.is_empty() {
         return Vec::new();
@@ -160,8 +161,8 @@ pub fn reopen<'a>(causes: &'a [(OrderId, EventId)], carts: &'a [CartId]) -> Vec<
     ]
 }
 
-/// The change of price that made an order fail may be told later than the failure: carts that were given back lately
-/// still take it. Each product with the time of its change.
+/// Reprices recently reopened carts, because the price change that made an order fail may arrive after the failure.
+/// `changes` lists each product with the time of its change.
 pub async fn reprice_reopened(tx: &Connection, changes: &[(ProductId, DateTime<Utc>)]) -> Result<(), Error> {
     let (products, times): (Vec<ProductId>, Vec<DateTime<Utc>>) = changes.iter().copied().unzip();
     let stale = tx.query(LOCK_STALE, &[&products, &times]).await?;
@@ -174,27 +175,27 @@ pub async fn reprice_reopened(tx: &Connection, changes: &[(ProductId, DateTime<U
     Ok(())
 }
 
-/// One product that an order holds, or does not hold any more.
+/// One line of an active or released stock reservation.
 #[derive(Debug, Clone)]
 pub struct Hold {
-    /// The order.
+    /// Order id.
     pub order_id: OrderId,
-    /// Its hold.
+    /// Reservation id.
     pub reservation_id: ReservationId,
-    /// The product.
+    /// Product id.
     pub product_id: ProductId,
-    /// How many.
+    /// Number of units.
     pub quantity: u32,
-    /// When it may be swept; unknown for one that is released.
+    /// When the reservation expires. Unknown for a released one.
     pub expires_at: Option<DateTime<Utc>>,
 }
 
-/// Mirrors holds of orders that this service knows. Each product of a hold once.
+/// Builds the command that mirrors stock reservations of known orders. Each line must appear only once.
 pub fn hold(holds: &[Hold]) -> Option<Command<'_>> {
     (!holds.is_empty()).then(|| mirrored(HOLD, holds).column(holds, |hold| hold.expires_at))
 }
 
-/// Mirrors the end of holds. Each product of a hold once.
+/// Builds the command that mirrors released reservations. Each line must appear only once.
 pub fn release(holds: &[Hold]) -> Option<Command<'_>> {
     (!holds.is_empty()).then(|| mirrored(RELEASE, holds))
 }

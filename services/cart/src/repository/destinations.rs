@@ -1,4 +1,4 @@
-//! Where the shop sends to.
+//! SQL for shipping zones.
 
 use cart_client::{Destination, Percent, Rate, Region};
 use database::{Connection, Row};
@@ -7,7 +7,7 @@ use service::Error;
 use uuid::Uuid;
 
 database::statements! {
-    /// One row at least, once there is a revision.
+    /// Returns at least one row once a revision exists, even without zones.
     READ = "SELECT revision, country_code, currency, shipping, free_from, tax_percent, tax_included, updated_at
          FROM destination_revisions LEFT JOIN destinations ON true
          ORDER BY country_code = '*', country_code COLLATE \"C\", currency";
@@ -22,16 +22,16 @@ database::statements! {
     DELETE = "DELETE FROM destinations WHERE country_code = $1 AND currency = $2 RETURNING id";
 }
 
-/// Where the shop sends to at some moment.
+/// A snapshot of all shipping zones.
 #[derive(Debug, Default)]
 pub struct Revision {
-    /// Another one after each change; `None` before the first.
+    /// Revision id, replaced on every change. `None` before the first change.
     pub id: Option<Uuid>,
-    /// By country and currency; everywhere else last.
+    /// Zones sorted by country and currency, with the rest of the world last.
     pub destinations: Vec<Destination>,
 }
 
-/// All destinations, as they are now.
+/// Reads all shipping zones and their revision.
 pub async fn read(db: &Connection) -> Result<Revision, Error> {
     let rows = db.query(READ, &[]).await?;
     let is_one = |row: &&Row| row.get::<_, Option<&str>>("country_code").is_some();
@@ -39,7 +39,7 @@ pub async fn read(db: &Connection) -> Result<Revision, Error> {
     Ok(Revision { id: rows.first().map(|row| row.get("revision")), destinations })
 }
 
-/// Sets what is due somewhere; also answers the row's id.
+/// Creates or updates a shipping zone and returns it with its row id.
 pub async fn put(tx: &Connection, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
     let Rate { shipping, free_from, tax_percent, tax_included } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
@@ -51,7 +51,7 @@ pub async fn put(tx: &Connection, region: Region, rate: &Rate) -> Result<(Uuid, 
     Ok((row.get("id"), destination(&row)?))
 }
 
-/// Takes a destination away; the row's id, if there was one.
+/// Deletes a shipping zone. Returns its row id if it existed.
 pub async fn delete(tx: &Connection, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
     let deleted = tx.query_opt(DELETE, &[&region.to_string(), &currency.code()]).await?;
     tx.execute(REVISE, &[&Uuid::new_v4()]).await?;

@@ -1,11 +1,11 @@
-//! All SQL of the cart: functions on a connection.
+//! SQL of the cart service, as functions that take a connection.
 
 pub mod carts;
 pub mod checkouts;
 pub mod destinations;
 pub mod products;
 
-/// Every statement of the cart, by name.
+/// Returns every SQL statement of the service with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [carts::ALL, checkouts::ALL, destinations::ALL, products::ALL, crate::pruning::ALL].concat()
 }

@@ -1,4 +1,4 @@
-//! The copy of the catalogue.
+//! SQL for the cart's read model of the catalogue.
 
 use std::collections::HashMap;
 
@@ -24,12 +24,12 @@ database::statements! {
          WHERE products.version < excluded.version";
 }
 
-/// What is known of a product; deleted ones too.
+/// Finds a product, even a deleted one.
 pub async fn find(db: &Connection, id: ProductId) -> Result<Option<ProductCopy>, Error> {
     Ok(find_each(db, &[id]).await?.remove(&id))
 }
 
-/// The same of several.
+/// Finds several products, including deleted ones.
 pub async fn find_each(db: &Connection, ids: &[ProductId]) -> Result<HashMap<ProductId, ProductCopy>, Error> {
     let command = if let [id] = ids { Command::new(FIND).with(id) } else { Command::new(FIND_EACH).with(ids) };
     db.run(&command).await?.iter().map(|row| copy_from(row).map(|copy| (copy.id, copy))).collect()
@@ -48,7 +48,7 @@ fn copy_from(row: &Row) -> Result<ProductCopy, Error> {
     })
 }
 
-/// Writes what is newer than what is known. Each product once.
+/// Upserts the products whose version is newer than the stored one. Each product must appear only once.
 pub async fn put(db: &Connection, copies: &[ProductCopy]) -> Result<(), database::Error> {
     let command = Command::new(PUT)
         .column(copies, |copy| copy.id)

@@ -1,4 +1,4 @@
-//! Checkout: exactly once, whoever asks how often.
+//! Tests that a cart checks out exactly once, even with repeated or concurrent requests.
 
 use std::collections::HashSet;
 
@@ -105,7 +105,7 @@ async fn a_cart_that_somebody_holds_keeps_no_other_waiting() {
             release.send(()).expect("held until now");
             begun
         };
-        // The first to be asked for is the one that has to wait.
+        // The first request is the one that has to wait.
         tokio::join!(biased; waiting, passing)
     };
     let (kept, (waited, passed)) = tokio::join!(holder, shoppers);

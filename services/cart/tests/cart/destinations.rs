@@ -1,4 +1,4 @@
-//! What is due where a cart is sent.
+//! Tests of shipping zones, quotes and taxes.
 
 use cart_client::{Cart, CartApi, CartStatus, CheckoutCart, Rate, Region};
 use events::{CartCheckoutInitiated, CartId, Charges, Currency, Money};
@@ -9,7 +9,7 @@ use crate::support::{Shop, checkout, eur, refusal, with_key};
 
 const GERMANY: Region = Region::Country(*b"DE");
 
-/// Free from 50 EUR on.
+/// A rate with free shipping from 50 EUR.
 fn rate(shipping: &str, tax_percent: &str, tax_included: bool) -> Rate {
     let tax_percent = tax_percent.parse().expect("a percentage");
     Rate { shipping: eur(shipping), free_from: Some(eur("50.00")), tax_percent, tax_included }
@@ -21,7 +21,7 @@ fn to(country: &str) -> CheckoutCart {
     input
 }
 
-/// To Germany with the tax included, elsewhere with another one added.
+/// Sets up two zones: Germany with tax included, and the rest of the world with a different tax added.
 async fn sending() -> (Shop, Caller) {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);

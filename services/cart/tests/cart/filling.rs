@@ -1,4 +1,4 @@
-//! Filling, changing, owning and merging carts.
+//! Tests of adding and changing lines, cart ownership and merging.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -136,7 +136,7 @@ async fn a_price_in_memory_that_is_no_longer_true_is_noticed() {
     let (nobody, product) = (shop.nobody(), shop.product("5.00").await);
     shop.cart_with(&nobody, product, 1).await; // now it is in memory
     let owner = shop.testbed.owner().await;
-    // As if another process had consumed the news.
+    // As if another process had consumed the event.
     let sql = "UPDATE cart.products SET price = 6, version = version + 1";
     owner.execute(sql, &[]).await.expect("updated");
     assert_eq!(shop.cart_with(&nobody, product, 1).await.total, eur("6.00"));
@@ -302,7 +302,7 @@ async fn a_key_makes_every_change_of_a_cart_happen_once() {
     let shop = Shop::open().await;
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
     let http = shop.over_http().await;
-    // Of an anonymous caller the line or the cart is the scope, so that short keys count.
+    // An anonymous caller's idempotency key is scoped to the line or cart, so short keys are honoured.
     for caller in [shop.shopper(), shop.nobody()] {
         let cart = shop.cart_with(&caller, product, 1).await;
         let add = |product_id| AddItem { cart_id: Some(cart.id), product_id, quantity: 1 };

@@ -1,4 +1,4 @@
-//! The cart on a real database, with real messages.
+//! Integration tests of the cart service, with a real database and real messages.
 
 mod checkout;
 mod destinations;

@@ -1,4 +1,4 @@
-//! What becomes of a cart and its mirror of holds when events arrive: twice, late, and out of order.
+//! Tests of the event consumers with duplicate, late and out-of-order events.
 
 use cart_client::{Cart, CartApi, CartStatus, UpdateItem};
 use chrono::{Duration, Utc};
@@ -79,7 +79,7 @@ async fn a_confirmed_order_makes_the_cart_ordered() {
     assert_eq!(shop.number("SELECT count(*) FROM saga_states WHERE status = 'completed'").await, 1);
     assert_eq!(refusal(shop.carts.checkout(&ada, cart.id, checkout()).await), "cart_already_ordered");
 
-    // A cancelled order leaves it ordered, and is answered all the same.
+    // A cancelled order leaves the cart ordered but still gets a reply.
     shop.tell(&reopen(&begun), 9).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Ordered);
     assert_eq!(shop.recorded("CartReopened").await, 1);
@@ -106,7 +106,7 @@ async fn a_refused_order_gives_the_cart_back_for_another_try() {
     let second = shop.carts.checkout(&ada, cart.id, checkout()).await.expect("again");
     assert_ne!(second.order_id, first.order_id);
     assert_ne!(second.correlation_id, first.correlation_id);
-    // Orders asks again about the first: answered, and the second is left alone.
+    // The orders service retries for the first order: it gets a reply, and the second checkout is untouched.
     shop.tell(&reopen(&first), 5).await;
     shop.tell(&confirmed(&first), 6).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::CheckingOut);
@@ -176,7 +176,7 @@ async fn a_line_takes_a_new_price_when_it_is_told_to_and_once() {
     assert_eq!(refusal(http.update_item(&ada, line, accept).await), "product_not_found");
 }
 
-/// As it is told when the change was made so long after the cart came back; before it if negative.
+/// Builds a price change event dated relative to the cart's reopening; a negative offset means before it.
 fn repriced_after(back: &Cart, seconds: i64, product_id: ProductId, price: &str, version: i64) -> Draft {
     let mut draft = Draft::new(&repriced(product_id, price), version, CorrelationId::new(), "products");
     draft.envelope.timestamp = back.updated_at + Duration::seconds(seconds);
@@ -207,7 +207,8 @@ async fn a_price_that_caused_a_refusal_counts_however_late_it_is_told_and_a_late
     }
 }
 
-/// Whether somebody waits for a lock of this database; asked by the owner, since a service does not see what others do.
+/// Whether any session waits for a lock in this database. Runs as the owner, because a service role cannot see other
+/// sessions.
 async fn is_waiting(owner: &tokio_postgres::Client) -> bool {
     let sql = "SELECT EXISTS (SELECT 1 FROM pg_stat_activity
         WHERE datname = current_database() AND wait_event_type = 'Lock')";
@@ -220,7 +221,7 @@ async fn a_price_being_written_while_the_cart_comes_back_is_not_lost() {
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
     let (mut owner, onlooker) = (shop.testbed.owner().await, shop.testbed.owner().await);
-    // Another process has written the price and looked for carts that came back, but not committed yet.
+    // Another process has written the price and looked for reopened carts, but has not committed yet.
     let writing = owner.transaction().await.expect("begun");
     let put = "UPDATE cart.products SET price = 12, version = 2 WHERE product_id = $1";
     writing.execute(put, &[&begun.lines[0].product_id]).await.expect("written");
@@ -246,7 +247,7 @@ async fn deleting_a_cart_locks_in_the_same_order_as_the_news_of_it() {
     let (cart, begun) = begun(&shop, &ada).await;
     shop.tell(&reopen(&begun), 4).await;
     let (mut owner, onlooker) = (shop.testbed.owner().await, shop.testbed.owner().await);
-    // News of its checkout are being applied: the checkout is locked, the cart will be.
+    // An event for its checkout is being applied: the checkout is locked, and the cart is next.
     let applying = owner.transaction().await.expect("begun");
     let lock = "SELECT 1 FROM cart.saga_states WHERE order_id = $1 FOR NO KEY UPDATE";
     applying.execute(lock, &[&begun.order_id]).await.expect("locked");

@@ -1,4 +1,4 @@
-//! What nobody asks for any more goes: decided checkouts with their carts, and carts that were left alone.
+//! Tests of the deletion of finished checkouts with their carts, and of abandoned carts.
 
 use std::time::Duration;
 
@@ -45,7 +45,7 @@ async fn a_decided_checkout_goes_with_the_cart_that_it_made_an_order_of() {
     let asked_again = shop.carts.checkout(&ada, open.id, checkout()).await.expect("the same");
     assert_eq!(asked_again, undecided, "one that is undecided is as it was");
 
-    // Whoever asks late for a cart that is gone is answered all the same, or would ask for ever.
+    // A late request to reopen a deleted cart still gets a reply; otherwise it would be retried for ever.
     shop.tell(&reopen(&order), 3).await;
     assert_eq!(shop.recorded("CartReopened").await, 2);
 }

@@ -1,4 +1,4 @@
-//! The same operations over HTTP: nothing is lost on the wire.
+//! Tests that the cart operations behave the same over HTTP.
 
 use cart_client::{AddItem, CartApi, CartStatus};
 use events::CartId;

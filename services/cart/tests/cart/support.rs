@@ -1,4 +1,4 @@
-//! A cart service with a catalogue that it can ask, and shoppers.
+//! Test fixtures: a running cart service, a stub products service and callers.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
@@ -20,10 +20,10 @@ use service::{Caller, Claims, Error, IdempotencyKey, IdsQuery, Role, TokenKeys};
 use testkit::TestDatabase;
 use tokio_util::sync::CancellationToken;
 
-/// Anything slower is a fault.
+/// Timeout for anything that a test waits for.
 pub const SOON: Duration = Duration::from_secs(20);
 
-/// The products service as far as the cart asks it.
+/// Stub of the one products endpoint that the cart calls.
 #[derive(Clone, Default)]
 pub struct OtherCatalogue {
     products: Arc<Mutex<HashMap<ProductId, Product>>>,
@@ -77,7 +77,7 @@ impl Shop {
         Shop::open_with(CartConfig::default()).await
     }
 
-    /// A service with its relay and consumers running.
+    /// Starts the service with its relay and consumers.
     pub async fn open_with(config: CartConfig) -> Shop {
         let testbed = TestDatabase::new(&[cart::migrations().expect("well-formed")]).await;
         let database = testbed.database(cart::SERVICE, cart::SCHEMA);
@@ -94,7 +94,7 @@ impl Shop {
         Shop { testbed, database, carts, catalogue, keys, transport, running }
     }
 
-    /// The same service over HTTP.
+    /// Serves the same service over HTTP and returns a client.
     pub async fn over_http(&self) -> cart_client::Http {
         let (router, _) = cart::router(Arc::clone(&self.carts)).split_for_parts();
         let address = listen(app(router, AppConfig::new(cart::SERVICE, self.keys.clone()))).await;
@@ -115,26 +115,26 @@ impl Shop {
         self.nobody().with_token(&self.keys, token.reveal()).expect("valid")
     }
 
-    /// A product that the copy learned from an event.
+    /// Adds a product to the read model by publishing its event.
     pub async fn product(&self, price: &str) -> ProductId {
         let product_id = ProductId::new();
         self.tell(&created(product_id, price), 1).await;
         product_id
     }
 
-    /// An event from another service, twice, as brokers do; returns when it is applied.
+    /// Delivers an event from another service twice, as a broker may, and waits until it is applied.
     pub async fn tell<E: Event>(&self, event: &E, version: i64) {
         self.tell_all(vec![Draft::new(event, version, CorrelationId::new(), "elsewhere")]).await;
     }
 
-    /// Several events at once, each twice.
+    /// Delivers several events at once, each twice.
     pub async fn tell_all(&self, drafts: Vec<Draft>) {
         let owner = self.testbed.owner().await;
         for draft in drafts.iter().rev() {
             let body = serde_json::to_string(&draft.envelope).expect("serialises");
             testkit::publish_to_postgres(&owner, draft.exchange.name(), draft.routing_key, &body).await;
         }
-        // The second copy goes the way of the cart's own events: so the consumers are woken.
+        // The duplicate goes through the cart's own outbox, which wakes the consumers.
         let record = self.database.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await }));
         record.await.expect("recorded");
         self.rest().await;
@@ -144,7 +144,7 @@ impl Shop {
         testkit::drain_until_idle(&self.testbed, &self.transport, &[cart::SERVICE], SOON).await;
     }
 
-    /// A new cart with so many of one product.
+    /// Creates a cart with `quantity` units of one product.
     pub async fn cart_with(&self, caller: &Caller, product_id: ProductId, quantity: i32) -> Cart {
         self.carts.add_item(caller, AddItem { cart_id: None, product_id, quantity }).await.expect("added")
     }
@@ -153,20 +153,20 @@ impl Shop {
         self.carts.get(caller, cart_id).await.expect("readable")
     }
 
-    /// A number out of the cart's schema.
+    /// Runs a query that returns one number in the cart's schema.
     pub async fn number(&self, sql: &str) -> i64 {
         let db = self.database.read().await.expect("connected");
         db.query_one(sql, &[]).await.expect("answered").get(0)
     }
 
-    /// How many events of this type are recorded?
+    /// Counts the recorded events of this type.
     pub async fn recorded(&self, event_type: &str) -> i64 {
         let db = self.database.read().await.expect("connected");
         let sql = "SELECT count(*) FROM events WHERE event_type = $1";
         db.query_one(sql, &[&event_type]).await.expect("answered").get(0)
     }
 
-    /// The latest event of this type.
+    /// Returns the latest event of this type.
     pub async fn latest<E: Event>(&self) -> (events::Envelope, E) {
         let db = self.database.read().await.expect("connected");
         let sql = "SELECT envelope::text FROM events WHERE event_type = $1 ORDER BY event_id DESC LIMIT 1";
@@ -219,7 +219,7 @@ pub fn with_key(caller: &Caller, key: &str) -> Caller {
     caller.with_idempotency_key(Some(IdempotencyKey::new(key).expect("a key")))
 }
 
-/// The code of a refusal.
+/// Returns the error code of a failed call.
 pub fn refusal<T: std::fmt::Debug>(result: Result<T, Error>) -> String {
     result.expect_err("refused").code.into_owned()
 }
