@@ -1,4 +1,4 @@
-//! Settings of mail.
+//! Email settings.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use service::{ConfigError, Env};
 
 use crate::texts::Texts;
 
-/// How letters are sent, and what they say.
+/// Email configuration: SMTP server, sender and templates.
 pub struct MailConfig {
     pub(crate) server: AsyncSmtpTransportBuilder,
     pub(crate) from: Mailbox,
@@ -18,13 +18,13 @@ pub struct MailConfig {
 }
 
 impl MailConfig {
-    /// `SMTP_URL`, `MAIL_FROM`, `SHOP_URL` and `MAIL_TEMPLATES`; `None` without the first. `letters`: the texts of all
-    /// services that write any.
+    /// Reads `SMTP_URL`, `MAIL_FROM`, `SHOP_URL` and `MAIL_TEMPLATES`; `None` if `SMTP_URL` is unset. `letters` lists
+    /// the template directories of all services that send email.
     ///
-    /// Errors: a variable is missing or wrong, or a text does not work with every example of its data.
+    /// Errors: a variable is missing or invalid, or a template fails to render with its example data.
     pub fn from_env(env: &Env, letters: &[&Dir<'static>]) -> Result<Option<MailConfig>, ConfigError> {
         let (url, templates) = (env.get("SMTP_URL"), env.get("MAIL_TEMPLATES"));
-        // Asked for in any case: they are no misspelt ones.
+        // Read even without `SMTP_URL`, so that they are not reported as misspelt.
         let (from, shop_url) = (from(env), shop_url(env));
         let Some(url) = url else { return Ok(None) };
         let expected =

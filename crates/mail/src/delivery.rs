@@ -1,4 +1,4 @@
-//! From the table to the mail server.
+//! Email delivery: claims due emails from the `mails` table and sends them over SMTP.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -17,26 +17,26 @@ use crate::table::{self, Claimed};
 use crate::texts::Texts;
 use crate::{MailConfig, Recipients};
 
-/// Letters per round.
+/// Emails claimed per batch.
 const BATCH: i64 = 10;
-/// What one letter may take, its recipient's look-up included; and as long to connect for it.
+/// Timeout for sending one email, including the recipient lookup. Connecting has the same timeout again.
 const PATIENCE: Duration = Duration::from_secs(15);
-/// Longer than a batch may take, so that nobody else sends what is in hand; a process that dies holds it no longer.
+/// Lease on a batch. Longer than a batch can take, so that no other process sends it; expires after a crash.
 const LEASE: Duration = Duration::from_secs(6 * 60);
-/// Most providers let in no more. And lettre takes a moment to put a connection back.
+/// Pause between emails. Most providers allow no higher rate, and lettre needs a moment to return its connection.
 const BETWEEN_LETTERS: Duration = Duration::from_millis(100);
-/// How often the table is looked at.
+/// Interval between polls of the table.
 const SWEEP: Duration = Duration::from_secs(1);
-/// How often what waits is counted, and what is old deleted.
+/// Interval between updates of the backlog metrics and deletions of old emails.
 const UPKEEP: Duration = Duration::from_secs(15);
-/// Sent letters, and those that were given up, are kept for so long.
+/// Retention of sent and failed emails.
 const KEPT_DAYS: i32 = 30;
-/// A server that takes nothing is asked again after this, doubling.
+/// Initial retry delay while the server is unavailable. It doubles with each failure.
 const SHORTEST_PAUSE: Duration = Duration::from_secs(5);
-/// At most.
+/// Maximum retry delay while the server is unavailable.
 const LONGEST_PAUSE: Duration = Duration::from_secs(5 * 60);
 
-/// The way to the mail server.
+/// SMTP client with the sender address and the templates.
 pub struct Mailer {
     server: AsyncSmtpTransportBuilder,
     from: Mailbox,
@@ -49,21 +49,21 @@ fn too_slow() -> String {
     format!("there was no answer within {} s", PATIENCE.as_secs())
 }
 
-/// Why a letter was not sent.
+/// Reason why an email was not sent.
 enum Fault {
-    /// It never will be, as it is.
+    /// Permanent failure of this email.
     Refused(String),
-    /// It may be later.
+    /// Temporary failure of this email.
     Deferred(String),
-    /// Nothing would be, at present.
+    /// The server is unavailable for all emails.
     NobodyThere(String),
 }
 
 impl Fault {
-    /// Servers repeat the address that they refuse, which belongs neither into a log nor into the table.
+    /// Classifies an SMTP error. Redacts the recipient's address, which servers echo and we must not log or store.
     fn of(error: &lettre::transport::smtp::Error, address: &str) -> Fault {
         let said = error.to_string().replace(address, "…");
-        // RFC 3463: about the server, the way to it or its rules, such as a day's limit. Another letter would fare the same.
+        // RFC 3463 codes for system, network and policy errors (e.g. a daily quota): not specific to this email.
         let is_about_us = ["5.3.", "5.4.", "5.7."].iter().any(|code| said.contains(code));
         if error.is_client() || error.is_permanent() && !is_about_us {
             Fault::Refused(said)
@@ -76,15 +76,15 @@ impl Fault {
 }
 
 impl Mailer {
-    /// Connects when there is something to send.
+    /// Creates a mailer. It connects only when there is something to send.
     pub fn new(config: MailConfig) -> Arc<Mailer> {
         let MailConfig { server, from, texts } = config;
         let server = server.timeout(Some(PATIENCE)).pool_config(PoolConfig::new().max_size(1));
         Arc::new(Mailer { server, from, texts })
     }
 
-    /// A connection for one batch. None is kept that was not heard out: its next answer would be that to another
-    /// letter.
+    /// Opens a connection for one batch. A connection with an unread reply is never reused: that reply would be
+    /// attributed to the next email.
     async fn connect(&self) -> Result<Server, String> {
         let server: Server = self.server.clone().build();
         match timeout(PATIENCE, server.test_connection()).await {
@@ -94,12 +94,12 @@ impl Mailer {
         }
     }
 
-    /// Does the server let us in? If not, why.
+    /// Checks that the server accepts a connection and login; returns the reason if not.
     pub async fn check(&self) -> Result<(), String> {
         self.connect().await.map(drop)
     }
 
-    /// Sends a letter; `false` if there is nobody to send it to, or nothing to tell.
+    /// Sends an email. Returns `false` if it was skipped: no recipient, no data or an empty template.
     async fn send(&self, server: &Server, claimed: &Claimed, recipients: &dyn Recipients) -> Result<bool, Fault> {
         let letter = &claimed.letter;
         let unasked = |error: service::Error| Fault::Deferred(format!("nobody could say to whom it goes: {error:?}"));
@@ -117,9 +117,9 @@ impl Mailer {
             .to(Mailbox::new(None, address))
             .subject(written.subject)
             .date(claimed.recorded_at.into())
-            // The same at each attempt: should a crash send it twice, mail programs show one.
+            // Stable across attempts, so that mail clients hide a duplicate sent after a crash.
             .message_id(Some(format!("<{}@{}>", letter.id, self.from.email.domain())))
-            // No answer from machines, such as those of holidays.
+            // Suppresses auto-replies such as out-of-office messages.
             .raw_header(HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".to_owned()))
             .multipart(MultiPart::alternative_plain_html(written.text, written.html))
             .map_err(|error| refused(&error))?;
@@ -128,7 +128,7 @@ impl Mailer {
     }
 }
 
-/// Sends the letters of `service`, whose table lies in `database`, until `shutdown`. Several may run.
+/// Sends the emails queued in `service`'s database until `shutdown`. Several instances may run concurrently.
 pub async fn deliver(
     service: &'static str,
     database: Database,
@@ -157,12 +157,12 @@ struct Delivery {
     database: Database,
     recipients: Arc<dyn Recipients>,
     mailer: Arc<Mailer>,
-    /// For which letters wait if the server is away now.
+    /// Current retry delay, applied if the server is unavailable.
     pause: Duration,
 }
 
 impl Delivery {
-    /// Sends what is due, batch by batch.
+    /// Sends all due emails, batch by batch.
     async fn round(&mut self, shutdown: &CancellationToken) -> Result<(), database::Error> {
         loop {
             let lease = Uuid::new_v4();
@@ -183,7 +183,7 @@ impl Delivery {
         }
     }
 
-    /// One after the other; says why if the server takes nothing at present.
+    /// Sends a batch sequentially. The inner error is the reason why the server is unavailable.
     async fn send_all(
         &self,
         claimed: &[Claimed],
@@ -197,7 +197,7 @@ impl Delivery {
             }
             let server = match connected.take() {
                 Some(server) => server,
-                // By itself, so that a login that is refused is not taken for a refused letter.
+                // Connect separately, so that a rejected login is not mistaken for a rejected email.
                 None => match self.mailer.connect().await {
                     Ok(server) => server,
                     Err(reason) => return Ok(Err(reason)),
@@ -206,12 +206,12 @@ impl Delivery {
             tokio::time::sleep(BETWEEN_LETTERS).await;
             match timeout(PATIENCE, self.mailer.send(&server, claimed, &*self.recipients)).await {
                 Ok(Err(Fault::NobodyThere(reason))) => {
-                    // The server was there a moment ago. Put off by itself, lest it always holds up the same others.
+                    // The server was just reachable. Defer this email separately, so it cannot keep blocking the rest.
                     self.note(claimed, lease, Err(Fault::Deferred(reason.clone()))).await?;
                     return Ok(Err(reason));
                 }
                 Ok(answer) => {
-                    // A letter that is not taken ends its connection.
+                    // A failed send closes the connection.
                     connected = answer.is_ok().then_some(server);
                     self.note(claimed, lease, answer).await?;
                 }

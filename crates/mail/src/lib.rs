@@ -1,13 +1,13 @@
-//! Letters to shoppers: what the outbox is to events, the table `mails` is to e-mails.
+//! Transactional email. The `mails` table is an outbox for emails to shoppers.
 //!
-//! A letter is owed from the transaction of what it tells of: [`record`] writes its row there. [`deliver`] runs beside
-//! the service, claims what is due, asks the service to whom it goes ([`Recipients`]), and sends it through a
-//! [`Mailer`]. Only where mail is configured: a service that has no mailer records nothing.
+//! [`record`] queues an email in the transaction of the change that it reports. [`deliver`] runs beside the service: it
+//! claims due emails, looks up their recipients ([`Recipients`]) and sends them through a [`Mailer`]. If email is not
+//! configured, a service has no mailer and queues nothing.
 //!
-//! The table lies in the service's own schema; its migration is a copy of
-//! `services/orders/migrations/0017_mails.up.sql`. The texts are the service's own, too: a folder of files
-//! `TEMPLATE.LANGUAGE.txt`, each with its subject in the first line, and `TEMPLATE.json` (or one `examples.json` for
-//! all), a list of examples of its data, with which every text is tried at the start.
+//! The table is in the service's own schema; its migration is a copy of `services/orders/migrations/0017_mails.up.sql`.
+//! Each service also has its own directory of templates. A template is named `TEMPLATE.LANGUAGE.txt`, and its first
+//! line is the subject. `TEMPLATE.json` (or one `examples.json` for all templates) lists example data, with which every
+//! template is test-rendered at startup.
 
 mod config;
 mod delivery;
@@ -27,69 +27,68 @@ pub use events::Language;
 pub use operators::{Letter, LetterFilter, LetterStatus, letters, retry};
 pub use table::{record, recording};
 
-/// The table that a service with letters has in its schema.
+/// Name of the table that a service needs in its schema to send email.
 pub const TABLE: &str = "mails";
 
-/// Every statement, by name, for the test that prepares those of a service.
+/// Returns every SQL statement by name, for the test that prepares a service's statements.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [table::ALL, operators::ALL].concat()
 }
 
-/// A letter that is owed.
+/// An email to queue.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mail {
-    /// Its id, made of its occasion ([`Mail::new`]), so that one occasion never writes twice.
+    /// Id derived from the template and the occasion ([`Mail::new`]), so that one occasion never sends twice.
     pub id: Uuid,
-    /// To whom. The address is looked up when it is sent.
+    /// The recipient, whose address is looked up at send time.
     pub user_id: UserId,
-    /// Which text, e.g. `order_confirmed`.
+    /// Template name, e.g. `order_confirmed`.
     pub template: &'static str,
-    /// In which language.
+    /// Language of the template.
     pub language: Language,
-    /// What the text tells. It stays in the table for 30 days: no secrets, and as little of a person as will do.
+    /// Template data. It stays in the table for 30 days, so include no secrets and as little personal data as possible.
     pub data: Value,
 }
 
 impl Mail {
-    /// The letter of this template about this occasion, e.g. an order's id.
+    /// Creates the email with this template for `occasion`, e.g. an order's id.
     pub fn new(template: &'static str, occasion: Uuid, user_id: UserId, language: Language, data: Value) -> Mail {
         Mail { id: Uuid::new_v5(&occasion, template.as_bytes()), user_id, template, language, data }
     }
 }
 
-/// A letter that is about to be sent.
+/// A queued email that is due to be sent.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Due {
-    /// Its id: that of its [`Mail`].
+    /// Id of the original [`Mail`].
     pub id: Uuid,
-    /// To whom.
+    /// The recipient.
     pub user_id: UserId,
-    /// Which text.
+    /// Template name.
     pub template: String,
-    /// In which language.
+    /// Language of the template.
     pub language: Language,
-    /// As it was recorded.
+    /// Template data, as queued.
     pub data: Value,
 }
 
-/// Who gets a letter.
+/// The recipient of an email.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Recipient {
-    /// The e-mail address.
+    /// Email address.
     pub email: String,
-    /// What they are called; in texts `{{ recipient }}`.
+    /// Name, available to templates as `{{ recipient }}`.
     pub name: String,
 }
 
-/// What a service knows about its letters, asked when they are sent. An error means: not now. The letter is tried
-/// again.
+/// Lookups that a service provides at send time. After an error the email is retried later.
 #[async_trait]
 pub trait Recipients: Send + Sync {
-    /// The account as it is at this moment. `None`: it is closed, and nothing is sent.
+    /// Returns the user's current address and name. `None` means that the account is closed, and nothing is sent.
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error>;
 
-    /// A last word on a letter's data, just before each attempt to send it: what has to be fresh, or may not be stored.
-    /// `None`: there is nothing to tell any more, and nothing is sent.
+    /// Returns the template data, just before each attempt. Override it to add values that must be current or must not
+    /// be stored. `None` means that the email is obsolete, and nothing is sent.
     async fn data(&self, letter: &Due) -> Result<Option<Value>, Error> {
         Ok(Some(letter.data.clone()))
     }

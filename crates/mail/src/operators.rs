@@ -1,4 +1,4 @@
-//! What operators see of letters, and do about them.
+//! Admin operations on queued emails: list and retry.
 
 use chrono::{DateTime, Utc};
 use database::audit::{self, Action, Operator, Outcome, Subject};
@@ -9,29 +9,29 @@ use uuid::Uuid;
 
 const SEND_AGAIN: Action = Action::named("mail.retry");
 
-/// Which letters.
+/// Filter for listing emails.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LetterFilter {
-    /// Only those in this state.
+    /// Only emails with this status.
     pub status: Option<LetterStatus>,
-    /// Only the one with this id, those to this user, or those that tell of this, e.g. of an order.
+    /// Only emails with this id, to this user, or whose data contains this id (e.g. an order's).
     pub about: Option<Uuid>,
 }
 
-/// Where a letter stands.
+/// Delivery status of an email.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LetterStatus {
-    /// It is still tried.
+    /// Waiting for its next attempt.
     Pending,
-    /// It was given up, until an operator retries it.
+    /// Failed permanently; an admin can retry it.
     Failed,
-    /// A mail server took it.
+    /// Accepted by the mail server.
     Sent,
 }
 
 impl LetterStatus {
-    /// As it is written.
+    /// Returns the name used in JSON and SQL.
     pub fn as_str(self) -> &'static str {
         match self {
             LetterStatus::Pending => "pending",
@@ -41,24 +41,24 @@ impl LetterStatus {
     }
 }
 
-/// A letter in a list. Its address is not kept: that is the account's.
+/// An email in a listing. The address is not stored; it is looked up from the account at send time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Letter {
-    /// Its id.
+    /// Id of the email.
     pub id: Uuid,
-    /// To whom.
+    /// The recipient.
     pub user_id: UserId,
-    /// Which text.
+    /// Template name.
     pub template: String,
-    /// In which language.
+    /// Language of the template.
     pub language: String,
-    /// Where it stands.
+    /// Delivery status.
     pub status: LetterStatus,
-    /// When it was recorded.
+    /// When the email was queued.
     pub recorded_at: DateTime<Utc>,
-    /// How often it was tried.
+    /// Number of delivery attempts.
     pub attempts: i32,
-    /// What was said last.
+    /// Error of the last attempt.
     pub last_error: Option<String>,
 }
 
@@ -73,7 +73,7 @@ database::statements! {
         WHERE failed_at IS NOT NULL AND ($1::uuid[] IS NULL OR id = ANY ($1)) RETURNING id";
 }
 
-/// Letters, newest first.
+/// Lists emails, newest first.
 pub async fn letters(db: &Connection, filter: &LetterFilter, limit: i64) -> Result<Vec<Letter>, Error> {
     let status = filter.status.map(LetterStatus::as_str);
     Ok(db.query(LIST, &[&status, &filter.about, &limit]).await?.iter().map(letter).collect())
@@ -97,8 +97,8 @@ fn letter(row: &Row) -> Letter {
     }
 }
 
-/// Lets failed letters be sent again, for another day, on an operator's word: these, or all. Returns those that were
-/// failed.
+/// Requeues the given failed emails (all if `ids` is `None`) for another day of attempts, and writes audit entries.
+/// Returns the ids of those requeued.
 pub async fn retry(tx: &Connection, operator: &Operator, ids: Option<&[Uuid]>) -> Result<Vec<Uuid>, Error> {
     let retried: Vec<Uuid> = tx.query(RETRY, &[&ids]).await?.iter().map(|row| row.get("id")).collect();
     if !retried.is_empty() {

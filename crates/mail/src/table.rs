@@ -1,4 +1,4 @@
-//! The table `mails`.
+//! SQL for the `mails` table.
 
 use std::time::Duration;
 
@@ -25,13 +25,13 @@ database::statements! {
     VOID = "DELETE FROM mails WHERE id = $1 AND lease = $2";
     REFUSED = "UPDATE mails SET failed_at = now(), attempts = attempts + 1, last_error = $3, lease = NULL
         WHERE id = $1 AND lease = $2";
-    /// After 10 s, 30 s, 90 s and so on, which makes nine tries in a day.
+    /// Retries after 10 s, 30 s, 90 s and so on, which gives nine attempts in a day.
     DEFERRED = "UPDATE mails
         SET attempts = attempts + 1, last_error = $3, lease = NULL,
             next_attempt_at = now() + 10 * power(3, least(attempts, 10)) * interval '1 second',
             failed_at = CASE WHEN now() + 10 * power(3, least(attempts, 10)) * interval '1 second' > tried_until THEN now() END
         WHERE id = $1 AND lease = $2";
-    /// No letter's fault, so none waits long once the server is back; but nobody wants a letter of long ago.
+    /// A server outage does not count as an attempt, so emails go out soon after it ends. Expired emails still fail.
     POSTPONED = "UPDATE mails
         SET last_error = $2, lease = NULL, next_attempt_at = now() + $3::float8 * interval '1 second',
             failed_at = CASE WHEN now() > tried_until THEN now() END
@@ -41,14 +41,14 @@ database::statements! {
         WHERE id = ANY (ARRAY(SELECT id FROM mails WHERE sent_at < now() - make_interval(days => $1)
                               UNION ALL SELECT id FROM mails WHERE failed_at < now() - make_interval(days => $1)
                               LIMIT 10000))";
-    /// Each part by an index of its own. What a server has put off is not its fault any more.
+    /// Each part uses its own index. The age ignores emails that the server has deferred.
     BACKLOG = "SELECT count(*) AS pending,
             coalesce(extract(epoch FROM now() - min(recorded_at) FILTER (WHERE attempts = 0)), 0)::float8 AS oldest_age_s,
             (SELECT count(*) FROM mails WHERE failed_at IS NOT NULL) AS failed
         FROM mails WHERE sent_at IS NULL AND failed_at IS NULL";
 }
 
-/// Records letters in the open transaction; one whose occasion has written before is left out.
+/// Queues emails in the open transaction, skipping any whose id is already in the table.
 pub async fn record(tx: &Connection, mails: &[Mail]) -> Result<(), Error> {
     if let Some(command) = recording(mails) {
         tx.run(&command).await?;
@@ -56,7 +56,7 @@ pub async fn record(tx: &Connection, mails: &[Mail]) -> Result<(), Error> {
     Ok(())
 }
 
-/// What [`record`] does, for a transaction that sends its last statements together; nothing without letters.
+/// Returns the statement that [`record`] runs, to pipeline with a transaction's last ones; `None` if `mails` is empty.
 pub fn recording(mails: &[Mail]) -> Option<Command<'_>> {
     (!mails.is_empty()).then(|| {
         Command::new(RECORD)
@@ -68,13 +68,13 @@ pub fn recording(mails: &[Mail]) -> Option<Command<'_>> {
     })
 }
 
-/// A letter that this process may send now, and when it was recorded.
+/// An email leased to this process, with the time it was queued.
 pub(crate) struct Claimed {
     pub letter: Due,
     pub recorded_at: DateTime<Utc>,
 }
 
-/// Leases up to `limit` due letters to `lease`; oldest first.
+/// Leases up to `limit` due emails under the id `lease`, and returns them oldest first.
 pub(crate) async fn claim(db: &Connection, limit: i64, lease: Uuid, duration: Duration) -> Result<Vec<Claimed>, Error> {
     let claimed = |row: &Row| Claimed {
         letter: Due {
@@ -92,43 +92,43 @@ pub(crate) async fn claim(db: &Connection, limit: i64, lease: Uuid, duration: Du
     Ok(letters)
 }
 
-/// The server took it.
+/// Marks an email as sent.
 pub(crate) async fn sent(db: &Connection, id: Uuid, lease: Uuid) -> Result<(), Error> {
     db.execute(SENT, &[&id, &lease]).await.map(drop)
 }
 
-/// It has nobody to go to, or nothing to tell any more.
+/// Deletes an email that has no recipient or is obsolete.
 pub(crate) async fn void(db: &Connection, id: Uuid, lease: Uuid) -> Result<(), Error> {
     db.execute(VOID, &[&id, &lease]).await.map(drop)
 }
 
-/// It will never be taken as it is.
+/// Marks an email as permanently failed.
 pub(crate) async fn refused(db: &Connection, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
     db.execute(REFUSED, &[&id, &lease, &reason]).await.map(drop)
 }
 
-/// This letter was not taken now.
+/// Schedules a retry after a temporary failure.
 pub(crate) async fn deferred(db: &Connection, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
     db.execute(DEFERRED, &[&id, &lease, &reason]).await.map(drop)
 }
 
-/// Nobody takes letters at present: all that are still leased wait for so long.
+/// Postpones all emails still under this lease by `pause`, because the server is unavailable.
 pub(crate) async fn postponed(db: &Connection, lease: Uuid, reason: &str, pause: Duration) -> Result<(), Error> {
     db.execute(POSTPONED, &[&lease, &reason, &pause.as_secs_f64()]).await.map(drop)
 }
 
-/// All that are still leased are anybody's.
+/// Releases all emails still under this lease.
 pub(crate) async fn released(db: &Connection, lease: Uuid) -> Result<(), Error> {
     db.execute(RELEASED, &[&lease]).await.map(drop)
 }
 
-/// Deletes what was sent or given up so many days ago.
+/// Deletes emails that were sent or failed more than `days` ago.
 pub(crate) async fn forget(db: &Connection, days: i32) -> Result<(), Error> {
     while db.execute(FORGET, &[&days]).await? > 0 {}
     Ok(())
 }
 
-/// What is not sent.
+/// Statistics of unsent emails.
 pub(crate) struct Backlog {
     pub pending: i64,
     pub failed: i64,

@@ -1,5 +1,5 @@
-//! What letters say. A text is a template: its first line is the subject, the rest the body, of which the HTML is made,
-//! too, so that both say the same.
+//! Email templates. A template's first line is the subject and the rest is the plain-text body. The HTML part is
+//! generated from that body, so both have the same content.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -10,10 +10,10 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Serde, Value, ValueKind};
 use minijinja::{Environment, Error, ErrorKind, Output, State, UndefinedBehavior, context, escape_formatter};
 
-/// The frame of every letter's HTML.
+/// Name of the HTML layout shared by all emails.
 const FRAME: &str = "letter.html";
 
-/// A letter's words.
+/// A rendered email.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Written {
     pub subject: String,
@@ -21,21 +21,21 @@ pub(crate) struct Written {
     pub html: String,
 }
 
-/// The texts of all letters, each in every language.
+/// All email templates, in every language.
 pub(crate) struct Texts(Environment<'static>);
 
 impl Texts {
-    /// The texts of these folders, some of them replaced by files of the same name from the shop's own folder. Each is
-    /// tried with every example of its data.
+    /// Loads the built-in templates, overrides them with files of the same name in the shop's directory `own`, and
+    /// test-renders each with all of its example data.
     ///
-    /// Errors: which text is wrong, where, and why.
+    /// Errors: the invalid template, with line and reason.
     pub fn load(letters: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Texts, String> {
         let mut sources = BTreeMap::from([(FRAME.to_owned(), include_str!("../texts/letter.html").to_owned())]);
         let mut examples = BTreeMap::new();
         for letters in letters {
             for file in letters.files() {
                 let name = file.path().display().to_string();
-                // `TEMPLATE.LANGUAGE.txt`; the rest are examples.
+                // Templates are named `TEMPLATE.LANGUAGE.txt`; other files are example data.
                 if let Some((template, "en.txt" | "de.txt")) = name.split_once('.') {
                     examples.insert(template.to_owned(), examples_of(letters, template)?);
                     let source = file.contents_utf8().ok_or_else(|| format!("{name} is not UTF-8"))?;
@@ -60,8 +60,8 @@ impl Texts {
         Ok(texts)
     }
 
-    /// The letter of this template to somebody of this name; `None` if its text is empty, by which a shop does without
-    /// it.
+    /// Renders a template for the named recipient. `None` if the output is empty, which is how a shop disables an
+    /// email.
     pub fn write(
         &self,
         template: &str,
@@ -86,13 +86,13 @@ impl Texts {
         let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
         let paragraphs: Vec<Vec<Value>> = paragraphs.map(|paragraph| paragraph.lines().map(line).collect()).collect();
         let html = self.0.get_template(FRAME)?.render(context! { subject, language, paragraphs })?;
-        // Escaped for no reason, it makes links that filters of spam do not like.
+        // Escaping slashes is unnecessary, and spam filters penalise such links.
         let html = html.replace("&#x2f;", "/");
         Ok(Some(Written { subject: subject.to_owned(), text: format!("{text}\n"), html }))
     }
 }
 
-/// Examples of a letter's data: `TEMPLATE.json`, or `examples.json` where all letters of a folder have the same.
+/// Reads a template's example data from `TEMPLATE.json`, or else from the directory's shared `examples.json`.
 fn examples_of(letters: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
     let name = format!("{template}.json");
     let file = letters.get_file(&name).or_else(|| letters.get_file("examples.json"));
@@ -100,14 +100,14 @@ fn examples_of(letters: &Dir<'static>, template: &str) -> Result<Vec<serde_json:
     serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }
 
-/// Puts the files of the shop's own folder in the place of ours.
+/// Overrides built-in templates with the files in the shop's own directory.
 fn replace(sources: &mut BTreeMap<String, String>, own: &Path) -> Result<(), String> {
     let known: BTreeSet<String> = sources.keys().cloned().collect();
     let unreadable = |path: &Path, error: std::io::Error| format!("{} cannot be read: {error}", path.display());
     for entry in std::fs::read_dir(own).map_err(|error| unreadable(own, error))? {
         let path = entry.map_err(|error| unreadable(own, error))?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        // Kubernetes keeps what it mounts in folders of such names.
+        // Kubernetes adds hidden directories to the volumes it mounts.
         if name.starts_with('.') {
             continue;
         }
@@ -132,7 +132,7 @@ fn environment(shop_url: &str) -> Environment<'static> {
     environment
 }
 
-/// What people wrote ends no line: it could begin a subject or a paragraph of its own.
+/// Replaces control characters in values with spaces, so that user input cannot inject a subject or paragraph.
 fn on_one_line(out: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     match value.as_str().filter(|text| value.kind() == ValueKind::String && text.contains(char::is_control)) {
         Some(text) => escape_formatter(out, state, &Value::from(text.replace(char::is_control, " "))),
@@ -140,7 +140,7 @@ fn on_one_line(out: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -
     }
 }
 
-/// An amount as it is written in the letter's language: `1,234.50 EUR`, `1.234,50 EUR`.
+/// Formats an amount in the email's language: `1,234.50 EUR` or `1.234,50 EUR`.
 fn money(state: &State<'_, '_>, Serde(money): Serde<Money>) -> String {
     let is_german = state.lookup("language").is_some_and(|language| language.as_str() == Some("de"));
     let (group, point) = if is_german { (".", ",") } else { (",", ".") };

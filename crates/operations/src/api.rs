@@ -1,4 +1,4 @@
-//! The REST endpoints for operators: they extract, and call the operations.
+//! Admin REST endpoints: thin handlers over [`OperationsApi`].
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::{
     Selection, UnsentDetail, UnsentEvent,
 };
 
-/// All endpoints, under `/admin`.
+/// Builds the router with all endpoints, under `/admin`.
 pub fn router(operations: Arc<Operations>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(outbox))
@@ -34,7 +34,7 @@ pub fn router(operations: Arc<Operations>) -> OpenApiRouter {
 
 type Hand = State<Arc<Operations>>;
 
-/// How the outbox stands, and what it holds (admin).
+/// Get the outbox status and list unsent events (admin).
 #[utoipa::path(get, path = "/admin/outbox", params(OutboxFilter, PageQuery), responses(
     (status = 200, body = Outbox), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
 async fn outbox(
@@ -46,7 +46,7 @@ async fn outbox(
     operations.outbox(&caller, filter, page).await.map(Json)
 }
 
-/// One unsent event, with the whole message (admin).
+/// Get an unsent event with its full message (admin).
 #[utoipa::path(get, path = "/admin/outbox/{event_id}", params(("event_id" = Uuid, Path)), responses(
     (status = 200, body = UnsentDetail), (status = 404, body = ErrorBody)))]
 async fn unsent_event(
@@ -57,7 +57,7 @@ async fn unsent_event(
     operations.unsent_event(&caller, event_id).await.map(Json)
 }
 
-/// Let a failed event be sent again (admin).
+/// Retry publishing a failed event (admin).
 #[utoipa::path(post, path = "/admin/outbox/{event_id}/retry", params(("event_id" = Uuid, Path)), responses(
     (status = 200, body = UnsentEvent), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn retry_event(
@@ -68,7 +68,7 @@ async fn retry_event(
     operations.retry_event(&caller, event_id).await.map(Json)
 }
 
-/// Give up sending a failed event (admin).
+/// Discard a failed event without publishing it (admin).
 #[utoipa::path(post, path = "/admin/outbox/{event_id}/discard", params(("event_id" = Uuid, Path)),
     request_body = DiscardEvent, responses((status = 200, body = UnsentEvent), (status = 404, body = ErrorBody),
     (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
@@ -93,7 +93,7 @@ async fn dead_letters(
     operations.dead_letters(&caller, filter, page).await.map(Json)
 }
 
-/// One dead letter, with the whole message (admin).
+/// Get a dead letter with its full message (admin).
 #[utoipa::path(get, path = "/admin/dlq/{queue}/{id}", params(("queue" = String, Path), ("id" = Uuid, Path)), responses(
     (status = 200, body = DeadLetterDetail), (status = 404, body = ErrorBody)))]
 async fn dead_letter(
@@ -104,7 +104,7 @@ async fn dead_letter(
     operations.dead_letter(&caller, &queue, id).await.map(Json)
 }
 
-/// Put dead letters back into their queues, under their own event ids (admin).
+/// Replay dead letters to their queues, keeping their event ids (admin).
 #[utoipa::path(post, path = "/admin/dlq/replay", request_body = Selection, responses(
     (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn replay(
@@ -115,7 +115,7 @@ async fn replay(
     operations.replay(&caller, selection).await.map(Json)
 }
 
-/// Throw dead letters away, with a reason (admin).
+/// Discard dead letters, with a reason (admin).
 #[utoipa::path(post, path = "/admin/dlq/discard", request_body = DiscardDeadLetters, responses(
     (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn discard(
@@ -126,7 +126,7 @@ async fn discard(
     operations.discard(&caller, input).await.map(Json)
 }
 
-/// What operators did, newest first (admin).
+/// List audit log entries, newest first (admin).
 #[utoipa::path(get, path = "/admin/audit", params(ActFilter, PageQuery), responses((status = 200, body = Page<Act>)))]
 async fn acts(
     State(operations): Hand,
@@ -137,7 +137,7 @@ async fn acts(
     operations.acts(&caller, filter, page).await.map(Json)
 }
 
-/// Events that this service recorded, of a saga or one, oldest first (admin).
+/// List this service's events by correlation id or event id, oldest first (admin).
 #[utoipa::path(get, path = "/admin/events", params(EventFilter, PageQuery), responses(
     (status = 200, body = Page<RecordedEvent>), (status = 422, body = ErrorBody)))]
 async fn events(
@@ -149,7 +149,7 @@ async fn events(
     operations.events(&caller, filter, page).await.map(Json)
 }
 
-/// What became of events in this service's queues (admin).
+/// Get the delivery status of events in this service's queues (admin).
 #[utoipa::path(get, path = "/admin/deliveries", params(DeliveryFilter), responses(
     (status = 200, body = Vec<Delivery>), (status = 422, body = ErrorBody)))]
 async fn deliveries(
@@ -160,7 +160,7 @@ async fn deliveries(
     operations.deliveries(&caller, &filter.event_ids).await.map(Json)
 }
 
-/// How much waits in this service's queues (admin).
+/// Get message counts for this service's queues (admin).
 #[utoipa::path(get, path = "/admin/queues", responses((status = 200, body = Vec<Queue>)))]
 async fn queues(State(operations): Hand, Admin(caller): Admin) -> Result<Json<Vec<Queue>>, Error> {
     operations.queues(&caller).await.map(Json)

@@ -1,4 +1,4 @@
-//! Acts on dead letters: find them, record the act, do it, record that it is done.
+//! Dead letter operations: list, show, replay and discard, with audit entries.
 
 use std::collections::HashSet;
 
@@ -10,22 +10,22 @@ use uuid::Uuid;
 
 use crate::{DeadLetter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Handled, Operations, Queue, Selection};
 
-/// Dead letters per round of an act.
+/// Maximum number of dead letters that one request with `all` handles.
 const ROUND: usize = 200;
-/// Ids in one request.
+/// Maximum number of ids in one request.
 const MOST_IDS: usize = 500;
 
-/// What is done to dead letters.
+/// Action to take on dead letters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Dispose {
-    /// Back into their queue.
+    /// Put them back into their queue.
     Replay,
-    /// Thrown away.
+    /// Delete them.
     Discard,
 }
 
 impl Operations {
-    /// A page of dead letters, oldest first, over all queues asked for.
+    /// Returns a page of dead letters across the selected queues, oldest first.
     pub(crate) async fn letters(&self, filter: &DeadLetterFilter, page: &PageQuery) -> Result<DeadLetters, Error> {
         let limit = usize::from(page.limit()?);
         let wanted = messaging::DeadLetterFilter { about: filter.about.clone(), until: None, after: page.after()? };
@@ -33,7 +33,7 @@ impl Operations {
         for queue in self.own_queues(filter.queue.as_deref())? {
             found.extend(self.transport.dead_letters(queue, &wanted, limit + 1).await.map_err(failed)?);
         }
-        // A letter's own id is not part of its message.
+        // The text search covers only the message, which does not contain the dead letter's own id.
         if let Some(id) = filter.about.as_deref().and_then(|about| about.parse().ok()) {
             found.extend(self.letters_named(filter.queue.as_deref(), id, &wanted).await?);
         }
@@ -61,20 +61,20 @@ impl Operations {
         Ok(named)
     }
 
-    /// How much waits in the service's queues.
+    /// Returns message counts for the service's queues.
     pub async fn backlogs(&self) -> Result<Vec<Queue>, Error> {
         let backlogs = self.transport.backlogs(self.service).await.map_err(failed)?;
         Ok(backlogs.into_iter().map(|backlog| Queue::of(self.service, backlog)).collect())
     }
 
-    /// How many dead letters there are, of all the service's queues or of one.
+    /// Counts the dead letters of one queue, or of all the service's queues.
     pub async fn dead(&self, queue: Option<&str>) -> Result<i64, Error> {
         let names: HashSet<String> = self.own_queues(queue)?.into_iter().map(|queue| queue.name()).collect();
         let backlogs = self.transport.backlogs(self.service).await.map_err(failed)?;
         Ok(backlogs.iter().filter(|backlog| names.contains(&backlog.queue)).map(|backlog| backlog.dead).sum())
     }
 
-    /// One dead letter by its own id or its event's, whichever queue it was parked of.
+    /// Finds a dead letter by its own id or its event id, in any of the service's queues.
     pub async fn find_dead_letter(&self, caller: &Caller, id: Uuid) -> Result<Option<DeadLetterDetail>, Error> {
         caller.admin()?;
         self.letter(None, id).await
@@ -95,7 +95,7 @@ impl Operations {
         Ok(None)
     }
 
-    /// One round of an act: up to [`ROUND`] letters of those selected, or all that are named.
+    /// Replays or discards one batch: the dead letters named by id or, with `all`, up to [`ROUND`] of them.
     pub(crate) async fn dispose(
         &self,
         operator: &Operator,
@@ -117,13 +117,13 @@ impl Operations {
                     missing.push(letter.id);
                 }
             }
-            // Who gets nowhere stops.
+            // Report no more if this batch made no progress, so that the caller's loop ends.
             more = selection.all && !items.is_empty();
         }
         Ok(Handled { dry_run: selection.dry_run, items, missing, more, until })
     }
 
-    /// The letters selected, and ids that name none.
+    /// Returns the selected dead letters, and the ids that matched none.
     async fn select(
         &self,
         selection: &Selection,
@@ -157,7 +157,7 @@ impl Operations {
         Ok((letters, missing))
     }
 
-    /// Records, acts, records: an interrupted act stays `begun` in the trail.
+    /// Writes audit entries, performs the action, then completes them. An interrupted action stays `begun`.
     async fn act_on(
         &self,
         operator: &Operator,

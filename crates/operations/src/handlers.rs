@@ -1,4 +1,4 @@
-//! Who calls, may they, then the act.
+//! In-process implementation of [`OperationsApi`]: authorisation, input validation and idempotency.
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
@@ -16,7 +16,7 @@ use crate::{
     UnsentDetail, UnsentEvent,
 };
 
-/// Characters of a reason.
+/// Maximum length of a reason, in characters.
 const LONGEST_REASON: usize = 500;
 
 #[async_trait]
@@ -111,8 +111,8 @@ impl Operations {
         .await
     }
 
-    /// Detached, so that a caller who goes away tears nothing. The act is on a broker, so an idempotency key only
-    /// remembers the answer; what makes a repetition harmless is that a letter can be taken once.
+    /// Runs detached, so that a client disconnect cannot interrupt it. The broker is outside the transaction, so an
+    /// idempotency key only stores the response. Retries are safe because a dead letter can be removed only once.
     async fn dispose_once(
         &self,
         caller: &Caller,
@@ -139,14 +139,14 @@ impl Operations {
     }
 }
 
-/// What decides the effect of an act on dead letters.
+/// Input of a replay or discard, as hashed for its idempotency key.
 #[derive(Serialize)]
 struct Keyed<'a> {
     selection: &'a Selection,
     reason: Option<&'a str>,
 }
 
-/// The admin who calls, with a reason where one is asked for.
+/// Checks that the caller is an admin, and returns them as the audit log's actor with the validated reason.
 pub(crate) fn operator(caller: &Caller, reason: Option<&str>) -> Result<Operator, Error> {
     caller.admin()?;
     let actor = caller.actor()?;
@@ -154,7 +154,7 @@ pub(crate) fn operator(caller: &Caller, reason: Option<&str>) -> Result<Operator
     Ok(Operator { actor, reason })
 }
 
-/// A reason without the space around it; 422 unless it has 1 to 500 characters.
+/// Trims a reason; 422 unless it has 1 to 500 characters.
 fn check_reason(reason: &str) -> Result<String, Error> {
     let reason = reason.trim();
     match reason.chars().count() {

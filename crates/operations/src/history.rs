@@ -1,4 +1,4 @@
-//! What a service recorded, and what became of what it was sent.
+//! Event history: the events that a service recorded, and the delivery status of those it consumes.
 
 use std::collections::{HashMap, HashSet};
 
@@ -36,7 +36,7 @@ database::statements! {
         WHERE event_id = ANY ($1) AND queue IS NOT NULL AND action = 'dead_letter.discard' AND outcome = 'done'";
 }
 
-/// Events whose deliveries are asked for at once.
+/// Maximum number of event ids in one request for deliveries.
 pub const MOST_DELIVERIES: usize = 100;
 
 impl Operations {
@@ -52,7 +52,7 @@ impl Operations {
         Page::new(page, events, |event: &RecordedEvent| event.event_id)
     }
 
-    /// What became of these events here. Nothing is said of those that this service neither applied nor tried.
+    /// Returns the delivery status of these events in this service, omitting those that it has not attempted.
     pub(crate) async fn delivered(&self, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
         if ids.len() > MOST_DELIVERIES {
             return Err(Error::invalid("event_ids", "too_many", format!("{MOST_DELIVERIES} ids at most")));
@@ -94,7 +94,7 @@ impl Operations {
         Ok(deliveries)
     }
 
-    /// Only of events that were not applied: a copy that died beside an applied one changes nothing.
+    /// Looks up dead letters only for unapplied events: a dead duplicate of an applied event is irrelevant.
     async fn dead_deliveries(&self, open: &[Uuid]) -> Result<Vec<Delivery>, Error> {
         let mut dead = Vec::new();
         if open.is_empty() {
@@ -120,7 +120,7 @@ impl Operations {
     }
 }
 
-/// The queue through which a service gets this event.
+/// Returns the queue through which `service` receives this event type.
 fn own_queue(service: &str, event_type: &str) -> Option<String> {
     let event = EVENTS.iter().find(|event| event.event_type == event_type)?;
     QUEUES.iter().find(|queue| queue.service == service && queue.exchange == event.exchange).map(|queue| queue.name())

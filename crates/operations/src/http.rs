@@ -1,4 +1,4 @@
-//! Another process's operations over HTTP.
+//! HTTP client implementation of [`OperationsApi`].
 
 use async_trait::async_trait;
 use serde::Serialize;
@@ -11,13 +11,13 @@ use crate::{
     UnsentDetail, UnsentEvent,
 };
 
-/// A service in another process.
+/// Client for the admin endpoints of a service in another process.
 pub struct Http {
     http: HttpClient,
 }
 
 impl Http {
-    /// Asks the service at `base_url`.
+    /// Creates a client for the service at `base_url`.
     pub fn new(service: &'static str, base_url: &str) -> Result<Http, ConfigError> {
         Ok(Http { http: HttpClient::new(service, base_url)? })
     }
@@ -60,7 +60,7 @@ impl OperationsApi for Http {
     }
 
     async fn dead_letter(&self, caller: &Caller, queue: &str, id: Uuid) -> Result<DeadLetterDetail, Error> {
-        // A queue's name is part of the path: nothing but names of ours may get there.
+        // The queue name goes into the URL path, so reject any character that a valid name cannot contain.
         let is_name = queue.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'));
         if !is_name {
             return Err(Error::not_found("queue_not_found", "there is no queue of this name"));

@@ -1,8 +1,8 @@
-//! What operators do at three in the morning, the same for every service: look at dead letters and unsent events,
-//! replay, retry or discard them, and read who did so. Mounted under `/admin` of each service that has a database;
-//! the command line uses [`Operations`] directly.
+//! Admin operations common to all services: inspect, replay, retry or discard dead letters and unsent events, trace
+//! sagas and read the audit log. Each service with a database mounts them under `/admin`; the CLI uses [`Operations`]
+//! directly.
 //!
-//! Nothing is changed in a message: events are immutable. What is wrong is mended in code or data, then replayed.
+//! Events are immutable, so a message cannot be edited. Fix the code or the data, then replay it.
 
 mod api;
 mod dead_letters;
@@ -30,30 +30,30 @@ pub use sampling::sample;
 pub use trace::trace;
 pub use types::*;
 
-/// Tables that this needs in a service's schema.
+/// Tables that this crate needs in a service's schema.
 pub const TABLES: &[&str] = &["operator_acts", "failed_attempts"];
 
-/// Every SQL statement, by name.
+/// Returns every SQL statement by name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [database::attempts::ALL, database::audit::ALL, database::outbox::ALL, history::ALL, outbox::ALL].concat()
 }
 
-/// An operator's view of one service. Every operation needs the role admin.
+/// Admin operations on one service. All require the admin role.
 #[async_trait]
 pub trait OperationsApi: Send + Sync {
-    /// How the outbox stands, and what it holds, oldest first.
+    /// Returns the outbox status and a page of unsent events, oldest first.
     async fn outbox(&self, caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error>;
 
-    /// One unsent event, with the whole message. Errors: `event_not_found`.
+    /// Returns an unsent event with its full message. Errors: `event_not_found`.
     async fn unsent_event(&self, caller: &Caller, event_id: Uuid) -> Result<UnsentDetail, Error>;
 
-    /// Lets a failed event be sent again. Errors: `event_not_found`, `event_not_failed`.
+    /// Retries publishing a failed event. Errors: `event_not_found`, `event_not_failed`.
     async fn retry_event(&self, caller: &Caller, event_id: Uuid) -> Result<UnsentEvent, Error>;
 
-    /// Gives up sending a failed event. Errors: `event_not_found`, `event_not_failed`.
+    /// Discards a failed event without publishing it. Errors: `event_not_found`, `event_not_failed`.
     async fn discard_event(&self, caller: &Caller, event_id: Uuid, input: DiscardEvent) -> Result<UnsentEvent, Error>;
 
-    /// Dead letters of the service's queues, oldest first. Errors: `queue_not_found`.
+    /// Lists the dead letters of the service's queues, oldest first. Errors: `queue_not_found`.
     async fn dead_letters(
         &self,
         caller: &Caller,
@@ -61,31 +61,31 @@ pub trait OperationsApi: Send + Sync {
         page: PageQuery,
     ) -> Result<DeadLetters, Error>;
 
-    /// One dead letter, with the whole message. Errors: `queue_not_found`, `dead_letter_not_found`.
+    /// Returns a dead letter with its full message. Errors: `queue_not_found`, `dead_letter_not_found`.
     async fn dead_letter(&self, caller: &Caller, queue: &str, id: Uuid) -> Result<DeadLetterDetail, Error>;
 
     /// Puts dead letters back into their queues. Errors: `queue_not_found`.
     async fn replay(&self, caller: &Caller, selection: Selection) -> Result<Handled, Error>;
 
-    /// Throws dead letters away. Errors: `queue_not_found`.
+    /// Discards dead letters. Errors: `queue_not_found`.
     async fn discard(&self, caller: &Caller, input: DiscardDeadLetters) -> Result<Handled, Error>;
 
-    /// What operators did, newest first.
+    /// Lists audit log entries, newest first.
     async fn acts(&self, caller: &Caller, filter: ActFilter, page: PageQuery) -> Result<Page<Act>, Error>;
 
-    /// Events that this service recorded: those of a saga, or one.
+    /// Lists the events that this service recorded, by correlation id or event id.
     async fn events(&self, caller: &Caller, filter: EventFilter, page: PageQuery)
     -> Result<Page<RecordedEvent>, Error>;
 
-    /// What became of these events in this service's queues, at most [`MOST_DELIVERIES`]. Nothing is said of those that
-    /// it neither applied nor tried.
+    /// Returns the delivery status of up to [`MOST_DELIVERIES`] events in this service's queues, omitting those that it
+    /// has not attempted.
     async fn deliveries(&self, caller: &Caller, events: &[Uuid]) -> Result<Vec<Delivery>, Error>;
 
-    /// How much waits in this service's queues.
+    /// Returns message counts for this service's queues.
     async fn queues(&self, caller: &Caller) -> Result<Vec<Queue>, Error>;
 }
 
-/// The operator's hand on one service, in this process.
+/// In-process implementation of [`OperationsApi`] for one service.
 pub struct Operations {
     service: &'static str,
     database: Database,
@@ -93,7 +93,7 @@ pub struct Operations {
 }
 
 impl Operations {
-    /// Over a service's own database and transport.
+    /// Creates the operations on a service's database and transport.
     pub fn new(service: &'static str, database: Database, transport: Transport) -> Arc<Operations> {
         Arc::new(Operations { service, database, transport })
     }
@@ -103,7 +103,7 @@ impl Operations {
         self.service
     }
 
-    /// The service's queues; or the one of this name, or whose dead-letter queue has it.
+    /// Returns all of the service's queues, or the one whose name or dead-letter queue name is `named`.
     fn own_queues(&self, named: Option<&str>) -> Result<Vec<&'static topology::Queue>, Error> {
         let own = QUEUES.iter().filter(|queue| queue.service == self.service);
         let Some(name) = named else { return Ok(own.collect()) };

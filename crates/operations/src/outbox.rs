@@ -1,4 +1,4 @@
-//! Unsent events, and the trail of acts.
+//! Outbox operations (list, retry and discard unsent events) and the audit log listing.
 
 use chrono::{DateTime, Utc};
 use database::audit::{self, Operator};
@@ -11,7 +11,7 @@ use crate::handlers::operator;
 use crate::{Act, ActFilter, Operations, Outbox, OutboxFilter, OutboxStatus, UnsentDetail, UnsentEvent, UnsentStatus};
 
 database::statements! {
-    /// Unsent events, oldest first: those that failed or did not, those of one event, saga or thing.
+    /// Unsent events, oldest first, optionally filtered by status and by event, correlation or aggregate id.
     LIST = "SELECT event_id, event_type, aggregate_id, correlation_id, exchange, routing_key, outbox.recorded_at, attempts,
                 next_attempt_at, last_error, failed_at
          FROM outbox JOIN events USING (event_id, recorded_at)
@@ -21,7 +21,7 @@ database::statements! {
     BODY = "SELECT envelope::text AS body FROM events WHERE event_id = $1 AND recorded_at = $2";
 }
 
-/// What is done to a failed event.
+/// Action to take on a failed event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Settle {
     Retry,
@@ -29,13 +29,13 @@ pub(crate) enum Settle {
 }
 
 impl Operations {
-    /// How the outbox stands.
+    /// Returns the outbox status.
     pub async fn outbox_status(&self) -> Result<OutboxStatus, Error> {
         let db = self.database.read().await?;
         Ok(OutboxStatus::of(self.service, outbox::backlog(&db).await?))
     }
 
-    /// How the outbox stands, and a page of what it holds.
+    /// Returns the outbox status and a page of unsent events.
     pub async fn unsent(&self, filter: &OutboxFilter, page: &PageQuery) -> Result<Outbox, Error> {
         let has_failed = filter.status.map(|status| status == UnsentStatus::Failed);
         let db = self.database.read().await?;
@@ -46,7 +46,7 @@ impl Operations {
         Ok(Outbox { status, items: page.items, next_cursor: page.next_cursor })
     }
 
-    /// One unsent event, with its message.
+    /// Returns an unsent event with its message.
     pub(crate) async fn unsent_detail(&self, event_id: Uuid) -> Result<UnsentDetail, Error> {
         let db = self.database.read().await?;
         let event = find(&db, self.service, event_id).await?;
@@ -54,13 +54,13 @@ impl Operations {
         Ok(UnsentDetail { event, body: row.get("body") })
     }
 
-    /// Lets failed events be sent again; returns those that were failed.
+    /// Retries publishing those of `events` that have failed, and returns their ids.
     pub async fn retry_unsent(&self, caller: &Caller, events: Vec<EventId>) -> Result<Vec<EventId>, Error> {
         let operator = operator(caller, None)?;
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::retry(tx, &operator, &events).await?) })).await
     }
 
-    /// Gives up sending failed events; returns those that were failed.
+    /// Discards those of `events` that have failed, and returns their ids.
     pub async fn discard_unsent(
         &self,
         caller: &Caller,
@@ -71,7 +71,7 @@ impl Operations {
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::discard(tx, &operator, &events).await?) })).await
     }
 
-    /// What operators did, newest first.
+    /// Lists audit log entries, newest first.
     pub async fn trail(&self, filter: &ActFilter, page: &PageQuery) -> Result<Page<Act>, Error> {
         let db = self.database.read().await?;
         let rows = audit::list(&db, filter.about, page.after()?, page.rows()?).await?;
@@ -79,7 +79,7 @@ impl Operations {
     }
 }
 
-/// Settles one failed event in the open transaction; answers it as it stands then, or as it stood.
+/// Retries or discards a failed event in the open transaction. Returns its state after a retry, or before a discard.
 pub(crate) async fn settle(
     tx: &Connection,
     service: &str,

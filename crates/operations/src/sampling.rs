@@ -1,4 +1,4 @@
-//! How much waits, for Prometheus. Asked seldom: one statement for the outbox, and what a look at the queues costs.
+//! Prometheus gauges for outbox and queue depth. Each sample runs one outbox query and reads the queue counts.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,7 +8,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::Operations;
 
-/// As often as most scrape.
+/// Sampling interval; matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
 /// Samples this service's outbox and queues until `shutdown`.

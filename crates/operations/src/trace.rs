@@ -1,4 +1,4 @@
-//! The trace of a saga: every event of every service, and what became of each delivery.
+//! Saga trace: collects a saga's events from all services, with the status of each delivery.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -11,12 +11,12 @@ use uuid::Uuid;
 use crate::history::MOST_DELIVERIES;
 use crate::{Delivery, DeliveryOutcome, EventFilter, OperationsApi, RecordedEvent, Trace, TracedEvent};
 
-/// Events of one service that are followed; a saga has some dozens.
+/// Maximum number of events read per service; a saga has a few dozen.
 const MOST_EVENTS: usize = 1_000;
 
-/// Everything that belongs to a saga, oldest first. A service that is away is named, and the rest is told.
+/// Returns a saga's events and deliveries, oldest first. Unavailable services are skipped and listed in the result.
 ///
-/// Errors: those that are not a service's being away, e.g. a caller who is no admin.
+/// Errors: any error other than a 5xx from a service, e.g. 403 if the caller is not an admin.
 pub async fn trace(
     services: &[(&'static str, &dyn OperationsApi)],
     caller: &Caller,
@@ -47,14 +47,14 @@ fn wants(queue: &Queue, event: &RecordedEvent) -> bool {
     queue.is_bound(&event.exchange, &event.routing_key)
 }
 
-/// The events that come to a service. Of any other it would look through all its dead letters, in vain.
+/// Returns the events routed to `service`. For any other event it would scan all its dead letters in vain.
 fn wanted_by(service: &str, events: &[RecordedEvent]) -> Vec<Uuid> {
     let own: Vec<&Queue> = QUEUES.iter().filter(|queue| queue.service == service).collect();
     let wanted = events.iter().filter(|event| own.iter().any(|queue| wants(queue, event)));
     wanted.map(|event| event.event_id).collect()
 }
 
-/// Adds what became of an event in each queue that wants it.
+/// Attaches an event's delivery status for each queue that is bound to it.
 fn followed(
     event: RecordedEvent,
     known: &mut HashMap<(Uuid, String), Delivery>,
@@ -68,7 +68,7 @@ fn followed(
         delivery.delay_ms = delivery.handled_at.map(|at| (at - event.recorded_at).num_milliseconds());
         deliveries.insert((delivery.handled_at, delivery.queue.clone()), delivery);
     }
-    // Who has not handled it yet stands at the end.
+    // Deliveries that are not handled yet go last.
     let (open, handled): (Vec<Delivery>, Vec<Delivery>) =
         deliveries.into_values().partition(|delivery| delivery.handled_at.is_none());
     let deliveries: Vec<Delivery> = handled.into_iter().chain(open).collect();

@@ -1,4 +1,4 @@
-//! What operators send and get.
+//! Request and response types of the admin endpoints.
 
 mod history;
 
@@ -11,42 +11,42 @@ use uuid::Uuid;
 
 pub use history::*;
 
-/// Which dead letters.
+/// Filter for listing dead letters.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct DeadLetterFilter {
-    /// Only those of this queue, e.g. `orders.cart.events.queue`, or of this dead-letter queue.
+    /// Only dead letters of this queue, e.g. `orders.cart.events.queue`. The dead-letter queue's name also works.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
-    /// Only those that hold this text, e.g. an event's id, a correlation id, an order's id or an e-mail address.
+    /// Only dead letters that contain this text, e.g. an event id, correlation id, order id or email address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<String>,
 }
 
-/// A parked message in a list.
+/// Summary of a dead letter: a message that a consumer could not process.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeadLetter {
-    /// The dead letter's own id.
+    /// Id of the dead letter.
     pub id: Uuid,
-    /// The service whose queue it is.
+    /// Service that consumes the queue.
     pub service: String,
-    /// The queue it was parked of, and where a replay puts it.
+    /// Queue that the message came from, and that a replay returns it to.
     pub queue: String,
-    /// The event, if the message names one.
+    /// Event id, if the message has one.
     pub event_id: Option<Uuid>,
-    /// Its name, if the message says so.
+    /// Event type, if the message has one.
     pub event_type: Option<String>,
-    /// Its saga, if the message names one.
+    /// Correlation id, if the message has one.
     pub correlation_id: Option<Uuid>,
-    /// Where it was published.
+    /// Exchange that the message was published to.
     pub exchange: String,
-    /// With which key.
+    /// Routing key of the message.
     pub routing_key: String,
-    /// Why it was parked.
+    /// Why the message was dead-lettered.
     pub reason: String,
-    /// How often it was tried.
+    /// Number of processing attempts.
     pub attempts: u32,
-    /// When it was parked.
+    /// When the message was dead-lettered.
     pub dead_at: DateTime<Utc>,
 }
 
@@ -68,10 +68,10 @@ impl DeadLetter {
     }
 }
 
-/// A parked message, all of it.
+/// A dead letter with its full message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeadLetterDetail {
-    /// What the list says.
+    /// Summary of the dead letter.
     #[serde(flatten)]
     pub letter: DeadLetter,
     /// The message as JSON; `null` if it is not JSON.
@@ -83,102 +83,102 @@ pub struct DeadLetterDetail {
 /// A page of dead letters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeadLetters {
-    /// The letters, oldest first.
+    /// Dead letters, oldest first.
     pub items: Vec<DeadLetter>,
-    /// Where the next page begins; `null` on the last one.
+    /// Cursor of the next page; `null` on the last page.
     pub next_cursor: Option<String>,
-    /// How many the queue has that was asked for, or the service; whatever text was looked for.
+    /// Number of dead letters in the requested queue, or in the whole service. Ignores the `about` filter.
     pub total: i64,
 }
 
-/// Which dead letters an act is on: those named, or all.
+/// Selection of dead letters: either `ids` or `all`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Selection {
-    /// Only those of this queue.
+    /// Only dead letters of this queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
-    /// Ids of dead letters or of their events; 500 at most.
+    /// Dead letter ids or event ids; at most 500.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ids: Option<Vec<Uuid>>,
-    /// All there are. One request handles a few hundred; `more` says whether to ask again.
+    /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
     pub all: bool,
-    /// With `all`: those parked until then. Give back the answer's `until` when asking again, so that a letter that
-    /// was replayed in vain is not replayed once more.
+    /// With `all`: only messages dead-lettered up to this time. Pass the response's `until` when repeating the request,
+    /// so that a message that fails again is not replayed twice.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<DateTime<Utc>>,
-    /// Only says what would be done.
+    /// Only report what would be done.
     #[serde(default)]
     pub dry_run: bool,
 }
 
-/// Throws dead letters away.
+/// Request to discard dead letters: either `ids` or `all`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DiscardDeadLetters {
-    /// Only those of this queue.
+    /// Only dead letters of this queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
-    /// Ids of dead letters or of their events; 500 at most.
+    /// Dead letter ids or event ids; at most 500.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ids: Option<Vec<Uuid>>,
-    /// All there are, as in a replay.
+    /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
     pub all: bool,
-    /// With `all`: those parked until then, as in a replay.
+    /// With `all`: only messages dead-lettered up to this time. Pass the response's `until` when repeating the request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<DateTime<Utc>>,
-    /// Only says what would be done.
+    /// Only report what would be done.
     #[serde(default)]
     pub dry_run: bool,
-    /// Why, for the audit trail; 1 to 500 characters.
+    /// Reason for the audit log; 1 to 500 characters.
     pub reason: String,
 }
 
 impl DiscardDeadLetters {
-    // Not flattened into each other: serde would let misspelt fields pass, `dry_run` among them.
+    // `Selection` is not flattened into this type: serde would then accept misspelt fields, including `dry_run`.
     pub(crate) fn into_selection(self) -> Selection {
         let DiscardDeadLetters { queue, ids, all, until, dry_run, reason: _ } = self;
         Selection { queue, ids, all, until, dry_run }
     }
 }
 
-/// Gives up an unsent event.
+/// Request to discard a failed event.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DiscardEvent {
-    /// Why, for the audit trail; 1 to 500 characters.
+    /// Reason for the audit log; 1 to 500 characters.
     pub reason: String,
 }
 
-/// What became of an act on dead letters.
+/// Result of replaying or discarding dead letters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Handled {
-    /// Nothing was done: this is what would be.
+    /// Whether this was a dry run, which changed nothing.
     pub dry_run: bool,
-    /// The letters that were handled.
+    /// Dead letters that were handled.
     pub items: Vec<DeadLetter>,
-    /// Letters that somebody else handled first, and ids that name none.
+    /// Ids that matched no dead letter, or that another request handled first.
     pub missing: Vec<Uuid>,
-    /// There are more.
+    /// Whether to repeat the request, because more dead letters may remain.
     pub more: bool,
-    /// When the act on all began.
+    /// Cut-off time of a request with `all`; pass it as `until` when repeating the request.
     pub until: DateTime<Utc>,
 }
 
-/// How an outbox stands.
+/// Status of a service's outbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OutboxStatus {
-    /// Whose.
+    /// Name of the service.
     pub service: String,
-    /// Events waiting to be sent.
+    /// Number of events waiting to be published.
     pub pending: i64,
-    /// Age of the oldest of them, in seconds.
+    /// Age of the oldest pending event, in seconds.
     pub oldest_age_s: Option<i64>,
-    /// Events given up.
+    /// Number of events whose publication has failed.
     pub failed: i64,
-    /// The latest error.
+    /// Most recent publishing error.
     pub last_error: Option<String>,
 }
 
@@ -194,119 +194,121 @@ impl OutboxStatus {
     }
 }
 
-/// Which unsent events.
+/// Filter for listing unsent events.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct OutboxFilter {
-    /// Only those in this state.
+    /// Only events with this status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(inline)]
     pub status: Option<UnsentStatus>,
-    /// Only those of this event, saga or thing.
+    /// Only events with this event id, correlation id or aggregate id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<Uuid>,
 }
 
-/// Whether an unsent event is still tried.
+/// Status of an unsent event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum UnsentStatus {
-    /// It is.
+    /// Waiting for its next publishing attempt.
     Pending,
-    /// It was given up, until an operator retries it.
+    /// No longer retried automatically; an admin can retry it.
     Failed,
 }
 
-/// An event that is recorded and not published.
+/// An event that is recorded but not yet published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct UnsentEvent {
-    /// The event.
+    /// Id of the event.
     pub event_id: Uuid,
-    /// The service that recorded it.
+    /// Service that recorded the event.
     pub service: String,
-    /// Whether it is still tried.
+    /// Whether the event is pending or has failed.
     pub status: UnsentStatus,
-    /// Its name.
+    /// Event type, e.g. `OrderPlaced`.
     pub event_type: String,
-    /// What it is about.
+    /// Id of the entity that the event refers to.
     pub aggregate_id: Uuid,
-    /// Its saga.
+    /// Correlation id of the event's saga.
     pub correlation_id: Uuid,
-    /// Where it goes.
+    /// Exchange to publish to.
     pub exchange: String,
-    /// With which key.
+    /// Routing key to publish with.
     pub routing_key: String,
-    /// When it was recorded.
+    /// When the event was recorded.
     pub recorded_at: DateTime<Utc>,
-    /// How often the broker refused it.
+    /// Number of times the broker rejected the event.
     pub attempts: i32,
-    /// When it is tried next; `null` if it failed.
+    /// Time of the next attempt; `null` if the event has failed.
     pub next_attempt_at: Option<DateTime<Utc>>,
-    /// What was said last.
+    /// Error of the last attempt.
     pub last_error: Option<String>,
-    /// When it was given up.
+    /// When the event was marked as failed.
     pub failed_at: Option<DateTime<Utc>>,
 }
 
-/// An event that is recorded and not published, all of it.
+/// An unsent event with its full message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct UnsentDetail {
-    /// What the list says.
+    /// Summary of the event.
     #[serde(flatten)]
     pub event: UnsentEvent,
     /// The message as it will be published.
     pub body: String,
 }
 
-/// How an outbox stands, and what it holds.
+/// Outbox status with a page of unsent events.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Outbox {
-    /// How it stands.
+    /// Status of the outbox.
     pub status: OutboxStatus,
     /// Unsent events, oldest first.
     pub items: Vec<UnsentEvent>,
-    /// Where the next page begins; `null` on the last one.
+    /// Cursor of the next page; `null` on the last page.
     pub next_cursor: Option<String>,
 }
 
-/// Which acts.
+/// Filter for listing audit log entries.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct ActFilter {
-    /// Only those on this dead letter, event, order, payment or account, or on anything of the saga with this correlation id.
+    /// Only entries about this dead letter, event, order, payment or account, or with this correlation id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<Uuid>,
 }
 
-/// What an operator did.
+/// An audit log entry: one action by an admin.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Act {
-    /// Its id, in the order of acts.
+    /// Id of the entry; ids sort chronologically.
     pub id: Uuid,
-    /// The service where it was done.
+    /// Service in which the action was performed.
     pub service: String,
-    /// When.
+    /// Time of the action.
     pub acted_at: DateTime<Utc>,
-    /// Who: `user:` and an id, or `shell:` and a login.
+    /// Who performed the action: `user:<id>` or `shell:<login>`.
     pub actor: String,
-    /// What: `dead_letter.replay`, `dead_letter.discard`, `outbox.retry`, `outbox.discard`, `mail.retry`, `saga.retry`,
-    /// `order.correct_address`, `order.ship`, `order.deliver`, `order.cancel`, `payment.refund`, `payment.take_back`,
-    /// `user.set_role`, `user.update`, `user.close`, `destination.set`, `destination.remove` or `reports.rebuild`.
+    /// The action: `dead_letter.replay`, `dead_letter.discard`, `outbox.retry`, `outbox.discard`, `mail.retry`,
+    /// `saga.retry`, `order.correct_address`, `order.ship`, `order.deliver`, `order.cancel`, `payment.refund`,
+    /// `payment.take_back`, `user.set_role`, `user.update`, `user.close`, `destination.set`, `destination.remove` or
+    /// `reports.rebuild`.
     pub action: String,
-    /// To which dead letter, event, saga, order, payment, account or destination.
+    /// Id of the affected dead letter, event, saga, order, payment, account or shipping zone.
     pub subject_id: Uuid,
-    /// Of which queue, if it was a dead letter.
+    /// Queue of the dead letter, if the subject is one.
     pub queue: Option<String>,
-    /// Which event, if there was one.
+    /// Id of the related event, if any.
     pub event_id: Option<Uuid>,
-    /// Its name.
+    /// Type of the related event, if any.
     pub event_type: Option<String>,
-    /// The correlation id of its saga, if it is part of one.
+    /// Correlation id of the related saga, if any.
     #[serde(default)]
     pub correlation_id: Option<Uuid>,
-    /// Why.
+    /// Reason given by the admin.
     pub reason: Option<String>,
-    /// `done`; `missing` if somebody else was faster; `begun` if it was interrupted and may have happened.
+    /// `done`; `missing` if another request handled the subject first; `begun` if the action was interrupted and may
+    /// have taken effect.
     pub outcome: String,
 }
 

@@ -1,4 +1,4 @@
-//! Tokens: who calls, signed by the users service, verified by every service on its own.
+//! Access tokens (JWT): the users service signs them, and every service verifies them locally.
 
 use std::fmt;
 use std::sync::Arc;
@@ -18,30 +18,30 @@ use crate::vouching::{Voucher, keyed, sign};
 
 mod hs256;
 
-/// Who signs tokens.
+/// The `iss` claim of every token.
 pub const ISSUER: &str = "prost-users-service";
 
 /// How long a token is valid.
 pub const TOKEN_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// Secrets shorter than this are refused.
+/// Minimum length of `JWT_SECRET`.
 const MIN_SECRET_BYTES: usize = 32;
 
-/// Longer than any token of ours can be.
+/// Maximum token length; no token that Prost issues is this long.
 const MAX_TOKEN_BYTES: usize = 4096;
 
-/// What a user may do.
+/// A user's role, which determines their permissions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
-    /// A customer: own cart, own orders, own profile.
+    /// A customer, with access to their own cart, orders and profile.
     User,
-    /// Runs the shop.
+    /// An admin, who manages the shop.
     Admin,
 }
 
 impl Role {
-    /// As stored in tables and tokens.
+    /// Returns the name stored in the database and in tokens.
     pub fn as_str(self) -> &'static str {
         match self {
             Role::User => "user",
@@ -68,27 +68,27 @@ impl std::str::FromStr for Role {
     }
 }
 
-/// What a token says.
+/// The claims of an access token.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claims {
-    /// The user.
+    /// The user's id.
     pub user_id: UserId,
-    /// The user's e-mail address when the token was signed.
+    /// The user's email address when the token was signed.
     pub email: String,
     /// The user's name when the token was signed.
     pub username: String,
     /// The user's role when the token was signed.
     pub role: Role,
-    /// When it was signed, in seconds since 1970.
+    /// Issue time, in Unix seconds.
     pub iat: i64,
-    /// From when on it is refused, in seconds since 1970.
+    /// Expiry time, in Unix seconds.
     pub exp: i64,
-    /// Who signed it: always [`ISSUER`].
+    /// The issuer: always [`ISSUER`].
     pub iss: String,
 }
 
 impl Claims {
-    /// Claims of a token signed now, valid for [`TOKEN_LIFETIME`].
+    /// Creates claims issued now and valid for [`TOKEN_LIFETIME`].
     pub fn new(user_id: UserId, email: impl Into<String>, username: impl Into<String>, role: Role) -> Self {
         let iat = chrono::Utc::now().timestamp();
         let exp = iat + TOKEN_LIFETIME.as_secs().cast_signed();
@@ -96,7 +96,7 @@ impl Claims {
     }
 }
 
-/// A bearer token as it came in, kept only to be forwarded; its text is never printed.
+/// A raw bearer token, kept for forwarding to other services. `Debug` does not print it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Token(Arc<str>);
 
@@ -106,7 +106,7 @@ impl Token {
         Self(text.into())
     }
 
-    /// The text, for an `Authorization` header or an answer to its owner.
+    /// Returns the token text, for an `Authorization` header or a response to its owner.
     pub fn reveal(&self) -> &str {
         &self.0
     }
@@ -118,13 +118,13 @@ impl fmt::Debug for Token {
     }
 }
 
-/// The keys tokens are signed and verified with. HS256 only; cheap to clone.
+/// Keys for signing and verifying tokens. HS256 only; cheap to clone.
 #[derive(Clone)]
 pub struct TokenKeys(Arc<Keys>);
 
 struct Keys {
     sign: EncodingKey,
-    /// The present key first, then the previous one.
+    /// The current key first, then the previous one.
     verify: Vec<DecodingKey>,
     validation: Validation,
     voucher: Voucher,
@@ -132,7 +132,7 @@ struct Keys {
 }
 
 impl TokenKeys {
-    /// Signs with `secret`; verifies with `secret` or `previous` (rotation: tokens signed before it stay valid).
+    /// Creates keys that sign with `secret` and verify with `secret` or `previous`, so tokens survive a key rotation.
     pub fn new(secret: &str, previous: Option<&str>) -> Result<Self, ConfigError> {
         for (variable, text) in [("JWT_SECRET", Some(secret)), ("JWT_SECRET_PREVIOUS", previous)] {
             if text.is_some_and(|text| text.len() < MIN_SECRET_BYTES) {
@@ -157,23 +157,23 @@ impl TokenKeys {
         Self::new(&env.required("JWT_SECRET", "at least 32 bytes")?, env.get("JWT_SECRET_PREVIOUS").as_deref())
     }
 
-    /// Vouches for clients' addresses, with a key derived from the same secret.
+    /// Returns the signer for client addresses, whose key is derived from the same secret.
     pub(crate) fn voucher(&self) -> &Voucher {
         &self.0.voucher
     }
 
-    /// A secret of 32 bytes that only holders of the present `JWT_SECRET` can work out: the same for the same text, and
-    /// of no use in working out another's.
+    /// Derives a 32-byte secret from the current `JWT_SECRET` and `text`. The same text always gives the same secret,
+    /// and one derived secret reveals nothing about another.
     pub fn derive(&self, text: &str) -> Vec<u8> {
         sign(self.0.derive.clone(), text)
     }
 
-    /// Signs claims; only the users service has a reason to.
+    /// Signs claims into a token. User tokens are issued only by the users service.
     pub fn sign(&self, claims: &Claims) -> Result<Token, Error> {
         encode(&Header::new(Algorithm::HS256), claims, &self.0.sign).map(Token::new).map_err(Error::internal)
     }
 
-    /// Says who calls: 401 for anything but an unexpired HS256 token of ours.
+    /// Verifies a token and returns its claims; 401 unless it is an unexpired HS256 token issued by this shop.
     pub fn verify(&self, token: &str) -> Result<Claims, Error> {
         let invalid = || Error::unauthenticated("invalid_token", "the token is not valid");
         if token.len() > MAX_TOKEN_BYTES {

@@ -1,4 +1,4 @@
-//! Who calls, from where, and under which correlation id.
+//! Caller identity: the token claims, client address and correlation id of a request, and their extractors.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -14,40 +14,40 @@ use crate::idempotency::{self, IdempotencyKey};
 use crate::layers::Origin;
 use crate::vouching::Voucher;
 
-/// The first argument of every operation: claims of a verified token or none, and what travels along.
-/// Cheap to clone.
+/// The caller of an operation: verified token claims, if any, and the request context. It is the first argument of
+/// every operation and is cheap to clone.
 ///
-/// As an extractor it answers 401 for a token that is not valid; no token at all is an anonymous caller.
+/// As an extractor it rejects an invalid token with 401. A request without a token has an anonymous caller.
 #[derive(Clone, Debug)]
 pub struct Caller {
-    /// What the verified token says; `None` for anonymous callers.
+    /// Claims of the verified token; `None` for anonymous callers.
     pub claims: Option<Arc<Claims>>,
-    /// The token itself, to be forwarded.
+    /// The raw token, for forwarding to other services.
     pub token: Option<Token>,
-    /// Finds the request in every log line.
+    /// Identifies the request in every log line.
     pub correlation_id: CorrelationId,
-    /// Makes a repeated request have one effect.
+    /// The request's idempotency key, if any: a retry with the same key takes effect only once.
     pub idempotency_key: Option<IdempotencyKey>,
-    /// The client's address, as far as other processes of the shop or trusted proxies tell it.
+    /// The client's IP address: the peer's, or the one forwarded by another Prost process or a trusted proxy.
     pub address: Option<IpAddr>,
-    /// Vouches for that address towards other processes of the shop; only callers of a request bring one.
+    /// Signs `address` in calls to other Prost processes. Set only on callers extracted from an HTTP request.
     pub voucher: Option<Voucher>,
 }
 
 impl Caller {
-    /// Nobody in particular.
+    /// Creates an anonymous caller.
     pub fn anonymous(correlation_id: CorrelationId) -> Self {
         Self { claims: None, token: None, correlation_id, idempotency_key: None, address: None, voucher: None }
     }
 
-    /// The operator at the command line: an admin without an account, since whoever runs it holds the databases'
-    /// logins anyway. Has no token, so it never gets past this process.
+    /// Creates the caller for a CLI command: an admin without an account, since anyone who can run the CLI already has
+    /// the database credentials. It has no token, so it is valid only within this process.
     pub fn at_the_shell(login: &str) -> Self {
         let claims = Claims::new(UserId(uuid::Uuid::nil()), "", format!("shell:{login}"), Role::Admin);
         Self { claims: Some(Arc::new(claims)), ..Self::anonymous(CorrelationId::new()) }
     }
 
-    /// A service that asks another for reasons of its own, as an admin; the other verifies its token as any other.
+    /// Creates an admin caller for a service's own calls to another service, which verifies its token like any other.
     ///
     /// Errors: the token cannot be signed.
     pub fn of_service(service: &str, keys: &TokenKeys) -> Result<Self, Error> {
@@ -57,32 +57,33 @@ impl Caller {
         Ok(Self { claims: Some(Arc::new(claims)), token: Some(token), ..caller })
     }
 
-    /// Who acts, for an audit trail: `user:` and an id, or `shell:` and a login. 401 for anonymous callers.
+    /// Returns the actor for the audit log: `user:<id>`, `shell:<login>` or `service:<name>`. 401 for anonymous
+    /// callers.
     pub fn actor(&self) -> Result<String, Error> {
         let claims = self.user()?;
-        // No account has this id, so no user can take the name of a shell.
+        // No account has the nil id, so a user cannot impersonate a shell login.
         Ok(if claims.user_id.uuid().is_nil() { claims.username.clone() } else { format!("user:{}", claims.user_id) })
     }
 
-    /// Whoever holds this token; 401 if it is not valid.
+    /// Authenticates the caller with this token; 401 if it is invalid.
     pub fn with_token(self, keys: &TokenKeys, token: &str) -> Result<Self, Error> {
         let claims = keys.verify(token)?;
         Ok(Self { claims: Some(Arc::new(claims)), token: Some(Token::new(token)), ..self })
     }
 
-    /// The same caller with this idempotency key or none (GraphQL: `idempotencyKey` of the input).
+    /// Returns a copy with the idempotency key replaced (in GraphQL, the input's `idempotencyKey`).
     pub fn with_idempotency_key(&self, key: Option<IdempotencyKey>) -> Self {
         Self { idempotency_key: key, ..self.clone() }
     }
 
-    /// The claims of a logged-in user; 401 for anonymous callers.
+    /// Returns the claims of a logged-in user; 401 for anonymous callers.
     pub fn user(&self) -> Result<&Claims, Error> {
         self.claims
             .as_deref()
             .ok_or_else(|| Error::unauthenticated("unauthenticated", "please log in: this needs a bearer token"))
     }
 
-    /// The claims of an admin; 401 for anonymous callers, 403 for customers.
+    /// Returns the claims of an admin; 401 for anonymous callers, 403 for customers.
     pub fn admin(&self) -> Result<&Claims, Error> {
         let claims = self.user()?;
         match claims.role {
@@ -91,12 +92,12 @@ impl Caller {
         }
     }
 
-    /// The user, if somebody is logged in.
+    /// Returns the user's id, or `None` for anonymous callers.
     pub fn user_id(&self) -> Option<UserId> {
         self.claims.as_deref().map(|claims| claims.user_id)
     }
 
-    /// Whether an admin calls.
+    /// Whether the caller is an admin.
     pub fn is_admin(&self) -> bool {
         self.claims.as_deref().is_some_and(|claims| claims.role == Role::Admin)
     }
@@ -116,7 +117,7 @@ impl<S: Sync> FromRequestParts<S> for Caller {
         let caller = match (authorizations.next(), authorizations.next()) {
             (None, _) => anonymous,
             (Some(value), None) => anonymous.with_token(&origin.keys, bearer(value.as_bytes())?)?,
-            // A proxy in front might have looked at the other one.
+            // Ambiguous: a proxy in front may have checked a different header than we would.
             (Some(_), Some(_)) => return Err(Error::unauthenticated("invalid_token", "send one Authorization header")),
         };
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
@@ -133,8 +134,8 @@ fn bearer(header: &[u8]) -> Result<&str, Error> {
         .ok_or_else(|| Error::unauthenticated("invalid_token", "Authorization must be `Bearer <token>`"))
 }
 
-/// Extracts a logged-in caller, else 401. Stands before the body in a handler's arguments, so that an
-/// anonymous caller learns nothing about the body.
+/// Extractor for a logged-in caller; 401 otherwise. Put it before the body in a handler's arguments, so that anonymous
+/// callers get no validation errors about the body.
 #[derive(Clone, Debug)]
 pub struct SignedIn(pub Caller);
 
@@ -148,7 +149,7 @@ impl<S: Sync> FromRequestParts<S> for SignedIn {
     }
 }
 
-/// Extracts an admin, else 401 or 403. Stands before the body, as [`SignedIn`].
+/// Extractor for an admin; 401 or 403 otherwise. Put it before the body, like [`SignedIn`].
 #[derive(Clone, Debug)]
 pub struct Admin(pub Caller);
 

@@ -1,4 +1,4 @@
-//! HTTP client for other services of the shop: forwards who calls, and turns error bodies back into [`Error`].
+//! HTTP client for service-to-service calls: forwards the caller, and turns error bodies back into [`Error`].
 
 use std::fmt;
 use std::sync::Arc;
@@ -21,15 +21,15 @@ use crate::proxies::FORWARDED_FOR;
 use crate::spans;
 use crate::vouching::CLIENT;
 
-/// An answer that takes longer counts as a failure. Longer than the wait for a request in flight
-/// under the same idempotency key, so that its 409 arrives.
+/// Request timeout. Longer than the server's wait for an in-flight request with the same idempotency key, so that the
+/// resulting 409 still arrives.
 const TIMEOUT: Duration = Duration::from_secs(8);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Shorter than the server keeps an idle connection, so that requests do not race its close.
+/// Shorter than the server's idle timeout, so that a request never races the server closing the connection.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// One other service. Cheap to clone; connections are pooled.
+/// HTTP client for one service. Cheap to clone; connections are pooled.
 #[derive(Clone)]
 pub struct HttpClient {
     service: &'static str,
@@ -38,7 +38,7 @@ pub struct HttpClient {
 }
 
 impl HttpClient {
-    /// A client of `service`, at e.g. `http://127.0.0.1:8083`.
+    /// Creates a client for `service` at `base_url`, e.g. `http://127.0.0.1:8083`.
     pub fn new(service: &'static str, base_url: &str) -> Result<Self, ConfigError> {
         let variable = || format!("{}_URL", service.to_uppercase());
         let wrong = |expected: &str| ConfigError::invalid(variable(), base_url, expected);
@@ -50,27 +50,27 @@ impl HttpClient {
         Ok(Self { service, base_url: url.as_str().trim_end_matches('/').into(), http })
     }
 
-    /// Begins a GET of `path`, e.g. `/orders/…`.
+    /// Starts a GET request for `path`, e.g. `/orders/…`.
     pub fn get<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
         self.request(Method::GET, caller, path)
     }
 
-    /// Begins a POST.
+    /// Starts a POST request.
     pub fn post<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
         self.request(Method::POST, caller, path)
     }
 
-    /// Begins a PUT.
+    /// Starts a PUT request.
     pub fn put<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
         self.request(Method::PUT, caller, path)
     }
 
-    /// Begins a PATCH.
+    /// Starts a PATCH request.
     pub fn patch<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
         self.request(Method::PATCH, caller, path)
     }
 
-    /// Begins a DELETE.
+    /// Starts a DELETE request.
     pub fn delete<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
         self.request(Method::DELETE, caller, path)
     }
@@ -144,8 +144,8 @@ impl Request<'_> {
         self
     }
 
-    /// Sends it, and reads the answer (`()` for none). What was certainly not sent is tried once more; a GET
-    /// also when the connection broke. An unreachable service is 503.
+    /// Sends the request and parses the JSON response (use `()` for an empty one). Retries once if the connection could
+    /// not be established, and a GET also if the connection broke. 503 if the service is unreachable.
     pub async fn send<T: DeserializeOwned>(self) -> Result<T, Error> {
         let service = self.client.service;
         let (_, body) = self.send_raw().await?;
@@ -154,7 +154,7 @@ impl Request<'_> {
             .map_err(|error| Error::internal(format!("{service} answered with unexpected JSON: {error}")))
     }
 
-    /// Sends it as [`Request::send`] does, and returns the answer as it is: for what is not JSON.
+    /// Sends the request like [`Request::send`], but returns the raw headers and body. For responses that are not JSON.
     pub async fn send_raw(mut self) -> Result<(HeaderMap, Bytes), Error> {
         let builder = self.builder?;
         let again = builder.try_clone();
@@ -187,7 +187,7 @@ fn unreachable(service: &str, error: reqwest::Error) -> Error {
     Error::unavailable(format!("{service}: {:?}", error.without_url()))
 }
 
-/// The other side's error as it was; a fault there is not repeated word by word if it is not in our shape.
+/// Converts an error response into an [`Error`]. A body that is not an `ErrorBody` is never passed on.
 fn remote_error(service: &str, status: StatusCode, body: &[u8]) -> Error {
     match serde_json::from_slice::<ErrorBody>(body) {
         Ok(body) if body.code == status.as_u16() => {
@@ -199,9 +199,9 @@ fn remote_error(service: &str, status: StatusCode, body: &[u8]) -> Error {
     }
 }
 
-/// A client for servers nearby, at `url`: without proxies and redirects, and with one idea of TLS for the whole process.
+/// Builds a client for an internal server at `url`: no proxies, no redirects, and the process-wide TLS provider.
 ///
-/// Errors: what is expected of the URL instead.
+/// Errors: a description of the expected URL, for a [`ConfigError`].
 pub fn plain_client(url: &Url, timeout: Duration) -> Result<reqwest::Client, String> {
     let builder = match url.scheme() {
         "https" => {
@@ -221,7 +221,7 @@ pub fn plain_client(url: &Url, timeout: Duration) -> Result<reqwest::Client, Str
         .map_err(|error| format!("a URL a client can be built for: {error}"))
 }
 
-/// For plain HTTP: trusts nobody, and so does not read the system's certificates, which takes time and megabytes.
+/// TLS config without root certificates, for plain HTTP. Loading the system's certificates costs time and megabytes.
 fn no_tls() -> Result<rustls::ClientConfig, String> {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let tls = rustls::ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
@@ -229,7 +229,7 @@ fn no_tls() -> Result<rustls::ClientConfig, String> {
     Ok(tls.with_root_certificates(rustls::RootCertStore::empty()).with_no_client_auth())
 }
 
-/// One TLS provider for the whole process.
+/// Installs ring as the process-wide TLS provider.
 fn install_tls() {
     if rustls::crypto::CryptoProvider::get_default().is_none()
         && rustls::crypto::ring::default_provider().install_default().is_err()

@@ -1,4 +1,4 @@
-//! Compression of answers, for clients that ask for it.
+//! Response compression, for clients that accept gzip.
 
 use axum::Router;
 use axum::http::header::SET_COOKIE;
@@ -6,19 +6,18 @@ use axum::http::{Extensions, HeaderMap, StatusCode, Version};
 use tower_http::compression::CompressionLayer;
 use tower_http::compression::predicate::{NotForContentType, Predicate, SizeAbove};
 
-/// Below this an answer takes one packet, compressed or not.
+/// Smaller responses fit in one packet whether compressed or not.
 const WORTHWHILE_BYTES: u64 = 1024;
 
-/// The mark of an answer that holds a token: an extension of the response. It is not compressed.
+/// Response extension that marks a response as containing a token, which disables compression.
 ///
-/// Beside the token stands what the client sent, its e-mail address for example: how well the two compress together would
-/// tell something about the token to whoever sees lengths on the wire (BREACH). No other answer holds a secret: cookies
-/// and `Authorization` are not echoed.
+/// Such a response also echoes client input, such as the email address. Its compressed length would leak information
+/// about the token to an eavesdropper (BREACH). No other response contains a secret: cookies and `Authorization` are
+/// never echoed.
 #[derive(Clone, Copy, Debug)]
 pub struct HoldsToken;
 
-/// Compresses the texts that a router answers, JSON, pages, pictures that are drawings, but nothing that [`HoldsToken`] or
-/// sets a cookie.
+/// Adds compression of text responses (JSON, HTML, SVG), except those that are marked [`HoldsToken`] or set a cookie.
 pub fn compressed(router: Router) -> Router {
     let worthwhile = SizeAbove::new(WORTHWHILE_BYTES)
         .and(NotForContentType::IMAGES) // all but SVG are compressed already

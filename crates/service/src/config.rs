@@ -1,14 +1,14 @@
-//! Configuration from the environment: every error names the variable, its value (never a secret's) and
-//! what is expected.
+//! Configuration from environment variables. Every error names the variable, its value (unless it is a secret) and the
+//! expected format.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Where settings come from: the process's environment, or a map (in tests, and where `up` makes them).
+/// Source of settings: the process environment, or a map (in tests, and for the settings that `up` generates).
 ///
-/// It remembers what it was asked for: a variable that nobody ever asks for is a misspelt one.
+/// It records which variables were read, so that a variable that is set but never read can be reported as misspelt.
 #[derive(Clone)]
 pub struct Env {
     source: Source,
@@ -21,67 +21,67 @@ enum Source {
     Map(Arc<BTreeMap<String, String>>),
 }
 
-/// A setting that is missing or makes no sense.
+/// A missing or invalid setting.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
-    /// It has to be set.
+    /// A required variable is not set.
     #[error("{variable} is not set; expected {expected}")]
     Missing {
-        /// The variable.
+        /// Name of the variable.
         variable: String,
-        /// What it should be.
+        /// Description of a valid value.
         expected: String,
     },
-    /// It makes no sense.
+    /// A variable has an invalid value.
     #[error("{variable}={value:?} is not valid; expected {expected}")]
     Invalid {
-        /// The variable.
+        /// Name of the variable.
         variable: String,
-        /// What it is.
+        /// The invalid value.
         value: String,
-        /// What it should be.
+        /// Description of a valid value.
         expected: String,
     },
-    /// A secret makes no sense; its value is not shown.
+    /// A secret has an invalid value, which is not shown.
     #[error("{variable} is not valid (value not shown); expected {expected}")]
     InvalidSecret {
-        /// The variable.
+        /// Name of the variable.
         variable: String,
-        /// What it should be.
+        /// Description of a valid value.
         expected: String,
     },
 }
 
 impl ConfigError {
-    /// `variable` is set to something else than `expected`.
+    /// Creates the error for a variable with an invalid value.
     pub fn invalid(variable: impl Into<String>, value: impl Into<String>, expected: impl Display) -> Self {
         Self::Invalid { variable: variable.into(), value: value.into(), expected: expected.to_string() }
     }
 
-    /// The secret `variable` is not what is `expected`.
+    /// Creates the error for an invalid secret, without its value.
     pub fn secret(variable: impl Into<String>, expected: impl Display) -> Self {
         Self::InvalidSecret { variable: variable.into(), expected: expected.to_string() }
     }
 }
 
 impl Env {
-    /// The environment of this process.
+    /// Reads from the environment of this process.
     pub fn process() -> Self {
         Self { source: Source::Process, asked: Arc::default() }
     }
 
-    /// These variables and no others.
+    /// Reads from the given variables only.
     pub fn map<K: Into<String>, V: Into<String>>(variables: impl IntoIterator<Item = (K, V)>) -> Self {
         let map = variables.into_iter().map(|(k, v)| (k.into(), v.into())).collect();
         Self { source: Source::Map(Arc::new(map)), asked: Arc::default() }
     }
 
-    /// Every variable that was asked for so far, set or not.
+    /// Returns the names of all variables read so far, whether set or not.
     pub fn asked(&self) -> BTreeSet<String> {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// The names of all variables that are there.
+    /// Returns the names of all variables that are set.
     pub fn names(&self) -> Vec<String> {
         match &self.source {
             Source::Process => std::env::vars_os().map(|(name, _)| name.to_string_lossy().into_owned()).collect(),
@@ -89,7 +89,7 @@ impl Env {
         }
     }
 
-    /// A variable as text; an empty one counts as not set.
+    /// Reads a variable, trimmed. An empty value counts as unset.
     pub fn get(&self, variable: &str) -> Option<String> {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner).insert(variable.to_owned());
         let value = match &self.source {
@@ -99,24 +99,24 @@ impl Env {
         value.map(|value| value.trim().to_owned()).filter(|value| !value.is_empty())
     }
 
-    /// A variable that has to be set. Its value is never part of the error.
+    /// Reads a required variable. The error never contains its value.
     pub fn required(&self, variable: &str, expected: &str) -> Result<String, ConfigError> {
         self.get(variable)
             .ok_or_else(|| ConfigError::Missing { variable: variable.to_owned(), expected: expected.to_owned() })
     }
 
-    /// A variable of some type, `None` if not set. Not for secrets: the error shows the value.
+    /// Parses a variable; `None` if unset. Not for secrets: the error shows the value.
     pub fn parse<T: FromStr>(&self, variable: &str, expected: &str) -> Result<Option<T>, ConfigError> {
         let Some(value) = self.get(variable) else { return Ok(None) };
         value.parse().map(Some).map_err(|_| ConfigError::invalid(variable, value, expected))
     }
 
-    /// A variable of some type, with a default.
+    /// Parses a variable, or returns `default` if it is unset.
     pub fn parse_or<T: FromStr>(&self, variable: &str, default: T, expected: &str) -> Result<T, ConfigError> {
         Ok(self.parse(variable, expected)?.unwrap_or(default))
     }
 
-    /// One of a few words.
+    /// Reads a variable that must be one of `choices`; `None` if unset.
     pub fn choice<T: Copy>(&self, variable: &str, choices: &[(&str, T)]) -> Result<Option<T>, ConfigError> {
         let Some(value) = self.get(variable) else { return Ok(None) };
         match choices.iter().find(|(word, _)| *word == value) {
@@ -128,7 +128,7 @@ impl Env {
         }
     }
 
-    /// Comma-separated words; empty if not set.
+    /// Reads a comma-separated list; empty if unset.
     pub fn list(&self, variable: &str) -> Vec<String> {
         let value = self.get(variable).unwrap_or_default();
         value.split(',').map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()

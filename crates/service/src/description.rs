@@ -1,5 +1,5 @@
-//! What the descriptions of all services' APIs have in common: who speaks, the security scheme `bearer`, the shape of an
-//! error, the idempotency key of what changes something, the routes of every process, and in which order all is told.
+//! OpenAPI parts common to all services: the info block, the `bearer` security scheme, the error schema, the
+//! `Idempotency-Key` header, the standard routes and the order of tags.
 
 use utoipa::openapi::path::{HttpMethod, Operation, OperationBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
@@ -13,14 +13,14 @@ use crate::idempotency;
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and give the token to *Authorize*. Money is an \
 exact decimal string with its currency, a list goes on at its `next_cursor`, and every error is an `ErrorBody`.";
 
-/// For those who run the shop.
+/// Tag of the `/admin/` routes.
 const OPERATORS: &str = "operators";
-/// For those who run the process.
+/// Tag of the health and metrics routes.
 const PROCESS: &str = "process";
 
-/// Adds what all have in common.
+/// Adds the common parts to a service's OpenAPI document.
 pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &str) -> OpenApi {
-    // Unless told so, utoipa describes the crate that made the router: its own.
+    // By default utoipa fills in the info of the crate that created the router, which is utoipa-axum itself.
     let license = LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build();
     let info = InfoBuilder::new().title(format!("Prost: {service}")).version(version).license(Some(license));
     openapi.info = info.description(Some(OVERVIEW)).build();
@@ -38,7 +38,7 @@ pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &st
     openapi
 }
 
-/// Puts what has no group into one, and the groups into the order in which a reader wants them.
+/// Tags untagged operations, and orders the tags: the service's own first, admin and process routes last.
 fn group(openapi: &mut OpenApi, service: &str) {
     let mut groups: Vec<String> = Vec::new();
     for (path, item) in &mut openapi.paths.paths {
@@ -61,7 +61,7 @@ fn operations(item: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
     [&mut item.get, &mut item.post, &mut item.put, &mut item.patch, &mut item.delete].into_iter().flatten()
 }
 
-/// What [`crate::health::standard_routes`] mounts.
+/// Describes the routes that [`crate::health::standard_routes`] mounts.
 fn common_operations() -> Vec<(&'static str, OperationBuilder)> {
     let operation = |summary: &str, ok: &str| {
         OperationBuilder::new().tag(PROCESS).summary(Some(summary)).response("200", response(ok))

@@ -1,9 +1,15 @@
-//! The one error every service answers with, on both sides of the wire.
+//! The error type that every service returns and that clients parse error responses into.
 //!
-//! Which status means what: 400 the request cannot be understood (syntax, a path or query value of the
-//! wrong type, a bad cursor); 401 we do not know who calls; 403 the role is missing; 404 it does not exist
-//! or is somebody else's; 409 the state forbids it; 422 understood, but a value is not acceptable
-//! (`validation_failed` with `fields`); 429 too often; 503 a dependency is away, try again; 500 our fault.
+//! Status codes:
+//! - 400: malformed request (syntax, a path or query value of the wrong type, an invalid cursor).
+//! - 401: not authenticated.
+//! - 403: the caller lacks the required role.
+//! - 404: the object does not exist or belongs to someone else.
+//! - 409: the current state does not allow the operation.
+//! - 422: well-formed, but a value is invalid (`validation_failed` with `fields`).
+//! - 429: rate limit exceeded.
+//! - 500: internal error.
+//! - 503: a dependency is unavailable; retry.
 
 use std::borrow::Cow;
 use std::error::Error as StdError;
@@ -21,25 +27,25 @@ use utoipa::ToSchema;
 
 type Text = Cow<'static, str>;
 
-/// What went wrong, as a caller may see it. The source is for logs only and never leaves the process.
+/// An API error. Its public fields are sent to the caller; its source is only logged.
 #[derive(Clone)]
 pub struct Error {
     /// Stable machine code, lower snake case, e.g. `email_already_exists`.
     pub code: Text,
-    /// A sentence for people.
+    /// Human-readable message.
     pub message: Text,
     /// The HTTP status.
     pub status: StatusCode,
-    /// What is wrong with which field; only for validation, and for an idempotency key that is none.
+    /// Per-field errors; set only for validation errors and invalid idempotency keys.
     pub fields: Box<[FieldError]>,
-    /// When to try again, in whole seconds on the wire.
+    /// Delay before a retry, sent in whole seconds as `Retry-After`.
     pub retry_after: Option<Duration>,
-    /// The request that failed, when it was not the present one: a replayed or a forwarded error.
+    /// Correlation id of the original request, for a replayed or forwarded error.
     pub correlation_id: Option<CorrelationId>,
     source: Option<Arc<dyn StdError + Send + Sync>>,
 }
 
-/// One field that is not acceptable.
+/// A validation error for one field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FieldError {
     /// Path of the field in the request, e.g. `shipping_address.city`.
@@ -47,40 +53,40 @@ pub struct FieldError {
     /// Stable machine code, e.g. `too_short`.
     #[schema(value_type = String)]
     pub code: Text,
-    /// A sentence for people.
+    /// Human-readable message.
     #[schema(value_type = String)]
     pub message: Text,
 }
 
 impl FieldError {
-    /// A field that is not acceptable.
+    /// Creates a validation error for `field`.
     pub fn new(field: impl Into<String>, code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self { field: field.into(), code: code.into(), message: message.into() }
     }
 }
 
-/// The JSON of an [`Error`]: `{"error": "...", "message": "...", "code": 409}` and what applies of the rest.
+/// JSON body of an error response: `{"error": "...", "message": "...", "code": 409}`, plus optional fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ErrorBody {
     /// Stable machine code.
     #[schema(value_type = String)]
     pub error: Text,
-    /// A sentence for people.
+    /// Human-readable message.
     #[schema(value_type = String)]
     pub message: Text,
     /// The HTTP status.
     pub code: u16,
-    /// What is wrong with which field.
+    /// Per-field validation errors.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<FieldError>,
-    /// Finds the request in the logs.
+    /// Identifies the request in the logs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<uuid::Uuid>)]
     pub correlation_id: Option<CorrelationId>,
 }
 
 impl Error {
-    /// An error of any status.
+    /// Creates an error with any status.
     pub fn new(status: StatusCode, code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self {
             code: code.into(),
@@ -93,27 +99,27 @@ impl Error {
         }
     }
 
-    /// 400: the request cannot be understood.
+    /// 400: the request is malformed.
     pub fn bad_request(code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, code, message)
     }
 
-    /// 401: we do not know who calls. Answered with `WWW-Authenticate: Bearer`.
+    /// 401: the caller is not authenticated. The response carries `WWW-Authenticate: Bearer`.
     pub fn unauthenticated(code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self::new(StatusCode::UNAUTHORIZED, code, message)
     }
 
-    /// 403: the caller's role does not suffice.
+    /// 403: the caller lacks the required role.
     pub fn forbidden(message: impl Into<Text>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", message)
     }
 
-    /// 404: it does not exist, or is somebody else's.
+    /// 404: the object does not exist or belongs to someone else.
     pub fn not_found(code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self::new(StatusCode::NOT_FOUND, code, message)
     }
 
-    /// 409: the present state forbids it.
+    /// 409: the current state does not allow the operation.
     pub fn conflict(code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self::new(StatusCode::CONFLICT, code, message)
     }
@@ -133,12 +139,12 @@ impl Error {
         Self { fields: fields.into(), ..Self::unprocessable("validation_failed", message) }
     }
 
-    /// 422 with a code of its own, where no single field is to blame.
+    /// 422 with its own code, for errors that are not tied to one field.
     pub fn unprocessable(code: impl Into<Text>, message: impl Into<Text>) -> Self {
         Self::new(StatusCode::UNPROCESSABLE_ENTITY, code, message)
     }
 
-    /// 429: too often; `retry_after` says when it may be tried again.
+    /// 429: rate limit exceeded; the caller may retry after `retry_after`.
     pub fn too_many_requests(message: impl Into<Text>, retry_after: Duration) -> Self {
         Self {
             retry_after: Some(retry_after),
@@ -146,7 +152,7 @@ impl Error {
         }
     }
 
-    /// 503: something we need is away; the same request may succeed in a moment.
+    /// 503: a dependency is unavailable; a retry may succeed.
     pub fn unavailable(source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         Self {
             retry_after: Some(Duration::from_secs(1)),
@@ -155,47 +161,47 @@ impl Error {
         .with_source(source)
     }
 
-    /// 500: our fault. The source is logged once, with the correlation id, and never shown.
+    /// 500: internal error. The source is logged once, with the correlation id, and never sent to the caller.
     pub fn internal(source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal_error", "something went wrong on our side")
             .with_source(source)
     }
 
-    /// Attaches what the logs shall say.
+    /// Attaches the underlying cause, for the logs.
     pub fn with_source(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         self.source = Some(Arc::from(source.into()));
         self
     }
 
-    /// Sets when to try again.
+    /// Sets the `Retry-After` delay.
     pub fn with_retry_after(mut self, after: Duration) -> Self {
         self.retry_after = Some(after);
         self
     }
 
-    /// Whether a shopper can act on it (a 4xx other than 401, 403 and 429): data in `userErrors`, not a fault.
+    /// Whether this is a domain error (4xx other than 401, 403 and 429), which GraphQL returns in `userErrors`.
     pub fn is_domain(&self) -> bool {
         self.status.is_client_error()
             && !matches!(self.status, StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN | StatusCode::TOO_MANY_REQUESTS)
     }
 
-    /// Whether the object does not exist (or is somebody else's).
+    /// Whether this is a 404: the object does not exist or belongs to someone else.
     pub fn is_not_found(&self) -> bool {
         self.status == StatusCode::NOT_FOUND
     }
 
-    /// Whether an idempotency key keeps this answer: 5xx, 401 and 429 are tried anew.
+    /// Whether the error is stored and replayed under an idempotency key. After 5xx, 401 or 429 a retry runs again.
     pub fn is_final(&self) -> bool {
         self.status.is_client_error()
             && !matches!(self.status, StatusCode::UNAUTHORIZED | StatusCode::TOO_MANY_REQUESTS)
     }
 
-    /// The SQL constraint whose violation caused this, if one did.
+    /// Returns the name of the violated SQL constraint, if that was the cause.
     pub fn constraint(&self) -> Option<&str> {
         self.sources().find_map(|e| e.downcast_ref::<tokio_postgres::Error>())?.as_db_error()?.constraint()
     }
 
-    /// What goes over the wire.
+    /// Returns the response body.
     pub fn body(&self) -> ErrorBody {
         ErrorBody {
             error: self.code.clone(),
@@ -206,7 +212,7 @@ impl Error {
         }
     }
 
-    /// The causes, outermost first, for logs. Of PostgreSQL's only code and message: its detail quotes the row.
+    /// Formats the causes for logs, outermost first. Omits the detail of a PostgreSQL error, which quotes the row.
     pub(crate) fn causes(&self) -> String {
         let mut causes = Vec::new();
         for cause in self.sources() {
@@ -246,7 +252,7 @@ impl StdError for Error {
     }
 }
 
-/// Equal when a caller could not tell them apart.
+/// Errors are equal if their response bodies are.
 impl PartialEq for Error {
     fn eq(&self, other: &Self) -> bool {
         self.body() == other.body()
@@ -277,7 +283,7 @@ impl<'de> Deserialize<'de> for Error {
 }
 
 impl IntoResponse for Error {
-    /// Renders the body; the error also travels as an extension, so that the outermost layer can add the
+    /// Renders the body. Also stores the error as a response extension, so that the outermost layer can add the
     /// correlation id and log it once.
     fn into_response(self) -> axum::response::Response {
         let json = serde_json::to_vec(&self.body()).unwrap_or_default();
@@ -301,8 +307,8 @@ impl IntoResponse for Error {
 }
 
 impl From<tokio_postgres::Error> for Error {
-    /// A lost connection, a shutdown or an overload is 503; text PostgreSQL cannot hold and numbers out of
-    /// its range are the caller's (422); the rest is ours (500).
+    /// Maps a lost connection, shutdown or overload to 503, unstorable text and out-of-range numbers to 422, and
+    /// everything else to 500.
     fn from(error: tokio_postgres::Error) -> Self {
         let Some(state) = error.code() else {
             return if is_connection_lost(&error) { Self::unavailable(error) } else { Self::internal(error) };
@@ -341,14 +347,14 @@ impl From<database::Error> for Error {
 }
 
 impl database::Failure for Error {
-    /// Transactions that stood in each other's way are no outage: alone, each caller may succeed at once.
+    /// A transaction conflict is not an outage: each item of the batch may succeed at once when retried on its own.
     fn is_everybodys(&self) -> bool {
         let failure = self.sources().find_map(|e| e.downcast_ref::<tokio_postgres::Error>());
         self.status == StatusCode::SERVICE_UNAVAILABLE && !failure.is_some_and(database::is_conflict)
     }
 }
 
-/// Without an SQLSTATE it is either the connection, or a value or a row that does not fit its Rust type.
+/// An error without an SQLSTATE is either a connection failure or a failed conversion to or from a Rust type.
 fn is_connection_lost(error: &tokio_postgres::Error) -> bool {
     let is_io = error.source().is_some_and(|source| source.is::<std::io::Error>());
     is_io || error.is_closed() || error.to_string().starts_with("timeout")
@@ -363,7 +369,7 @@ impl From<garde::Report> for Error {
     }
 }
 
-/// Checks an input; the authorising function calls it after it knows who calls and that they may.
+/// Validates an input. Call it in the function that authorises the caller, after authorisation.
 pub fn validate<T>(input: &T) -> Result<(), Error>
 where
     T: garde::Validate<Context = ()>,
@@ -371,10 +377,9 @@ where
     Ok(input.validate()?)
 }
 
-/// The database decides uniqueness: turns the violation of a constraint into a domain error.
+/// Maps database constraint violations, such as duplicate keys, to domain errors.
 pub trait OnConstraint<T> {
-    /// Where the error is the violation of the constraint (or unique index) `name`, answers `error()` instead.
-    /// Several can be chained.
+    /// Replaces a violation of the constraint (or unique index) `name` with `error()`. Calls can be chained.
     fn on_constraint(self, name: &str, error: impl FnOnce() -> Error) -> Result<T, Error>;
 }
 
@@ -384,9 +389,9 @@ impl<T, E: Into<Error>> OnConstraint<T> for Result<T, E> {
     }
 }
 
-/// Reads 404 as absence.
+/// Converts a 404 error into `None`.
 pub trait Found<T> {
-    /// `None` where the object does not exist or is somebody else's.
+    /// Returns `None` if the object does not exist or belongs to someone else.
     fn found(self) -> Result<Option<T>, Error>;
 }
 

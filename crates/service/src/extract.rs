@@ -1,9 +1,9 @@
-//! Extractors that refuse in the uniform shape: malformed JSON 400, wrong content type 415, wrong types 422,
-//! too large 413, a path or query value of the wrong type 400.
+//! Request extractors that reject with the standard error body: 400 for malformed JSON or an invalid path or query
+//! value, 413 for an oversized body, 415 for a wrong content type, 422 for wrong JSON types.
 //!
-//! They only deserialise. Whether values are acceptable is checked by the authorising function (with
-//! [`crate::validate`]), which the in-process client calls too. `Json` comes last among a handler's arguments, after
-//! [`crate::SignedIn`] or [`crate::Admin`]: first who calls and whether they may, then the body.
+//! They only deserialise. Values are validated with [`crate::validate`] in the function that authorises the caller,
+//! which the in-process client calls too. Put `Json` last among a handler's arguments, after [`crate::SignedIn`] or
+//! [`crate::Admin`], so that authentication and authorisation are checked before the body.
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, OptionalFromRequest, Request};
@@ -17,19 +17,19 @@ use serde_json::error::Category;
 
 use crate::error::{Error, FieldError};
 
-/// A JSON body; also answers as JSON.
+/// A JSON request or response body.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Json<T>(pub T);
 
-/// A body that is not JSON, as it is.
+/// A raw request body.
 #[derive(Clone, Debug, Default)]
 pub struct Binary(pub Bytes);
 
-/// The query string.
+/// Query string parameters.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Query<T>(pub T);
 
-/// The values in the path.
+/// Path parameters.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Path<T>(pub T);
 
@@ -121,7 +121,7 @@ pub(crate) fn too_large() -> Error {
     Error::new(StatusCode::PAYLOAD_TOO_LARGE, "payload_too_large", "the body is too large")
 }
 
-/// Whether a text of this JSON holds the character NUL, which no table can. In JSON it is always escaped.
+/// Whether a JSON string contains NUL, which PostgreSQL cannot store. JSON always escapes it.
 fn holds_nul(json: &[u8]) -> bool {
     let is_escape = |at: usize| json[..at].iter().rev().take_while(|byte| **byte == b'\\').count() % 2 == 0;
     json.windows(6).enumerate().any(|(at, text)| text == br"\u0000" && is_escape(at))
@@ -140,7 +140,7 @@ fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
     })
 }
 
-/// Reads once more, slowly, to learn which field is wrong.
+/// Parses again with path tracking, which is slower, to find the invalid field.
 fn wrong_field<T: DeserializeOwned>(json: &[u8]) -> Error {
     match serde_path_to_error::deserialize::<_, T>(&mut serde_json::Deserializer::from_slice(json)) {
         Ok(_) => Error::bad_request("malformed_json", "something follows the JSON of the body"),

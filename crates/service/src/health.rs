@@ -1,4 +1,4 @@
-//! The routes every service has: `/health`, `/livez`, `/readyz`, `/metrics`, `/openapi.json`, `/docs`.
+//! Standard routes of every service: `/health`, `/livez`, `/readyz`, `/metrics`, `/openapi.json` and `/docs`.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -21,12 +21,12 @@ use utoipa_swagger_ui::SwaggerUi;
 use crate::extract::Json;
 use crate::{description, telemetry};
 
-/// A dependency that does not answer within this time counts as down.
+/// A dependency that does not respond within this time counts as down.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 
 type Run = dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync;
 
-/// Whether a dependency is there.
+/// Health check of one dependency.
 #[derive(Clone)]
 pub struct Check {
     name: &'static str,
@@ -35,7 +35,7 @@ pub struct Check {
 }
 
 impl Check {
-    /// A check by name, e.g. `database`. Its error is logged and never shown.
+    /// Creates a named check, e.g. `database`. Its error is logged and never sent to the caller.
     pub fn new<F, E>(name: &'static str, run: impl Fn() -> F + Send + Sync + 'static) -> Self
     where
         F: Future<Output = Result<(), E>> + Send + 'static,
@@ -48,7 +48,7 @@ impl Check {
         Self { name, run: Arc::new(run), is_essential: true }
     }
 
-    /// Requests can be answered without it, too: `/health` is 503 while it is down, `/readyz` is not.
+    /// Marks the dependency as non-essential: while it is down, `/health` returns 503 but `/readyz` does not.
     pub fn dispensable(self) -> Self {
         Self { is_essential: false, ..self }
     }
@@ -83,7 +83,7 @@ enum Status {
     NotReady,
 }
 
-/// What `/health` and `/readyz` say; with 503 it is an error of the uniform shape, too.
+/// Response body of `/health` and `/readyz`. With status 503 it also has the fields of the standard error body.
 #[derive(Debug, Serialize)]
 struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -98,20 +98,20 @@ struct Report {
     dependencies: BTreeMap<&'static str, DependencyStatus>,
 }
 
-/// What the common routes need to know of a service.
+/// Service details for the standard routes.
 #[derive(Clone)]
 pub struct Standard {
     /// The service's name.
     pub service: &'static str,
-    /// Its version: `env!("CARGO_PKG_VERSION")`.
+    /// The service's version: `env!("CARGO_PKG_VERSION")`.
     pub version: &'static str,
-    /// What it needs.
+    /// Health checks of the service's dependencies.
     pub checks: Vec<Check>,
-    /// Cancelled when the shutdown begins: not ready any more.
+    /// Cancelled when shutdown begins; the service then reports not ready.
     pub shutdown: CancellationToken,
 }
 
-/// Mounts the common routes; merge them with the service's own. The description of the API gets what all have in common.
+/// Builds the standard routes, to be merged with the service's own, and adds the common parts to `openapi`.
 pub fn standard_routes(standard: Standard, openapi: OpenApi) -> Router {
     telemetry::metrics();
     let openapi = description::complete(openapi, standard.service, standard.version);

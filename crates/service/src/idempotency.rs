@@ -1,16 +1,18 @@
-//! Idempotency keys of requests that change something: a repeated request has one effect and one answer.
+//! Idempotency keys for mutating requests: a retried request takes effect once and gets the same response.
 //!
-//! A key's record lies in the service's own `idempotency_records` and is written in the transaction of the effect:
-//! either both are there or neither. It is kept 24 h. A refusal (4xx other than 401 and 429) is an answer like
-//! any other and is kept; what it had changed is rolled back to a savepoint. What is refused before anything is looked
-//! up, a malformed body for instance, is not remembered: it may be sent mended under the same key. The caller's scope is
-//! part of the record's id: nobody reads another's answers. Where many ask at once, they share a transaction: [`gathering()`].
+//! The response is stored in the service's own `idempotency_records` table, in the same transaction as the effect, and
+//! is kept for 24 h. A client error (4xx other than 401 and 429) is stored like any other response, and its changes are
+//! rolled back to a savepoint. A request rejected before the lookup, such as one with a malformed body, is not stored,
+//! so it can be corrected and resent with the same key. Concurrent requests can share a transaction: see
+//! [`gathering()`].
 //!
-//! The scope is the user, else the cart or the line that the request is about: whoever holds its random id may use it.
-//! An anonymous request about neither (`POST /register`, `POST /cart`) has no scope, and the client's address is none:
-//! everybody behind one router shares it, a telephone changes it with the network, and a key such as `1` would hand one
-//! shopper's cart or token to the next. So only a key that nobody else comes up with ([`IdempotencyKey::is_random`])
-//! will do. Any other is refused: whoever sends one counts on it.
+//! A record's id includes the caller's scope, so no caller can read another's responses. The scope is the user, or else
+//! the cart or cart line that the request refers to, whose random id acts as a credential.
+//!
+//! An anonymous request that refers to neither (`POST /register`, `POST /cart`) has no scope. The client address cannot
+//! serve as one: clients behind one router share it, and a phone's address changes with its network. A key such as `1`
+//! would then give one shopper's cart or token to the next. Such requests therefore need a random key
+//! ([`IdempotencyKey::is_random`]). Other keys are rejected rather than ignored, because the client relies on them.
 
 mod earlier;
 mod gathering;
@@ -38,35 +40,37 @@ use crate::error::{Error, ErrorBody, FieldError};
 pub use earlier::EarlierAnswers;
 pub use gathering::{Requests, gathering};
 
-/// Carries the key of a request.
+/// The `Idempotency-Key` request header.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
-/// Marks an operation, in the description of an API, that is carried out anew each time, whatever key comes with it.
+/// OpenAPI extension that marks an operation as ignoring idempotency keys: it runs on every request.
 pub const CARRIED_OUT_ANEW: &str = "x-carried-out-anew";
 
 const MAX_KEY_BYTES: usize = 255;
 
-/// What [`IdempotencyKey::is_random`] asks for.
+/// Thresholds of [`IdempotencyKey::is_random`].
 const MIN_RANDOM_BYTES: usize = 16;
 const MIN_DIFFERENT: usize = 7;
 
-/// A namespace of our own for the UUIDv5 of scope and key.
+/// UUIDv5 namespace for record ids, which are derived from scope and key.
 const NAMESPACE: Uuid = Uuid::from_u128(0x5c1b_7a3e_6f0d_4b52_9d8e_2a47_c39e_10f4);
 
 database::statements! {
-    /// Waits while the same key is in flight elsewhere. Sets its time limit first: columns are computed in order.
+    /// Waits while a request with the same key is in flight. Columns are evaluated in order, so the timeout is set
+    /// first.
     LOCK = "SELECT set_config('lock_timeout', '5s', true), pg_advisory_xact_lock($1)";
-    /// Waits for nobody.
+    /// Takes the locks that are free, without waiting.
     LOCK_FREE = "SELECT lock FROM unnest($1::bigint[]) AS wanted (lock) WHERE pg_try_advisory_xact_lock(lock)";
-    /// A statement of its own, since it has to see what a lock was waiting for. Key by key, which `LIMIT` sees to: in a join
-    /// the server may read all records of a day. `(SELECT $1)` hides their number, for each of which it would plan anew.
+    /// A separate statement, so that its snapshot includes what the previous lock holder committed. `LIMIT` forces one
+    /// lookup per key; a join might scan a whole day's records. `(SELECT $1)` hides the array length from the planner,
+    /// which would otherwise replan for each length.
     FIND = "SELECT position, result
         FROM unnest((SELECT $1::uuid[]), (SELECT $2::text[])) WITH ORDINALITY AS wanted (event_id, service_name, position)
         CROSS JOIN LATERAL (
             SELECT result, created_at FROM idempotency_records
             WHERE event_id = wanted.event_id AND service_name = wanted.service_name LIMIT 1) AS found
         WHERE created_at > now() - interval '24 hours'";
-    /// Replaces at most records past their 24 h that are not pruned yet.
+    /// The only possible conflict is with a record older than 24 h that has not been pruned yet.
     STORE = "INSERT INTO idempotency_records (event_id, service_name, action, result)
         SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::jsonb[])
         ON CONFLICT (event_id, service_name) DO UPDATE
@@ -75,12 +79,12 @@ database::statements! {
 
 const BEGIN_EFFECT: &str = "SET LOCAL lock_timeout = 0; SAVEPOINT effect";
 
-/// What a client chose to recognise its request by: 1 to 255 printable ASCII characters.
+/// A client-chosen idempotency key: 1 to 255 printable ASCII characters.
 #[derive(Clone, PartialEq, Eq)]
 pub struct IdempotencyKey(Arc<str>);
 
 impl IdempotencyKey {
-    /// Accepts a key; 400 `invalid_idempotency_key` otherwise.
+    /// Validates a key; 400 `invalid_idempotency_key` if it is invalid.
     pub fn new(text: &str) -> Result<Self, Error> {
         let is_printable = text.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
         if text.trim().is_empty() || text.len() > MAX_KEY_BYTES || !is_printable {
@@ -89,13 +93,14 @@ impl IdempotencyKey {
         Ok(Self(text.into()))
     }
 
-    /// The key as given.
+    /// Returns the key as the client sent it.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// Whether two clients are unlikely to choose the same: a UUID, or at least 16 characters without blanks, digits and
-    /// letters among them, 7 of them different. A counter, a word or a padded number is none of it.
+    /// Whether two clients are unlikely to choose this same key. True for a UUID, or any key of at least 16 characters
+    /// without spaces that has both digits and letters, 7 of them distinct. False for a counter, a word or a padded
+    /// number.
     pub fn is_random(&self) -> bool {
         let bytes = self.0.as_bytes();
         let different: BTreeSet<u8> = bytes.iter().copied().filter(u8::is_ascii_alphanumeric).collect();
@@ -129,7 +134,7 @@ fn invalid_key(message: &'static str) -> Error {
     error
 }
 
-/// Adds the header to the description of what changes something at a path, unless it is marked [`CARRIED_OUT_ANEW`].
+/// Documents the `Idempotency-Key` header on a path's mutating operations, except those marked [`CARRIED_OUT_ANEW`].
 pub(crate) fn declare(path: &mut PathItem) {
     let changes = [&mut path.post, &mut path.put, &mut path.patch, &mut path.delete].into_iter().flatten();
     for change in changes.filter(|change| !is_carried_out_anew(change)) {
@@ -155,7 +160,7 @@ fn header() -> Parameter {
         .build()
 }
 
-/// Which table row stands for a request, and what the request was.
+/// A mutating request, with the id of its idempotency record and the hash of its input if it has a key.
 #[derive(Clone, Debug)]
 pub struct Operation {
     service: &'static str,
@@ -172,10 +177,10 @@ struct Keyed {
     body_hash: String,
 }
 
-/// What a record is found by: its `event_id` and its service.
+/// Primary key of a record: `event_id` and service name.
 type RecordKey = (Uuid, &'static str);
 
-/// The column `result`. The answer is text, not a JSON object: jsonb would reorder its fields.
+/// Contents of the `result` column. The response is stored as text, because jsonb would reorder its fields.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Stored {
     body_hash: String,
@@ -184,14 +189,14 @@ struct Stored {
 }
 
 impl Operation {
-    /// Describes one call that changes something.
+    /// Describes one mutating call.
     ///
-    /// `action` is its method and route, e.g. `POST /cart/items`; `success` its status when all goes well; `held` the
-    /// random id of the cart or line it is about, the scope of an anonymous caller. `input` is everything that decides
-    /// the effect: body and values of the path, as one tuple.
+    /// - `action`: method and route, e.g. `POST /cart/items`.
+    /// - `success`: status of a successful response.
+    /// - `held`: random id of the cart or cart line that the call refers to; the scope of an anonymous caller.
+    /// - `input`: everything that determines the effect (body and path parameters), as one tuple.
     ///
-    /// Errors: 400 `invalid_idempotency_key` for a key that others may choose, too, where nothing else tells callers
-    /// apart.
+    /// Errors: 400 `invalid_idempotency_key` if the caller has no scope and the key is not random.
     pub fn new(
         service: &'static str,
         action: &'static str,
@@ -207,18 +212,18 @@ impl Operation {
         Ok(Self { service, action, success, correlation_id: caller.correlation_id, keyed })
     }
 
-    /// Whether the request is remembered; without a key there is nothing to remember it by.
+    /// Whether the request has an idempotency key, so that its response is stored.
     pub fn is_keyed(&self) -> bool {
         self.keyed.is_some()
     }
 
-    /// A refusal names the request that was refused first.
+    /// Tags an error with this request's correlation id, so that replays point to the original request.
     fn sign(&self, mut refusal: Error) -> Error {
         refusal.correlation_id.get_or_insert(self.correlation_id);
         refusal
     }
 
-    /// How the answer is remembered, if it is: a fault is none.
+    /// Builds the record to store; `None` without a key or for an error that is not final.
     fn record<T>(&self, answer: &Result<T, Error>) -> Result<Option<Record>, Error>
     where
         T: Serialize + DeserializeOwned,
@@ -246,9 +251,9 @@ impl Keyed {
         input: &impl Serialize,
     ) -> Result<Self, Error> {
         let event_id = Uuid::new_v5(&NAMESPACE, format!("{scope}\n{}", key.as_str()).as_bytes());
-        // Services of one database must not wait for each other when a request carries its key through several.
+        // The lock is per service: services that share a database must not block each other on a forwarded key.
         let lock = Uuid::new_v5(&event_id, service.as_bytes()).as_u64_pair().0.cast_signed();
-        // The key itself is stored nowhere, so it salts the hash of a body that may hold a password.
+        // The key itself is never stored, so it can salt the hash of a body that may contain a password.
         let body = serde_json::to_vec(input).map_err(Error::internal)?;
         let mut hash = Sha256::new();
         for part in [key.as_str().as_bytes(), b"\n", action.as_bytes(), b"\n", &body] {
@@ -258,12 +263,12 @@ impl Keyed {
     }
 }
 
-/// Whose keys are told apart, see the head of this file.
+/// Returns the scope within which the key must be unique; see the module comment.
 fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str) -> Result<String, Error> {
     match (caller.user_id(), held) {
         (Some(user), _) => Ok(format!("user:{user}")),
         (None, Some(held)) => Ok(format!("held:{held}")),
-        // Not by the address: that changes where the answer was lost on the way out of a network.
+        // Not scoped by address: a client that lost the response while switching networks retries from a new one.
         (None, None) if key.is_random() => Ok(format!("anybody {action}")),
         (None, None) => Err(invalid_key(
             "without a login, an idempotency key has to be one that nobody else comes up with: send a random UUID",
@@ -271,10 +276,10 @@ fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str
     }
 }
 
-/// Runs `effect` in one detached transaction, at most once per idempotency key; without a key it is a plain
+/// Runs `effect` in one detached transaction, at most once per idempotency key. Without a key this is a plain
 /// [`Database::write`].
 ///
-/// Errors: 409 `request_in_flight` after 5 s; 422 `idempotency_key_reused`; those of the effect, or of its first run.
+/// Errors: 409 `request_in_flight` after waiting 5 s; 422 `idempotency_key_reused`; the effect's own or replayed error.
 pub async fn write<T, F>(database: &Database, operation: Operation, effect: F) -> Result<T, Error>
 where
     F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, Error>> + Send + 'static,
@@ -286,10 +291,10 @@ where
     database.write(move |tx| Box::pin(async move { once(tx, &operation, effect).await })).await?
 }
 
-/// Runs `effect` inside a transaction of the caller's, at most once per key.
+/// Runs `effect` in an open transaction, at most once per key.
 ///
-/// The outer error rolls the transaction back; the inner result is the answer to the request, a kept refusal
-/// among them, and has to be committed.
+/// An outer error rolls the transaction back. The inner result is the response, possibly a stored client error, and
+/// must be committed.
 async fn once<T, F>(tx: &Connection, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
 where
     F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, Error>>,
@@ -310,7 +315,7 @@ where
     Ok(answer)
 }
 
-/// A row to be stored: an operation and its answer.
+/// A row to insert into `idempotency_records`.
 struct Record {
     event_id: Uuid,
     service: &'static str,
@@ -318,7 +323,7 @@ struct Record {
     result: Stored,
 }
 
-/// The last of a transaction's work.
+/// Stores the records, as the last statement of the transaction.
 async fn keep(tx: &Connection, records: &[Record]) -> Result<(), Error> {
     if records.is_empty() {
         return Ok(());
@@ -332,15 +337,15 @@ async fn keep(tx: &Connection, records: &[Record]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Whether the stored text, read and written again, is the same byte for byte (a hash map's would not be).
+/// Whether the stored text survives a serde round trip byte for byte (a hash map's would not).
 fn is_replayed_alike<T: Serialize + DeserializeOwned>(text: &serde_json::Result<String>) -> bool {
     let again = |text: &String| serde_json::from_str::<T>(text).and_then(|value| serde_json::to_string(&value));
     text.as_ref().is_ok_and(|text| again(text).is_ok_and(|again| again == *text))
 }
 
-/// Takes the key's lock, begins the effect's savepoint, and finds the answer of an earlier run; one round trip.
+/// Takes the key's lock, looks up a stored response and sets the effect's savepoint, in one round trip.
 async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<Option<Stored>, Error> {
-    // Prepared before, the three are sent in this order: the search comes after the lock.
+    // Prepare first, so that the three statements are sent in order: the lookup must follow the lock.
     tx.prepare(LOCK).await?;
     tx.prepare(FIND).await?;
     let (locked, found, begun) = join3(
@@ -361,7 +366,7 @@ async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<
     Ok(found.into_values().next())
 }
 
-/// The answers that are kept under these keys.
+/// Looks up the stored responses for these keys.
 async fn find_each(db: &Connection, keys: &[RecordKey]) -> Result<HashMap<RecordKey, Stored>, Error> {
     let find = Command::new(FIND).column(keys, |(id, _)| *id).column(keys, |(_, service)| *service);
     let mut found = HashMap::new();

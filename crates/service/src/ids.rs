@@ -1,11 +1,11 @@
-//! Several ids in a query string: `?ids=a,b,c`. For fields with `#[serde(with = "service::ids")]`.
+//! Comma-separated id lists in query strings (`?ids=a,b,c`), for fields with `#[serde(with = "service::ids")]`.
 
 use std::fmt::Display;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// Which objects a batch read is about.
+/// Query string of a batch read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IdsQuery<T: Display + FromStr> {
     /// Ids, separated by commas on the wire.
@@ -13,12 +13,12 @@ pub struct IdsQuery<T: Display + FromStr> {
     pub ids: Vec<T>,
 }
 
-/// Joins with commas.
+/// Serialises ids as a comma-separated string.
 pub fn serialize<T: Display, S: Serializer>(ids: &[T], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(&ids.iter().map(T::to_string).collect::<Vec<_>>().join(","))
 }
 
-/// Splits at commas.
+/// Parses a comma-separated string of ids.
 pub fn deserialize<'de, T: FromStr, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<T>, D::Error> {
     let text = String::deserialize(deserializer)?;
     let is_not_an_id = |word: &str| serde::de::Error::custom(format!("`{word}` is not an id"));
@@ -29,19 +29,19 @@ pub fn deserialize<'de, T: FromStr, D: Deserializer<'de>>(deserializer: D) -> Re
         .collect()
 }
 
-/// The same where there may be none; an empty text names no id, which is not the same as not being asked.
+/// Optional id lists. An empty string is an empty list, which differs from an absent parameter.
 pub mod optional {
     use std::fmt::Display;
     use std::str::FromStr;
 
     use serde::{Deserializer, Serializer};
 
-    /// Joins with commas.
+    /// Serialises ids as a comma-separated string.
     pub fn serialize<T: Display, S: Serializer>(ids: &Option<Vec<T>>, serializer: S) -> Result<S::Ok, S::Error> {
         super::serialize(ids.as_deref().unwrap_or_default(), serializer)
     }
 
-    /// Splits at commas.
+    /// Parses a comma-separated string of ids.
     pub fn deserialize<'de, T: FromStr, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Vec<T>>, D::Error> {
         super::deserialize(deserializer).map(Some)
     }

@@ -1,5 +1,5 @@
-//! What happens around every request: correlation id, log, metrics, time limit, body limit, panics,
-//! uniform errors, security headers.
+//! Middleware for every request: correlation id, logging, metrics, timeout, body limit, panic handling, standard error
+//! bodies and security headers.
 
 use std::any::Any;
 use std::net::{IpAddr, SocketAddr};
@@ -28,17 +28,17 @@ use crate::error::Error;
 use crate::server::AppConfig;
 use crate::spans;
 
-/// Carries the correlation id, in requests and answers.
+/// Header that carries the correlation id in requests and responses.
 pub const CORRELATION_ID: HeaderName = HeaderName::from_static("x-correlation-id");
 
-/// Carries the trace, as W3C Trace Context says.
+/// The W3C Trace Context header.
 pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
 
-/// An unread body is read on up to this size and time, so that the client gets to see the answer.
+/// Limits for draining an unread request body, which lets the client receive the response.
 const DRAIN_BYTES: usize = 64 * 1024 * 1024;
 const DRAIN_TIME: Duration = Duration::from_secs(10);
 
-/// Where a request comes from; the outermost layer leaves it for the [`crate::Caller`] extractor.
+/// Request context that the outermost layer stores for the [`crate::Caller`] extractor.
 #[derive(Clone)]
 pub(crate) struct Origin {
     pub(crate) correlation_id: CorrelationId,
@@ -46,7 +46,7 @@ pub(crate) struct Origin {
     pub(crate) keys: TokenKeys,
 }
 
-/// The outermost layer: gives the request its correlation id and address, renders its error, logs and counts it.
+/// Outermost layer: determines the correlation id and client address, renders errors, and records logs and metrics.
 pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: Request, next: Next) -> Response {
     let started = Instant::now();
     let correlation_id = correlation_id(request.headers());
@@ -64,7 +64,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     let parent = traceparent(request.headers());
     let mut work = spans::of_request(config.service, method, matched, parent, correlation_id);
     let trace = work.context().or(parent);
-    // At the highest level, so that no filter takes the correlation id from the lines it lets through.
+    // An error-level span, so that no log filter strips the correlation id from the lines it passes.
     let trace_id = trace.map(|trace| trace.trace_id());
     let span = tracing::error_span!("request", service = config.service, %correlation_id, trace_id);
 
@@ -95,7 +95,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     response
 }
 
-/// The innermost layer: limits time and body, and turns a panic into an answer.
+/// Innermost layer: enforces the timeout and body limit, and turns a panic into a 500.
 pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request, next: Next) -> Response {
     let limit = config.body_limit_bytes;
     let request = request
@@ -116,12 +116,12 @@ fn correlation_id(headers: &HeaderMap) -> CorrelationId {
     given.unwrap_or_else(CorrelationId::new)
 }
 
-/// The trace that the request belongs to; one that makes no sense is ignored.
+/// Parses the `traceparent` header; an invalid one is ignored.
 fn traceparent(headers: &HeaderMap) -> Option<TraceParent> {
     headers.get(TRACEPARENT)?.to_str().ok()?.parse().ok()
 }
 
-/// Labels of metrics must be few: a made-up method is not one.
+/// Maps unknown methods to `OTHER`, to bound the cardinality of metric labels.
 fn method_label(method: &Method) -> &'static str {
     match *method {
         Method::GET => "GET",
@@ -135,7 +135,7 @@ fn method_label(method: &Method) -> &'static str {
     }
 }
 
-/// Brings every error into the uniform shape, those of the framework too, and adds the correlation id.
+/// Renders every error, including axum's own, as the standard error body with the correlation id.
 fn uniform(response: Response, correlation_id: CorrelationId) -> (Response, Option<Error>) {
     let (mut parts, body) = response.into_parts();
     let error = parts.extensions.remove::<Error>().or_else(|| framework_error(parts.status, &parts.headers));
@@ -147,7 +147,7 @@ fn uniform(response: Response, correlation_id: CorrelationId) -> (Response, Opti
     (Response::from_parts(parts, json), Some(error))
 }
 
-/// An error that nobody rendered: an unknown path, a wrong method, a refusal by axum itself.
+/// Converts an error response that axum generated, e.g. for an unknown path or a wrong method.
 fn framework_error(status: StatusCode, headers: &HeaderMap) -> Option<Error> {
     let is_error = status.is_client_error() || status.is_server_error();
     let is_plain = headers.get(CONTENT_TYPE).is_none_or(|value| value.as_bytes().starts_with(b"text/plain"));
@@ -169,7 +169,7 @@ fn add_headers(headers: &mut HeaderMap, correlation_id: CorrelationId) {
     if let Ok(value) = HeaderValue::from_str(&correlation_id.to_string()) {
         headers.insert(CORRELATION_ID, value);
     }
-    // Answers hold tokens and personal data. What has a tag is meant to be kept, and asked about again.
+    // Responses contain tokens and personal data. Only those with an ETag may be cached, with revalidation.
     let caching = if headers.contains_key(ETAG) { "no-cache" } else { "no-store" };
     let common = [
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -177,7 +177,7 @@ fn add_headers(headers: &mut HeaderMap, correlation_id: CorrelationId) {
         (REFERRER_POLICY, "no-referrer"),
         (CACHE_CONTROL, caching),
     ];
-    // Data that a browser opens as a page loads and runs nothing. Pages have policies of their own.
+    // JSON opened in a browser must not load or run anything. HTML pages set their own policies.
     let is_json = headers.get(CONTENT_TYPE).is_some_and(|value| value.as_bytes().starts_with(b"application/json"));
     let policy = (CONTENT_SECURITY_POLICY, "default-src 'none'; frame-ancestors 'none'");
     for (name, value) in common.into_iter().chain(is_json.then_some(policy)) {
@@ -189,8 +189,8 @@ fn panic_text(panic: &(dyn Any + Send)) -> &str {
     panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied()).unwrap_or("?")
 }
 
-/// A request body that is read on when dropped half-read: closing the connection under a client that still
-/// sends would reset it before the client has read the answer.
+/// A request body that is drained in the background if dropped half-read. Closing the connection while the client is
+/// still sending would reset it before the client has read the response.
 struct ReadOn(Option<Body>);
 
 impl HttpBody for ReadOn {

@@ -1,9 +1,8 @@
-//! What every HTTP service of the shop shares: the server and its layers, uniform errors, who calls
-//! ([`Caller`]), idempotency keys, pages, health, logs and metrics, configuration, shutdown.
+//! HTTP framework shared by all services: server and middleware, errors, caller identity ([`Caller`]), idempotency
+//! keys, pagination, health checks, logs, metrics, configuration and graceful shutdown.
 //!
-//! A service writes its routes with [`extract`], answers with [`Error`], hands its router to
-//! [`server::app`] together with [`health::standard_routes`], and runs it with [`server::serve`].
-//! Nothing here knows what an order is.
+//! A service writes its handlers with [`extract`] and [`Error`], merges its router with [`health::standard_routes`],
+//! wraps it with [`server::app`] and runs it with [`server::serve`]. This crate contains no commerce logic.
 
 mod auth;
 mod caller;

@@ -1,5 +1,5 @@
-//! Lists in pages: `?limit=&cursor=` → `{"items": […], "next_cursor": …}`, by key and not by offset, so that
-//! writes in between neither repeat nor skip a row.
+//! Cursor pagination: `?limit=&cursor=` → `{"items": […], "next_cursor": …}`. Cursors are keys rather than offsets, so
+//! concurrent writes neither repeat nor skip a row.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -9,35 +9,35 @@ use utoipa::{IntoParams, ToSchema};
 
 use crate::error::Error;
 
-/// Items on a page unless told.
+/// Default page size.
 pub const DEFAULT_LIMIT: u16 = 20;
 
-/// Items on a page at most.
+/// Maximum page size.
 pub const MAX_LIMIT: u16 = 100;
 
-/// Which part of a list.
+/// Pagination parameters.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct PageQuery {
-    /// Items on the page, 1 to 100; 20 unless told.
+    /// Page size, 1 to 100. Default: 20.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(minimum = 1, maximum = 100)]
     pub limit: Option<i64>,
-    /// `next_cursor` of the page before; absent for the first page.
+    /// `next_cursor` of the previous page; omit it for the first page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
-    /// Asks for a cursor of every item, as the edges of a Relay connection have one.
+    /// Whether to return a cursor for every item, as needed for the edges of a Relay connection.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with_cursors: Option<bool>,
 }
 
 impl PageQuery {
-    /// The first page with `limit` items.
+    /// Requests the first page, with `limit` items.
     pub fn first(limit: u16) -> Self {
         Self { limit: Some(limit.into()), ..Self::default() }
     }
 
-    /// Items on the page; 422 unless 1 to 100.
+    /// Returns the page size; 422 unless it is between 1 and 100.
     pub fn limit(&self) -> Result<u16, Error> {
         let limit = self.limit.unwrap_or(DEFAULT_LIMIT.into());
         u16::try_from(limit)
@@ -46,12 +46,12 @@ impl PageQuery {
             .ok_or_else(|| Error::invalid("limit", "out_of_range", "limit must be between 1 and 100"))
     }
 
-    /// The key of the last row before the page; 400 `invalid_cursor` for a cursor that is not one of this list's.
+    /// Decodes the cursor into the key of the previous page's last row; 400 `invalid_cursor` if it is invalid.
     pub fn after<K: DeserializeOwned>(&self) -> Result<Option<K>, Error> {
         self.cursor.as_deref().map(decode).transpose()
     }
 
-    /// How many rows a repository asks for: one more than the page holds tells whether there is another page.
+    /// Returns the number of rows to fetch: the page size plus one, to detect whether there is a next page.
     pub fn rows(&self) -> Result<i64, Error> {
         Ok(i64::from(self.limit()?) + 1)
     }
@@ -62,15 +62,15 @@ impl PageQuery {
 pub struct Page<T> {
     /// The items, in order.
     pub items: Vec<T>,
-    /// Where the next page begins; `null` on the last one.
+    /// Cursor of the next page; `null` on the last page.
     pub next_cursor: Option<String>,
-    /// Each item's cursor, where asked for.
+    /// Cursor of each item; present only if `with_cursors` was set.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub cursors: Vec<String>,
 }
 
 impl<T> Page<T> {
-    /// Makes a page of rows fetched with [`PageQuery::rows`]; `key` tells a row's place in the order of the list.
+    /// Builds a page from rows fetched with [`PageQuery::rows`]. `key` returns a row's sort key.
     pub fn new<K: Serialize>(query: &PageQuery, mut rows: Vec<T>, key: impl Fn(&T) -> K) -> Result<Self, Error> {
         let limit = usize::from(query.limit()?);
         let has_more = rows.len() > limit;
@@ -86,18 +86,18 @@ impl<T> Page<T> {
         Ok(Self { items: rows, next_cursor, cursors })
     }
 
-    /// The same page of something else.
+    /// Maps the items, keeping the cursors.
     pub fn map<U>(self, f: impl FnMut(T) -> U) -> Page<U> {
         Page { items: self.items.into_iter().map(f).collect(), next_cursor: self.next_cursor, cursors: self.cursors }
     }
 }
 
-/// An opaque cursor for a key.
+/// Encodes a key as an opaque cursor.
 pub fn encode<K: Serialize>(key: &K) -> Result<String, Error> {
     serde_json::to_vec(key).map(|json| URL_SAFE_NO_PAD.encode(json)).map_err(Error::internal)
 }
 
-/// The key of a cursor; 400 `invalid_cursor` if it is not one.
+/// Decodes a cursor into its key; 400 `invalid_cursor` if it is invalid.
 pub fn decode<K: DeserializeOwned>(cursor: &str) -> Result<K, Error> {
     let invalid = || Error::bad_request("invalid_cursor", "the cursor is not one that this list gave out");
     let json = URL_SAFE_NO_PAD.decode(cursor).map_err(|_| invalid())?;

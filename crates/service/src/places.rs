@@ -1,4 +1,4 @@
-//! Places that are few, and who holds them.
+//! Concurrency limiter that shares permits fairly among client networks.
 
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
@@ -7,9 +7,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::rate_limit::network_of;
 
-/// So many places, shared among the networks that callers come from: none holds more than stay free for all others. So
-/// nobody takes them all alone, and the last ones go to whoever has the fewest; yet while less than half are taken there is
-/// no limit for one network, since behind an address may be an office, or the customers of a mobile operator.
+/// A fixed number of permits, shared among client networks. A network gets another permit only while it holds fewer
+/// than are free. So no network can take them all, and the last ones go to the networks that hold the fewest. While
+/// fewer than half are taken there is no limit per network, because one address may be an office or a mobile carrier.
 #[derive(Clone, Debug)]
 pub struct Places(Arc<Mutex<Taken>>);
 
@@ -19,22 +19,22 @@ struct Taken {
     by: HashMap<Option<IpAddr>, usize>,
 }
 
-/// A place, until it is dropped.
+/// A permit, released on drop.
 #[derive(Debug)]
 pub struct Place {
     places: Places,
     network: Option<IpAddr>,
-    /// So many others its network held when it was taken.
+    /// Number of permits that its network already held when this one was acquired.
     pub others: usize,
 }
 
 impl Places {
-    /// So many, all free.
+    /// Creates a limiter with `count` permits.
     pub fn new(count: usize) -> Places {
         Places(Arc::new(Mutex::new(Taken { free: count, by: HashMap::new() })))
     }
 
-    /// A place for one more from this address's network, if it may have one.
+    /// Acquires a permit for this address's network, or returns `None` if the network has reached its share.
     pub fn take(&self, address: Option<IpAddr>) -> Option<Place> {
         let network = address.map(network_of);
         let mut taken = self.taken();

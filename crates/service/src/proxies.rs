@@ -1,15 +1,15 @@
-//! Which peers are believed about a client's address.
+//! Trusted proxies: determines the client address from `X-Forwarded-For`.
 
 use std::net::IpAddr;
 use std::str::FromStr;
 
 use axum::http::HeaderMap;
 
-/// Header in which a proxy (and our own HTTP client) names the client.
+/// Header in which a proxy, or Prost's own HTTP client, forwards the client address.
 pub(crate) const FORWARDED_FOR: &str = "x-forwarded-for";
 
-/// The proxies of others (`TRUSTED_PROXIES`: addresses and networks, comma-separated) whose `X-Forwarded-For` counts.
-/// Empty by default: then the peer is the client. Processes of the shop need not be listed: they vouch for what they say.
+/// Proxies whose `X-Forwarded-For` is trusted (`TRUSTED_PROXIES`: comma-separated addresses and networks). Empty by
+/// default, so the peer is the client. Prost's own processes need not be listed: they sign the address they forward.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TrustedProxies(Vec<Network>);
 
@@ -20,7 +20,7 @@ struct Network {
 }
 
 impl TrustedProxies {
-    /// The client's address: the peer, or, behind trusted proxies, the last forwarded address that is not one of them.
+    /// Returns the client address: the peer or, behind trusted proxies, the last forwarded address that is not one.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let peer = peer.to_canonical();
         if !self.trusts(peer) {

@@ -1,4 +1,4 @@
-//! The optional limit on requests per client address (`RATE_LIMIT_PER_ADDRESS`), for whoever faces the outside.
+//! Optional rate limit per client address (`RATE_LIMIT_PER_ADDRESS`), for public-facing servers.
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv6Addr};
@@ -16,16 +16,16 @@ use crate::layers::Origin;
 
 const WINDOW: Duration = Duration::from_secs(60);
 
-/// Addresses remembered at most; beyond it newcomers are let through, uncounted, until windows end.
+/// Maximum number of tracked addresses. Beyond it, new addresses pass uncounted until some windows expire.
 const MAX_ADDRESSES: usize = 100_000;
 
-/// Windows that have ended are looked for this often at most: in a flood of newcomers each would look through all.
+/// Minimum interval between sweeps of expired windows; otherwise, in a flood, each new address would scan them all.
 const SWEEP: Duration = Duration::from_secs(1);
 
-/// Whoever watches the service asks often, and has to get its answer in a flood most of all.
+/// Monitoring polls often, and must keep working during a flood.
 const EXEMPT_PATHS: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
 
-/// Counts requests per address, in windows of a minute that begin with an address's first request.
+/// Fixed-window rate limiter. An address's one-minute window starts with its first request.
 #[derive(Debug)]
 pub(crate) struct RateLimit {
     per_minute: NonZeroU32,
@@ -44,7 +44,7 @@ struct Window {
     requests: u32,
 }
 
-/// What is left of an address's window after this request; `None` in `remaining` if there was nothing left.
+/// Outcome of counting a request; `remaining` is `None` if the limit is exceeded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Verdict {
     remaining: Option<u32>,
@@ -57,7 +57,7 @@ impl RateLimit {
     }
 
     fn count(&self, address: IpAddr, now: Instant) -> Verdict {
-        // Each step leaves the map whole, so that a panic elsewhere does not spoil it.
+        // Every step leaves the map consistent, so a poisoned lock is safe to use.
         let mut windows = self.windows.lock().unwrap_or_else(PoisonError::into_inner);
         let address = network_of(address);
         if windows.of.len() >= MAX_ADDRESSES && !windows.of.contains_key(&address) {
@@ -77,7 +77,7 @@ impl RateLimit {
         }
     }
 
-    /// The fields of the IETF draft on rate limit headers.
+    /// Adds the headers of the IETF `RateLimit` draft.
     fn add_headers(&self, headers: &mut HeaderMap, verdict: Verdict) {
         let policy = format!("\"address\";q={};w={}", self.per_minute, WINDOW.as_secs());
         let state = format!("\"address\";r={};t={}", verdict.remaining.unwrap_or(0), seconds(verdict.resets_in));
@@ -98,7 +98,7 @@ impl Windows {
     }
 }
 
-/// Whose address it is, as limits count: one customer of an IPv6 provider has at least a whole /64.
+/// Returns the network that limits apply to: an IPv4 address itself, or an IPv6 /64, the least that one customer gets.
 pub(crate) fn network_of(address: IpAddr) -> IpAddr {
     match address {
         IpAddr::V4(_) => address,
@@ -110,8 +110,8 @@ fn seconds(duration: Duration) -> u64 {
     duration.as_secs() + u64::from(duration.subsec_nanos() > 0)
 }
 
-/// The limit of the address that a request came from, for whoever takes more over its connection: a WebSocket is one
-/// request, however much is asked over it. Stands in the request's extensions, where there is a limit.
+/// Handle to the rate limit of a request's client address, for counting further operations on the same connection: a
+/// WebSocket is only one HTTP request. Present in the request extensions if a limit is configured.
 #[derive(Clone, Debug)]
 pub struct AddressLimit {
     limit: Arc<RateLimit>,
@@ -119,7 +119,7 @@ pub struct AddressLimit {
 }
 
 impl AddressLimit {
-    /// Counts one more. Errors: 429 above the limit.
+    /// Counts one operation. Errors: 429 if the limit is exceeded.
     pub fn count(&self) -> Result<(), Error> {
         let verdict = self.limit.count(self.address, Instant::now());
         verdict.remaining.map(drop).ok_or_else(|| too_many(verdict))
@@ -131,7 +131,7 @@ fn too_many(verdict: Verdict) -> Error {
     Error::too_many_requests("too many requests from this address", after)
 }
 
-/// The layer: 429 with `Retry-After` above the limit, `RateLimit` headers on every answer.
+/// Middleware: returns 429 with `Retry-After` above the limit, and adds `RateLimit` headers to every response.
 pub(crate) async fn limit_rate(State(limit): State<Arc<RateLimit>>, mut request: Request, next: Next) -> Response {
     let address = request.extensions().get::<Origin>().and_then(|origin| origin.address);
     let Some(address) = address.filter(|_| !EXEMPT_PATHS.contains(&request.uri().path())) else {

@@ -1,4 +1,4 @@
-//! The HTTP server: a router with its layers, and the loop that serves it.
+//! HTTP server: the middleware stack and the accept loop.
 
 use std::io;
 use std::net::SocketAddr;
@@ -33,51 +33,51 @@ use crate::proxies::TrustedProxies;
 use crate::rate_limit::{RateLimit, limit_rate};
 use crate::shutdown::telling;
 
-/// More connections than this wait in the kernel's queue.
+/// Maximum number of open connections. Further ones wait in the kernel's backlog.
 pub const MAX_CONNECTIONS: usize = 10_000;
 
-/// A client has this long to send the head of a request; an idle connection is closed after it.
+/// Timeout for receiving request headers; also closes idle connections.
 const HEAD_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A client that takes nothing of what it asked for is cut off after it. Until then its connection counts.
+/// Timeout for a client that stops reading its response. Until then it counts towards the connection limit.
 #[cfg(target_os = "linux")]
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// After this much of a shutdown, connections that are still busy are cut.
+/// How long a shutdown waits for busy connections before closing them.
 pub const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// How a router treats its requests.
+/// Settings of the middleware stack.
 #[derive(Clone, Debug)]
 pub struct AppConfig {
     /// Name of the service in logs and metrics.
     pub service: &'static str,
     /// Verifies tokens.
     pub keys: TokenKeys,
-    /// Believed about the client's address.
+    /// Proxies whose `X-Forwarded-For` is trusted.
     pub trusted_proxies: TrustedProxies,
     /// Web origins allowed to call from a browser (`CORS_ALLOWED_ORIGINS`).
     pub cors_allowed_origins: Vec<HeaderValue>,
-    /// After this the answer is 503 `timed_out`, and the handler's reads are cancelled.
+    /// Request timeout. On expiry the response is 503 `timed_out` and the handler's reads are cancelled.
     pub request_timeout: Duration,
-    /// A larger body is 413.
+    /// Maximum size of a request body; a larger one gets 413.
     pub body_limit_bytes: usize,
-    /// Whether answers are compressed for clients that ask for it.
+    /// Whether responses are compressed for clients that accept it.
     pub compression: Compression,
     /// Requests per minute from one address; unlimited if absent.
     pub rate_limit_per_address: Option<NonZeroU32>,
 }
 
-/// Whether answers are compressed.
+/// Response compression mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Compression {
-    /// Never: between services, which are near each other.
+    /// No compression: for traffic between services, on a local network.
     Off,
-    /// With gzip, for clients that accept it: towards browsers.
+    /// Gzip, if the client accepts it: for traffic to browsers.
     Gzip,
 }
 
 impl AppConfig {
-    /// The defaults: 30 s, 1 MiB, no proxies, no foreign origins, no compression.
+    /// Creates the defaults: 30 s timeout, 1 MiB body limit, no trusted proxies, no CORS origins, no compression.
     pub fn new(service: &'static str, keys: TokenKeys) -> Self {
         Self {
             service,
@@ -108,8 +108,8 @@ impl AppConfig {
         })
     }
 
-    /// What faces the outside, the gateway, compresses, and reads `RATE_LIMIT_PER_ADDRESS` besides: a service behind
-    /// it would count the gateway.
+    /// Configures a public-facing server (the gateway): enables compression and reads `RATE_LIMIT_PER_ADDRESS`.
+    /// Services behind the gateway have no rate limit, since it would count the gateway's requests.
     pub fn facing_outside(self, env: &Env) -> Result<Self, ConfigError> {
         let expected = "a number of requests per minute, at least 1";
         let rate_limit_per_address = env.parse("RATE_LIMIT_PER_ADDRESS", expected)?;
@@ -117,7 +117,7 @@ impl AppConfig {
     }
 }
 
-/// Puts the layers around a service's routes.
+/// Wraps a service's routes in the middleware stack.
 pub fn app(router: Router, config: AppConfig) -> Router {
     let cors = cors(&config.cors_allowed_origins);
     let compression = config.compression;
@@ -163,8 +163,8 @@ fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
     })
 }
 
-/// Serves until `shutdown` is cancelled; then stops accepting, finishes what is in flight, and after `drain_timeout`
-/// cuts the rest. WebSockets are upgraded connections: whoever runs them watches the shutdown on its own.
+/// Serves until `shutdown` is cancelled, then stops accepting and waits up to `drain_timeout` for in-flight requests
+/// before closing the remaining connections. WebSocket handlers must watch for shutdown themselves.
 pub async fn serve(
     listener: TcpListener,
     router: Router,
@@ -211,7 +211,7 @@ async fn accept(
                     tracing::debug!(%error, "connection lost before it was accepted")
                 }
                 Err(error) => {
-                    // Out of file descriptors or memory: what runs may free some.
+                    // Out of file descriptors or memory: running requests may free some.
                     tracing::error!(%error, "cannot accept connections");
                     tokio::time::sleep(Duration::from_millis(200)).await;
                 }

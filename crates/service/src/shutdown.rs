@@ -1,4 +1,4 @@
-//! Orderly shutdown: one signal, all tasks counted, a deadline for the rest.
+//! Graceful shutdown: signals all tasks to stop, and waits for them until a deadline.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -11,11 +11,11 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::Instrument;
 
-/// Whoever stops a process learns what it waits for after the first, and again after each of the second.
+/// Delay before the first progress log line of a shutdown, and the interval between later ones.
 const FIRST_WORD: Duration = Duration::from_secs(1);
 const NEXT_WORD: Duration = Duration::from_secs(5);
 
-/// Tells every task to finish, and waits until they have. Clones share the same state.
+/// Shutdown signal and task tracker. Clones share the same state.
 #[derive(Clone, Debug, Default)]
 pub struct Shutdown {
     token: CancellationToken,
@@ -24,12 +24,12 @@ pub struct Shutdown {
 }
 
 impl Shutdown {
-    /// Nothing runs yet.
+    /// Creates a tracker with no tasks.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Cancelled when shutdown begins: stop taking, finish what is in flight.
+    /// Returns a token that is cancelled when shutdown begins. Tasks should then stop taking work and finish theirs.
     pub fn token(&self) -> CancellationToken {
         self.token.clone()
     }
@@ -72,7 +72,7 @@ impl Shutdown {
     }
 }
 
-/// Waits, and tells now and then what for.
+/// Awaits `waiting`, calling `tell` periodically to log progress.
 pub(crate) async fn telling<F: Future>(waiting: F, tell: impl Fn()) -> F::Output {
     let mut waiting = pin!(waiting);
     let mut words = tokio::time::interval_at(tokio::time::Instant::now() + FIRST_WORD, NEXT_WORD);
@@ -85,11 +85,11 @@ pub(crate) async fn telling<F: Future>(waiting: F, tell: impl Fn()) -> F::Output
     }
 }
 
-/// How many tasks of each name run.
+/// Number of running tasks by name.
 #[derive(Clone, Debug, Default)]
 struct Running(Arc<Mutex<BTreeMap<Cow<'static, str>, usize>>>);
 
-/// A task that runs until this is dropped.
+/// Counts a task as running until dropped.
 struct Entry {
     running: Running,
     name: Cow<'static, str>,

@@ -1,6 +1,6 @@
-//! The spans of requests: what came in, and what is asked of another service.
+//! Trace spans for incoming requests and outgoing service calls.
 //!
-//! A route is told, never a path: whoever holds the id of a cart without an owner may use it.
+//! Spans record the route, never the path: the id of a guest cart is a credential.
 
 use axum::http::{Method, StatusCode};
 use events::{CorrelationId, TraceParent};
@@ -8,10 +8,10 @@ use traces::{CORRELATION_ID, KeyValue, Span, SpanKind};
 
 use crate::error::Error;
 
-/// Asked every few seconds by machines, and no part of anything.
+/// Monitoring routes, which are polled every few seconds and not traced.
 const PROBES: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
 
-/// Begins the span of a request that `service` answers, by `route` if there is one.
+/// Starts the server span of a request, named after its route if one matched.
 pub(crate) fn of_request(
     service: &'static str,
     method: &'static str,
@@ -35,7 +35,7 @@ pub(crate) fn of_request(
     span
 }
 
-/// Notes how a request was answered. A refusal is the caller's mistake, a fault is ours.
+/// Records the response status. Only a 5xx marks the span as failed; a 4xx is the caller's error.
 pub(crate) fn answered(span: &mut Span, status: StatusCode, error: Option<&Error>) {
     span.describe(|| [KeyValue::new("http.response.status_code", i64::from(status.as_u16()))]);
     if status.is_server_error() {
@@ -43,14 +43,14 @@ pub(crate) fn answered(span: &mut Span, status: StatusCode, error: Option<&Error
     }
 }
 
-/// Begins the span of a call of another service.
+/// Starts the client span of a call to another service.
 pub(crate) fn of_call(callee: &'static str, method: &Method) -> Span {
     let mut span = Span::call(|| format!("{method} {callee}").into());
     span.describe(|| [KeyValue::new("http.request.method", method.to_string()), KeyValue::new("peer.service", callee)]);
     span
 }
 
-/// Notes what the other service said; without a status it was not reached.
+/// Records the status of a call; `None` means that the service was unreachable.
 pub(crate) fn called(span: &mut Span, status: Option<StatusCode>) {
     match status {
         Some(status) => {

@@ -1,8 +1,8 @@
-//! Logs on stderr and metrics for Prometheus; both exist once per process.
+//! Process-wide logging (to stderr) and Prometheus metrics.
 //!
-//! Every line inside a request carries its correlation id (the span of [`crate::layers`]); work that is spawned
-//! keeps it with `tracing::Instrument::in_current_span`. Never logged: tokens, passwords, keys, card data, query
-//! strings, bodies. Ordinary requests are logged at `debug` under the target `http`, failed ones at `error`.
+//! Every line logged during a request carries its correlation id (the span of [`crate::layers`]). Spawned work keeps it
+//! with `tracing::Instrument::in_current_span`. Never logged: tokens, passwords, keys, card data, query strings,
+//! bodies. Ordinary requests are logged at `debug` under the target `http`, failed ones at `error`.
 
 use std::str::FromStr;
 use std::sync::OnceLock;
@@ -17,31 +17,31 @@ use tracing_subscriber::util::SubscriberInitExt;
 
 use crate::config::{ConfigError, Env};
 
-/// Metrics are folded into their buckets this often, so that memory stays bounded when nobody scrapes.
+/// Interval at which samples are folded into histogram buckets, which bounds memory when nothing scrapes `/metrics`.
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Buckets of durations, in seconds.
 const DURATION_BUCKETS: [f64; 16] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0];
 
-/// Buckets of checkouts, whole or so far: mostly milliseconds, and with everything away up to the saga's deadlines.
+/// Buckets of checkout saga durations, in seconds: usually milliseconds, but up to the saga's deadlines in an outage.
 const SAGA_BUCKETS: [f64; 16] =
     [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0, 1800.0, 7200.0];
 
 /// Buckets of counts, e.g. messages in a batch.
 const COUNT_BUCKETS: [f64; 10] = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 200.0, 500.0, 1000.0];
 
-/// Libraries that quote what passes through them below `info`: parameters of statements, frames. Password hashes,
-/// addresses and tokens are among it, so no filter lets these lines through.
+/// Libraries that log payloads (SQL parameters, frames) below `info`. These include password hashes, addresses and
+/// tokens, so such lines are dropped whatever the log filter says.
 const TALKATIVE: [&str; 5] = ["tokio_postgres", "tungstenite", "tokio_tungstenite", "lapin", "html5ever"];
 
-/// What log lines look like.
+/// Format of log lines.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LogFormat {
-    /// For people.
+    /// Human-readable text.
     #[default]
     Text,
-    /// For machines: one JSON object per line.
+    /// One JSON object per line.
     Json,
 }
 
@@ -52,7 +52,7 @@ impl LogFormat {
     }
 }
 
-/// Starts logging. `filter` is `RUST_LOG`, or what the command prefers without it.
+/// Initialises logging. `filter` is `RUST_LOG`, or the command's default if that is unset.
 pub fn init(format: LogFormat, filter: &str) -> Result<(), ConfigError> {
     let filter = EnvFilter::from_str(filter).map_err(|error| {
         ConfigError::invalid("RUST_LOG", filter, format!("a filter such as info,http=debug: {error}"))
@@ -81,8 +81,8 @@ fn is_fit_for_logs(metadata: &Metadata<'_>) -> bool {
     *metadata.level() <= Level::INFO || !TALKATIVE.contains(&library)
 }
 
-/// The recorder of this process, installed at the first call. Several services in one process share it, told
-/// apart by the label `service`.
+/// Returns the process's metrics recorder, installing it on first use. Services in one process share it and are
+/// distinguished by the `service` label.
 pub fn metrics() -> &'static PrometheusHandle {
     static HANDLE: OnceLock<PrometheusHandle> = OnceLock::new();
     HANDLE.get_or_init(|| {
@@ -105,7 +105,7 @@ pub fn metrics() -> &'static PrometheusHandle {
     })
 }
 
-/// Keeps the memory of metrics bounded; runs until cancelled. Once per process.
+/// Runs periodic upkeep that bounds the recorder's memory, until cancelled. Start it once per process.
 pub async fn metrics_upkeep(shutdown: tokio_util::sync::CancellationToken) {
     let mut tick = tokio::time::interval(UPKEEP_INTERVAL);
     loop {

@@ -1,8 +1,9 @@
-//! The client's address on its way between processes of the shop.
+//! Signed client address: forwards the client's IP address between Prost processes.
 //!
-//! Behind the gateway every request comes from the gateway. Who limits by address, as the login does, would count all
-//! clients as one, so the gateway says who the client is. Anybody could say so; it is believed because only processes of
-//! the shop know `JWT_SECRET`. That needs no list of their addresses: `TRUSTED_PROXIES` is for proxies of others.
+//! Behind the gateway, every request comes from the gateway, so a per-address limit such as the login's would count all
+//! clients as one. The gateway therefore forwards the client address in a header, signed with a key derived from
+//! `JWT_SECRET` so that it cannot be forged. This needs no list of Prost's own addresses: `TRUSTED_PROXIES` is only for
+//! third-party proxies.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -14,24 +15,24 @@ use events::CorrelationId;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
-/// `ADDRESS SECONDS SIGNATURE`: the client, when that was said (since 1970), and the proof that one of us said it, for
-/// the request with this correlation id.
+/// Header with the value `ADDRESS SECONDS SIGNATURE`: the client address, the signing time in Unix seconds, and an HMAC
+/// of both and the request's correlation id.
 pub(crate) const CLIENT: HeaderName = HeaderName::from_static("x-prost-client");
 
-/// Clocks of two machines may differ by less than this, and what was signed is believed no longer.
+/// How long a signature is valid, which is also the tolerated clock skew between machines.
 const VALID_S: i64 = 120;
 
-/// Proves what a process of the shop says about a client to the others. Cheap to clone; never printed.
+/// Signs and verifies forwarded client addresses. Cheap to clone; `Debug` does not print the keys.
 #[derive(Clone)]
 pub struct Voucher(Arc<[Hmac<Sha256>]>);
 
 impl Voucher {
-    /// Signs with the first secret, believes any of them.
+    /// Creates a signer that signs with the first secret and accepts any of them.
     pub(crate) fn new<'a>(secrets: impl Iterator<Item = &'a str>) -> Voucher {
         Voucher(secrets.map(|secret| keyed(&sign(keyed(secret.as_bytes()), "prost: the client's address"))).collect())
     }
 
-    /// The header's value.
+    /// Returns the signed header value.
     pub(crate) fn vouch_for(&self, address: IpAddr, request: CorrelationId) -> String {
         self.vouch_at(Utc::now().timestamp(), address, request)
     }
@@ -42,7 +43,7 @@ impl Voucher {
         format!("{said} {}", signature.unwrap_or_default())
     }
 
-    /// The client's address, if one of us vouches for it in this request.
+    /// Returns the client address from the header, if its signature is valid for this request.
     pub(crate) fn address(&self, headers: &HeaderMap, request: CorrelationId) -> Option<IpAddr> {
         let (said, signature) = headers.get(CLIENT)?.to_str().ok()?.rsplit_once(' ')?;
         let (address, seconds) = said.split_once(' ')?;
@@ -61,12 +62,12 @@ fn statement(said: &str, request: CorrelationId) -> String {
     format!("{said} {request}")
 }
 
-/// An HMAC that signs with `key`.
+/// Creates an HMAC with `key`.
 pub(crate) fn keyed(key: &[u8]) -> Hmac<Sha256> {
     Hmac::new_from_slice(key).expect("any length is a key")
 }
 
-/// The signature of a text.
+/// Computes the HMAC of `text`.
 pub(crate) fn sign(key: Hmac<Sha256>, text: &str) -> Vec<u8> {
     key.chain_update(text).finalize().into_bytes().to_vec()
 }

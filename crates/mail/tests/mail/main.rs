@@ -1,4 +1,4 @@
-//! Letters on their way, over a real database and a real mail server.
+//! Email delivery tests, with a real database and SMTP server.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
@@ -29,7 +29,7 @@ fn config(url: &str) -> MailConfig {
     MailConfig::from_env(&env, &[&LETTERS]).unwrap().expect("SMTP_URL is set")
 }
 
-/// Accounts that are open.
+/// Email addresses of the open accounts.
 struct Accounts(HashMap<UserId, &'static str>);
 
 #[async_trait]
@@ -39,7 +39,7 @@ impl Recipients for Accounts {
     }
 }
 
-/// A service that writes letters to these addresses.
+/// A service that sends emails to a fixed set of addresses.
 struct Service {
     database: Database,
     accounts: Arc<Accounts>,
@@ -65,7 +65,7 @@ impl Service {
             .unwrap();
     }
 
-    /// Sends letters until the task is aborted, which is a crash.
+    /// Starts delivery. Aborting the task simulates a crash.
     fn deliver(&self, url: &str) -> JoinHandle<()> {
         let (database, accounts) = (self.database.clone(), self.accounts.clone());
         let mailer = Mailer::new(config(url));
@@ -89,7 +89,7 @@ impl Service {
         .await;
     }
 
-    /// What would be due later, or held by somebody who died, is due now.
+    /// Makes all emails due now, including deferred ones and those leased by a crashed process.
     async fn let_time_pass(&self) {
         self.db().await.execute("UPDATE mails SET next_attempt_at = now()", &[]).await.unwrap();
     }

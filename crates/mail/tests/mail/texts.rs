@@ -1,4 +1,4 @@
-//! The shop's own texts.
+//! Tests of template overrides (`MAIL_TEMPLATES`).
 
 use std::fs;
 

@@ -1,85 +1,85 @@
-//! What operators follow an order by.
+//! Types for event history, saga traces and queue statistics.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-/// Which recorded events: one of both is needed.
+/// Filter for listing recorded events. Exactly one field is required.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct EventFilter {
-    /// Those of this saga.
+    /// Only events with this correlation id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub correlation_id: Option<Uuid>,
-    /// This one.
+    /// Only the event with this id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub event_id: Option<Uuid>,
 }
 
-/// An event in the record of the service that published it.
+/// An event from the event log of the service that recorded it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct RecordedEvent {
-    /// The event.
+    /// Id of the event.
     pub event_id: Uuid,
-    /// The service that recorded it.
+    /// Service that recorded the event.
     pub service: String,
-    /// Its name.
+    /// Event type, e.g. `OrderPlaced`.
     pub event_type: String,
-    /// Kind of thing it is about.
+    /// Type of the entity that the event refers to.
     pub aggregate_type: String,
-    /// That thing.
+    /// Id of the entity that the event refers to.
     pub aggregate_id: Uuid,
-    /// Its saga.
+    /// Correlation id of the event's saga.
     pub correlation_id: Uuid,
-    /// The event that caused it, if one did.
+    /// Id of the event that caused this one, if any.
     pub causation_id: Option<Uuid>,
-    /// Where it goes.
+    /// Exchange that the event is published to.
     pub exchange: String,
-    /// With which key.
+    /// Routing key of the event.
     pub routing_key: String,
-    /// When it was recorded.
+    /// When the event was recorded.
     pub recorded_at: DateTime<Utc>,
-    /// Whether the outbox has sent it.
+    /// Whether the event has left the outbox.
     pub published: bool,
-    /// How often the broker refused it, while it waits.
+    /// Number of times the broker rejected the event; 0 once it is published.
     pub attempts: i32,
-    /// What the broker said last, while it waits.
+    /// Last error from the broker; `null` once the event is published.
     pub last_error: Option<String>,
-    /// The trace that the first request came with, if it did.
+    /// Trace id of the originating request, if it had one.
     pub trace_id: Option<String>,
-    /// What it says.
+    /// Payload of the event.
     pub payload: serde_json::Value,
 }
 
-/// Whose deliveries.
+/// Filter for listing deliveries.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct DeliveryFilter {
-    /// Ids of events, separated by commas; 100 at most.
+    /// Comma-separated event ids; at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub event_ids: Vec<Uuid>,
 }
 
-/// What became of an event in one queue.
+/// Delivery status of an event in one queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryOutcome {
-    /// Its effect is there.
+    /// The consumer processed the event.
     Applied,
-    /// On its way, or in the queue: nobody tried it yet.
+    /// In transit or queued; not attempted yet.
     Waiting,
-    /// It failed, and is tried again.
+    /// Processing failed and will be retried.
     Retrying,
-    /// It was parked.
+    /// Moved to the dead-letter queue.
     Dead,
-    /// An operator threw it away.
+    /// An admin discarded the dead letter.
     Skipped,
 }
 
 impl DeliveryOutcome {
-    /// As in JSON.
+    /// Returns the name used in JSON.
     pub fn as_str(self) -> &'static str {
         match self {
             DeliveryOutcome::Applied => "applied",
@@ -91,29 +91,29 @@ impl DeliveryOutcome {
     }
 }
 
-/// An event on its way through one queue.
+/// Delivery of an event to one queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Delivery {
-    /// The event.
+    /// Id of the event.
     pub event_id: Uuid,
-    /// The service that reads the queue.
+    /// Service that consumes the queue.
     pub service: String,
-    /// The queue.
+    /// Name of the queue.
     pub queue: String,
-    /// What became of it.
+    /// Delivery status.
     pub outcome: DeliveryOutcome,
-    /// What handled it, if it was applied.
+    /// Handler that applied the event, if it was applied.
     pub handler: Option<String>,
-    /// How often it was tried, in all.
+    /// Total number of processing attempts.
     pub attempts: i32,
-    /// When it was applied, or parked.
+    /// When the event was applied or dead-lettered.
     pub handled_at: Option<DateTime<Utc>>,
-    /// From its recording to that, in milliseconds; only in traces.
+    /// Milliseconds from recording the event to `handled_at`; set only in traces.
     #[serde(default)]
     pub delay_ms: Option<i64>,
-    /// Why the last attempt failed that did; also of one that was applied later.
+    /// Error of the last failed attempt, even if a later attempt succeeded.
     pub last_error: Option<String>,
-    /// The dead letter, if it is parked.
+    /// Id of the dead letter, if the event is dead-lettered.
     pub dead_letter_id: Option<Uuid>,
 }
 
@@ -134,43 +134,43 @@ impl Delivery {
     }
 }
 
-/// An event with what became of it everywhere.
+/// An event with its deliveries to all queues.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TracedEvent {
-    /// As it was recorded.
+    /// The recorded event.
     #[serde(flatten)]
     pub event: RecordedEvent,
-    /// When it had left for certain: the first of its consumers had it. Nobody notes more.
+    /// Upper bound of the publication time: when the first consumer handled the event. The exact time is not stored.
     pub published_at: Option<DateTime<Utc>>,
-    /// What became of it in each queue that wants it, in the order of time.
+    /// Delivery to each queue that is bound to the event, in chronological order.
     pub deliveries: Vec<Delivery>,
 }
 
-/// A saga across all services.
+/// A saga's events across all services.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 pub struct Trace {
-    /// The saga.
+    /// Correlation id of the saga.
     pub correlation_id: Uuid,
-    /// Its events, oldest first.
+    /// The saga's events, oldest first.
     pub events: Vec<TracedEvent>,
-    /// Services that did not answer: what they recorded and handled is missing here.
+    /// Services that did not respond. Their events and deliveries are missing from the trace.
     pub unreachable: Vec<&'static str>,
 }
 
-/// How much waits in a queue.
+/// Message counts of a queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Queue {
-    /// The service that reads it.
+    /// Service that consumes the queue.
     pub service: String,
-    /// Its name.
+    /// Name of the queue.
     pub name: String,
-    /// Waiting for a consumer.
+    /// Messages waiting for a consumer.
     pub ready: i64,
-    /// Handed to a consumer and not settled; `null` where the broker does not tell (RabbitMQ).
+    /// Messages delivered but not yet acknowledged; `null` on RabbitMQ, which does not report them.
     pub in_flight: Option<i64>,
-    /// Waiting for their next try; `null` over RabbitMQ, where all queues share those.
+    /// Messages waiting for a retry; `null` on RabbitMQ, where all queues share the retry queues.
     pub delayed: Option<i64>,
-    /// Parked in its dead-letter queue.
+    /// Messages in the dead-letter queue.
     pub dead_letters: i64,
 }
 

@@ -1,4 +1,4 @@
-//! Dead letters: listed, shown, replayed to one effect, discarded with a reason; each act in the trail.
+//! Tests of listing, showing, replaying and discarding dead letters, and of the resulting audit entries.
 
 use operations::{DeadLetterFilter, DiscardDeadLetters, OperationsApi, Selection};
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! An event followed: recorded, waiting, parked, replayed, applied; and an operator who gives it up.
+//! Tests of an event's delivery status: waiting, dead-lettered, replayed, applied or discarded.
 
 use database::outbox;
 use events::Draft;

@@ -1,4 +1,4 @@
-//! The operators' endpoints, through their HTTP client, on real servers.
+//! Integration tests of the admin endpoints, through their HTTP client, on real servers.
 
 mod dead_letters;
 mod history;

@@ -1,4 +1,4 @@
-//! Unsent events: told, retried, given up.
+//! Tests of listing, retrying and discarding unsent events.
 
 use database::outbox::{self, MAX_ATTEMPTS};
 use events::{Draft, EventId};

@@ -1,4 +1,4 @@
-//! Every list of operators, read while rows come and change.
+//! Pagination tests of every admin list, while rows are inserted and updated.
 
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::outbox;

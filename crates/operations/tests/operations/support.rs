@@ -1,4 +1,4 @@
-//! The service orders with one table of effects, its operations served over HTTP, and who calls.
+//! Test fixture: a minimal orders service with one table of effects, its admin endpoints, and test callers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,15 +30,15 @@ pub struct Shop {
     pub database: Database,
     pub transport: Transport,
     pub broker: Option<TestBroker>,
-    /// The operations, over HTTP.
+    /// HTTP client for the admin endpoints.
     pub http: Http,
-    /// Where they are served.
+    /// Base URL of the admin endpoints.
     pub url: String,
     keys: TokenKeys,
     _server: DropGuard,
 }
 
-/// Rejects everything, or writes its effect.
+/// Event handler that either rejects every event or records its effect.
 pub struct Hands {
     pub reject: bool,
 }
@@ -93,7 +93,7 @@ impl Shop {
         self.caller(role).token.expect("signed in").reveal().to_owned()
     }
 
-    /// A consumer, until dropped.
+    /// Runs a consumer until the guard is dropped.
     pub fn consumer(&self, hands: Hands) -> DropGuard {
         let end = CancellationToken::new();
         let consumer = Consumer { queue: queue(), database: self.database.clone(), handler: Arc::new(hands) };
@@ -117,7 +117,7 @@ impl Shop {
         }
     }
 
-    /// Parks these bodies, and waits until they are listed.
+    /// Dead-letters these message bodies, and waits until they are listed.
     pub async fn park(&self, bodies: &[String]) -> Vec<DeadLetter> {
         let _fault = self.consumer(Hands { reject: true });
         self.publish(bodies).await;

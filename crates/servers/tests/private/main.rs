@@ -1,4 +1,4 @@
-//! Private servers, tested with the real programs of this machine (installed if they are missing).
+//! Integration tests of private servers, using the real binaries (installed if missing).
 
 mod postgres;
 mod rabbit;

@@ -1,4 +1,4 @@
-//! A private PostgreSQL on this machine's real programs.
+//! Tests of the private PostgreSQL server, using the real binaries.
 
 use std::{
     fs,

@@ -1,4 +1,4 @@
-//! A private RabbitMQ node on this machine's real programs.
+//! Tests of the private RabbitMQ node, using the real binaries.
 
 use crate::support::{TestFolder, dying, progress};
 use servers::{RabbitServer, Server, Started};

@@ -1,4 +1,4 @@
-//! A private Redis on this machine's real program.
+//! Tests of the private Redis server, using the real binary.
 
 use crate::support::{TestFolder, dying, progress};
 use servers::{RedisServer, Server, Started};

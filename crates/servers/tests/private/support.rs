@@ -1,4 +1,4 @@
-//! A folder for one test, with whatever was started in it ended at the end, also when the test fails.
+//! Test fixture: a temporary directory whose servers are stopped when the test ends, even if it fails.
 
 use std::path::{Path, PathBuf};
 
@@ -44,7 +44,7 @@ impl Drop for TestFolder {
     }
 }
 
-/// A stand-in for a server that was just killed: recognised by its command line and its folder, and gone in a moment.
+/// Spawns a process that imitates a just-killed server: it has the same command line and directory, and exits shortly.
 pub fn dying(pid_file: &Path, marker: &str) -> std::process::Child {
     let mut sleep = std::process::Command::new("sh");
     let folder = pid_file.parent().expect("in a folder");

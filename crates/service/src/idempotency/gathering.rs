@@ -1,4 +1,4 @@
-//! Requests of many callers in one transaction, each with one effect and one answer per key.
+//! Idempotent batching: runs many callers' requests in one transaction, each at most once per key.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -10,23 +10,24 @@ use serde::de::DeserializeOwned;
 use super::{FIND, LOCK_FREE, Operation, RecordKey, find_each, keep, replay, write};
 use crate::error::Error;
 
-/// Requests of many callers: what each of them is, and what it asks for.
+/// Batcher of idempotent requests. Each request is an [`Operation`] and its input.
 pub type Requests<I, T> = Gathering<(Operation, I), T, Error>;
 
-/// What becomes of a request in a batch.
+/// Idempotency state of one request in a batch.
 enum Standing<T> {
-    /// It is carried out now.
+    /// Not seen before: runs in this batch.
     New,
-    /// It was answered before.
+    /// Has a stored response.
     Answered(Result<T, Error>),
-    /// A copy of it is being worked on: it goes alone, where it may wait for that.
+    /// A duplicate is in flight. The request is retried on its own, where it can wait for the lock.
     InFlight,
 }
 
-/// Gathers requests, with keys or without: see [`Gathering`]. Errors of `ask`: as those of [`write()`].
+/// Creates a batcher ([`Gathering`]) for requests with or without keys. Submitting fails with the errors of
+/// [`write()`].
 ///
-/// `effect` is given what is asked for and answers in that order; `None` for whoever has to go alone. It must have
-/// changed nothing for a request that it refuses: the others' changes are kept, so there is no way back for one of them.
+/// `effect` receives the inputs and returns one result for each, in order; `None` retries that request on its own. It
+/// must change nothing for a request that it rejects, because the batch commits as a whole.
 pub fn gathering<I, T, F>(database: Database, effect: F) -> Requests<I, T>
 where
     I: Clone + Send + 'static,
@@ -62,7 +63,7 @@ fn only<T>(answers: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {
     answers.into_iter().flatten().next().unwrap_or_else(|| Err(database::Error::Ended.into()))
 }
 
-/// As [`super::once`], for several at once and without waiting.
+/// Batch version of [`super::once`]; never waits for a lock.
 async fn each_once<I, T, F>(tx: &Connection, operations: &[Operation], items: Vec<I>, effect: &F) -> Answers<T, Error>
 where
     T: Serialize + DeserializeOwned,
@@ -93,12 +94,12 @@ where
     Ok(answers)
 }
 
-/// Opens the transaction, takes the locks that are free, then looks for answers of earlier runs; one round trip.
+/// Opens the transaction, takes the locks that are free and looks up stored responses, in one round trip.
 async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation]) -> Result<Vec<Standing<T>>, Error> {
     let keyed = || operations.iter().filter_map(|operation| Some((operation.service, operation.keyed.as_ref()?)));
     let locks: Vec<i64> = keyed().map(|(_, keyed)| keyed.lock).collect();
     let keys: Vec<RecordKey> = keyed().map(|(service, keyed)| (keyed.event_id, service)).collect();
-    // Prepared before, they are sent in this order: the search has to see what others wrote under the locks.
+    // Prepare first, so that they are sent in order: the lookup must see what previous lock holders wrote.
     tx.prepare(LOCK_FREE).await?;
     tx.prepare(FIND).await?;
     let params: [&(dyn ToSql + Sync); 1] = [&locks];
@@ -109,7 +110,7 @@ async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation
         let Some(keyed) = &operation.keyed else { return Standing::New };
         match answers.get(&(keyed.event_id, operation.service)) {
             Some(stored) => Standing::Answered(replay(stored, keyed).flatten()),
-            // Whoever comes twice in a batch has the lock twice, and is carried out once.
+            // A key that occurs twice in a batch gets the lock twice, but must run only once.
             None if free.remove(&keyed.lock) => Standing::New,
             None => Standing::InFlight,
         }

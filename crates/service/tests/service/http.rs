@@ -1,4 +1,4 @@
-//! The layers, extractors and errors of a service, driven as a client sees them.
+//! Tests of middleware, extractors and errors, from a client's point of view.
 
 mod client;
 mod errors;

@@ -1,4 +1,4 @@
-//! The HTTP client against the server: what goes in comes out, errors too.
+//! Round-trip tests of the HTTP client against the server, including errors.
 
 use std::time::Duration;
 

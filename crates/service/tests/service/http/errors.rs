@@ -1,4 +1,4 @@
-//! Every layer refuses in the same shape.
+//! Tests that every layer returns the standard error body.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Behind the gateway, a service knows the client's address, and believes it of nobody else.
+//! Tests of the signed client address: a service accepts it from the gateway and from nobody else.
 
 use std::net::IpAddr;
 use std::time::Duration;

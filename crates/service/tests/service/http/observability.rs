@@ -1,4 +1,4 @@
-//! Correlation ids, headers, CORS, health, metrics, the API's description.
+//! Tests of correlation ids, headers, CORS, health checks, metrics and the OpenAPI document.
 
 use std::io::Write;
 use std::net::SocketAddr;

@@ -1,4 +1,4 @@
-//! The accept loop, over real connections on loopback.
+//! Tests of the accept loop, over real loopback connections.
 
 use std::net::SocketAddr;
 use std::sync::Arc;

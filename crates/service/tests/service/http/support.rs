@@ -1,4 +1,4 @@
-//! A small service with one route per way to fail.
+//! Test fixture: a small service with one route for each kind of failure.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Who is let in, and with which token.
+//! Tests of token authentication and role checks.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,4 +1,4 @@
-//! What a caller is told when the database refuses, is overloaded or away.
+//! Tests of the errors returned when the database rejects a statement, is overloaded or is down.
 
 use std::time::Duration;
 

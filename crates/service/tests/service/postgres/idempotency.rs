@@ -1,4 +1,4 @@
-//! Idempotency keys on a real PostgreSQL: one effect and one answer, whatever is repeated, refused or cut.
+//! Tests of idempotency keys on PostgreSQL: one effect and one response despite retries, errors and disconnects.
 
 mod gathering;
 

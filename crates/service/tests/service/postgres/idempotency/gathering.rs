@@ -1,4 +1,4 @@
-//! The same where requests share a transaction.
+//! Tests of idempotency keys for batched requests, which share a transaction.
 
 use std::collections::HashMap;
 use std::time::Duration;
