@@ -1,4 +1,5 @@
-//! What nobody asks for over HTTP: the demo logins, an operator's promotions and new passwords, the users of a bench.
+//! Account operations without a REST endpoint: demo logins, promotion and password reset from the CLI, and bulk
+//! registration for benchmarks.
 
 use database::Database;
 use events::UserId;
@@ -10,43 +11,43 @@ use crate::Users;
 use crate::model::Attempt;
 use crate::repository;
 
-/// Rows of one insert.
+/// Rows per insert statement.
 const CHUNK: usize = 1000;
 
 /// A login of the demo shop; its password is public.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DemoLogin {
-    /// What to log in with.
+    /// Email address.
     pub email: &'static str,
-    /// Shown to others.
+    /// Display name.
     pub username: &'static str,
-    /// What to log in with.
+    /// Password in plain text.
     pub password: &'static str,
-    /// What it may do.
+    /// The account's role.
     pub role: Role,
 }
 
-/// The logins that [`Users::seed`] makes.
+/// The logins that [`Users::seed`] creates.
 pub const DEMO_LOGINS: [DemoLogin; 2] = [
     DemoLogin { email: "demo@prost.example", username: "demo", password: "demo-password", role: Role::User },
     DemoLogin { email: "admin@prost.example", username: "admin", password: "admin-password", role: Role::Admin },
 ];
 
-/// One of many accounts made at once, ready to call.
+/// An account created by bulk registration, with a token to call the API.
 #[derive(Debug, Clone)]
 pub struct Account {
-    /// Its id.
+    /// User id.
     pub id: UserId,
-    /// What to log in with.
+    /// Email address.
     pub email: String,
     /// A bearer token.
     pub token: String,
 }
 
 impl Users {
-    /// Makes the demo logins that are not there yet. Passwords that were changed stay.
+    /// Creates the missing demo logins. Does not reset changed passwords.
     ///
-    /// Returns how many it made. Errors: one of their usernames is somebody else's.
+    /// Returns the number created. Errors: another account has one of their usernames.
     pub async fn seed(&self) -> Result<usize, Error> {
         let known = {
             let db = self.database.read().await?;
@@ -70,15 +71,15 @@ impl Users {
         Ok(made)
     }
 
-    /// Whether there are accounts, and none is the demo's: [`Users::seed`] would open somebody's shop to everybody.
+    /// Whether accounts exist and none is a demo login. [`Users::seed`] would then add public passwords to a real shop.
     pub async fn is_no_demo(&self) -> Result<bool, Error> {
         let db = self.database.read().await?;
         let of_the_demo = repository::known_emails(&db, &DEMO_LOGINS.map(|login| login.email)).await?;
         Ok(of_the_demo.is_empty() && !repository::list(&db, None, None, None, 1).await?.is_empty())
     }
 
-    /// Gives the demo logins that still have their public passwords others, which nobody knows: for a demo that became a
-    /// shop. Returns whose; [`Users::renew_password`] lets one in again.
+    /// Replaces the public passwords of the demo logins with random ones, for a demo that becomes a real shop. Returns
+    /// the affected email addresses. [`Users::renew_password`] restores access.
     pub async fn lock_demo_logins(&self) -> Result<Vec<&'static str>, Error> {
         let mut locked = Vec::new();
         for login in DEMO_LOGINS {
@@ -121,10 +122,10 @@ impl Users {
         Ok(accounts)
     }
 
-    /// Gives an account another password, on the word of whoever may log in to the database: for an owner who forgot the
-    /// old one. All its sessions end, and failed logins no longer count. 404 `user_not_found`.
+    /// Sets a random password for an owner who forgot theirs. Database access is the only authorisation. Ends all of
+    /// the account's sessions and clears its login failures. 404 `user_not_found`.
     ///
-    /// Returns the password; only its hash is kept.
+    /// Returns the password; only its hash is stored.
     pub async fn renew_password(&self, email: &str) -> Result<Secret, Error> {
         let password = Secret::new(hex::encode(rand::random::<[u8; 8]>()));
         let hash = self.hasher.hash(None, password.clone()).await?;
@@ -137,8 +138,8 @@ impl Users {
     }
 }
 
-/// Gives the admin role to an account, on the word of whoever may log in to the database. It counts from the
-/// account's next login on. 404 `user_not_found`.
+/// Gives an account the admin role, effective from its next login. Database access is the only authorisation. 404
+/// `user_not_found`.
 pub async fn promote(database: &Database, email: &str) -> Result<User, Error> {
     let wanted = email.trim().to_owned();
     database

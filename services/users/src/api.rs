@@ -1,4 +1,4 @@
-//! The REST endpoints: extract, call the authorising function, answer.
+//! REST API of the users service. Each handler extracts the request and calls the matching [`UsersApi`] operation.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::Users;
 
 type Service = State<Arc<Users>>;
 
-/// The service's own endpoints with their OpenAPI.
+/// Builds the router with the service's endpoints and their OpenAPI descriptions.
 pub fn router(service: Arc<Users>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(register))
@@ -40,7 +40,7 @@ pub fn router(service: Arc<Users>) -> OpenApiRouter {
         .with_state(service)
 }
 
-/// Whoever calls an endpoint that needs no token: one that came along may have expired, and does not matter.
+/// Extracts the caller of a public endpoint. Ignores any bearer token, which may have expired.
 struct Anyone(Caller);
 
 impl<S: Sync> FromRequestParts<S> for Anyone {
@@ -52,7 +52,7 @@ impl<S: Sync> FromRequestParts<S> for Anyone {
     }
 }
 
-/// Opens an account.
+/// Creates an account.
 #[utoipa::path(post, path = "/register", tag = "users", request_body = Register,
     responses((status = 201, body = Registered), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn register(
@@ -63,7 +63,7 @@ async fn register(
     Ok((StatusCode::CREATED, Json(service.register(&caller, input).await?)))
 }
 
-/// Lets somebody order without an account, who may share the address with others.
+/// Creates a guest, who can order without an account. The email address does not have to be unique.
 #[utoipa::path(post, path = "/guests", tag = "users", request_body = Guest,
     responses((status = 201, body = Registered), (status = 422, body = ErrorBody), (status = 503, body = ErrorBody)))]
 async fn continue_as_guest(
@@ -74,7 +74,7 @@ async fn continue_as_guest(
     Ok((StatusCode::CREATED, Json(service.continue_as_guest(&caller, input).await?)))
 }
 
-/// Makes an account of a guest, who keeps orders and address.
+/// Converts a guest to an account with the same orders and email address.
 #[utoipa::path(post, path = "/keep-account", tag = "users", request_body = KeepAccount,
     responses((status = 200, body = LoginAnswer), (status = 401, body = ErrorBody), (status = 409, body = ErrorBody),
         (status = 422, body = ErrorBody)))]
@@ -86,7 +86,7 @@ async fn keep_account(
     service.keep_account(&caller, input).await.map(Json)
 }
 
-/// Trades e-mail address and password for a token.
+/// Exchanges an email address and password for a token.
 #[utoipa::path(post, path = "/login", tag = "users", request_body = Login,
     extensions(("x-carried-out-anew" = json!(true))),
     responses((status = 200, body = LoginAnswer), (status = 401, body = ErrorBody), (status = 429, body = ErrorBody)))]
@@ -98,7 +98,7 @@ async fn login(
     service.login(&caller, input).await.map(Json)
 }
 
-/// Trades a refresh token, which is used up, for a new token.
+/// Exchanges a single-use refresh token for new tokens.
 #[utoipa::path(post, path = "/refresh", tag = "users", request_body = Refresh,
     extensions(("x-carried-out-anew" = json!(true))),
     responses((status = 200, body = LoginAnswer), (status = 401, body = ErrorBody)))]
@@ -110,7 +110,7 @@ async fn refresh(
     service.refresh(&caller, input).await.map(Json)
 }
 
-/// Ends the session of a refresh token, whatever bearer token comes along, or all of the caller.
+/// Ends the session of a refresh token, regardless of the bearer token. Without one, ends all of the caller's sessions.
 #[utoipa::path(post, path = "/logout", tag = "users", request_body = Option<Logout>,
     responses((status = 204), (status = 401, body = ErrorBody)))]
 async fn logout(
@@ -138,13 +138,13 @@ async fn change_password(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// What the shop does for whoever forgot a password.
+/// Reports whether the shop offers password reset by email.
 #[utoipa::path(get, path = "/password/forgotten", tag = "users", responses((status = 200, body = ResetOffer)))]
 async fn reset_offer(State(service): Service, Anyone(caller): Anyone) -> Result<Json<ResetOffer>, Error> {
     service.reset_offer(&caller).await.map(Json)
 }
 
-/// Sends a letter with a link to a new password, if the address has an account; the answer does not tell.
+/// Sends a password reset email if the address has an account. The response does not reveal whether it has one.
 #[utoipa::path(post, path = "/password/forgotten", tag = "users", request_body = ForgottenPassword,
     responses((status = 204), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody),
         (status = 429, body = ErrorBody)))]
@@ -157,7 +157,7 @@ async fn request_password_reset(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Changes the password by the link of a letter, ends all sessions, and logs in.
+/// Sets a new password using the token from a password reset email, ends all sessions and logs in.
 #[utoipa::path(post, path = "/password/reset", tag = "users", request_body = ResetPassword,
     responses((status = 200, body = LoginAnswer), (status = 422, body = ErrorBody)))]
 async fn reset_password(
@@ -168,7 +168,7 @@ async fn reset_password(
     service.reset_password(&caller, input).await.map(Json)
 }
 
-/// An account: one's own, or any for an admin.
+/// Returns the caller's own account. Admins may request any account.
 #[utoipa::path(get, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
     responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
 async fn profile(
@@ -179,7 +179,7 @@ async fn profile(
     service.profile(&caller, id).await.map(Json)
 }
 
-/// Changes e-mail address or username.
+/// Changes the email address or username.
 #[utoipa::path(patch, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
     request_body = UpdateProfile,
     responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
@@ -193,7 +193,7 @@ async fn update_profile(
     service.update_profile(&caller, id, input).await.map(Json)
 }
 
-/// Closes an account; personal data is masked for good.
+/// Closes an account and permanently anonymises its personal data.
 #[utoipa::path(delete, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
     responses((status = 204), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
         (status = 409, body = ErrorBody)))]
@@ -206,7 +206,7 @@ async fn delete_profile(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Everything that is kept about a person here.
+/// Exports all personal data that the users service stores about a user.
 #[utoipa::path(get, path = "/profile/{id}/export", tag = "users", params(("id" = UserId, Path)),
     responses((status = 200, body = Export), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
 async fn export(
@@ -217,7 +217,7 @@ async fn export(
     service.export(&caller, id).await.map(Json)
 }
 
-/// Gives an account another role (admin).
+/// Changes an account's role (admin).
 #[utoipa::path(post, path = "/profile/{id}/role", tag = "users", params(("id" = UserId, Path)), request_body = SetRole,
     responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
         (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
@@ -230,7 +230,7 @@ async fn set_role(
     service.set_role(&caller, id, input).await.map(Json)
 }
 
-/// Closes one's own account; asks for the password once more, if there is one.
+/// Closes the caller's own account. Requires the password unless the caller is a guest.
 #[utoipa::path(post, path = "/close-account", tag = "users", request_body = CloseAccount,
     responses((status = 204), (status = 401, body = ErrorBody), (status = 409, body = ErrorBody),
         (status = 422, body = ErrorBody), (status = 429, body = ErrorBody)))]
@@ -243,7 +243,7 @@ async fn close_account(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Accounts, newest first (admin).
+/// Lists accounts, newest first (admin).
 #[utoipa::path(get, path = "/users", tag = "users", params(UserFilter, PageQuery),
     responses((status = 200, body = Page<User>), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
         (status = 422, body = ErrorBody)))]
@@ -256,7 +256,7 @@ async fn users(
     service.users(&caller, filter, page).await.map(Json)
 }
 
-/// The accounts among some ids that exist and that the caller may see.
+/// Returns several accounts by id, omitting those that do not exist or that the caller may not see.
 #[utoipa::path(get, path = "/users/by-ids", tag = "users", params(ByIds),
     responses((status = 200, body = Vec<User>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody)))]
 async fn users_by_ids(

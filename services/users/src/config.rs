@@ -5,38 +5,38 @@ use std::time::Duration;
 
 use service::{ConfigError, Env};
 
-/// Cost 10 is the contract's; less is refused.
+/// Minimum bcrypt cost. Lower settings are rejected.
 const MIN_COST: u32 = 10;
 const MAX_COST: u32 = 16;
-/// More threads than the largest machines have cores only take turns.
+/// More threads than the largest machines have cores would not add throughput.
 const MAX_THREADS: usize = 256;
-/// So many passwords in memory at most; of a longer queue nobody waits for the end.
+/// Bounds the number of passwords in memory. Requests in a longer queue would time out anyway.
 const MAX_QUEUE: usize = 100_000;
-/// A request is over by then, whatever its limit.
+/// No request lasts longer than this, whatever its timeout.
 const MAX_WAIT_S: u64 = 600;
 
-/// What can be set.
+/// Settings of the users service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UsersConfig {
-    /// Cost of new password hashes; a hash of a lower cost is renewed at its owner's next login.
+    /// The bcrypt cost of new password hashes. A hash with a lower cost is upgraded at the next login.
     pub bcrypt_cost: u32,
-    /// Passwords hashed at the same time, at most; one core is left to everything else unless told.
+    /// Number of hashing threads. Defaults to the number of cores minus one, and at least one.
     pub hashing_threads: usize,
-    /// Requests that wait for a hash at most; more are 503 at once.
+    /// Maximum number of requests waiting for a hash. Further requests get 503 immediately.
     pub hashing_queue: usize,
-    /// How long a request waits for its hash before it is 503.
+    /// How long a request waits for its hash before it gets 503.
     pub hashing_wait: Duration,
-    /// Failed logins allowed per account and address within `login_window`.
+    /// Failed logins allowed per account and client address within `login_window`.
     pub login_failures: u32,
-    /// See `login_failures`.
+    /// Time window for `login_failures`.
     pub login_window: Duration,
     /// How long a refresh token can be used.
     pub refresh_lifetime: Duration,
-    /// A guest who came longer ago, and is logged in nowhere, is forgotten.
+    /// Age after which a guest without an active session is anonymised.
     pub guests_kept: Duration,
-    /// Does the shop send letters?
+    /// Whether the shop sends email.
     pub sends_letters: bool,
-    /// For so long after its use, the same refresh token answers its successor once more, or the successor of that.
+    /// Grace period in which a used refresh token returns its next unused successor instead of ending the session.
     pub refresh_grace: Duration,
 }
 
@@ -83,7 +83,7 @@ impl UsersConfig {
     }
 }
 
-/// From 1 to a million: no such setting has a use beyond, and none may overflow a time.
+/// Reads a number from 1 to 1,000,000. Larger values are of no use and could overflow a time calculation.
 fn positive<T>(env: &Env, variable: &str, default: T) -> Result<T, ConfigError>
 where
     T: std::str::FromStr + Copy + PartialOrd + From<u32> + std::fmt::Display,

@@ -1,4 +1,4 @@
-//! Who calls, may they, then the work: the one authorising function behind the Local client and the REST API.
+//! Implementation of [`UsersApi`]. In-process calls and the REST API share these functions and their authorisation.
 
 use std::time::Duration;
 
@@ -32,13 +32,13 @@ pub(crate) fn not_found() -> Error {
     Error::not_found("user_not_found", "there is no such user")
 }
 
-/// Own profile, or any for an admin; somebody else's does not exist.
+/// Allows the account's owner and admins. Anyone else gets 404.
 fn own_or_admin(caller: &Caller, id: UserId) -> Result<(), Error> {
     let claims = caller.user()?;
     if claims.user_id == id || caller.is_admin() { Ok(()) } else { Err(not_found()) }
 }
 
-/// A token lives longer than the role in it: nobody gives himself back what was taken from him.
+/// Checks the role in the database. A token outlives a demotion, and a demoted admin must not restore their own role.
 async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
     if roles::is_no_admin(tx, id).await? {
         return Err(Error::forbidden("this needs the role admin, and your account does not have it any more"));
@@ -46,7 +46,8 @@ async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
     Ok(())
 }
 
-/// Before somebody else's account is changed: may they, and the trail tells of it. One's own is nobody's business.
+/// Before a change to someone else's account, checks that the caller is still an admin and writes an audit entry.
+/// Changes to one's own account are not audited.
 async fn note_act(tx: &Connection, caller: &Caller, id: UserId, action: Action) -> Result<(), Error> {
     let by = caller.user()?.user_id;
     if by == id {
@@ -58,8 +59,8 @@ async fn note_act(tx: &Connection, caller: &Caller, id: UserId, action: Action) 
     Ok(())
 }
 
-/// An account whose role may be taken away; it keeps its own until the end of the transaction, and so do the other admins
-/// if it is one. Somebody has to run the shop: 409 if only this account can.
+/// Locks an account that is about to lose its role, and all admins if it is one, until the transaction ends. 409 if it
+/// is the last admin.
 async fn lock_dispensable(tx: &Connection, id: UserId) -> Result<Standing, Error> {
     let standing = roles::lock_standing(tx, id).await?.ok_or_else(not_found)?;
     if standing.is_last_admin {
@@ -68,17 +69,17 @@ async fn lock_dispensable(tx: &Connection, id: UserId) -> Result<Standing, Error
     Ok(standing)
 }
 
-/// Masks an account and ends its sessions; the trail tells of it if it is somebody else's.
+/// Anonymises an account and ends its sessions. Writes an audit entry if it is not the caller's own.
 async fn close(tx: &Connection, caller: &Caller, id: UserId) -> Result<(), Error> {
-    // First, so that of two admins who close each other's accounts the second is none any more.
+    // Lock first: if two admins close each other's accounts, the second is no longer an admin.
     lock_dispensable(tx, id).await?;
     note_act(tx, caller, id, CLOSE).await?;
     repository::close(tx, &[id]).await
 }
 
-/// Trades a refresh token for the first of its successors. Tabs share a token, and one may be slow to hear of the next:
-/// within `grace` of each use, the answer is the one of them that is not used yet. Returns its place. `None`: the token
-/// is not valid, or it is used once more, which ends its session.
+/// Rotates a refresh token. Browser tabs share a token and one may lag behind, so within `grace` of each use a reused
+/// token yields its first unused successor. Returns the user and that successor's index. `None` if the token is
+/// invalid, or reused outside the grace period, which ends its session.
 async fn trade(
     tx: &Connection,
     used: &[u8],
@@ -103,7 +104,7 @@ async fn trade(
 }
 
 impl Users {
-    /// Closes the account of a caller who names no password, because there is none.
+    /// Closes the caller's account without a password, which only a guest may do.
     async fn close_guest(&self, caller: &Caller, operation: Operation) -> Result<(), Error> {
         let (id, caller) = (caller.user()?.user_id, caller.clone());
         idempotency::write(&self.database, operation, move |tx| {
@@ -170,8 +171,8 @@ impl UsersApi for Users {
         let (mut attempt, limit) = (Attempt::new(&input.email, caller.address), self.limit());
         let (blocked, credentials) = {
             let db = self.database.read().await?;
-            // No account has another address. To the database some letters beyond ASCII are capitals of ours, and each
-            // way to write an address would have failures of its own.
+            // Stored addresses are ASCII. The database lower-cases some non-ASCII letters to ASCII ones, and each such
+            // spelling of an address would get its own failure counter.
             let email = Some(input.email.trim()).filter(|email| email.is_ascii()).unwrap_or_default();
             repository::find_for_login(&db, &attempt, limit, email).await?
         };
@@ -317,7 +318,7 @@ impl UsersApi for Users {
         })
         .await;
         match updated {
-            // It tells who is a customer.
+            // Rate-limited, because this error reveals that the address belongs to a customer.
             Err(taken) if taken.code == EMAIL_TAKEN => Err(self.failed(attempt, taken).await),
             updated => updated,
         }
@@ -335,7 +336,7 @@ impl UsersApi for Users {
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error> {
         let id = caller.user()?.user_id;
         let operation = Operation::new(SERVICE, "POST /close-account", StatusCode::NO_CONTENT, caller, None, &input)?;
-        // Once closed, there is no password left to ask for.
+        // Look for a stored response first: a closed account has no password to check.
         if let Some(answer) = self.earlier_answers.to(&operation).await? {
             return answer;
         }
@@ -354,17 +355,17 @@ impl UsersApi for Users {
 
     async fn change_password(&self, caller: &Caller, input: ChangePassword) -> Result<(), Error> {
         let id = caller.user()?.user_id;
-        // In whatever language: whoever repeats it may have another by then.
+        // The language is not part of the idempotency fingerprint, because a retry may use a different one.
         let asked = json!({"current_password": &input.current_password, "new_password": &input.new_password});
         let operation = Operation::new(SERVICE, "POST /password", StatusCode::NO_CONTENT, caller, None, &asked)?;
         model::password("new_password", &input.new_password).map_err(|field| Error::validation(vec![field]))?;
         let tried = self.try_password(caller, "current_password", input.current_password).await?;
-        // A wrong guess is counted before others are judged, and needs no other hash for that: none is written.
+        // Skip hashing for a wrong guess: nothing is written, and it is counted before other guesses are checked.
         let new =
             if tried.is_right { self.hasher.hash(caller.address, input.new_password).await? } else { String::new() };
         let (limit, checked) = (self.limit(), tried.clone());
         let letter = self.config.sends_letters.then(|| resets::changed(id, input.language));
-        // Judged inside: a repetition finds another password, and is answered as the first time.
+        // Checked inside the idempotent write: a retry finds the password changed but must get the first response.
         let changed = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 checked.check(tx, limit).await?;
@@ -408,7 +409,7 @@ impl UsersApi for Users {
         let new = self.hasher.hash(caller.address, input.new_password).await?;
         let (keys, token) = (self.keys.clone(), refresh.stored(self.config.refresh_lifetime));
         let letter = self.config.sends_letters.then(|| resets::changed(link.user, input.language));
-        // Judged inside: of two who use it at once, the second finds another password.
+        // Checked inside the transaction: of two concurrent uses of a link, the second finds the password changed.
         let user = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let account = repository::resets::lock(tx, link.user).await?;

@@ -1,5 +1,5 @@
-//! Password hashes on threads of their own: few, bounded, and at low priority, so that a flood of logins
-//! does not slow checkouts.
+//! Password hashing on a small pool of low-priority threads with a bounded queue, so that a flood of logins does not
+//! slow down checkouts.
 
 use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,28 +12,29 @@ use users_client::Secret;
 use crate::config::UsersConfig;
 use crate::model::PASSWORD_MAX_BYTES;
 
-/// How much the hashing threads give way to everything else (10: about a tenth of a contended core).
+/// Nice value of the hashing threads. 10 gives about a tenth of a contended core.
 #[cfg(target_os = "linux")]
 const NICENESS: i32 = 10;
 
-/// What verifying against no account is made of: a salt and a digest that no password has.
+/// Dummy salt and digest that match no password, verified when the account does not exist.
 const NOBODY: &str = "abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde";
 
 struct Job {
-    /// Held as long as it waits.
+    /// The permit, held while the job is queued.
     place: Place,
     work: Box<dyn FnOnce() + Send>,
 }
 
-/// What waits for a hashing thread.
+/// Jobs waiting for a hashing thread.
 struct Queue {
     arriving: mpsc::Receiver<Job>,
     waiting: Vec<Job>,
 }
 
 impl Queue {
-    /// The job whose network had the fewest others waiting when it came, the oldest of such: whoever floods the queue waits
-    /// behind everybody else. Blocks until there is one; `None` once the hasher is gone.
+    /// Takes the job whose client network had the fewest other jobs queued when it arrived, oldest first. A client that
+    /// floods the queue therefore waits behind everyone else. Blocks until there is a job; `None` once the hasher is
+    /// dropped.
     fn next(&mut self) -> Option<Job> {
         if self.waiting.is_empty() {
             self.waiting.push(self.arriving.blocking_recv()?);
@@ -46,7 +47,7 @@ impl Queue {
     }
 }
 
-/// Hands passwords to the hashing threads. They end when it is dropped.
+/// Handle to the hashing threads, which stop when it is dropped.
 pub(crate) struct Hasher {
     jobs: mpsc::Sender<Job>,
     places: Places,
@@ -62,7 +63,7 @@ impl Hasher {
         for number in 0..config.hashing_threads.max(1) {
             let queue = Arc::clone(&queue);
             let spawned = std::thread::Builder::new().name(format!("bcrypt-{number}")).spawn(move || work(&queue));
-            // Without any thread every hash is 503, after its time limit; with some it only takes longer.
+            // With no threads every hash times out with 503; with fewer threads it is only slower.
             if let Err(error) = spawned {
                 tracing::error!(%error, "cannot start a hashing thread");
             }
@@ -70,7 +71,7 @@ impl Hasher {
         hasher
     }
 
-    /// Without threads that work on its queue.
+    /// Creates the hasher and its queue without starting threads.
     fn idle(config: &UsersConfig) -> (Hasher, Queue) {
         let size = config.hashing_queue.max(1);
         let (jobs, arriving) = mpsc::channel(size);
@@ -79,32 +80,32 @@ impl Hasher {
         (Hasher { jobs, places: Places::new(size), wait, cost, nobody }, Queue { arriving, waiting: Vec::new() })
     }
 
-    /// Hashes an acceptable password at the configured cost, for somebody at this address.
+    /// Hashes a validated password at the configured cost. The client's `address` is used for fair queueing.
     pub(crate) async fn hash(&self, address: Option<IpAddr>, password: Secret) -> Result<String, Error> {
         let cost = self.cost;
         self.run(address, move || bcrypt::hash(password.reveal(), cost)).await
     }
 
-    /// Is it the password of that hash? Takes as long where there is no account: `None` is never right.
+    /// Verifies a password. With no hash (an unknown account) it takes equally long and returns false.
     pub(crate) async fn verify(
         &self,
         address: Option<IpAddr>,
         password: Secret,
         hash: Option<String>,
     ) -> Result<bool, Error> {
-        // bcrypt would cut it, and find it equal to its beginning.
+        // bcrypt would truncate a longer password, which would then match its own prefix.
         let is_possible = hash.is_some() && password.reveal().len() <= PASSWORD_MAX_BYTES;
         let hash = hash.filter(|hash| !hash.is_empty()).unwrap_or_else(|| self.nobody.clone());
         let is_equal = self.run(address, move || bcrypt::verify(password.reveal(), &hash)).await?;
         Ok(is_equal && is_possible)
     }
 
-    /// The work of a hash for nothing but the right to a row: who asks for rows without passwords waits in the same queue.
+    /// Computes a throwaway hash, so that creating a guest is throttled by the same queue as a registration.
     pub(crate) async fn toll(&self, address: Option<IpAddr>) -> Result<(), Error> {
         self.verify(address, Secret::new(""), None).await.map(drop)
     }
 
-    /// Was this hash made at a lower cost than is configured now?
+    /// Whether this hash has a lower cost than the configured one.
     pub(crate) fn is_outdated(&self, hash: &str) -> bool {
         hash.parse::<bcrypt::HashParts>().is_ok_and(|parts| parts.get_cost() < self.cost)
     }
@@ -127,7 +128,7 @@ impl Hasher {
 fn work(queue: &Mutex<Queue>) {
     give_way();
     loop {
-        // Whoever holds the lock waits for the next job; nobody hashes under it.
+        // The lock is held only while waiting for a job, never while hashing.
         let job = queue.lock().unwrap_or_else(PoisonError::into_inner).next();
         let Some(Job { place, work }) = job else { return };
         drop(place);
@@ -135,7 +136,7 @@ fn work(queue: &Mutex<Queue>) {
     }
 }
 
-/// Works only if somebody still waits.
+/// Runs the work only if the caller is still waiting.
 fn answer<T>(reply: oneshot::Sender<T>, work: impl FnOnce() -> T) {
     if !reply.is_closed() && reply.send(work()).is_err() {
         tracing::debug!("nobody waits for this hash any more");
@@ -150,7 +151,7 @@ fn give_way() {
     }
 }
 
-/// Elsewhere priorities belong to processes, not to threads.
+/// On other systems priorities apply to processes, not to threads.
 #[cfg(not(target_os = "linux"))]
 fn give_way() {}
 
@@ -203,7 +204,7 @@ mod tests {
         Some([203, 0, 113, number].into())
     }
 
-    /// How far the future gets at once; `None`: it waits.
+    /// Polls the future once and returns its error status. `None` if it is pending.
     fn begun(login: &mut (impl Future<Output = Result<bool, Error>> + Unpin)) -> Option<u16> {
         login.now_or_never().map(|refused| refused.unwrap_err().status.as_u16())
     }
@@ -224,7 +225,7 @@ mod tests {
             [1, 1, 1, 1, 1, 2].map(|number| Box::pin(stuck.verify(at(number), Secret::new("a"), None))).into();
         let begun: Vec<_> = logins.iter_mut().map(begun).collect();
         assert_eq!(begun, [None, None, None, None, Some(503), None]);
-        // Not even who has left gives a place back before its job is out of the queue.
+        // A cancelled request keeps its permit until its job leaves the queue.
         logins.clear();
         assert!(stuck.places.take(at(1)).is_none());
 

@@ -1,6 +1,6 @@
-//! Accounts: registration, login, sessions, profiles. The only service that signs tokens.
+//! The users service: registration, login, sessions and profiles. It is the only service that signs tokens.
 //!
-//! It publishes and consumes nothing: registration and login succeed or fail at once.
+//! It publishes and consumes no events, because registration and login succeed or fail synchronously.
 
 mod accounts;
 mod api;
@@ -27,34 +27,34 @@ pub use api::router;
 pub use config::UsersConfig;
 use hasher::Hasher;
 
-/// The service's name: its role, its part of every queue's name.
+/// Name of the service, used for its database role and in queue names.
 pub const SERVICE: &str = "users";
-/// The schema it owns.
+/// Database schema that the service owns.
 pub const SCHEMA: &str = "users";
-/// Its tables, besides those that every schema shares.
+/// The service's tables, excluding those that every schema has.
 pub const TABLES: &[&str] = &["users", "refresh_tokens", "login_failures", mail::TABLE];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// What its letters say.
+/// The service's email templates.
 pub static LETTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
 
-/// The versions of its schema.
+/// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Every statement of its repository, by name.
+/// Returns every SQL statement of the service with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [repository::ALL, repository::guests::ALL, repository::resets::ALL, repository::roles::ALL].concat()
 }
 
-/// It consumes nothing.
+/// Returns no consumers, because the service consumes no events.
 pub fn consumers(_service: &Arc<Users>) -> Vec<messaging::Consumer> {
     Vec::new()
 }
 
-/// The users service. Implements [`users_client::UsersApi`]: who calls, may they, then the work.
+/// The users service. Implements [`users_client::UsersApi`], including authorisation.
 pub struct Users {
     database: Database,
     earlier_answers: EarlierAnswers,
@@ -64,7 +64,7 @@ pub struct Users {
 }
 
 impl Users {
-    /// Puts the service together and starts its hashing threads; they end when it is dropped.
+    /// Builds the service and starts its hashing threads, which stop when it is dropped.
     pub fn new(database: Database, keys: TokenKeys, config: UsersConfig) -> Arc<Users> {
         let hasher = Hasher::start(&config);
         let earlier_answers = EarlierAnswers::new(database.clone());
@@ -72,7 +72,7 @@ impl Users {
     }
 }
 
-/// Removes what is over, once an hour: expired refresh tokens, login failures nobody counts any more, guests of long ago.
+/// Runs the hourly cleanup of expired refresh tokens, expired login failures and old guests, until `shutdown`.
 pub async fn background(service: Arc<Users>, shutdown: CancellationToken) {
     let mut hourly = tokio::time::interval(std::time::Duration::from_secs(60 * 60));
     loop {

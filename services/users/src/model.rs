@@ -1,4 +1,4 @@
-//! What an account may look like; no I/O.
+//! Validation of account data, and the keys by which login failures are counted. No I/O.
 
 use std::net::IpAddr;
 
@@ -8,12 +8,12 @@ use sha2::{Digest, Sha256};
 use users_client::{KeepAccount, Register, Secret, UpdateProfile};
 
 const PASSWORD_MIN_CHARS: usize = 8;
-/// bcrypt sees no more than this; a longer password is refused, never cut.
+/// The input limit of bcrypt. A longer password is rejected, never truncated.
 pub(crate) const PASSWORD_MAX_BYTES: usize = 72;
 const EMAIL_MAX_BYTES: usize = 254;
 const USERNAME_MAX_CHARS: usize = 64;
 
-/// A registration whose values are acceptable.
+/// A validated registration.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct NewAccount {
     pub email: String,
@@ -21,7 +21,7 @@ pub(crate) struct NewAccount {
     pub password: Secret,
 }
 
-/// Checks a registration; names every field that is not acceptable.
+/// Validates a registration and reports every invalid field.
 pub(crate) fn new_account(input: Register) -> Result<NewAccount, Error> {
     let mut wrong = Vec::new();
     let email = email(&input.email).map_err(|field| wrong.push(field));
@@ -33,12 +33,12 @@ pub(crate) fn new_account(input: Register) -> Result<NewAccount, Error> {
     }
 }
 
-/// An address that the shop shall write to.
+/// Validates and trims an email address.
 pub(crate) fn address(text: &str) -> Result<String, Error> {
     email(text).map_err(|field| Error::validation(vec![field]))
 }
 
-/// What a guest, who has an address already, chooses for the account.
+/// Validates the username and password that a guest chooses for an account.
 pub(crate) fn kept_account(input: KeepAccount) -> Result<(String, Secret), Error> {
     let mut wrong = Vec::new();
     let username = username(&input.username).map_err(|field| wrong.push(field));
@@ -49,7 +49,7 @@ pub(crate) fn kept_account(input: KeepAccount) -> Result<(String, Secret), Error
     }
 }
 
-/// Checks a change of profile; what is absent stays absent.
+/// Validates a profile update. Omitted fields stay omitted.
 pub(crate) fn changed_profile(input: &UpdateProfile) -> Result<UpdateProfile, Error> {
     let mut wrong = Vec::new();
     let mut checked = |value: &Option<String>, check: fn(&str) -> Result<String, FieldError>| {
@@ -59,7 +59,7 @@ pub(crate) fn changed_profile(input: &UpdateProfile) -> Result<UpdateProfile, Er
     if wrong.is_empty() { Ok(changed) } else { Err(Error::validation(wrong)) }
 }
 
-/// What stands for the name of somebody whose account was closed begins so; what stands for the address ends so.
+/// Username prefix and email suffix reserved for closed accounts.
 const CLOSED_NAME: &str = "deleted-";
 const CLOSED_ADDRESS: &str = "@deleted.invalid";
 
@@ -93,7 +93,7 @@ fn username(text: &str) -> Result<String, FieldError> {
     Ok(text.to_owned())
 }
 
-/// Checks a new password; `field` names it in the request.
+/// Validates a new password. `field` is its name in the request.
 pub(crate) fn password(field: &str, password: &Secret) -> Result<(), FieldError> {
     let text = password.reveal();
     if text.chars().count() < PASSWORD_MIN_CHARS {
@@ -108,7 +108,7 @@ pub(crate) fn password(field: &str, password: &Secret) -> Result<(), FieldError>
     Ok(())
 }
 
-/// What accounts are searched by; nothing if it is empty.
+/// Validates and trims an account search term. `None` if it is empty.
 pub(crate) fn search_text(q: Option<&str>) -> Result<Option<&str>, Error> {
     let text = q.map(str::trim).filter(|text| !text.is_empty());
     if text.is_some_and(|text| text.len() > EMAIL_MAX_BYTES || text.contains('\0')) {
@@ -117,10 +117,10 @@ pub(crate) fn search_text(q: Option<&str>) -> Result<Option<&str>, Error> {
     Ok(text)
 }
 
-/// Who tries to log in, and from where: what failures are counted by.
+/// The key by which failures are counted: an account and a client network.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Attempt {
-    /// Hash of the account's id; where there is none, of the e-mail address, so that no table collects what people mistype.
+    /// Hash of the account id, or of the email address if there is no account, so that mistyped input is never stored.
     pub account: Vec<u8>,
     pub address: String,
 }
@@ -131,14 +131,14 @@ impl Attempt {
         Attempt { account, address: address.map_or_else(|| "unknown".to_owned(), network) }
     }
 
-    /// Of an account's holder, to take another e-mail address: counted apart from logins, which forget failures when they
-    /// succeed, and wherever it comes from.
+    /// Returns the key for a user's attempts to change their email address, from any network. It is separate from the
+    /// login key, whose failures a successful login clears.
     pub(crate) fn to_move(holder: UserId) -> Attempt {
         Attempt::new(&format!("address of {holder}"), None)
     }
 }
 
-/// An IPv4 address, or the /64 of an IPv6 one: a customer has all of that.
+/// Returns an IPv4 address, or the /64 of an IPv6 address, since one customer controls a whole /64.
 fn network(address: IpAddr) -> String {
     match address.to_canonical() {
         IpAddr::V4(address) => address.to_string(),

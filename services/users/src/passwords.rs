@@ -1,4 +1,4 @@
-//! Passwords of accounts that are logged in.
+//! Password confirmation for signed-in users, rate-limited like logins.
 
 use database::Connection;
 use service::{Caller, Error};
@@ -10,10 +10,10 @@ use crate::model::Attempt;
 use crate::repository::{self, Limit};
 use crate::sessions::too_many_failures;
 
-/// What became of trying the password of an account that is logged in.
+/// The result of verifying a signed-in user's password.
 #[derive(Clone)]
 pub(crate) struct Tried {
-    /// Names the password in the request.
+    /// Name of the password field in the request.
     field: &'static str,
     attempt: Attempt,
     pub hash: String,
@@ -21,8 +21,8 @@ pub(crate) struct Tried {
 }
 
 impl Tried {
-    /// Refuses a wrong password. The right one among many guesses at once does not count either: those before it were not
-    /// counted when it was hashed.
+    /// Rejects a wrong password. Checks the rate limit again for a correct one, because concurrent wrong guesses had
+    /// not been counted yet when it was hashed.
     pub(crate) async fn check(&self, tx: &Connection, limit: Limit) -> Result<(), Error> {
         if !self.is_right {
             return Err(self.wrong());
@@ -37,7 +37,7 @@ impl Tried {
 }
 
 impl Users {
-    /// Tries the password of the caller's account, the `field` of a request; 429 after too many failures.
+    /// Verifies the caller's password, given in the request's `field`. 429 after too many failures.
     pub(crate) async fn try_password(
         &self,
         caller: &Caller,
@@ -51,7 +51,7 @@ impl Users {
             if found.user.is_guest {
                 return Err(Error::conflict("guest", "a guest has no password; open an account to choose one"));
             }
-            // Not by the e-mail address: whoever has a token can change that.
+            // Count by id, because anyone with a token can change the email address.
             let attempt = Attempt::new(&id.to_string(), caller.address);
             if let Some(after) = repository::is_blocked(&db, &attempt, self.limit()).await? {
                 return Err(too_many_failures(after));
@@ -62,10 +62,10 @@ impl Users {
         Ok(Tried { field, attempt, hash, is_right })
     }
 
-    /// Counts a failure if the answer is that the password was wrong.
+    /// Counts a failure if `answer` is the wrong-password error.
     pub(crate) async fn count_if_wrong(&self, tried: Tried, answer: Result<(), Error>) -> Result<(), Error> {
         match answer {
-            // Told by its fields: an error that is kept under a key is signed, and equals no other.
+            // Compare only the fields: an error stored under an idempotency key is signed and equals no other.
             Err(error) if !tried.is_right && error.fields == tried.wrong().fields => {
                 Err(self.failed(tried.attempt, error).await)
             }

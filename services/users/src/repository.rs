@@ -18,8 +18,8 @@ macro_rules! user_columns {
     };
 }
 
-/// Seconds until the account may be tried again from this address, or NULL: the oldest of the last $4 + 1 failures
-/// within $3 seconds has to grow old first.
+/// Seconds until the account may be tried again from this client address, or NULL if it is not blocked. The block ends
+/// when the oldest of the last $4 + 1 failures leaves the window of $3 seconds.
 macro_rules! blocked {
     () => {
         blocked!("$1")
@@ -42,7 +42,7 @@ pub(crate) mod resets;
 pub(crate) mod roles;
 
 database::statements! {
-    /// Opens an account, without a hash a guest's, and begins its first session.
+    /// Creates an account, or a guest if the hash is empty, and starts its first session.
     INSERT = concat!("WITH opened AS (
             INSERT INTO users (id, email, username, password_hash, is_guest) VALUES ($1, $2, $3, $4, $4 = '')
             RETURNING ", user_columns!(), "),
@@ -50,12 +50,12 @@ database::statements! {
             INSERT INTO refresh_tokens (token_hash, session_id, user_id, expires_at)
             SELECT $5, $6, id, now() + $7::float8 * interval '1 second' FROM opened)
         SELECT ", user_columns!(), " FROM opened");
-    /// Opens many accounts with one password, in one role each.
+    /// Creates many accounts with the same password, each with its own role.
     INSERT_MANY = concat!("INSERT INTO users (id, email, username, password_hash, role)
         SELECT id, email, username, $4, role
         FROM unnest($1::uuid[], $2::text[], $3::text[], $5::text[]) AS account (id, email, username, role)
         ON CONFLICT DO NOTHING RETURNING ", user_columns!());
-    /// Which of these e-mail addresses have an account.
+    /// Which of these email addresses have an account.
     KNOWN_EMAILS = "SELECT lower(email) AS email FROM users WHERE lower(email) = ANY($1) AND NOT is_guest";
     /// One account.
     FIND = concat!("SELECT ", user_columns!(), " FROM users WHERE id = $1 AND deleted_at IS NULL");
@@ -69,16 +69,16 @@ database::statements! {
     /// An account with its hash, to check a password against.
     FIND_BY_ID_FOR_LOGIN = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE id = $1 AND deleted_at IS NULL");
-    /// The account of an e-mail address, if there is one, and whether it may be tried; always one row: guests have no
-    /// password to try. Failures are
-    /// counted by the account's id, as `Attempt` writes it: its address can be changed by whoever holds a token.
+    /// The account of an email address, if any, and whether it is blocked. Always returns one row. Excludes guests, who
+    /// have no password. Failures are counted by account id, hashed as in `Attempt`, because anyone with a token can
+    /// change the email address.
     FIND_FOR_LOGIN = concat!("SELECT ", blocked!("coalesce(sha256(convert_to(users.id::text, 'UTF8')), $1)"), " AS blocked_s,
             password_hash, ", user_columns!(), "
         FROM (SELECT) AS always LEFT JOIN users
             ON lower(email) = lower($5) AND NOT is_guest AND deleted_at IS NULL");
-    /// Whether the account may be tried.
+    /// Whether login attempts for the account are blocked.
     BLOCKED = concat!("SELECT ", blocked!(), " AS blocked_s");
-    /// Counts a failure, unless there are more than $4 already. Parallel ones wait for each other's row.
+    /// Counts a failure, unless there are already more than $4. Concurrent failures serialise on the row lock.
     FAIL = "INSERT INTO login_failures AS counted (account, address, failed_at, last_failed_at)
         VALUES ($1, $2, ARRAY[now()], now())
         ON CONFLICT (account, address) DO UPDATE
@@ -86,8 +86,7 @@ database::statements! {
             SELECT at FROM unnest(counted.failed_at) AS at WHERE at > now() - $3::float8 * interval '1 second')
         WHERE (SELECT count(*) FROM unnest(counted.failed_at) AS at
                WHERE at > now() - $3::float8 * interval '1 second') <= $4";
-    /// Begins a session and forgets the failures, unless there were too many meanwhile, or the hash that was checked
-    /// is the account's no more.
+    /// Starts a session and clears the failures, unless the limit was reached or the password hash changed meanwhile.
     START_SESSION = concat!("WITH verdict AS MATERIALIZED (SELECT ", blocked!(), " AS blocked_s),
         started AS (
             INSERT INTO refresh_tokens (token_hash, session_id, user_id, expires_at)
@@ -107,7 +106,7 @@ database::statements! {
             INSERT INTO refresh_tokens (token_hash, session_id, user_id, expires_at)
             SELECT $2, session_id, user_id, now() + $3::float8 * interval '1 second' FROM used)
         SELECT ", user_columns!(), " FROM users WHERE id = (SELECT user_id FROM used) AND deleted_at IS NULL");
-    /// The account of a token that was traded for the next one a moment ago, and whether that was used since.
+    /// The account of a token that was rotated within the grace period, and whether its successor has been used.
     REFRESHED_JUST_NOW = concat!("SELECT is_used, ", user_columns!(), " FROM users JOIN (
             SELECT next.user_id, next.used_at IS NOT NULL AS is_used
             FROM refresh_tokens AS used JOIN refresh_tokens AS next USING (session_id)
@@ -121,7 +120,7 @@ database::statements! {
     /// Ends the session of a token.
     END_SESSION = "UPDATE refresh_tokens SET revoked_at = now()
         WHERE revoked_at IS NULL AND session_id = (SELECT session_id FROM refresh_tokens WHERE token_hash = $1)";
-    /// Begins a session of an account that has just proven itself.
+    /// Starts a session for an account that has just authenticated.
     BEGIN_SESSION = "INSERT INTO refresh_tokens (token_hash, session_id, user_id, expires_at)
         VALUES ($1, $2, $3, now() + $4::float8 * interval '1 second')";
     /// Ends all sessions of a user.
@@ -130,9 +129,9 @@ database::statements! {
     SESSIONS = "SELECT session_id, min(created_at) AS started_at, max(created_at) AS refreshed_at,
             max(expires_at) AS expires_at, max(revoked_at) AS revoked_at
         FROM refresh_tokens WHERE user_id = $1 GROUP BY session_id ORDER BY started_at DESC LIMIT 1000";
-    /// Forgets the sessions of users.
+    /// Deletes the sessions of users.
     DELETE_SESSIONS = "DELETE FROM refresh_tokens WHERE user_id = ANY($1)";
-    /// Changes a profile; a new e-mail address is not verified.
+    /// Changes a profile; a new email address is not verified.
     UPDATE = concat!("UPDATE users SET email = coalesce($2, email), username = coalesce($3, username),
             email_verified = email_verified AND lower(coalesce($2, email)) = lower(email), updated_at = now(),
             email_changed_at = CASE WHEN lower($2) <> lower(email) THEN now() ELSE email_changed_at END
@@ -143,21 +142,21 @@ database::statements! {
     /// Replaces a hash, whatever it was.
     RENEW_HASH = "UPDATE users SET password_hash = $2, updated_at = now()
         WHERE lower(email) = lower($1) AND NOT is_guest AND deleted_at IS NULL RETURNING id";
-    /// Forgets the failures of an account, from wherever they came.
+    /// Clears an account's login failures from all client addresses.
     FORGET_FAILURES = "DELETE FROM login_failures WHERE account = $1";
-    /// Closes accounts: nothing personal stays.
+    /// Closes accounts and anonymises all personal data.
     CLOSE = "UPDATE users SET email = 'deleted-' || id || '@deleted.invalid', username = 'deleted-' || id,
             password_hash = '', email_verified = false, updated_at = now(), deleted_at = now()
         WHERE id = ANY($1) AND deleted_at IS NULL";
-    /// Removes refresh tokens a day after their end, some at a time.
+    /// Deletes a batch of refresh tokens that expired more than a day ago.
     PRUNE_TOKENS = "DELETE FROM refresh_tokens WHERE ctid = ANY(ARRAY(
         SELECT ctid FROM refresh_tokens WHERE expires_at < now() - interval '1 day' LIMIT 10000))";
-    /// Removes failures that do not count any more, some at a time.
+    /// Deletes a batch of login failures that have left the window.
     PRUNE_FAILURES = "DELETE FROM login_failures WHERE ctid = ANY(ARRAY(
         SELECT ctid FROM login_failures WHERE last_failed_at < now() - $1::float8 * interval '1 second' LIMIT 10000))";
 }
 
-/// How many failures in which time.
+/// A rate limit: the number of failures allowed within a time window.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Limit {
     pub failures: u32,
@@ -170,7 +169,7 @@ impl Limit {
     }
 }
 
-/// A time in which nothing may be tried; `None`: it may.
+/// Remaining time for which attempts are blocked. `None` if they are allowed.
 pub(crate) type Blocked = Option<Duration>;
 
 fn blocked(row: &Row) -> Blocked {
@@ -201,7 +200,7 @@ fn credentials(row: &Row) -> Result<Credentials, Error> {
     Ok(Credentials { user: user(row)?, password_hash: row.get("password_hash") })
 }
 
-/// The code of a refusal: somebody else has this address.
+/// Error code for an email address that another account has.
 pub(crate) const EMAIL_TAKEN: &str = "email_already_exists";
 
 trait Unique<T> {
@@ -209,7 +208,7 @@ trait Unique<T> {
 }
 
 impl<T> Unique<T> for Result<T, database::Error> {
-    /// The database decides uniqueness.
+    /// Maps unique constraint violations to 409 errors.
     fn or_taken(self) -> Result<T, Error> {
         self.on_constraint("users_email_unique", || {
             Error::conflict(EMAIL_TAKEN, "an account with this e-mail address exists already")
@@ -218,7 +217,8 @@ impl<T> Unique<T> for Result<T, database::Error> {
     }
 }
 
-/// A guest if there is no hash. 409 if the e-mail address, unless a guest's, or the username is taken.
+/// Creates an account, or a guest if `hash` is empty. 409 if the username is taken or, except for a guest, the email
+/// address.
 pub(crate) async fn insert(
     tx: &Connection,
     id: UserId,
@@ -232,7 +232,7 @@ pub(crate) async fn insert(
     user(&row.or_taken()?)
 }
 
-/// Opens the accounts (e-mail, username, role) whose e-mail address and username are free, and returns those.
+/// Creates the accounts (email, username, role) whose email address and username are free, and returns them.
 pub(crate) async fn insert_many(
     tx: &Connection,
     accounts: &[(String, String, &str)],
@@ -247,7 +247,7 @@ pub(crate) async fn insert_many(
     tx.run(&command).await?.iter().map(user).collect()
 }
 
-/// Lower-cased e-mail addresses among `emails` (lower-cased, too) that have an account.
+/// Returns those of `emails` that have an account. Input and output are lower-case.
 pub(crate) async fn known_emails(db: &Connection, emails: &[&str]) -> Result<Vec<String>, Error> {
     Ok(db.query(KNOWN_EMAILS, &[&emails]).await?.iter().map(|row| row.get("email")).collect())
 }
@@ -260,7 +260,7 @@ pub(crate) async fn find_many(db: &Connection, ids: &[UserId]) -> Result<Vec<Use
     db.query(FIND_MANY, &[&ids]).await?.iter().map(user).collect()
 }
 
-/// Those whose e-mail address or username begins with `prefix`, in `role`, before the account `before`.
+/// Lists accounts with ids below `before`, filtered by `role` and by a `prefix` of the email address or username.
 pub(crate) async fn list(
     db: &Connection,
     prefix: Option<&str>,
@@ -277,7 +277,7 @@ pub(crate) async fn credentials_of(db: &Connection, id: UserId) -> Result<Option
     db.query_opt(FIND_BY_ID_FOR_LOGIN, &[&id]).await?.as_ref().map(credentials).transpose()
 }
 
-/// The account behind an e-mail address, and whether a login may be tried at all.
+/// Returns whether login attempts are blocked, and the account of an email address.
 pub(crate) async fn find_for_login(
     db: &Connection,
     attempt: &Attempt,
@@ -299,7 +299,7 @@ pub(crate) async fn is_blocked(db: &Connection, attempt: &Attempt, limit: Limit)
     Ok(blocked(&db.query_one(BLOCKED, &[&attempt.account, &attempt.address, &window_s, &limit.last()]).await?))
 }
 
-/// Counts a failure; too many before it block instead.
+/// Counts a failure, or returns the remaining block if the limit was already reached.
 pub(crate) async fn fail(db: &Connection, attempt: &Attempt, limit: Limit) -> Result<Blocked, Error> {
     let window_s = limit.window.as_secs_f64();
     match db.execute(FAIL, &[&attempt.account, &attempt.address, &window_s, &limit.last()]).await? {
@@ -308,7 +308,7 @@ pub(crate) async fn fail(db: &Connection, attempt: &Attempt, limit: Limit) -> Re
     }
 }
 
-/// What became of a login whose password was right.
+/// Outcome of a login with the correct password.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Started {
     Yes,
@@ -349,21 +349,22 @@ pub(crate) async fn start_session(
     })
 }
 
-/// `None`: the token is unknown, used, ended or too old, or its account is closed.
+/// Rotates a refresh token. `None` if it is unknown, used, revoked or expired, or if its account is closed.
 pub(crate) async fn refresh(tx: &Connection, used: &[u8], next: &NewToken) -> Result<Option<User>, Error> {
     let lifetime_s = next.lifetime.as_secs_f64();
     tx.query_opt(REFRESH, &[&used, &next.hash, &lifetime_s]).await?.as_ref().map(user).transpose()
 }
 
-/// What a token was traded for a moment ago.
+/// The token that replaced a recently used refresh token.
 pub(crate) struct Successor {
-    /// Whose it is.
+    /// The token's owner.
     pub user: User,
-    /// It was traded for the next one itself.
+    /// Whether this token has been rotated too.
     pub is_used: bool,
 }
 
-/// `None`: it is too long ago that `used` was traded for `next`, or it never was, or `next` is over.
+/// Finds the successor of a token. `None` unless `used` was exchanged for `next` within `grace` and `next` is neither
+/// revoked nor expired.
 pub(crate) async fn refreshed_just_now(
     tx: &Connection,
     used: &[u8],
@@ -395,8 +396,8 @@ pub(crate) async fn begin_only_session(tx: &Connection, user: UserId, token: &Ne
     Ok(())
 }
 
-/// Ends all that the statement finds, until it finds nothing: a token that is being traded in this moment is waited for,
-/// and its successor is seen by the next statement only. Returns whether there was something.
+/// Repeats a revoking statement until it matches nothing. It waits for a token that is being rotated, but only the next
+/// run sees that token's successor. Returns whether anything was revoked.
 async fn end(tx: &Connection, statement: &str, whose: &(dyn ToSql + Sync)) -> Result<bool, Error> {
     let mut has_ended = false;
     while tx.execute(statement, &[whose]).await? > 0 {
@@ -416,18 +417,18 @@ pub(crate) async fn sessions(db: &Connection, user: UserId) -> Result<Vec<Sessio
     Ok(db.query(SESSIONS, &[&user]).await?.iter().map(session).collect())
 }
 
-/// `None`: no such account. 409 if the e-mail address or the username is taken.
+/// Updates a profile. `None` if the account does not exist; 409 if the email address or username is taken.
 pub(crate) async fn update(tx: &Connection, id: UserId, change: &UpdateProfile) -> Result<Option<User>, Error> {
     tx.query_opt(UPDATE, &[&id, &change.email, &change.username]).await.or_taken()?.as_ref().map(user).transpose()
 }
 
-/// Returns whether `old` still was the account's hash.
+/// Replaces the password hash if it is still `old`, and returns whether it was.
 pub(crate) async fn update_hash(tx: &Connection, id: UserId, old: &str, new: &str) -> Result<bool, Error> {
     Ok(tx.execute(UPDATE_HASH, &[&id, &old, &new]).await? > 0)
 }
 
-/// Replaces the hash of an e-mail address's account, ends its sessions and forgets its failures. Returns whether there is
-/// such an account.
+/// Replaces the password hash of the account with this email address, ends its sessions and clears its login failures.
+/// Returns whether the account exists.
 pub(crate) async fn renew_hash(tx: &Connection, email: &str, hash: &str) -> Result<bool, Error> {
     let Some(row) = tx.query_opt(RENEW_HASH, &[&email, &hash]).await? else { return Ok(false) };
     let id = row.get("id");
@@ -436,13 +437,13 @@ pub(crate) async fn renew_hash(tx: &Connection, email: &str, hash: &str) -> Resu
     Ok(true)
 }
 
-/// Forgets the failures of an account, from wherever they came.
+/// Clears an account's login failures from all client addresses.
 async fn forget_failures(tx: &Connection, id: UserId) -> Result<(), Error> {
     tx.execute(FORGET_FAILURES, &[&Attempt::new(&id.to_string(), None).account]).await?;
     Ok(())
 }
 
-/// Masks accounts and forgets their sessions.
+/// Anonymises accounts and deletes their sessions.
 pub(crate) async fn close(tx: &Connection, ids: &[UserId]) -> Result<(), Error> {
     tx.execute(CLOSE, &[&ids]).await?;
     // A statement of its own: it sees a session that began while the first one waited for the row.
@@ -450,7 +451,7 @@ pub(crate) async fn close(tx: &Connection, ids: &[UserId]) -> Result<(), Error> 
     Ok(())
 }
 
-/// Removes what is over.
+/// Deletes expired refresh tokens and login failures.
 pub(crate) async fn prune(db: &Connection, window: Duration) -> Result<(), Error> {
     while db.execute(PRUNE_TOKENS, &[]).await? > 0 {}
     while db.execute(PRUNE_FAILURES, &[&window.as_secs_f64()]).await? > 0 {}

@@ -1,7 +1,7 @@
-//! Forgotten passwords: a letter with a link, which opens the account once.
+//! Password reset by email, with a single-use link.
 //!
-//! The link is made when the letter is sent, and stored nowhere. Its signature covers the account's address and its present
-//! hash, so that it dies with either: after it was used, too.
+//! The link is generated when the email is sent and is never stored. Its signature covers the account's email address
+//! and password hash, so changing either invalidates it. Using the link changes the hash.
 
 use std::time::Duration;
 
@@ -23,15 +23,15 @@ use crate::sessions::{token_hash, too_many_failures};
 const RESET: &str = "password_reset";
 const CHANGED: &str = "password_changed";
 
-/// How long a link works, from when its letter is sent.
+/// How long a link is valid after its email is sent.
 const LINK_LIFETIME: TimeDelta = TimeDelta::hours(1);
-/// What the limits below are counted in.
+/// Time window of the rate limits below.
 pub(crate) const WINDOW: Duration = Duration::from_secs(60 * 60);
-/// Letters to an account: for whoever looks into the wrong mailbox first, and nobody's means to fill one.
+/// Reset emails per account: enough for a few retries, too few to flood a mailbox.
 const LETTERS: Limit = Limit { failures: 3, window: WINDOW };
-/// Requests from a network, which may be an office's.
+/// Requests per client network, which a whole office may share.
 const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
-/// Every answer takes so long, or a clock would tell who has an account.
+/// Minimum response time, so that timing does not reveal whether an address has an account.
 pub(crate) const ANSWER_AFTER: Duration = Duration::from_millis(500);
 
 pub(crate) fn no_letters() -> Error {
@@ -42,8 +42,8 @@ pub(crate) fn dead_link() -> Error {
     Error::unprocessable("invalid_reset_token", "this link does not work any more; please ask for another letter")
 }
 
-/// Records a letter with a link to the account of this address, if there is one. 429 after too many requests from the same
-/// network, whatever they asked for.
+/// Queues a reset email if this address has an account. 429 after too many requests from the same network, for any
+/// addresses.
 pub(crate) async fn request(
     tx: &Connection,
     keys: &TokenKeys,
@@ -64,12 +64,12 @@ pub(crate) async fn request(
     Ok(())
 }
 
-/// What changes with an account's address and password; tells nothing of either.
+/// Returns a keyed fingerprint of the account's email address and password hash, which reveals neither.
 fn state_of(keys: &TokenKeys, Credentials { user, password_hash }: &Credentials) -> String {
     hex::encode(keys.derive(&format!("state of {}\n{}\n{password_hash}", user.id, user.email)))
 }
 
-/// What a letter's link carries: `USER.EXPIRY.SIGNATURE`.
+/// The token in a reset link: `USER.EXPIRY.SIGNATURE`.
 pub(crate) struct Link {
     pub user: UserId,
     expires_at: i64,
@@ -83,22 +83,22 @@ impl Link {
         Link { user, expires_at, text: Secret::new(format!("{user}.{expires_at}.{signature}")) }
     }
 
-    /// `None`: it is no link, or too old.
+    /// Parses a token. `None` if it is malformed or expired.
     pub(crate) fn read(text: Secret, now: DateTime<Utc>) -> Option<Link> {
         let mut parts = text.reveal().split('.');
         let (user, expires_at) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
         (now.timestamp() < expires_at).then_some(Link { user, expires_at, text })
     }
 
-    /// Whether it was made for this account, as it is.
+    /// Whether the token was signed for this account in its current state.
     pub(crate) fn opens(&self, keys: &TokenKeys, account: &Credentials) -> bool {
         let right = Link::new(keys, account, self.expires_at).text;
-        // How long this takes tells something about hashes that nobody can choose.
+        // Compare hashes, so that timing leaks nothing about the expected token.
         token_hash(&self.text) == token_hash(&right)
     }
 }
 
-/// Tells the owner of an account that its password is another.
+/// Builds the email that notifies an account's owner of a password change.
 pub(crate) fn changed(id: UserId, language: Language) -> Mail {
     Mail::new(CHANGED, Uuid::now_v7(), id, language, json!({}))
 }
@@ -117,7 +117,7 @@ impl Recipients for Users {
         }
         let db = self.database.read().await?;
         let Some(account) = repository::credentials_of(&db, letter.user_id).await? else { return Ok(None) };
-        // To another address, or after the password was found again, it would open what nobody asked for.
+        // Drop the email if the address or password changed since the request: nobody asked for that link.
         if letter.data["account"] != state_of(&self.keys, &account) {
             return Ok(None);
         }

@@ -1,4 +1,4 @@
-//! Tokens and refresh tokens, and how passwords are tried.
+//! Sessions: access tokens, refresh tokens and the counting of failed logins.
 
 use std::time::Duration;
 
@@ -13,12 +13,13 @@ use crate::model::Attempt;
 use crate::repository::{self, Limit, NewToken, guests};
 use crate::resets;
 
-/// So many tokens of one session, used within the grace, are told apart from theft.
+/// Number of rotations within the grace period for which token reuse is not treated as theft.
 pub(crate) const SUCCESSORS: usize = 8;
 
-/// A refresh token before its owner gets it: 256 bits that nobody can guess, of which the database sees only the hash.
+/// A refresh token: 256 unguessable bits, of which the database stores only the hash.
 ///
-/// A login's is random. Where the same answer has to be given twice, and the token is stored nowhere, it is derived.
+/// A login's token is random. Where a retry must get the same response, the token is derived from the signing key
+/// instead, because it is never stored.
 pub(crate) struct RefreshToken(Secret);
 
 impl RefreshToken {
@@ -26,18 +27,17 @@ impl RefreshToken {
         RefreshToken(Secret::new(hex::encode(rand::random::<[u8; 32]>())))
     }
 
-    /// The first one of an account: a repeated registration answers the same.
+    /// Derives an account's first refresh token, so that a retried registration gets the same one.
     pub(crate) fn of_registration(keys: &TokenKeys, id: UserId) -> RefreshToken {
         RefreshToken::derived(keys, &format!("registration {id}"))
     }
 
-    /// That of a session which begins with something that happens once.
+    /// Derives the refresh token of a session that starts with a one-time `occasion`.
     pub(crate) fn derived(keys: &TokenKeys, occasion: &str) -> RefreshToken {
         RefreshToken(Secret::new(hex::encode(keys.derive(&format!("refresh token of {occasion}")))))
     }
 
-    /// The one that a used one is traded for, the one that this is traded for, and so on: two who use one at once get
-    /// the same.
+    /// Derives the chain of tokens that follow a used one, so that concurrent refreshes get the same successor.
     pub(crate) fn successors(keys: &TokenKeys, used: &[u8]) -> [RefreshToken; SUCCESSORS] {
         let mut before = used.to_vec();
         std::array::from_fn(|_| {
@@ -56,7 +56,7 @@ impl RefreshToken {
     }
 }
 
-/// What stands in the database for a refresh token. Unsalted, because the token is random.
+/// Hashes a refresh token for storage. No salt is needed, because the token is random.
 pub(crate) fn token_hash(token: &Secret) -> Vec<u8> {
     Sha256::digest(token.reveal()).to_vec()
 }
@@ -87,7 +87,8 @@ impl Users {
         Limit { failures: self.config.login_failures, window: self.config.login_window }
     }
 
-    /// Signed as of the registration, so that a repetition of it answers the same bytes and no token is stored.
+    /// Builds the registration response. The token is signed as of the account's creation, so a retry gets identical
+    /// bytes without any token being stored.
     pub(crate) fn registered(&self, user: User) -> Result<Registered, Error> {
         let token = self.keys.sign(&claims(&user, user.created_at))?.reveal().to_owned();
         let refresh_token = RefreshToken::of_registration(&self.keys, user.id).0;
@@ -95,12 +96,12 @@ impl Users {
         Ok(Registered { user, token, refresh_token, refresh_expires_at })
     }
 
-    /// A fresh token beside a refresh token that is stored already.
+    /// Builds the login response from a new access token and an already stored refresh token.
     pub(crate) fn logged_in(&self, user: User, refresh: RefreshToken) -> Result<LoginAnswer, Error> {
         self.session(user, refresh, Utc::now())
     }
 
-    /// The same, signed as of a moment: a repeated request answers the same bytes.
+    /// Builds the login response with a token signed as of `signed_at`, so that a retry gets identical bytes.
     pub(crate) fn session(
         &self,
         user: User,
@@ -121,8 +122,8 @@ impl Users {
         from + TimeDelta::from_std(self.config.refresh_lifetime).unwrap_or(TimeDelta::MAX)
     }
 
-    /// Counts a wrong guess. The answer is `wrong`, or 429 if there were too many before: parallel guesses
-    /// are judged one by one when they are done, so they gain nothing.
+    /// Counts a wrong guess and returns `wrong`, or 429 if the limit was already reached. Concurrent guesses are
+    /// counted one at a time as they finish, so they cannot exceed the limit.
     pub(crate) async fn failed(&self, attempt: Attempt, wrong: Error) -> Error {
         let limit = self.limit();
         metrics::counter!("login_failures_total").increment(1);
@@ -137,7 +138,7 @@ impl Users {
         }
     }
 
-    /// Removes expired refresh tokens and failures that do not count any more, and masks guests whose time is over.
+    /// Deletes expired refresh tokens and login failures, and anonymises old guests.
     pub(crate) async fn prune(&self) -> Result<(), Error> {
         let kept = self.config.guests_kept;
         let close_some = || self.database.write(move |tx| Box::pin(async move { guests::close_some(tx, kept).await }));

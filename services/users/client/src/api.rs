@@ -9,76 +9,81 @@ use crate::types::{
     Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter,
 };
 
-/// Accounts: who may log in, and as what.
+/// The operations of the users service: registration, login, sessions, profiles and roles.
 #[async_trait]
 pub trait UsersApi: Send + Sync {
-    /// Opens an account. 409 `email_already_exists`, `username_already_exists`.
+    /// Creates an account. 409 `email_already_exists`, `username_already_exists`.
     ///
-    /// The caller's idempotency key makes a repetition answer the same, byte for byte. Whoever registers has no account
-    /// yet that it could belong to: 400 `invalid_idempotency_key` unless it is [`service::IdempotencyKey::is_random`].
+    /// With an idempotency key, a retry returns a byte-identical response. The caller has no account to scope the key
+    /// to, so the key must satisfy [`service::IdempotencyKey::is_random`]; otherwise 400 `invalid_idempotency_key`.
     async fn register(&self, caller: &Caller, input: Register) -> Result<Registered, Error>;
 
-    /// Lets somebody order without an account: whoever has the token is logged in as anybody, and nobody else ever is. Tells
-    /// nobody whether the address has an account, and takes as much work as a registration. Repeated as that.
+    /// Creates a guest, who can order without an account. The returned tokens work like any user's, and are the only
+    /// way to act as this guest. Does not reveal whether the email address has an account, and costs as much work as a
+    /// registration. Idempotent like [`UsersApi::register`].
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error>;
 
-    /// Makes an account of the calling guest, who keeps orders and address; other sessions end. 409 as
-    /// [`UsersApi::register`], and `no_guest` for whoever has an account. The caller's idempotency key is honoured.
+    /// Converts the calling guest to an account with the same orders and email address, and ends their other sessions.
+    /// 409 as [`UsersApi::register`], or `no_guest` if the caller already has an account. The caller's idempotency key
+    /// is honoured.
     async fn keep_account(&self, caller: &Caller, input: KeepAccount) -> Result<LoginAnswer, Error>;
 
-    /// Trades e-mail address and password for a token. 401 `invalid_credentials`, 429 after too many failures.
+    /// Exchanges an email address and password for a token. 401 `invalid_credentials`, 429 after too many failures.
     async fn login(&self, caller: &Caller, input: Login) -> Result<LoginAnswer, Error>;
 
-    /// Trades a refresh token for a new token and a new refresh token. 401 `invalid_refresh_token`; one that was
-    /// used before ends the whole session. Using it again within moments answers the same new refresh token, or the
-    /// next one that is unused: tabs do so at once, and an answer may get lost.
+    /// Exchanges a refresh token for a new access token and refresh token. 401 `invalid_refresh_token`. Reusing a
+    /// refresh token ends the whole session, except within a short grace period: then the same new refresh token is
+    /// returned, or the next unused one. This allows for concurrent browser tabs and lost responses.
     async fn refresh(&self, caller: &Caller, input: Refresh) -> Result<LoginAnswer, Error>;
 
-    /// Ends the session of the refresh token, whoever calls; without one all sessions of the caller. The caller's
-    /// idempotency key is honoured as by [`UsersApi::register`].
+    /// Ends the session of the given refresh token, for any caller. Without a refresh token, ends all of the caller's
+    /// sessions. The caller's idempotency key is honoured as by [`UsersApi::register`].
     async fn logout(&self, caller: &Caller, input: Logout) -> Result<(), Error>;
 
-    /// An account: the caller's own, or any for an admin; else 404.
+    /// Returns an account. 404 unless it is the caller's own or the caller is an admin.
     async fn profile(&self, caller: &Caller, id: UserId) -> Result<User, Error>;
 
-    /// The accounts among `ids` that exist and that the caller may see, in no order; at most [`crate::MAX_IDS`] ids.
+    /// Returns the accounts in `ids` that exist and that the caller may see, in no particular order. Takes at most
+    /// [`crate::MAX_IDS`] ids.
     async fn users_by_ids(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<User>, Error>;
 
-    /// Accounts, newest first (admin).
+    /// Lists accounts, newest first (admin).
     async fn users(&self, caller: &Caller, filter: UserFilter, page: PageQuery) -> Result<Page<User>, Error>;
 
-    /// Gives an account another role, from its next token on, and records who did (admin). 404 `user_not_found`,
-    /// 409 `last_admin` where nobody would be left to run the shop, `guest` for an admin who could not log in. The caller's idempotency key is honoured.
+    /// Changes an account's role, effective from its next token, and writes an audit entry (admin). 404
+    /// `user_not_found`; 409 `last_admin` if no admin would be left, or `guest` when promoting a guest, who cannot log
+    /// in. The caller's idempotency key is honoured.
     async fn set_role(&self, caller: &Caller, id: UserId, input: SetRole) -> Result<User, Error>;
 
-    /// Changes e-mail address or username. 404 as [`UsersApi::profile`], 409 as [`UsersApi::register`], 429 after too many
-    /// addresses that were taken. The caller's idempotency key is honoured.
+    /// Changes the email address or username. 404 as [`UsersApi::profile`], 409 as [`UsersApi::register`], 429 after
+    /// too many attempts with addresses that are taken. The caller's idempotency key is honoured.
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error>;
 
-    /// Closes an account: personal data is masked for good, sessions end. 404 as [`UsersApi::profile`], 409
-    /// `last_admin`. The caller's idempotency key is honoured.
+    /// Closes an account: permanently anonymises its personal data and ends its sessions. 404 as [`UsersApi::profile`],
+    /// 409 `last_admin`. The caller's idempotency key is honoured.
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
-    /// The same to the caller's own account, if they still know its password, or are a guest; 409 `last_admin`. The
+    /// Closes the caller's own account. Requires the password unless the caller is a guest. 409 `last_admin`. The
     /// caller's idempotency key is honoured.
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error>;
 
-    /// Changes the caller's password and ends all of their sessions. 409 `guest` for somebody who has none. The caller's idempotency key is honoured.
+    /// Changes the caller's password and ends all of their sessions. 409 `guest` for a guest, who has no password. The
+    /// caller's idempotency key is honoured.
     async fn change_password(&self, caller: &Caller, input: ChangePassword) -> Result<(), Error>;
 
-    /// What the shop does for whoever forgot a password.
+    /// Reports whether the shop offers password reset by email.
     async fn reset_offer(&self, caller: &Caller) -> Result<ResetOffer, Error>;
 
-    /// Sends a letter with a link to a new password, if the address has an account. Answers the same, and as late, if it has
-    /// none, or got too many letters. 409 `no_mail` where the shop sends none, 429 after too many requests from a network.
-    /// Repeated as [`UsersApi::register`].
+    /// Sends a password reset email if the address has an account. The response and its timing are the same if it has
+    /// none or has received too many emails. 409 `no_mail` if the shop sends no email, 429 after too many requests from
+    /// one network. Idempotent like [`UsersApi::register`].
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error>;
 
-    /// Changes the password of whoever has such a link, and ends all of their sessions but a new one. 422
-    /// `invalid_reset_token` for a link that was used, is older than an hour, or whose account has another password or
-    /// address by now. Repeated as [`UsersApi::register`].
+    /// Sets a new password using a reset link's token, ends all sessions and starts a new one. 422
+    /// `invalid_reset_token` if the link was used or is older than an hour, or if the account's password or email
+    /// address has changed since. Idempotent like [`UsersApi::register`].
     async fn reset_password(&self, caller: &Caller, input: ResetPassword) -> Result<LoginAnswer, Error>;
 
-    /// Everything this service keeps about a person. 404 as [`UsersApi::profile`].
+    /// Exports all personal data that this service stores about a user. 404 as [`UsersApi::profile`].
     async fn export(&self, caller: &Caller, id: UserId) -> Result<Export, Error>;
 }

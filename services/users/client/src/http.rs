@@ -1,4 +1,4 @@
-//! The users service in another process.
+//! HTTP client for the users service.
 
 use async_trait::async_trait;
 use events::UserId;
@@ -16,7 +16,7 @@ use crate::types::{
 pub struct Http(HttpClient);
 
 impl Http {
-    /// `base_url`: the value of `USERS_URL`, e.g. `http://127.0.0.1:8083`.
+    /// Creates a client. `base_url` is the value of `USERS_URL`, e.g. `http://127.0.0.1:8083`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         HttpClient::new("users", base_url).map(Http)
     }

@@ -1,6 +1,6 @@
-//! What the users service offers to the rest of the shop: the trait, its types, and a client over HTTP.
+//! Public interface of the users service: the [`UsersApi`] trait, its types and an HTTP client.
 //!
-//! The service itself implements [`UsersApi`] too: the same authorising functions, called in process.
+//! The service itself also implements [`UsersApi`], so in-process calls go through the same authorisation.
 
 mod api;
 mod http;

@@ -1,4 +1,4 @@
-//! Requests and answers, once for both sides of the wire.
+//! Request and response types of the users service, shared by server and client.
 
 use std::fmt;
 
@@ -9,22 +9,22 @@ use service::Role;
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-/// Ids that one [`crate::UsersApi::users_by_ids`] takes at most.
+/// Maximum number of ids in one [`crate::UsersApi::users_by_ids`] call.
 pub const MAX_IDS: usize = 200;
 
-/// A password or a refresh token: travels in bodies, never in logs.
+/// A password or refresh token. Sent in request and response bodies and never logged.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(transparent)]
 #[schema(value_type = String, format = Password)]
 pub struct Secret(String);
 
 impl Secret {
-    /// Wraps a text.
+    /// Wraps a secret string.
     pub fn new(text: impl Into<String>) -> Secret {
         Secret(text.into())
     }
 
-    /// The text itself.
+    /// Returns the secret in plain text.
     pub fn reveal(&self) -> &str {
         &self.0
     }
@@ -39,20 +39,20 @@ impl fmt::Debug for Secret {
 /// `POST /register`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Register {
-    /// Unique, whatever its case.
+    /// Email address. Must be unique, ignoring case.
     #[schema(example = "ada@example.com")]
     pub email: String,
-    /// Unique; 1 to 64 characters.
+    /// Username of 1 to 64 characters. Must be unique.
     #[schema(example = "ada")]
     pub username: String,
-    /// 8 characters to 72 bytes.
+    /// Password of at least 8 characters and at most 72 bytes.
     pub password: Secret,
 }
 
 /// `POST /guests`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Guest {
-    /// Where the shop writes to; others may have the same.
+    /// Contact email address. Does not have to be unique.
     #[schema(example = "ada@example.com")]
     pub email: String,
 }
@@ -60,17 +60,17 @@ pub struct Guest {
 /// `POST /keep-account`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct KeepAccount {
-    /// Unique; 1 to 64 characters.
+    /// Username of 1 to 64 characters. Must be unique.
     #[schema(example = "ada")]
     pub username: String,
-    /// 8 characters to 72 bytes.
+    /// Password of at least 8 characters and at most 72 bytes.
     pub password: Secret,
 }
 
 /// `POST /login`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Login {
-    /// In any case.
+    /// Email address, case-insensitive.
     pub email: String,
     /// The password.
     pub password: Secret,
@@ -79,14 +79,15 @@ pub struct Login {
 /// `POST /refresh`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refresh {
-    /// The latest one of the session; it is used up by this.
+    /// The session's latest refresh token. This request uses it up.
     pub refresh_token: Secret,
 }
 
 /// `POST /logout`
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Logout {
-    /// Names the session to end, and is authority enough for that; all sessions of the caller if absent.
+    /// Refresh token of the session to end; no other authentication is needed. If absent, all of the caller's sessions
+    /// end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refresh_token: Option<Secret>,
 }
@@ -94,11 +95,11 @@ pub struct Logout {
 /// `POST /password`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ChangePassword {
-    /// The one that is valid now.
+    /// The current password.
     pub current_password: Secret,
-    /// 8 characters to 72 bytes.
+    /// New password of at least 8 characters and at most 72 bytes.
     pub new_password: Secret,
-    /// Of the letter that tells of it.
+    /// Language of the notification email.
     #[serde(default)]
     pub language: Language,
 }
@@ -106,16 +107,16 @@ pub struct ChangePassword {
 /// `GET /password/forgotten`
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ResetOffer {
-    /// Does the shop send a letter to whoever forgot a password? If not, it has to be asked.
+    /// Whether the shop sends password reset emails. If false, the customer has to contact the shop.
     pub by_mail: bool,
 }
 
 /// `POST /password/forgotten`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ForgottenPassword {
-    /// In any case.
+    /// Email address, case-insensitive.
     pub email: String,
-    /// Of the letter.
+    /// Language of the password reset email.
     #[serde(default)]
     pub language: Language,
 }
@@ -123,11 +124,11 @@ pub struct ForgottenPassword {
 /// `POST /password/reset`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ResetPassword {
-    /// From the link in the letter.
+    /// Token from the link in the password reset email.
     pub token: Secret,
-    /// 8 characters to 72 bytes.
+    /// New password of at least 8 characters and at most 72 bytes.
     pub new_password: Secret,
-    /// Of the letter that tells of it.
+    /// Language of the notification email.
     #[serde(default)]
     pub language: Language,
 }
@@ -135,7 +136,7 @@ pub struct ResetPassword {
 /// `POST /close-account`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CloseAccount {
-    /// The one that is valid now: a token alone closes no account here, but a guest's, who has none.
+    /// The current password. Required unless the caller is a guest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password: Option<Secret>,
 }
@@ -143,26 +144,26 @@ pub struct CloseAccount {
 /// `POST /profile/{id}/role`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SetRole {
-    /// What the account may do from its next token on.
+    /// The new role, effective from the account's next token.
     pub role: Role,
 }
 
-/// Which accounts.
+/// Filter for the account list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct UserFilter {
-    /// Only those whose e-mail address or username begins like this, whatever its case.
+    /// Prefix of the email address or username, case-insensitive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
-    /// Only those in this role.
+    /// Only accounts with this role.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
 }
 
-/// `PATCH /profile/{id}`: what is absent stays.
+/// `PATCH /profile/{id}`. Omitted fields are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct UpdateProfile {
-    /// A new e-mail address; has to be verified anew.
+    /// New email address. Changing it resets `email_verified`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// A new username.
@@ -174,7 +175,7 @@ pub struct UpdateProfile {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ByIds {
-    /// Ids, separated by commas.
+    /// Comma-separated user ids.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub ids: Vec<UserId>,
@@ -183,66 +184,67 @@ pub struct ByIds {
 /// An account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct User {
-    /// Its id.
+    /// User id.
     pub id: UserId,
-    /// As its owner wrote it.
+    /// Email address, in the case in which it was entered.
     pub email: String,
-    /// Shown to others.
+    /// Display name.
     pub username: String,
-    /// What it may do.
+    /// The account's role.
     pub role: Role,
-    /// Has its owner shown that the address is theirs?
+    /// Whether the owner has verified the email address.
     pub email_verified: bool,
-    /// Somebody who orders without an account: has no password, and may share the address with others.
-    // Releases before this have none.
+    /// Whether this is a guest, who orders without an account, has no password and may share an email address with
+    /// others.
+    // Older releases do not send this field.
     #[serde(default)]
     pub is_guest: bool,
-    /// When it was opened.
+    /// When the account was created.
     pub created_at: DateTime<Utc>,
-    /// When it last changed.
+    /// When the account last changed.
     pub updated_at: DateTime<Utc>,
 }
 
 impl User {
-    /// What to call them in a letter: a guest's username is made up.
+    /// Returns the name to use in emails: the username, or the email address for a guest, whose username is generated.
     pub fn called(&self) -> &str {
         if self.is_guest { &self.email } else { &self.username }
     }
 }
 
-/// Answer to [`Register`].
+/// Response to [`Register`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Registered {
     /// The new account.
     #[serde(flatten)]
     pub user: User,
-    /// A token for it, as [`Login`] would give: valid 24 h from `created_at`.
+    /// Access token, the same kind as [`Login`] returns. Valid for 24 hours from `created_at`.
     pub token: String,
-    /// Good for one [`Refresh`].
+    /// Refresh token, valid for one [`Refresh`].
     pub refresh_token: Secret,
-    /// From when on that is refused.
+    /// When the refresh token expires.
     pub refresh_expires_at: DateTime<Utc>,
 }
 
-/// Answer to [`Login`] and [`Refresh`].
+/// Response to [`Login`] and [`Refresh`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LoginAnswer {
     /// The bearer token.
     pub token: String,
-    /// Who it stands for.
+    /// The authenticated user.
     pub user: User,
-    /// Good for one [`Refresh`].
+    /// Refresh token, valid for one [`Refresh`].
     pub refresh_token: Secret,
-    /// From when on the token is refused.
+    /// When the bearer token expires.
     pub expires_at: DateTime<Utc>,
-    /// From when on the refresh token is refused.
+    /// When the refresh token expires.
     pub refresh_expires_at: DateTime<Utc>,
 }
 
-/// Answer to `GET /profile/{id}/export`.
+/// Response to `GET /profile/{id}/export`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Export {
-    /// When it was made.
+    /// When the export was created.
     pub exported_at: DateTime<Utc>,
     /// The account.
     pub user: User,
@@ -250,17 +252,17 @@ pub struct Export {
     pub sessions: Vec<Session>,
 }
 
-/// A login and all that was refreshed from it.
+/// A login session, including all of its token refreshes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Session {
-    /// Its id.
+    /// Session id.
     pub id: Uuid,
-    /// When it began.
+    /// When the session started.
     pub started_at: DateTime<Utc>,
-    /// When it was last refreshed.
+    /// When the session was last refreshed.
     pub refreshed_at: DateTime<Utc>,
-    /// When it ends unless refreshed.
+    /// When the session expires unless it is refreshed.
     pub expires_at: DateTime<Utc>,
-    /// When it was ended, if it was.
+    /// When the session was revoked, if it was.
     pub revoked_at: Option<DateTime<Utc>>,
 }

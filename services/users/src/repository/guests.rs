@@ -1,4 +1,4 @@
-//! Guests: who orders without an account.
+//! SQL for guests, who order without an account.
 
 use std::time::Duration;
 
@@ -10,12 +10,12 @@ use users_client::User;
 use super::{NewToken, Unique, begin_only_session, close, user};
 
 database::statements! {
-    /// Whether an account is a guest's, until the end of the transaction.
+    /// Locks an account and reads whether it is a guest.
     LOCK = "SELECT is_guest FROM users WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE";
-    /// Makes an account of a guest; now the e-mail address has to be free.
+    /// Converts a guest to an account, whose email address must be unique.
     KEEP = concat!("UPDATE users SET is_guest = false, username = $2, password_hash = $3, updated_at = now()
         WHERE id = $1 RETURNING ", user_columns!());
-    /// Guests who came long ago, and whose browser has no session any more; in key order, as all who lock several.
+    /// Old guests without an active session. Locks in id order, like every statement that locks several accounts.
     OVER = "SELECT id FROM users
         WHERE is_guest AND deleted_at IS NULL AND created_at < now() - $1::float8 * interval '1 second'
             AND NOT EXISTS (SELECT FROM refresh_tokens
@@ -23,12 +23,12 @@ database::statements! {
         ORDER BY id LIMIT 1000 FOR NO KEY UPDATE SKIP LOCKED";
 }
 
-/// `None`: no such account.
+/// Locks an account and returns whether it is a guest. `None` if it does not exist.
 pub(crate) async fn lock(tx: &Connection, id: UserId) -> Result<Option<bool>, Error> {
     Ok(tx.query_opt(LOCK, &[&id]).await?.map(|row| row.get("is_guest")))
 }
 
-/// Makes an account of a guest that is locked. 409 if the e-mail address or the username is taken.
+/// Converts a locked guest to an account. 409 if the email address or username is taken.
 pub(crate) async fn keep(
     tx: &Connection,
     id: UserId,
@@ -41,7 +41,7 @@ pub(crate) async fn keep(
     user(&kept)
 }
 
-/// Masks some guests who came longer ago than this and are logged in nowhere. Returns how many.
+/// Anonymises a batch of guests who are older than `kept` and have no active session. Returns their number.
 pub(crate) async fn close_some(tx: &Connection, kept: Duration) -> Result<usize, Error> {
     let over: Vec<UserId> = tx.query(OVER, &[&kept.as_secs_f64()]).await?.iter().map(|row| row.get("id")).collect();
     close(tx, &over).await?;

@@ -1,4 +1,4 @@
-//! Passwords that were forgotten.
+//! SQL for password resets.
 
 use database::Connection;
 use events::UserId;
@@ -8,15 +8,15 @@ use users_client::User;
 use super::{Credentials, NewToken, begin_only_session, credentials, forget_failures, user};
 
 database::statements! {
-    /// The account of an e-mail address, but no guest's, and none that took the address lately: whoever has somebody's
-    /// token can change the address, and would get the account with a letter.
+    /// The account of an email address, excluding guests and accounts that changed their address in the last 7 days.
+    /// Otherwise someone with a stolen token could change the address and take over the account by a reset email.
     FIND_BY_EMAIL = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE lower(email) = lower($1) AND NOT is_guest AND deleted_at IS NULL
             AND coalesce(email_changed_at < now() - interval '7 days', true)");
-    /// An account with its hash, until the end of the transaction.
+    /// Locks an account and reads it with its password hash.
     LOCK = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE id = $1 AND NOT is_guest AND deleted_at IS NULL FOR NO KEY UPDATE");
-    /// Replaces a hash for whoever read the letter: the address is theirs.
+    /// Replaces the password hash and marks the address as verified, since the user received the email.
     RESET = concat!("UPDATE users SET password_hash = $2, email_verified = true, updated_at = now()
         WHERE id = $1 RETURNING ", user_columns!());
 }
@@ -25,12 +25,13 @@ pub(crate) async fn find_by_email(db: &Connection, email: &str) -> Result<Option
     db.query_opt(FIND_BY_EMAIL, &[&email]).await?.as_ref().map(credentials).transpose()
 }
 
-/// Holds an account to its password until the end of the transaction. `None`: there is no such account, or it is a guest's.
+/// Locks an account, so that its password cannot change during the transaction. `None` if it does not exist or is a
+/// guest.
 pub(crate) async fn lock(tx: &Connection, id: UserId) -> Result<Option<Credentials>, Error> {
     tx.query_opt(LOCK, &[&id]).await?.as_ref().map(credentials).transpose()
 }
 
-/// Replaces the hash of an account that is locked, ends its sessions but a new one, and forgets its failures.
+/// Replaces the password hash of a locked account, replaces its sessions with a new one and clears its login failures.
 pub(crate) async fn reset(tx: &Connection, id: UserId, hash: &str, token: &NewToken) -> Result<User, Error> {
     let row = tx.query_one(RESET, &[&id, &hash]).await?;
     begin_only_session(tx, id, token).await?;

@@ -1,4 +1,4 @@
-//! What accounts may do.
+//! SQL for account roles.
 
 use database::Connection;
 use events::UserId;
@@ -8,16 +8,15 @@ use users_client::User;
 use super::user;
 
 database::statements! {
-    /// Makes an account an admin's.
+    /// Gives an account the admin role.
     PROMOTE = concat!("UPDATE users SET role = 'admin', updated_at = now()
         WHERE lower(email) = lower($1) AND NOT is_guest AND deleted_at IS NULL RETURNING ", user_columns!());
-    /// This account and all admins, locked until the end of the transaction; in key order, so that two of these never
-    /// wait for each other in a circle.
+    /// Locks this account and, if it is an admin, all other admins. Locks in id order to avoid deadlocks.
     LOCK_WITH_ADMINS = "SELECT id, role, is_guest FROM users
         WHERE deleted_at IS NULL AND (id = $1 OR role = 'admin'
             AND (SELECT role FROM users WHERE id = $1 AND deleted_at IS NULL) = 'admin')
         ORDER BY id FOR NO KEY UPDATE";
-    /// Whether this account is closed, or no admin's. The shell and services have none.
+    /// Whether this account is closed or not an admin. Callers from the CLI and from services have no account row.
     NO_ADMIN = "SELECT FROM users WHERE id = $1 AND (role <> 'admin' OR deleted_at IS NOT NULL)";
     /// Gives an account another role.
     SET_ROLE = concat!("UPDATE users SET role = $2, updated_at = now() WHERE id = $1 AND deleted_at IS NULL RETURNING ",
@@ -28,20 +27,20 @@ pub(crate) async fn promote(tx: &Connection, email: &str) -> Result<Option<User>
     tx.query_opt(PROMOTE, &[&email]).await?.as_ref().map(user).transpose()
 }
 
-/// What an account may do, until the end of the transaction.
+/// An account's role, locked until the transaction ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Standing {
     pub role: Role,
-    /// Nobody else can run the shop.
+    /// Whether the account is the only admin.
     pub is_last_admin: bool,
-    /// Cannot log in.
+    /// Whether the account is a guest, who cannot log in.
     pub is_guest: bool,
 }
 
-/// Holds an account to its role until the end of the transaction, and all admins if it is one of them: who closes an
-/// ordinary account waits for nobody. `None`: no such account.
+/// Locks an account's role until the transaction ends. Locks all admins only if the account is one, so closing an
+/// ordinary account does not wait for them. `None` if the account does not exist.
 ///
-/// Who becomes an admin in this very moment passes for the only one.
+/// An account that is being promoted concurrently is treated as the last admin.
 pub(crate) async fn lock_standing(tx: &Connection, id: UserId) -> Result<Option<Standing>, Error> {
     let rows = tx.query(LOCK_WITH_ADMINS, &[&id]).await?;
     let Some(own) = rows.iter().find(|row| row.get::<_, UserId>("id") == id) else { return Ok(None) };
@@ -50,12 +49,12 @@ pub(crate) async fn lock_standing(tx: &Connection, id: UserId) -> Result<Option<
     Ok(Some(Standing { role, is_last_admin, is_guest: own.get("is_guest") }))
 }
 
-/// Whether there is such an account, and it is closed or no admin's.
+/// Whether the account exists and is closed or not an admin.
 pub(crate) async fn is_no_admin(tx: &Connection, id: UserId) -> Result<bool, Error> {
     Ok(tx.query_opt(NO_ADMIN, &[&id]).await?.is_some())
 }
 
-/// `None`: no such account.
+/// Sets an account's role. `None` if the account does not exist.
 pub(crate) async fn set_role(tx: &Connection, id: UserId, role: Role) -> Result<Option<User>, Error> {
     tx.query_opt(SET_ROLE, &[&id, &role.as_str()]).await?.as_ref().map(user).transpose()
 }

@@ -1,4 +1,4 @@
-//! Registration, profiles, and accounts nobody registers.
+//! Tests of registration, profiles, and accounts created without registration.
 
 use futures_util::future::join_all;
 use service::Role;

@@ -1,4 +1,4 @@
-//! What admins do with accounts: look them up, give roles.
+//! Tests of account administration: search and roles.
 
 use futures_util::future::join_all;
 use service::{Caller, PageQuery, Role};

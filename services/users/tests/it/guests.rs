@@ -1,4 +1,4 @@
-//! Who orders without an account, and what they may do.
+//! Tests of guests and their permissions.
 
 use std::time::Duration;
 

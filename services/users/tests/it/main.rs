@@ -1,4 +1,4 @@
-//! The users service on a real PostgreSQL: in process, and through its REST API.
+//! Integration tests of the users service on a real PostgreSQL, in process and through its REST API.
 #![expect(clippy::unwrap_used, reason = "in a test, a fault of the surroundings is a failed test")]
 
 mod accounts;

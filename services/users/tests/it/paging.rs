@@ -1,4 +1,4 @@
-//! The list of accounts, read while accounts come and change.
+//! Tests of paging through accounts while they are created and changed.
 
 use serde_json::json;
 use service::{Page, PageQuery, Role};

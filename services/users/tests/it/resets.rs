@@ -1,4 +1,4 @@
-//! Forgotten passwords: letters, their links, and what they open.
+//! Tests of password reset emails and their links.
 
 use std::time::{Duration, Instant};
 
@@ -23,7 +23,7 @@ impl World {
         self.users.request_password_reset(caller, input).await
     }
 
-    /// Letters that are owed, the latest first.
+    /// Returns the pending emails, newest first.
     async fn letters(&self) -> Vec<Due> {
         let sql = "SELECT id, user_id, template, language, data FROM users.mails ORDER BY recorded_at DESC";
         let rows = self.db.owner().await.query(sql, &[]).await.unwrap();
@@ -37,7 +37,7 @@ impl World {
         letters.collect()
     }
 
-    /// The token that the latest letter brings, if it is sent now.
+    /// Returns the token that the latest email would contain if it were sent now.
     async fn link(&self) -> Option<Secret> {
         let data = self.users.data(&self.letters().await[0]).await.unwrap()?;
         Some(Secret::new(data["token"].as_str().unwrap()))

@@ -1,4 +1,4 @@
-//! The REST API as others see it, and the HTTP client against it.
+//! Tests of the REST API and its HTTP client.
 
 use axum::Router;
 use axum::body::Body;

@@ -1,4 +1,4 @@
-//! Logins, their limit, and what becomes of a session.
+//! Tests of logins, their rate limit and the session lifecycle.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A users service of the test's own.
+//! Test fixture: a separate users service for each test.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ pub struct World {
     pub users: Arc<Users>,
 }
 
-/// The cheapest hash there is: these tests are not about its cost.
+/// Returns settings with the lowest bcrypt cost, for speed.
 pub fn config() -> UsersConfig {
     UsersConfig { bcrypt_cost: 4, ..UsersConfig::default() }
 }
@@ -34,7 +34,7 @@ impl World {
         World { db, keys, users }
     }
 
-    /// Another process of the same service, with other settings.
+    /// Starts a second instance of the service with different settings.
     pub fn another(&self, config: UsersConfig) -> Arc<Users> {
         Users::new(self.db.database(users::SERVICE, users::SCHEMA), self.keys.clone(), config)
     }
@@ -96,7 +96,7 @@ pub fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
     (error.status.as_u16(), error.code.into_owned())
 }
 
-/// What a code and a status are in an assertion.
+/// Builds a status and error code pair for assertions.
 pub fn is(status: u16, code: &str) -> (u16, String) {
     (status, code.to_owned())
 }
