@@ -1,4 +1,5 @@
-//! The REST endpoints: extract, call the authorising function, answer.
+//! REST endpoints of the analytics service. Each extracts its arguments and calls [`AnalyticsApi`], which authorises
+//! the caller.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use crate::Analytics;
 
 type Service = State<Arc<Analytics>>;
 
-/// The service's own endpoints with their OpenAPI.
+/// Builds the router and OpenAPI description of the analytics endpoints.
 pub fn router(service: Arc<Analytics>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(reports))
@@ -22,7 +23,7 @@ pub fn router(service: Arc<Analytics>) -> OpenApiRouter {
         .with_state(service)
 }
 
-/// The reports there are.
+/// List the available reports (admin).
 #[utoipa::path(get, path = "/reports", tag = "analytics",
     responses((status = 200, body = Page<ReportInfo>), (status = 401, body = ErrorBody),
         (status = 403, body = ErrorBody)))]
@@ -30,7 +31,7 @@ async fn reports(State(service): Service, Admin(caller): Admin) -> Result<Json<P
     service.reports(&caller).await.map(Json)
 }
 
-/// One report over some days.
+/// Get a report for a date range (admin).
 #[utoipa::path(get, path = "/reports/{name}", tag = "analytics", params(("name" = ReportName, Path), ReportQuery),
     responses((status = 200, body = Report), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
         (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
@@ -44,21 +45,21 @@ async fn report(
     service.report(&caller, name, query).await.map(Json)
 }
 
-/// Begins to build all reports again from the archive of events (admin). Takes a while: ask again how far it is.
+/// Start rebuilding all reports from the event archive (admin). Runs in the background; poll for its progress.
 #[utoipa::path(post, path = "/admin/reports/rebuild", tag = "analytics",
     responses((status = 202, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
 async fn rebuild_reports(State(service): Service, Admin(caller): Admin) -> Result<(StatusCode, Json<Rebuild>), Error> {
     Ok((StatusCode::ACCEPTED, Json(service.rebuild_reports(&caller).await?)))
 }
 
-/// How far the rebuilding of the reports is (admin).
+/// Get the progress of the report rebuild (admin).
 #[utoipa::path(get, path = "/admin/reports/rebuild", tag = "analytics",
     responses((status = 200, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
 async fn rebuild_status(State(service): Service, Admin(caller): Admin) -> Result<Json<Rebuild>, Error> {
     service.rebuild_status(&caller).await.map(Json)
 }
 
-/// Gives the rebuilding of the reports up (admin).
+/// Cancel the report rebuild (admin).
 #[utoipa::path(delete, path = "/admin/reports/rebuild", tag = "analytics",
     extensions(("x-carried-out-anew" = json!(true))),
     responses((status = 200, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),

@@ -1,11 +1,11 @@
-//! What each event tells about orders and carts.
+//! Event decoding: turns events into changes to order and cart facts.
 
 use events::*;
 use uuid::Uuid;
 
 use crate::facts::{Addition, CartChange, Changes, OrderChange, Refund, Sale};
 
-/// What a batch of events tells.
+/// The order and cart changes in a batch of events.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct News {
     pub orders: Changes<OrderChange>,
@@ -13,7 +13,7 @@ pub(crate) struct News {
 }
 
 impl News {
-    /// Reads a batch. Every payload is parsed, also where it changes no figure: a malformed one is not archived.
+    /// Decodes a batch. Parses every payload, even if it affects no report, so that malformed events are not archived.
     pub(crate) fn read(batch: &[Envelope]) -> Result<News, DecodeError> {
         let mut news = News::default();
         for envelope in batch {
@@ -22,7 +22,7 @@ impl News {
         Ok(news)
     }
 
-    /// The orders and carts that it tells of.
+    /// Returns the ids of the affected orders and carts.
     pub(crate) fn ids(&self) -> Vec<Uuid> {
         self.orders.keys().chain(self.carts.keys()).copied().collect()
     }
@@ -45,7 +45,7 @@ impl News {
             }
             CartChanged::TYPE => {
                 let CartChanged { cart_id, total: value } = envelope.decode()?;
-                // As if all had been taken out just before, and put in anew.
+                // Treated as emptying the cart and refilling it with the new total.
                 self.cart(cart_id, CartChange::Cleared { version: version - 1 });
                 self.cart(cart_id, CartChange::Filled { version, addition: Addition { at, value } });
             }
@@ -106,7 +106,7 @@ impl News {
     }
 }
 
-/// Events that change no figure; an unknown one is refused.
+/// Validates an event that affects no report. Rejects unknown event types.
 fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
     match envelope.event_type.as_str() {
         ProductCreated::TYPE => envelope.decode::<ProductCreated>().map(drop),

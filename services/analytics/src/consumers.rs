@@ -1,4 +1,4 @@
-//! Event -> archive -> what is known -> figures.
+//! Event consumer: archives events, merges them into facts and updates the reports.
 
 use std::time::Duration;
 
@@ -11,11 +11,11 @@ use crate::changes::News;
 use crate::facts::{self, CartFacts, OrderFacts, Tally};
 use crate::repository::{self, Known};
 
-/// Figures may be this old: orders do not share their cores with one transaction per event.
+/// Pause between batches. Reports may lag by this much, so that a transaction per event does not take CPU from orders.
 const REST: Duration = Duration::from_millis(250);
 
-/// Archives events and keeps the reports. Its idempotency record lies in the same transaction, and what repeats under
-/// a new id is merged: figures are exact.
+/// Event handler that archives events and updates the reports. Reports are exact: its idempotency record is in the same
+/// transaction, and an event repeated under a new id is merged.
 pub(crate) struct Recorder;
 
 #[async_trait]
@@ -31,7 +31,7 @@ impl Handler for Recorder {
     }
 }
 
-/// Why figures could not be brought up to date.
+/// Why the reports could not be updated.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum RecordError {
     #[error(transparent)]
@@ -49,8 +49,8 @@ impl From<RecordError> for HandlerError {
     }
 }
 
-/// Brings facts and figures of all growing generations up to date. One writer at a time: what is read stays true until
-/// it is written.
+/// Updates the facts and reports of all active generations. Holds the writer lock, so the facts cannot change between
+/// read and write.
 pub(crate) async fn record(tx: &Connection, news: News) -> Result<(), RecordError> {
     let ids = news.ids();
     if ids.is_empty() {
@@ -63,7 +63,7 @@ pub(crate) async fn record(tx: &Connection, news: News) -> Result<(), RecordErro
     Ok(())
 }
 
-/// Brings one generation up to date, of whose things `known` is what is known.
+/// Updates one generation. `known` holds the stored facts of the affected orders and carts.
 pub(crate) async fn merge(tx: &Connection, generation: i32, known: &Known, news: News) -> Result<(), RecordError> {
     let (mut tally, mut changed) = (Tally::default(), Vec::new());
     let known = |id| known.get(&(generation, id)).map(String::as_str);

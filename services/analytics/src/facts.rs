@@ -1,8 +1,8 @@
-//! What is known of an order or a cart, and what it contributes to the figures.
+//! Facts: the accumulated state of each order and cart, and its contribution to the reports.
 //!
-//! Events come in any order and some come again under a new id. So a change is merged in a way that does not
-//! depend on order, figures are a pure function of what is known, and a batch adds the difference between the
-//! figures after it and before it: they are exact however the events came.
+//! Events arrive in any order, and some are repeated under a new id. Merging is therefore commutative and idempotent,
+//! report figures are a pure function of the facts, and each batch adds the difference between the figures before and
+//! after it. Reports are exact regardless of delivery order.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-/// Which figure: a row of the table `reports`.
+/// Key of a row in the `reports` table.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     pub report: ReportName,
@@ -30,11 +30,11 @@ pub(crate) struct Figures {
     pub count: i64,
     pub quantity: i64,
     pub amount: Decimal,
-    /// For people; not a figure.
+    /// Display text, such as a product name. Not summed.
     pub label: Option<String>,
 }
 
-/// Figures to be added to the table.
+/// Deltas to add to the `reports` table.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Tally(BTreeMap<Key, Figures>);
 
@@ -59,7 +59,7 @@ impl Tally {
         figures.label = more.label.or(figures.label.take());
     }
 
-    /// Takes `before` off and puts `after` on.
+    /// Subtracts `before` and adds `after`.
     pub(crate) fn replace(&mut self, before: Tally, after: Tally) {
         for (key, figures) in after.0 {
             self.add(key.report, key.day, key.dimension, key.currency, figures);
@@ -72,23 +72,23 @@ impl Tally {
         self.0.retain(|_, figures| figures.count != 0 || figures.quantity != 0 || !figures.amount.is_zero());
     }
 
-    /// In the order of the keys: rows are locked in one order.
+    /// Returns the rows in key order, so that they are always locked in the same order.
     pub(crate) fn rows(&self) -> impl Iterator<Item = (&Key, &Figures)> {
         self.0.iter()
     }
 }
 
-/// What is known of one thing.
+/// Accumulated state of one order or cart.
 pub(crate) trait Facts: Clone + Default + PartialEq + Serialize + DeserializeOwned {
-    /// What an event adds to it.
+    /// A change derived from an event.
     type Change;
-    /// Merges a change; the order of changes does not matter, nor whether one comes again.
+    /// Merges a change. Must be commutative and idempotent.
     fn merge(&mut self, change: Self::Change);
-    /// What it contributes to the reports.
+    /// Returns this state's contribution to the reports.
     fn figures(&self) -> Tally;
 }
 
-/// The first of two times.
+/// Keeps the earlier of two times.
 fn earliest(known: &mut Option<DateTime<Utc>>, at: DateTime<Utc>) {
     *known = Some(known.map_or(at, |known| known.min(at)));
 }
@@ -101,14 +101,14 @@ pub(crate) struct Sale {
     pub lines: Vec<OrderLine>,
 }
 
-/// Money given back; less than nothing where it came back to the shop.
+/// A refund. The amount is negative if the refund was returned to the shop.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Refund {
     pub at: DateTime<Utc>,
     pub amount: Money,
 }
 
-/// What is known of one order.
+/// Accumulated state of one order.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct OrderFacts {
@@ -130,12 +130,12 @@ pub(crate) struct OrderFacts {
     shipped_at: Option<DateTime<Utc>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     delivered_at: Option<DateTime<Utc>>,
-    /// By the version of the payment.
+    /// Keyed by payment version.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     refunds: BTreeMap<i64, Refund>,
 }
 
-/// What an event tells about an order.
+/// A change to an order's facts.
 #[derive(Debug, Clone)]
 pub(crate) enum OrderChange {
     CheckoutStarted(DateTime<Utc>),
@@ -175,7 +175,7 @@ impl Facts for OrderFacts {
             OrderChange::Refunded { version, refund } => {
                 let known = self.refunds.entry(version).or_insert(refund);
                 known.at = known.at.min(refund.at);
-                // An older release that told it again named all that was ever given back; the refund is the smaller.
+                // Duplicates from older releases carry the cumulative refunded amount, so keep the smaller one.
                 if refund.amount.minor() < known.amount.minor() {
                     known.amount = refund.amount;
                 }
@@ -195,7 +195,7 @@ impl Facts for OrderFacts {
     }
 }
 
-/// Dimensions of [`ReportName::SalesPerDay`]; count: how many, amount: their sum.
+/// Dimensions of [`ReportName::SalesPerDay`]. Count: number of orders or refunds; amount: their sum.
 pub(crate) const GROSS: &str = "gross";
 pub(crate) const REFUNDED: &str = "refunded";
 pub(crate) const CANCELLED: &str = "cancelled";
@@ -212,7 +212,7 @@ impl OrderFacts {
         if let Some(at) = self.cancelled_at {
             add(at, CANCELLED, Decimal::ZERO);
         }
-        // Never more than was paid: older releases repeated money that was given back before.
+        // Cap refunds at the order total: events from older releases repeat earlier refunds.
         let mut left = sale.total.decimal();
         for refund in self.refunds.values().filter(|refund| refund.amount.currency() == sale.total.currency()) {
             let amount = refund.amount.decimal().min(left);
@@ -223,7 +223,7 @@ impl OrderFacts {
         }
     }
 
-    /// Dimension: the product. Count: orders, quantity: units, amount: line totals. A cancelled order was no sale.
+    /// Dimension: the product. Count: orders, quantity: units, amount: line totals. Excludes cancelled orders.
     fn products(&self, sale: &Sale, tally: &mut Tally) {
         if self.cancelled_at.is_some() {
             return;
@@ -272,7 +272,7 @@ impl OrderFacts {
     }
 }
 
-/// How far a shopper came; the dimension of [`ReportName::CheckoutFunnel`].
+/// Funnel stage: the dimension of [`ReportName::CheckoutFunnel`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Stage {
     CartsFilled,
@@ -308,29 +308,29 @@ impl Stage {
     }
 }
 
-/// JSON, so that it can be read back whatever a code looks like.
+/// Encodes the dimension as JSON, so that any failure code can be decoded again.
 fn outcome_dimension(outcome: Outcome, code: Option<String>) -> String {
     serde_json::to_string(&(outcome, code)).expect("a pair of texts is JSON")
 }
 
-/// The reverse of what the dimension of [`ReportName::SagaOutcomes`] was made by.
+/// Decodes a dimension of [`ReportName::SagaOutcomes`].
 pub(crate) fn outcome_of(dimension: &str) -> Result<(Outcome, Option<String>), serde_json::Error> {
     serde_json::from_str(dimension)
 }
 
-/// What is known of one cart.
+/// Accumulated state of one cart.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct CartFacts {
     #[serde(skip_serializing_if = "Option::is_none")]
     first_filled_at: Option<DateTime<Utc>>,
-    /// What was put in since it was last empty, by the cart's version; at most [`ADDITIONS_KEPT`].
+    /// Additions since the cart was last empty, keyed by cart version; at most [`ADDITIONS_KEPT`].
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     additions: BTreeMap<i64, Addition>,
-    /// The sum of what was put in before those, up to a version.
+    /// Sum of the additions older than those, up to a version.
     #[serde(skip_serializing_if = "Option::is_none")]
     earlier: Option<Earlier>,
-    /// The latest versions that made it empty, that took it to checkout, and that brought it back from there.
+    /// The latest versions at which the cart was cleared, checked out and reopened.
     #[serde(skip_serializing_if = "Option::is_none")]
     cleared: Option<i64>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -339,7 +339,7 @@ pub(crate) struct CartFacts {
     reopened: Option<(i64, DateTime<Utc>)>,
 }
 
-/// Additions told apart; older ones are summed up, so that no cart's state grows without end.
+/// Number of additions stored individually. Older ones are summed, to bound the size of a cart's state.
 const ADDITIONS_KEPT: usize = 100;
 
 /// The sum of older additions, per currency.
@@ -349,7 +349,7 @@ struct Earlier {
     values: Vec<Money>,
 }
 
-/// Adds to the sum of its currency. What is beyond all money is not added.
+/// Adds an amount to the sum of its currency. Skips it on overflow.
 fn put(sums: &mut Vec<Money>, more: Money) {
     match sums.iter_mut().find(|sum| sum.currency() == more.currency()) {
         Some(sum) => *sum = sum.plus(more).unwrap_or(*sum),
@@ -357,14 +357,14 @@ fn put(sums: &mut Vec<Money>, more: Money) {
     }
 }
 
-/// Something put into a cart.
+/// An addition to a cart.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Addition {
     pub at: DateTime<Utc>,
     pub value: Money,
 }
 
-/// What an event tells about a cart; `version` is the cart's.
+/// A change to a cart's facts. `version` is the cart's version.
 #[derive(Debug, Clone)]
 pub(crate) enum CartChange {
     Filled { version: i64, addition: Addition },
@@ -406,7 +406,7 @@ impl Facts for CartFacts {
 }
 
 impl CartFacts {
-    /// Dimension: none. Count: carts with something in them and not in checkout, amount: what lies in them.
+    /// Abandoned carts. Dimension: none. Count: non-empty carts not in checkout, amount: their value.
     fn left(&self, tally: &mut Tally) {
         let Some((last, addition)) = self.additions.last_key_value() else { return };
         let (changed, at) = (Some((*last, addition.at))).max(self.reopened).unwrap_or((*last, addition.at));
@@ -421,7 +421,7 @@ impl CartFacts {
         }
     }
 
-    /// Puts the oldest addition into the sum if there are too many.
+    /// Folds the oldest addition into the sum if there are too many.
     fn sum_up(&mut self) {
         if self.additions.len() <= ADDITIONS_KEPT {
             return;
@@ -434,7 +434,7 @@ impl CartFacts {
     }
 }
 
-/// Merges changes into what was known of a thing; returns its new state if it is another than before.
+/// Merges changes into a stored state and updates `tally`. Returns the new state if it changed.
 pub(crate) fn merge<F: Facts>(
     known: Option<&str>,
     changes: Vec<F::Change>,
@@ -450,7 +450,7 @@ pub(crate) fn merge<F: Facts>(
     serde_json::to_string(&after).map(Some)
 }
 
-/// Changes by what they are about, in the order of the ids.
+/// Changes grouped and sorted by order or cart id.
 pub(crate) type Changes<C> = BTreeMap<Uuid, Vec<C>>;
 
 #[cfg(test)]

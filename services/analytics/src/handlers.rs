@@ -1,4 +1,4 @@
-//! Who calls, may they, then the report.
+//! Implementation of [`AnalyticsApi`]: authorises the caller, then reads or rebuilds reports.
 
 use analytics_client::{AnalyticsApi, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
 use async_trait::async_trait;
@@ -81,8 +81,8 @@ impl AnalyticsApi for Analytics {
 }
 
 impl Analytics {
-    /// Builds the generation that has begun, in a task. Should it have one already, two do no harm: what is merged twice
-    /// changes nothing.
+    /// Builds the started generation in a background task. A second task for the same generation is harmless, because
+    /// merging is idempotent.
     async fn build_what_has_begun(&self) -> Result<(), Error> {
         let begun = {
             let db = self.database.read().await?;
@@ -99,7 +99,7 @@ impl Analytics {
         Ok(())
     }
 
-    /// The last day of which every moment is long enough ago.
+    /// Returns the last day that lies entirely before the abandonment threshold.
     fn last_abandoned_day(&self, now: DateTime<Utc>) -> chrono::NaiveDate {
         let threshold = (now - self.config.abandoned_after).date_naive();
         threshold.checked_sub_days(Days::new(1)).unwrap_or(threshold)

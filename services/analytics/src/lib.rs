@@ -1,4 +1,4 @@
-//! Figures from events alone: an archive of every event, and reports that are exact however the events came.
+//! Analytics service: archives every event and derives reports that are exact despite duplicates and reordering.
 
 mod api;
 mod changes;
@@ -22,26 +22,26 @@ pub use api::router;
 use consumers::Recorder;
 pub use rebuild::{Next, RebuildError, Rebuilt};
 
-/// The service's name: its role, its part of every queue's name.
+/// Service name, used in its database role and queue names.
 pub const SERVICE: &str = "analytics";
-/// The schema it owns, in a database of its own.
+/// Database schema name. The service has its own database.
 pub const SCHEMA: &str = "public";
-/// Its tables, besides those that every schema shares.
+/// Tables that the service requires, besides those common to every schema.
 pub const TABLES: &[&str] = &["events_archive", "facts", "reports", "generations"];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// The versions of its schema.
+/// Returns the migrations of the service's schema.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Every statement of its repository, by name.
+/// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     repository::ALL.to_vec()
 }
 
-/// One consumer per exchange: all events there are.
+/// Returns one consumer per exchange, covering all events.
 pub fn consumers(service: &Arc<Analytics>) -> Vec<Consumer> {
     QUEUES
         .iter()
@@ -50,10 +50,10 @@ pub fn consumers(service: &Arc<Analytics>) -> Vec<Consumer> {
         .collect()
 }
 
-/// What can be set.
+/// Settings of the analytics service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AnalyticsConfig {
-    /// A cart that was not changed for so long counts as abandoned.
+    /// How long a cart must be unchanged to count as abandoned.
     pub abandoned_after: Duration,
 }
 
@@ -63,14 +63,14 @@ impl Default for AnalyticsConfig {
     }
 }
 
-/// The analytics service. Implements [`analytics_client::AnalyticsApi`]: who calls, may they, then the work.
+/// The analytics service. Implements [`analytics_client::AnalyticsApi`], including authorisation.
 pub struct Analytics {
     database: Database,
     config: AnalyticsConfig,
 }
 
 impl Analytics {
-    /// Puts the service together.
+    /// Creates the service.
     pub fn new(database: Database, config: AnalyticsConfig) -> Arc<Analytics> {
         Arc::new(Analytics { database, config })
     }

@@ -1,9 +1,9 @@
-//! The reports, built again from the archive, while they are shown and events come in.
+//! Online rebuild of the reports from the event archive.
 //!
-//! A second generation of facts and figures grows beside the one that is shown: page by page from the archive, each page
-//! in a transaction of its own, and what consumers record meanwhile goes into both. Merging does not depend on order, and
-//! what comes twice changes nothing; so when the archive has been read, the new generation is exact, and is shown.
-//! Whoever stops, or dies, leaves the old one.
+//! A new generation of facts and reports is built beside the one being served, one archive page per transaction.
+//! Meanwhile consumers write new events to both. Merging is commutative and idempotent, so the new generation is exact
+//! once the archive has been read, and it then replaces the old one. A cancelled or crashed rebuild leaves the old
+//! generation in place.
 
 use analytics_client::Rebuild;
 use database::audit::{self, Action, Operator, Subject};
@@ -16,11 +16,11 @@ use crate::changes::News;
 use crate::consumers::{RecordError, merge};
 use crate::repository::{self, Generations};
 
-/// Events that are held in memory at a time.
+/// Number of events held in memory at a time.
 const PAGE: i64 = 2000;
 const REBUILD_REPORTS: Action = Action::named("reports.rebuild");
 
-/// Why the reports could not be rebuilt; they are as they were.
+/// Why a rebuild failed. The existing reports are unchanged.
 #[derive(Debug, thiserror::Error)]
 pub enum RebuildError {
     /// The database failed.
@@ -29,7 +29,7 @@ pub enum RebuildError {
     /// This release cannot read an archived event.
     #[error("an archived event cannot be read: {0}")]
     Event(#[from] DecodeError),
-    /// What was just written cannot be read.
+    /// Stored facts could not be serialised or parsed.
     #[error("facts cannot be kept: {0}")]
     State(serde_json::Error),
 }
@@ -43,26 +43,26 @@ impl From<RecordError> for RebuildError {
     }
 }
 
-/// How a rebuilding ended.
+/// Result of a rebuild.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rebuilt {
-    /// The new figures are shown.
+    /// The new reports are being served.
     Shown,
-    /// It was stopped, or another one begun: the old figures stay.
+    /// Cancelled or replaced by another rebuild; the old reports remain.
     GivenUp,
 }
 
-/// Whether to go on, after each page.
+/// Whether to continue a rebuild after a page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Next {
-    /// With the next page.
+    /// Continue with the next page.
     Go,
-    /// Not at all.
+    /// Cancel the rebuild.
     Stop,
 }
 
 impl Analytics {
-    /// Builds the reports again, and hears after each page whether to go on.
+    /// Rebuilds the reports. Calls `told` with the progress after each page; its result decides whether to continue.
     pub async fn rebuild(&self, actor: String, mut told: impl FnMut(Rebuild) -> Next) -> Result<Rebuilt, RebuildError> {
         let database = &self.database;
         let begun = database.write(move |tx| Box::pin(async move { begin(tx, &actor).await })).await?;
@@ -73,7 +73,7 @@ impl Analytics {
     }
 }
 
-/// Begins a generation, and notes who wanted it.
+/// Starts a generation and records the actor in the audit log.
 pub(crate) async fn begin(tx: &Connection, actor: &str) -> Result<Generations, database::Error> {
     let begun = repository::begin_generation(tx, actor).await?;
     let subject = Subject::new(Uuid::now_v7());
@@ -82,12 +82,12 @@ pub(crate) async fn begin(tx: &Connection, actor: &str) -> Result<Generations, d
     Ok(begun)
 }
 
-/// Gives up this generation, or without one whatever is being built; whether there was something.
+/// Cancels the build of `generation`, or of any generation if `None`. Returns whether one was cancelled.
 pub(crate) async fn stop(database: &Database, generation: Option<i32>) -> Result<bool, database::Error> {
     database.write(move |tx| Box::pin(async move { repository::give_up(tx, generation).await })).await
 }
 
-/// Builds a generation that has begun, shows it, and removes what is not shown any more.
+/// Builds a started generation, switches to it and deletes obsolete generations.
 pub(crate) async fn continue_with(
     database: &Database,
     begun: Generations,
@@ -126,11 +126,11 @@ async fn build(
 }
 
 enum Page {
-    /// Up to this event.
+    /// Read up to this event.
     Read(EventId, Generations),
-    /// There is no more.
+    /// End of the archive.
     End,
-    /// Somebody does not want this generation any more.
+    /// The generation was cancelled or replaced.
     GivenUp,
 }
 
@@ -151,7 +151,7 @@ async fn read_on(tx: &Connection, generation: i32, after: EventId) -> Result<Pag
     Ok(Page::Read(last, Generations { done: generations.done + read, ..generations }))
 }
 
-/// How a rebuilding is told to others.
+/// Converts the rebuild state to its API type.
 pub(crate) fn shown(generations: &Generations) -> Rebuild {
     Rebuild {
         running: generations.building.is_some(),

@@ -1,4 +1,4 @@
-//! From the rows of the table to the rows of each report; no I/O.
+//! Report formatting: pure functions that convert rows of the `reports` table to API rows.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ const DEFAULT_DAYS: u64 = 30;
 const DEFAULT_LIMIT: i64 = 20;
 const MAX_LIMIT: i64 = 100;
 
-/// A checked range of days.
+/// A validated date range and row limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Range {
     pub from: NaiveDate,
@@ -40,7 +40,7 @@ pub(crate) fn range(query: &ReportQuery, today: NaiveDate) -> Result<Range, Erro
     Ok(Range { from, to, limit })
 }
 
-/// What is summed up is beyond what money can hold, or of a currency that is none: our fault.
+/// Converts a stored sum. An overflow or an invalid currency is an internal error.
 fn money(amount: Decimal, currency: &str) -> Result<Money, Error> {
     let currency: Currency = currency.parse().map_err(|error: MoneyError| Error::internal(error))?;
     Money::from_decimal(amount, currency).map_err(Error::internal)

@@ -12,12 +12,12 @@ use uuid::Uuid;
 
 use crate::facts::Tally;
 
-/// Serialises the writers of facts and figures: an advisory lock of the transaction.
+/// Key of the transaction-level advisory lock that serialises writers of facts and reports.
 const WRITER: i64 = 0x0061_6e61_6c79; // "analy"
 
 database::statements! {
-    /// Keeps every event, once; for ever, so where somebody lives, how a parcel went there, and what
-    /// somebody wrote are left out.
+    /// Archives each event once. The archive is permanent, so addresses, tracking information and cancellation reasons
+    /// are removed.
     ARCHIVE = "INSERT INTO events_archive (event_id, occurred_at, event_type, envelope)
         SELECT event_id, occurred_at, event_type, CASE event_type
             WHEN 'CartCheckoutInitiated' THEN jsonb_set(envelope::jsonb, '{payload,shipping_address}',
@@ -32,18 +32,18 @@ database::statements! {
     /// The archive, oldest first, a page at a time.
     READ_ARCHIVE = "SELECT event_id, envelope::text AS envelope FROM events_archive
         WHERE event_id > $1 ORDER BY event_id LIMIT $2";
-    /// One writer at a time.
+    /// Takes the writer lock.
     LOCK = "SELECT pg_advisory_xact_lock($1)";
-    /// Which generation is shown, and which one grows.
+    /// The generation being served, and the one being built.
     GENERATIONS = "SELECT shown, building, actor, began_at, moved_at, done, wanted FROM generations";
-    /// What is known of orders and carts. A statement of its own, since it has to see what the lock was waiting for.
-    /// Key by key, which `LIMIT` sees to: until the table is counted, the server would read all facts of a generation.
+    /// Loads order and cart facts. A separate statement from `LOCK`, so that it sees what the previous writer
+    /// committed. `LIMIT` forces a lookup per key: without table statistics, the planner would scan a whole generation.
     LOAD = "SELECT fact.* FROM unnest((SELECT array_remove(ARRAY[shown, building], NULL) FROM generations)) AS growing (generation)
         CROSS JOIN unnest($1::uuid[]) AS wanted (id)
         CROSS JOIN LATERAL (
             SELECT generation, id, state::text AS state FROM facts
             WHERE generation = growing.generation AND id = wanted.id LIMIT 1) AS fact";
-    /// Remembers what is known now.
+    /// Upserts facts.
     STORE_FACTS = "INSERT INTO facts (generation, id, state)
         SELECT $3, id, state::json FROM unnest($1::uuid[], $2::text[]) AS fact (id, state)
         ON CONFLICT (generation, id) DO UPDATE SET state = excluded.state, updated_at = now()";
@@ -57,38 +57,38 @@ database::statements! {
         SET count = kept.count + excluded.count, quantity = kept.quantity + excluded.quantity,
             amount = kept.amount + excluded.amount, updated_at = now(),
             label = CASE WHEN excluded.label = '' THEN kept.label ELSE excluded.label END";
-    /// Begins a generation; one that grows already is given up. Its number is none of which something is left: what was
-    /// given up is still being removed, perhaps, and facts without their figures would never be counted. How much there is
-    /// to read is what the statistics say: counting an archive of years takes longer than a statement may.
+    /// Starts a generation, replacing any being built. Its number exceeds every number that still has rows: a cancelled
+    /// generation may not be fully deleted yet, and leftover facts without their figures would never be counted. The
+    /// event count is an estimate, because counting a large archive would exceed the statement timeout.
     BEGIN_GENERATION = "UPDATE generations SET building = 1 + greatest(shown, building,
                 (SELECT max(generation) FROM facts), (SELECT max(generation) FROM reports)),
             actor = $1, began_at = now(), moved_at = now(), done = 0,
             wanted = (SELECT greatest(reltuples, 0)::bigint FROM pg_class WHERE oid = 'events_archive'::regclass)
         RETURNING shown, building, actor, began_at, moved_at, done, wanted";
-    /// Notes how far a generation is.
+    /// Records the progress of a build.
     MOVE_ON = "UPDATE generations SET done = done + $2, moved_at = now() WHERE building = $1";
-    /// Shows a generation.
+    /// Switches to a newly built generation.
     SHOW_GENERATION = "UPDATE generations SET shown = building, building = NULL, moved_at = now() WHERE building = $1";
-    /// Gives up this generation if it still grows; without one, whichever grows.
+    /// Cancels the build of this generation, or of any if `$1` is null.
     GIVE_UP = "UPDATE generations SET building = NULL, moved_at = now() WHERE building = coalesce($1::int, building)";
-    /// Removes what belongs to no generation, some at a time: what lies before the one that is shown, and between it and the
-    /// one that grows, which is always the last. Asked so, the index finds it, and finds at once that nothing is left.
+    /// Deletes obsolete facts in chunks: those before the served generation, and those between it and the one being
+    /// built, which is always the newest. Written as ranges so that the index is used, even when nothing is left.
     PRUNE_FACTS = "DELETE FROM facts WHERE ctid = ANY(ARRAY(SELECT stale.ctid FROM generations,
         LATERAL (VALUES (-1, shown), (shown, coalesce(building, 2147483647))) AS gap (above, below),
         LATERAL (SELECT facts.ctid FROM facts WHERE generation > above AND generation < below
             ORDER BY generation, id LIMIT 10000) AS stale))";
-    /// Removes what belongs to no generation.
+    /// Deletes the report rows of obsolete generations.
     PRUNE_FIGURES = "DELETE FROM reports USING generations
         WHERE generation <> shown AND generation IS DISTINCT FROM building";
     /// When each report last changed.
     UPDATED = "SELECT name, max(updated_at) AS updated_at FROM reports
         WHERE generation = (SELECT shown FROM generations) GROUP BY name";
-    /// The figures of a report over some days.
+    /// A report's rows for a date range.
     FIGURES = "SELECT day, dimension, currency, count, quantity, amount FROM reports
         WHERE generation = (SELECT shown FROM generations)
             AND name = $1 AND day BETWEEN $2 AND $3 AND (count <> 0 OR quantity <> 0 OR amount <> 0)
         ORDER BY day, dimension, currency";
-    /// The dimensions of a report with the largest quantities over some days.
+    /// A report's dimensions with the largest quantities in a date range.
     LARGEST = "SELECT dimension, currency, (array_agg(label ORDER BY day DESC))[1] AS label,
             sum(count)::bigint AS count, sum(quantity)::bigint AS quantity, sum(amount) AS amount
         FROM reports
@@ -113,13 +113,13 @@ pub(crate) struct Archived {
     pub envelope: String,
 }
 
-/// The `limit` archived events after that one.
+/// Reads up to `limit` archived events after `after`.
 pub(crate) async fn read_archive(tx: &Connection, after: EventId, limit: i64) -> Result<Vec<Archived>, Error> {
     let rows = tx.query(READ_ARCHIVE, &[&after, &limit]).await?;
     Ok(rows.iter().map(|row| Archived { event_id: row.get("event_id"), envelope: row.get("envelope") }).collect())
 }
 
-/// Which generation of facts and figures is shown, and how far the next one is.
+/// The generation being served, and the progress of the next one.
 #[derive(Debug, Clone)]
 pub(crate) struct Generations {
     pub shown: i32,
@@ -132,7 +132,7 @@ pub(crate) struct Generations {
 }
 
 impl Generations {
-    /// All that what comes in goes into.
+    /// Returns the active generations, to which new events are written.
     pub fn growing(&self) -> impl Iterator<Item = i32> + use<> {
         std::iter::once(self.shown).chain(self.building)
     }
@@ -150,17 +150,17 @@ fn generations_from(row: &database::Row) -> Generations {
     }
 }
 
-/// How the generations stand.
+/// Loads the state of the generations.
 pub(crate) async fn generations(db: &Connection) -> Result<Generations, Error> {
     Ok(generations_from(&db.query_one(GENERATIONS, &[]).await?))
 }
 
-/// What is known of things, by generation and id.
+/// Serialised facts, by generation and order or cart id.
 pub(crate) type Known = HashMap<(i32, Uuid), String>;
 
-/// Becomes the one writer until the end of the transaction, and reads what is known in all growing generations.
+/// Takes the writer lock for the rest of the transaction, and loads these ids' facts in all active generations.
 pub(crate) async fn lock_and_load(tx: &Connection, ids: &[Uuid]) -> Result<(Generations, Known), Error> {
-    // Prepared before, the three are sent in this order at once.
+    // Prepare first, so that the three statements are pipelined in this order.
     for statement in [LOCK, GENERATIONS, LOAD] {
         tx.prepare(statement).await?;
     }
@@ -170,7 +170,8 @@ pub(crate) async fn lock_and_load(tx: &Connection, ids: &[Uuid]) -> Result<(Gene
     Ok((generations_from(&generations), known.collect()))
 }
 
-/// Writes what is known now, and adds to the figures, of one generation. Without news no figure changes either.
+/// Saves the changed facts of one generation and adds `tally` to its reports. If no facts changed, neither did the
+/// reports.
 pub(crate) async fn store(
     tx: &Connection,
     generation: i32,
@@ -198,32 +199,32 @@ pub(crate) async fn store(
     Ok(())
 }
 
-/// Begins a generation, as the one writer: whoever wrote before has committed to the archive what the new one is to be
-/// built from, and whoever writes after writes to the new one, too.
+/// Starts a generation under the writer lock. Earlier writers have committed their events to the archive, and later
+/// writers also write to the new generation.
 pub(crate) async fn begin_generation(tx: &Connection, actor: &str) -> Result<Generations, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(generations_from(&tx.query_one(BEGIN_GENERATION, &[&actor]).await?))
 }
 
-/// Notes how many more events a generation has read.
+/// Adds `events` to the progress of a build.
 pub(crate) async fn move_on(tx: &Connection, generation: i32, events: i64) -> Result<(), Error> {
     tx.execute(MOVE_ON, &[&generation, &events]).await?;
     Ok(())
 }
 
-/// Shows a generation, unless it was given up.
+/// Switches to a generation. Returns `false` if it was cancelled.
 pub(crate) async fn show(tx: &Connection, generation: i32) -> Result<bool, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(tx.execute(SHOW_GENERATION, &[&generation]).await? > 0)
 }
 
-/// Gives up this generation if it still grows, or without one whichever grows; whether it did.
+/// Cancels the build of `generation`, or of any generation if `None`. Returns whether one was cancelled.
 pub(crate) async fn give_up(tx: &Connection, generation: Option<i32>) -> Result<bool, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(tx.execute(GIVE_UP, &[&generation]).await? > 0)
 }
 
-/// Removes all that belongs to no generation, in many short transactions.
+/// Deletes obsolete generations in many short transactions.
 pub(crate) async fn prune(database: &Database) -> Result<(), Error> {
     for statement in [PRUNE_FIGURES, PRUNE_FACTS] {
         while database.write(move |tx| Box::pin(async move { tx.execute(statement, &[]).await })).await? > 0 {}
@@ -231,7 +232,7 @@ pub(crate) async fn prune(database: &Database) -> Result<(), Error> {
     Ok(())
 }
 
-/// When each report last changed, for those that ever did.
+/// Returns when each report last changed. Omits reports without rows.
 pub(crate) async fn updated(db: &Connection) -> Result<HashMap<String, DateTime<Utc>>, Error> {
     Ok(db.query(UPDATED, &[]).await?.iter().map(|row| (row.get("name"), row.get("updated_at"))).collect())
 }
@@ -248,7 +249,7 @@ pub(crate) struct Row {
     pub amount: Decimal,
 }
 
-/// By day, dimension and currency.
+/// Loads a report's rows, sorted by day, dimension and currency.
 pub(crate) async fn figures(
     db: &Connection,
     report: ReportName,
@@ -270,7 +271,7 @@ pub(crate) async fn figures(
         .collect())
 }
 
-/// By quantity over all these days, the largest first; `day` is the first one.
+/// Loads the dimensions with the largest total quantity in the range, in descending order. `day` is set to `from`.
 pub(crate) async fn largest(
     db: &Connection,
     report: ReportName,

@@ -1,4 +1,4 @@
-//! The REST endpoints of orders: they extract, and call the operations.
+//! REST endpoints of the orders service. Each extracts its arguments and calls [`OrdersApi`].
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use uuid::Uuid;
 
 use crate::Orders;
 
-/// All endpoints.
+/// Builds the router for all order and saga endpoints.
 pub fn router(service: Arc<Orders>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(place, list))
@@ -35,7 +35,7 @@ pub fn router(service: Arc<Orders>) -> OpenApiRouter {
 
 type Service = State<Arc<Orders>>;
 
-/// Place an order: starts the saga.
+/// Place an order and start its saga.
 #[utoipa::path(
     post, path = "/orders", request_body = PlaceOrder, security(("bearer" = [])),
     responses(
@@ -51,7 +51,7 @@ async fn place(
     Ok((StatusCode::ACCEPTED, Json(orders.place(&caller, input).await?)))
 }
 
-/// List orders: one's own; an admin's everybody's.
+/// List the caller's orders. Admins see all users' orders.
 #[utoipa::path(
     get, path = "/orders", params(OrderFilter, PageQuery), security(("bearer" = [])),
     responses((status = 200, body = Page<Order>), (status = 401, body = ErrorBody))
@@ -65,7 +65,7 @@ async fn list(
     orders.orders(&caller, filter, page).await.map(Json)
 }
 
-/// The orders of several users. Those whose orders the caller may not see are left out.
+/// List the orders of several users. Omits users whose orders the caller may not see.
 #[utoipa::path(
     get, path = "/orders/by-users", params(ListOfUsers, PageQuery), security(("bearer" = [])),
     responses(
@@ -82,7 +82,7 @@ async fn of_users(
     orders.orders_of_users(&caller, &whose.user_ids, &page).await.map(Json)
 }
 
-/// Read an order.
+/// Get an order.
 #[utoipa::path(
     get, path = "/orders/{id}", params(("id" = OrderId, Path)), security(("bearer" = [])),
     responses((status = 200, body = Order), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody))
@@ -95,7 +95,7 @@ async fn get(
     orders.order(&caller, id).await.map(Json)
 }
 
-/// Correct the address of an order that is not shipped.
+/// Change the shipping address of an unshipped order.
 #[utoipa::path(
     patch, path = "/orders/{id}", params(("id" = OrderId, Path)), request_body = CorrectAddress,
     security(("bearer" = [])),
@@ -113,7 +113,7 @@ async fn correct_address(
     orders.correct_address(&caller, id, input).await.map(Json)
 }
 
-/// Cancel an order that is not shipped.
+/// Cancel an unshipped order.
 #[utoipa::path(
     post, path = "/orders/{id}/cancel", params(("id" = OrderId, Path)), request_body = Option<CancelOrder>,
     security(("bearer" = [])),
@@ -132,7 +132,7 @@ async fn cancel(
     orders.cancel(&caller, id, input).await.map(Json)
 }
 
-/// Mark a confirmed order as shipped, or correct the tracking data of one that is (admin).
+/// Mark a confirmed order as shipped, or update a shipped order's tracking information (admin).
 #[utoipa::path(
     post, path = "/orders/{id}/ship", params(("id" = OrderId, Path)), request_body = Option<ShipOrder>,
     security(("bearer" = [])),
@@ -163,7 +163,7 @@ async fn deliver(State(orders): Service, Admin(caller): Admin, Path(id): Path<Or
     orders.deliver(&caller, id).await.map(Json)
 }
 
-/// What happened to an order, across services.
+/// Get an order's timeline of events from all services.
 #[utoipa::path(
     get, path = "/orders/{id}/timeline", params(("id" = OrderId, Path)), security(("bearer" = [])),
     responses(
@@ -178,7 +178,7 @@ async fn timeline(
     orders.timeline(&caller, id).await.map(Json)
 }
 
-/// What happened to several orders. Those that the caller may not see are left out.
+/// Get the timelines of several orders. Omits orders that the caller may not see.
 #[utoipa::path(
     get, path = "/orders/timelines", params(ListTimelines), security(("bearer" = [])),
     responses(
@@ -194,7 +194,7 @@ async fn timelines(
     orders.timelines(&caller, &query.ids).await.map(Json)
 }
 
-/// List sagas by state (admin).
+/// List sagas by status (admin).
 #[utoipa::path(
     get, path = "/admin/sagas", params(SagaFilter, PageQuery), security(("bearer" = [])),
     responses((status = 200, body = Page<Saga>), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody))
@@ -208,7 +208,7 @@ async fn sagas(
     orders.sagas(&caller, filter, page).await.map(Json)
 }
 
-/// One saga with its timeline and compensations (admin).
+/// Get a saga with its timeline and compensations (admin).
 #[utoipa::path(
     get, path = "/admin/sagas/{id}", params(("id" = Uuid, Path)), security(("bearer" = [])),
     responses(
@@ -220,7 +220,7 @@ async fn saga(State(orders): Service, Admin(caller): Admin, Path(id): Path<Uuid>
     orders.saga(&caller, id).await.map(Json)
 }
 
-/// Set a stuck saga going again (admin).
+/// Retry a stuck saga (admin).
 #[utoipa::path(
     post, path = "/admin/sagas/{id}/retry", params(("id" = Uuid, Path)), security(("bearer" = [])),
     responses(

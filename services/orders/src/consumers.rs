@@ -1,4 +1,4 @@
-//! From events to steps of the saga.
+//! Event consumers: translate cart, stock and payment events into saga steps.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::runner::{self, Outcome};
 use crate::saga::Input;
 use crate::{Orders, OrdersConfig, SERVICE};
 
-/// One consumer per queue of this service.
+/// Returns one consumer for each queue of this service.
 pub fn consumers(service: &Arc<Orders>) -> Vec<Consumer> {
     QUEUES
         .iter()
@@ -33,7 +33,7 @@ struct SagaHandler {
     config: OrdersConfig,
 }
 
-/// A batch, read.
+/// A decoded batch of events.
 #[derive(Default)]
 struct Batch {
     steps: Vec<Step>,
@@ -100,7 +100,7 @@ impl Batch {
                 let event: PaymentRefunded = envelope.decode()?;
                 step(event.order_id, if event.complete { Input::Refunded } else { Input::PartlyRefunded })
             }
-            // The saga has nothing to do with it, but the shopper waits for money, and reads the timeline.
+            // Does not change the saga, but belongs in the timeline: the shopper is waiting for the refund.
             RefundReturned::TYPE => step(envelope.decode::<RefundReturned>()?.order_id, Input::PartlyRefunded),
             other => return Err(HandlerError::Reject(format!("orders does not handle `{other}`"))),
         });

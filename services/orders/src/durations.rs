@@ -1,12 +1,12 @@
-//! How long sagas took, from the checkout to each of their states. The order's id is made at the checkout, and tells its
-//! time.
+//! Saga duration metrics: the time from checkout to each state. The start time comes from the order id, a UUIDv7
+//! generated at checkout.
 
 use chrono::Utc;
 use events::{OrderId, OrderStatus};
 
 use crate::saga::State;
 
-/// Tells Prometheus that a saga has come to this state, and whether that is one of its ends.
+/// Records the time taken to reach `state`, and the saga's total duration if `state` is an outcome.
 pub(crate) fn tell(order_id: OrderId, state: &State) {
     let Some(duration_s) = since(order_id) else { return };
     let status = state.name();
@@ -16,7 +16,7 @@ pub(crate) fn tell(order_id: OrderId, state: &State) {
     }
 }
 
-/// Seconds since this id was made; `None` if it does not say when.
+/// Returns the age of the id in seconds, or `None` if it has no timestamp.
 fn since(order_id: OrderId) -> Option<f64> {
     (Utc::now() - order_id.placed_at()?).to_std().ok().map(|age| age.as_secs_f64())
 }

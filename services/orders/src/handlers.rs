@@ -1,4 +1,4 @@
-//! What orders does for others: who calls, may they, then one transaction, then the answer.
+//! Implementation of [`OrdersApi`]. Each operation authorises the caller and runs at most one transaction.
 
 use std::slice;
 
@@ -31,15 +31,16 @@ impl OrdersApi for Orders {
     async fn place(&self, caller: &Caller, input: PlaceOrder) -> Result<Order, Error> {
         traces::step(SERVICE, "place order", async {
             caller.user()?;
-            // An order is the same order in another language, and to the release before.
+            // The language is left out of the idempotency fingerprint: a retry in another language is the same order,
+            // and the fingerprint must match the previous release's.
             let (language, input) = (input.language, PlaceOrder { language: None, ..input });
             let operation = Operation::new(SERVICE, "POST /orders", StatusCode::ACCEPTED, caller, None, &input)?;
-            // Before the cart: once that checks out an order follows, whatever this key was used for. And what was answered
-            // once needs no cart to be answered again.
+            // Check the idempotency key before calling the cart: a checkout always creates an order, even if the key
+            // was used for another request. Replaying a stored response also works without the cart.
             if let Some(answer) = self.earlier_answers.to(&operation).await? {
                 return answer;
             }
-            // The cart decides, once per cart and key; asked before our transaction, never inside it.
+            // The cart checks out once per cart and key. Call it before our transaction, never inside it.
             let checkout = cart_client::CheckoutCart {
                 payment_method: input.payment_method,
                 shipping_address: input.shipping_address,
@@ -47,7 +48,8 @@ impl OrdersApi for Orders {
                 language,
             };
             let snapshot = self.cart.checkout(caller, input.cart_id, checkout).await?;
-            // A cart that never heard of its order's end answers the same for ever.
+            // A cart that missed its order's final event keeps returning this checkout. Do not recreate a deleted
+            // order.
             if OrderDeleted::may_have_happened(snapshot.order_id) {
                 return self.order(caller, snapshot.order_id).await;
             }
@@ -121,7 +123,7 @@ impl OrdersApi for Orders {
         validate(&input)?;
         let action = "POST /orders/{id}/ship";
         let operation = match (&input.tracking, &input.expected_address_stamp) {
-            // As the release before remembers it: who asked that one may repeat it here.
+            // Same idempotency fingerprint as the previous release, so that a request sent to it can be retried here.
             (None, None) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &id),
             (Some(tracking), None) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, tracking)),
             (_, Some(_)) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input)),
@@ -190,7 +192,7 @@ impl OrdersApi for Orders {
 }
 
 impl Orders {
-    /// One wish of a person, in one transaction. `act`: what the trail calls it.
+    /// Runs a user's command in one transaction. `act` is the action name in the audit log.
     async fn step(
         &self,
         caller: &Caller,
@@ -205,7 +207,7 @@ impl Orders {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (before, order) = take_step(tx, &config, &caller, &step, refusal).await?;
-                // What changes nothing is no operator's act, nor is it one to cancel one's own order.
+                // No audit entry if nothing changed, or if users cancel their own order.
                 let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
                 if before.version != order.version && !is_own_cancel {
                     note_act(tx, &caller, act, &order, step.note).await?;
@@ -217,7 +219,7 @@ impl Orders {
     }
 }
 
-/// The trail tells what an operator did to an order, and why.
+/// Records an admin's action on an order, and its reason, in the audit log.
 async fn note_act(
     tx: &Connection,
     caller: &Caller,
@@ -235,7 +237,7 @@ fn is_owner(caller: &Caller, owner: UserId) -> bool {
     caller.user_id() == Some(owner)
 }
 
-/// One wish of the order's owner or of an admin; answers the order as it stood, and as it stands then.
+/// Applies a command from the order's owner or an admin. Returns the order before and after.
 async fn take_step(
     tx: &Connection,
     config: &OrdersConfig,
@@ -244,7 +246,7 @@ async fn take_step(
     refusal: Error,
 ) -> Result<(Order, Order), Error> {
     let id = step.order_id;
-    // Before it is read: what somebody else did meanwhile is not this caller's act.
+    // Lock before reading, so that a concurrent change is not attributed to this caller.
     repository::lock(tx, &[id]).await?;
     let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
     own(caller, order.user_id)?;
@@ -256,7 +258,7 @@ async fn take_step(
     }
 }
 
-/// Sends an order on its way. Of one that has left already, tracking data replace what was told of its parcel.
+/// Ships an order. If it is already shipped, replaces its tracking information.
 async fn ship(
     tx: &Connection,
     config: &OrdersConfig,
@@ -284,9 +286,9 @@ async fn ship(
     repository::order(tx, id).await?.ok_or_else(not_found)
 }
 
-/// Sends an order elsewhere for its owner or an admin. What changes nothing is told nowhere.
+/// Changes the shipping address for the owner or an admin. An unchanged address is not recorded anywhere.
 async fn correct_address(tx: &Connection, caller: &Caller, id: OrderId, address: &Address) -> Result<Order, Error> {
-    // Whoever ships or cancels it does the same: of both at once, the second sees what the first did.
+    // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
     let locked = repository::lock(tx, &[id]).await?;
     let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
     own(caller, order.user_id)?;
@@ -311,7 +313,7 @@ async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {
     Ok(SagaDetail { saga, timeline, compensations })
 }
 
-/// Somebody else's order does not exist for this caller.
+/// Returns `order_not_found` unless the caller is the owner or an admin.
 fn own(caller: &Caller, owner: UserId) -> Result<(), Error> {
     if caller.is_admin() || is_owner(caller, owner) { Ok(()) } else { Err(not_found()) }
 }

@@ -1,5 +1,5 @@
-//! What shoppers are written about their orders. A letter tells of the order as it is when it is sent, so that its row
-//! holds no more than the order's id.
+//! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores only
+//! the order id.
 
 use std::sync::Arc;
 
@@ -15,7 +15,8 @@ use crate::model::Stored;
 use crate::saga::Command;
 use crate::{Orders, SERVICE, repository};
 
-/// The letter that goes with a command, if one does. What was undone is told once it is.
+/// Returns the email for a saga command, if any. Failure and cancellation emails are sent only after all compensations
+/// complete.
 pub fn about(saga: &Stored, command: &Command) -> Option<Mail> {
     let template = match command {
         Command::Confirm => "order_confirmed",
@@ -47,13 +48,13 @@ impl Recipients for Letters {
         let id: OrderId = serde_json::from_value(letter.data["order_id"].clone()).map_err(Error::internal)?;
         let db = self.orders.database.read().await?;
         let Some(order) = repository::order(&db, id).await? else { return Ok(None) };
-        // As the shop's pages call it.
+        // The order number, as the storefront shows it.
         let number = id.to_string()[28..].to_uppercase();
         Ok(Some(json!({ "number": number, "order": order })))
     }
 }
 
-/// Sends the letters about orders until `shutdown`.
+/// Sends queued order emails until `shutdown`.
 pub async fn deliver_letters(
     orders: Arc<Orders>,
     users: Arc<dyn UsersApi>,

@@ -1,4 +1,4 @@
-//! Orders: places them, and carries each through its saga until it is confirmed or undone.
+//! Orders service: places orders and runs each one's saga until it is confirmed or compensated.
 
 mod api;
 mod consumers;
@@ -33,11 +33,11 @@ pub use letters::deliver_letters;
 pub use reconciliation::reconcile;
 pub use watchdog::background;
 
-/// The service's name.
+/// Service name.
 pub const SERVICE: &str = "orders";
-/// Its schema.
+/// Database schema name.
 pub const SCHEMA: &str = "orders";
-/// Its tables.
+/// Tables that the service requires.
 pub const TABLES: &[&str] = &[
     "orders",
     "order_items",
@@ -51,42 +51,44 @@ pub const TABLES: &[&str] = &[
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// What its letters say.
+/// Templates of the order emails.
 pub static LETTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
 
-/// The migrations of its schema.
+/// Returns the migrations of the service's schema.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Every SQL statement, by name.
+/// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [repository::ALL, repository::sagas::ALL, reconciliation::ALL, privacy::ALL, pruning::ALL].concat()
 }
 
-/// How long sagas wait.
+/// Settings of the orders service: saga timeouts, data retention and emails.
 #[derive(Debug, Clone)]
 pub struct OrdersConfig {
-    /// For the cart's word and for the stock.
+    /// Timeout for the cart's checkout event, and for the stock reservation.
     pub reservation_deadline: Duration,
-    /// For the payment; shorter than the products' hold (1 hour), or orders that merely wait are reported as overdue.
+    /// Timeout for the payment. Must be shorter than a stock reservation (1 hour), or the reservations of orders that
+    /// are still waiting are reported as overdue.
     pub payment_deadline: Duration,
-    /// For the answer to an undo, the first time; doubles with each repetition.
+    /// Initial retry delay of a compensation; doubles with each attempt.
     pub undo_patience: Duration,
-    /// For the answer to an undo, at most.
+    /// Maximum retry delay of a compensation.
     pub undo_patience_max: Duration,
-    /// How often the watchdog looks for sagas whose time is over.
+    /// How often the watchdog polls for expired sagas.
     pub watch_interval: Duration,
-    /// An order that is over keeps its address for so long.
+    /// Days after placement until a finished order's address is erased.
     pub addresses_kept_days: i32,
-    /// An order that is over is deleted so long after it was placed, [`events::OrderDeleted::EARLIEST_DAYS`] at least.
-    /// `None`: never.
+    /// Days after placement until a finished order is deleted, at least [`events::OrderDeleted::EARLIEST_DAYS`]. `None`
+    /// keeps orders forever.
     pub kept_days: Option<i32>,
-    /// How often a piece of all orders is compared with their payments.
+    /// Interval between rounds of payment reconciliation.
     pub reconcile_interval: Duration,
-    /// Deadlines count once messages have come in for so long; less where deadlines are short.
+    /// How long messages must have been flowing before deadlines are enforced. Capped at a thirtieth of
+    /// `reservation_deadline`.
     pub hearing_time: Duration,
-    /// Are shoppers written to? Then somebody has to [`deliver_letters`].
+    /// Whether to queue order emails. If set, a task must run [`deliver_letters`].
     pub sends_letters: bool,
 }
 
@@ -107,7 +109,7 @@ impl Default for OrdersConfig {
     }
 }
 
-/// The service.
+/// The orders service.
 pub struct Orders {
     database: Database,
     cart: Arc<dyn CartApi>,
@@ -119,7 +121,7 @@ pub struct Orders {
 }
 
 impl Orders {
-    /// Orders over its database, asking `cart` to check out.
+    /// Creates the service. `cart` is called to check out carts.
     pub fn new(database: Database, cart: Arc<dyn CartApi>, config: OrdersConfig) -> Arc<Orders> {
         let addresses = privacy::addresses(config.addresses_kept_days);
         let placements = placement::gathering(database.clone(), config.reservation_deadline);

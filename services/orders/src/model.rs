@@ -1,4 +1,4 @@
-//! From a saga's move to what it means: stored states, events, deadlines, words for the shopper.
+//! Pure mappings around the saga: stored state, events, deadlines, address checks and failure messages.
 
 use std::time::Duration;
 
@@ -17,59 +17,59 @@ use uuid::Uuid;
 use crate::saga::{Command, Ending, Input, State, Undo, Undoing};
 use crate::{OrdersConfig, SERVICE};
 
-/// A namespace of our own for the stamps of addresses.
+/// UUID namespace for address fingerprints.
 const ADDRESSES: Uuid = Uuid::from_u128(0x8a6f_21d4_90b3_4c1e_a5d7_63f0_1be8_42c9);
 
 /// Why an order failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failure {
-    /// For machines, e.g. `OUT_OF_STOCK`.
+    /// Machine-readable code, e.g. `OUT_OF_STOCK`.
     pub code: String,
-    /// For the shopper.
+    /// Message for the shopper.
     pub reason: String,
 }
 
-/// What moves a saga, and what there is to say about it.
+/// A saga input with its context.
 #[derive(Debug, Clone)]
 pub struct Step {
-    /// Whose saga.
+    /// Order whose saga receives the input.
     pub order_id: OrderId,
-    /// What happened.
+    /// Input to the state machine.
     pub input: Input,
-    /// The event that says so; none for wishes of people and for the clock.
+    /// Event that caused the step; `None` for user commands and deadlines.
     pub cause: Option<Cause>,
-    /// Why the order fails, if this makes it fail.
+    /// Failure details, if this step fails the order.
     pub failure: Option<Failure>,
-    /// What products holds for the order, if this says so.
+    /// Stock reservation, if this step reports one.
     pub hold: Option<StockReserved>,
-    /// A person's reason, if one was given.
+    /// Reason given by the user, if any.
     pub note: Option<String>,
-    /// How to find the parcel, if this sends one that can be found.
+    /// Tracking information, if this step ships the order and has any.
     pub tracking: Option<Tracking>,
 }
 
 impl Step {
-    /// A step without an event behind it.
+    /// Creates a step that no event caused.
     pub fn of(order_id: OrderId, input: Input) -> Step {
         Step { order_id, input, cause: None, failure: None, hold: None, note: None, tracking: None }
     }
 }
 
-/// The event behind a step, or behind a line of a timeline.
+/// The event behind a step or a timeline entry.
 #[derive(Debug, Clone)]
 pub struct Cause {
-    /// Its id.
+    /// Event id.
     pub event_id: EventId,
-    /// Its name.
+    /// Event type.
     pub event: String,
     /// The service that published it.
     pub service: String,
-    /// When it happened.
+    /// When the event occurred.
     pub at: DateTime<Utc>,
 }
 
 impl Cause {
-    /// What is told of this event.
+    /// Extracts the cause from an event envelope.
     pub fn of(envelope: &Envelope) -> Cause {
         Cause {
             event_id: envelope.event_id,
@@ -80,28 +80,28 @@ impl Cause {
     }
 }
 
-/// A saga as it is stored.
+/// A saga loaded from the database.
 #[derive(Debug, Clone)]
 pub struct Stored {
-    /// Whose.
+    /// Order id.
     pub order_id: OrderId,
-    /// Its id in events.
+    /// Correlation id used in events.
     pub correlation_id: CorrelationId,
-    /// Where it rests.
+    /// Current state.
     pub state: State,
     /// The order's version.
     pub version: i64,
-    /// Why it failed, if it did since this was read.
+    /// Failure details, if the order failed after it was loaded.
     pub failure: Option<Failure>,
-    /// Why it was cancelled, if it was and if a reason was given.
+    /// Cancellation reason, if one was given.
     pub cancel_reason: Option<String>,
-    /// The snapshot that the cart fixed.
+    /// Snapshot of the cart at checkout.
     pub snapshot: CartCheckoutInitiated,
-    /// When this was read, by the database's clock.
+    /// When the row was locked, by the database's clock.
     pub locked_at: DateTime<Utc>,
 }
 
-/// The columns `status`, `ending`, `compensation_log` and `asked` of a state.
+/// Converts a state to the columns `status`, `ending`, `compensation_log` and `asked`.
 pub fn columns(state: &State) -> (&'static str, Option<&'static str>, Vec<&'static str>, i32) {
     let (ending, asked) = match state {
         State::Undoing(ending, undoing) | State::Stuck(ending, undoing) => {
@@ -116,7 +116,7 @@ pub fn columns(state: &State) -> (&'static str, Option<&'static str>, Vec<&'stat
     (state.name(), ending, state.owed().iter().map(|undo| undo.as_str()).collect(), asked)
 }
 
-/// Reads a state back from its columns; `None` if they do not fit together.
+/// Parses a state from its columns. Returns `None` if they are inconsistent.
 pub fn state_from(status: &str, ending: Option<&str>, owed: &[String], asked: i32) -> Option<State> {
     let undoing = || -> Option<(Ending, Undoing)> {
         let ending = match ending? {
@@ -146,7 +146,7 @@ pub fn state_from(status: &str, ending: Option<&str>, owed: &[String], asked: i3
     }
 }
 
-/// How long a state may last before the watchdog gives it a `Deadline`; none for those at rest.
+/// Returns how long a state may last before the watchdog sends `Deadline`, or `None` if it has no timeout.
 pub fn deadline(state: &State, config: &OrdersConfig) -> Option<Duration> {
     match state {
         State::Pending | State::CartValidated => Some(config.reservation_deadline),
@@ -164,8 +164,8 @@ pub fn deadline(state: &State, config: &OrdersConfig) -> Option<Duration> {
     }
 }
 
-/// The status of the order's copy of its hold. Decided by the saga's state, because the news of a hold may come
-/// after the news of its end.
+/// Returns the status of the order's local record of its stock reservation. It is derived from the saga state because
+/// `StockReserved` can arrive after the reservation has ended.
 pub fn hold_status(state: &State) -> &'static str {
     match state {
         State::Pending | State::CartValidated | State::InventoryReserved => "held",
@@ -175,7 +175,7 @@ pub fn hold_status(state: &State) -> &'static str {
     }
 }
 
-/// The states that an order passes through on its way from one to the next.
+/// Returns the statuses that an order passes through in a transition.
 fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
     match (from, to) {
         (State::InventoryReserved, State::Confirmed) => vec![OrderStatus::PaymentProcessed, OrderStatus::Confirmed],
@@ -183,7 +183,7 @@ fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
     }
 }
 
-/// The order that a checkout becomes, as it is stored at first.
+/// Builds the initial order for a checkout.
 pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
     let Charges { shipping_total, tax_total, included_tax } = checkout.due();
     let CartCheckoutInitiated { cart_id, order_id, correlation_id, user_id, lines, total, shipping_address, .. } =
@@ -224,15 +224,16 @@ pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
     }
 }
 
-/// Eight digits that tell an address from any other that an order may have had; short enough for a label.
+/// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
+/// enough for a label.
 pub fn stamp_of(address: &Address) -> String {
     let text = serde_json::to_vec(address).expect("structs of the published language serialise");
     let (digits, ..) = Uuid::new_v5(&ADDRESSES, &text).as_fields();
     format!("{digits:08X}")
 }
 
-/// Refuses to ship what carries a label with an address that was corrected since. An order that cannot be shipped anyway
-/// is refused for that.
+/// Rejects a shipment whose label has an outdated address. Orders that are not confirmed pass this check, so that the
+/// caller reports them as not shippable.
 pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Error> {
     let is_right = expected_stamp.is_none_or(|expected| order.address_stamp.as_deref() == Some(expected));
     if is_right || order.status != OrderStatus::Confirmed {
@@ -242,7 +243,7 @@ pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Er
     Err(Error::conflict("address_changed", message))
 }
 
-/// May the parcel still go elsewhere? Where not, 409 says what can be done instead.
+/// Checks that the shipping address can still be changed. The 409 error suggests an alternative.
 pub fn check_redirectable(status: OrderStatus) -> Result<(), Error> {
     if is_cancellable(status) {
         return Ok(());
@@ -257,7 +258,7 @@ pub fn check_redirectable(status: OrderStatus) -> Result<(), Error> {
     ))
 }
 
-/// Sent to another country, an order would owe other shipping costs and taxes than were paid.
+/// Rejects a change of country, because shipping costs and taxes would differ from those paid.
 pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(), Error> {
     let from = &checkout.shipping_address.country_code;
     if checkout.charges.is_none() || *from == to.country_code {
@@ -270,7 +271,7 @@ pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(
     Err(Error::conflict("order_country_fixed", message))
 }
 
-/// The events of a transition, in the order of its commands.
+/// Builds the events of a transition, one per command and in the same order.
 pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], due_at: DateTime<Utc>) -> Vec<Draft> {
     let statuses = passed(&saga.state, to);
     let CartCheckoutInitiated { cart_id, order_id, user_id, lines, total, payment_method, .. } = &saga.snapshot;
@@ -334,7 +335,7 @@ fn refund_reason(to: &State) -> String {
     .to_owned()
 }
 
-/// Why an order fails that this step makes fail: if nobody says it, its time ran out.
+/// Returns the failure of a step that fails an order. Defaults to `EXPIRED`.
 pub fn failure_of(step: &Step) -> Failure {
     step.failure.clone().unwrap_or_else(|| Failure {
         code: "EXPIRED".to_owned(),
@@ -343,7 +344,7 @@ pub fn failure_of(step: &Step) -> Failure {
     })
 }
 
-/// The failure of an order whose stock could not be held, in words that name the products.
+/// Builds the failure for a rejected stock reservation, with a message that names the products.
 pub fn refused(event: &StockReservationFailed) -> Failure {
     let names: Vec<&str> =
         event.lines.iter().filter(|line| line.refusal == event.refusal).map(|line| line.name.as_str()).collect();

@@ -1,4 +1,4 @@
-//! Orders are stored as soon as their carts check out: under load many of them in one statement.
+//! Order placement: stores orders right after checkout, batching concurrent ones into one statement.
 
 use std::time::Duration;
 
@@ -11,16 +11,16 @@ use service::idempotency::{self, Requests};
 use crate::handlers::not_found;
 use crate::{model, repository};
 
-/// Orders of many callers, as their carts checked them out.
+/// Batcher that turns checkouts from concurrent requests into orders.
 pub type Placements = Requests<CartCheckoutInitiated, Order>;
 
-/// Gathers orders for this database. `patience`: until the watchdog looks after them.
+/// Creates the placement batcher. `patience` is the timeout of a new saga.
 pub fn gathering(database: Database, patience: Duration) -> Placements {
-    // Nobody holds what is not there yet, so nobody has to be left out.
+    // New rows cannot be locked by others, so no request has to be skipped.
     idempotency::gathering(database, move |db, checkouts, _| Box::pin(place(db, checkouts, patience)))
 }
 
-/// An order that its event has stored before, or a copy of this request, is answered as it is by now.
+/// Stores the orders. If the checkout event or a duplicate request already stored one, returns its current state.
 async fn place(db: &Connection, checkouts: Vec<CartCheckoutInitiated>, patience: Duration) -> Answers<Order, Error> {
     let stored = repository::insert(db, &checkouts, patience).await?;
     let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();

@@ -1,13 +1,13 @@
-//! Where an order went is forgotten once nobody can need it any more, and with it how its parcel was found and what the
-//! shopper wrote when cancelling: the order stays.
+//! Personal data retention: erases the shipping address, tracking information and cancellation reason of old orders.
+//! The orders themselves are kept.
 
 use database::OldRows;
 
 use crate::Orders;
 
 database::statements! {
-    /// What is kept of an address has the shape of one, so that everybody can still read it. An order that still has to
-    /// go somewhere waits.
+    /// The saga snapshot gets a blank address rather than none, so that it still deserialises. Unfinished orders keep
+    /// their address until a later run.
     FORGET = concat!("WITH page AS MATERIALIZED (
             SELECT id, shipping_address IS NOT NULL
                 AND status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') AS waits
@@ -32,13 +32,13 @@ database::statements! {
                (SELECT count(*) FROM forgotten) AS done");
 }
 
-/// The addresses of orders placed more than so many days ago.
+/// Creates the job that erases the addresses of orders placed more than `kept_days` days ago.
 pub(crate) fn addresses(kept_days: i32) -> OldRows {
     OldRows::new(FORGET, kept_days)
 }
 
 impl Orders {
-    /// Forgets the addresses of orders that are over, or on their way, for long. Returns of how many.
+    /// Erases the addresses of old orders that are shipped or finished. Returns the number of orders changed.
     pub async fn forget_addresses(&self) -> Result<i64, service::Error> {
         self.addresses.walk(&self.database).await
     }

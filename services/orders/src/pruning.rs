@@ -1,16 +1,17 @@
-//! Orders that the shop need not keep any longer go, with their lines, sagas and timelines; products is told, whose holds go
-//! with them. They are found by [`crate::reconciliation`], so none goes while money is owed for it.
+//! Order retention: deletes expired orders with their items, sagas and timelines, and publishes `OrderDeleted` so that
+//! the products service deletes their stock reservations. Candidates come from [`crate::reconciliation`], so an order
+//! is never deleted while money is outstanding.
 
 use database::{Connection, Row, outbox};
 use events::{Draft, OrderDeleted, OrderId};
 
 use crate::{Orders, SERVICE};
 
-/// For so long nothing has happened to an order that goes, nor to its payment: a refund may take a month to come back.
+/// Days that an order and its payment must be unchanged before deletion. A refund can take a month to be returned.
 pub(crate) const QUIET_DAYS: i32 = 30;
 
 database::statements! {
-    /// It takes both locks of a saga's step, or leaves the order for the next time.
+    /// Takes the same two locks as a saga step, and skips locked orders until the next run.
     PRUNE = "DELETE FROM orders WHERE id = ANY (ARRAY(
             SELECT o.id FROM saga_states s JOIN orders o ON o.id = s.order_id
             WHERE o.id = ANY ($1) AND o.status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')
@@ -20,8 +21,8 @@ database::statements! {
 }
 
 impl Orders {
-    /// Of these orders, whose money is settled, deletes those that are over and older than [`crate::OrdersConfig::kept_days`].
-    /// Returns how many.
+    /// Deletes those of the `settled` orders that are finished and older than [`crate::OrdersConfig::kept_days`].
+    /// Returns the number deleted.
     pub async fn prune(&self, settled: Vec<OrderId>) -> Result<usize, database::Error> {
         match self.config.kept_days {
             Some(days) if !settled.is_empty() => {

@@ -1,8 +1,8 @@
-//! Holds orders against their payments: money that is missing, and money that was kept.
+//! Payment reconciliation: finds confirmed orders without a capture, and failed or cancelled orders without a refund.
 //!
-//! Both are told by two services that each are right by themselves, so nobody else would notice. The comparison goes
-//! round through all orders, a bounded piece at a time, and looks at what differed again in every round. What
-//! agrees may be [deleted](crate::pruning), if it is old enough.
+//! Orders and payments are each consistent on their own, so neither service would notice such a mismatch.
+//! Reconciliation cycles through all orders, a bounded number per round, and rechecks known mismatches in every round.
+//! Matching orders are [deleted](crate::pruning) once they are old enough.
 
 mod repository;
 
@@ -21,17 +21,17 @@ use crate::pruning::QUIET_DAYS;
 use crate::repository::first_id_of;
 use crate::{Orders, SERVICE};
 
-/// Pages of [`MAX_ORDERS`] orders in one walk, of which there are two or three in a round.
+/// Pages of [`MAX_ORDERS`] orders per scan. A round has two or three scans.
 const PAGES: u32 = 50;
-/// Orders that differ, remembered at most: with more, what is wrong is not an order.
+/// Maximum number of mismatches tracked. More than this indicates a systemic problem.
 const MOST_DIFFERING: usize = 1_000;
 
-/// How an order and its payment contradict each other.
+/// Kind of mismatch between an order and its payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Difference {
-    /// It goes to the customer, and nothing was captured for it.
+    /// The order is confirmed, but nothing was captured.
     ConfirmedWithoutCapture,
-    /// It is undone, and its money was kept.
+    /// The order failed or was cancelled, but was not fully refunded.
     CapturedThoughUndone,
 }
 
@@ -45,8 +45,8 @@ impl Difference {
         }
     }
 
-    /// What is wrong with an order in this state and its payment, if something is: its status, and whether something
-    /// of it is left with the shop, which nothing is of a payment of zero.
+    /// Returns the mismatch, if any. `payment` is the payment's status and whether the shop still has any of the money
+    /// (never the case for a payment of zero).
     fn between(order: OrderStatus, payment: Option<(PaymentStatus, Kept)>) -> Option<Difference> {
         use PaymentStatus::{Authorized, Captured, Declined, Failed, PartiallyRefunded, Pending, Refunded};
         let was_captured = match payment {
@@ -64,7 +64,7 @@ impl Difference {
     }
 }
 
-/// What of a payment the shop has.
+/// Whether the shop has captured money that it has not refunded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kept {
     Something,
@@ -77,7 +77,7 @@ impl Kept {
     }
 }
 
-/// Nothing has moved for long, nothing is under way, and no refund is owed.
+/// Returns whether the payment is unchanged for [`QUIET_DAYS`], with nothing in progress and no refund outstanding.
 fn is_at_rest(payment: &Payment) -> bool {
     let makes_up = |later: &Refund, failed: &Refund| {
         later.status == RefundStatus::Succeeded
@@ -96,19 +96,20 @@ fn is_at_rest(payment: &Payment) -> bool {
         && payment.refunds.iter().all(is_over)
 }
 
-/// How far the comparison has come, and what differed.
+/// Reconciliation progress: one cursor per scan, and the mismatches found.
 #[derive(Default)]
 struct Books {
-    /// Through all orders, which takes days where there are millions.
+    /// Cursor over all orders. With millions of orders a full pass takes days.
     all: Option<OrderId>,
-    /// Through those of the last day: what is wrong there can still be stopped.
+    /// Cursor over the last day's orders, where a problem can still be caught in time.
     latest: Option<OrderId>,
-    /// Through those that are old enough to be deleted, if any are.
+    /// Cursor over orders that are old enough to delete, if deletion is enabled.
     oldest: Option<OrderId>,
     differing: BTreeMap<OrderId, Difference>,
 }
 
-/// Compares until `shutdown`, now and then every [`crate::OrdersConfig::reconcile_interval`].
+/// Runs a round of reconciliation immediately and then every [`crate::OrdersConfig::reconcile_interval`], until
+/// `shutdown`.
 pub async fn reconcile(
     service: Arc<Orders>,
     payments: Arc<dyn PaymentsApi>,
@@ -124,7 +125,7 @@ pub async fn reconcile(
             tokio::time::sleep(service.config.reconcile_interval).await;
         }
     };
-    // It may end anywhere: a write goes on by itself.
+    // Safe to cancel at any point: a write in progress completes independently.
     shutdown.run_until_cancelled(rounds).await;
 }
 
@@ -136,13 +137,13 @@ impl Books {
             let db = service.database.read().await?;
             let orders = repository::among(&db, ids).await?;
             drop(db);
-            // What is gone was found in order by another process.
+            // A missing order was found consistent, and deleted, by another process.
             self.differing.retain(|id, _| !ids.contains(id) || orders.iter().any(|(found, _)| found == id));
             self.compare(&orders, payments, &caller).await?;
         }
         let a_day_ago = OrderId(first_id_of(Utc::now() - TimeDelta::days(1)));
         self.latest = self.walk(service, payments, &caller, self.latest.or(Some(a_day_ago))).await?;
-        // Until where the other begins.
+        // Stop where the scan of the last day begins.
         self.all = self.walk(service, payments, &caller, self.all).await?.filter(|after| *after < a_day_ago);
         if let Some(days) = service.config.kept_days {
             let kept = OrderId(first_id_of(Utc::now() - TimeDelta::days(days.into())));
@@ -155,8 +156,8 @@ impl Books {
         Ok(())
     }
 
-    /// Compares some pages after this order, one at a time and never all at once, so that no shopper feels it; how far it
-    /// came, `None` at the end.
+    /// Compares up to [`PAGES`] pages of orders after `after`, pausing between pages to limit the impact on shoppers.
+    /// Returns the new cursor, or `None` at the end.
     async fn walk(
         &mut self,
         service: &Orders,
@@ -184,7 +185,7 @@ impl Books {
         Ok(after)
     }
 
-    /// Notes what differs. Returns the orders whose money is settled.
+    /// Records mismatches. Returns the orders whose payments are settled.
     async fn compare(
         &mut self,
         orders: &[(OrderId, OrderStatus)],

@@ -1,4 +1,4 @@
-//! All SQL of orders. Functions work on a connection; whole batches travel in arrays.
+//! SQL for orders, sagas and timelines. Batches are passed as array parameters.
 
 pub mod sagas;
 
@@ -18,8 +18,8 @@ use uuid::Uuid;
 use crate::OrdersConfig;
 use crate::model::{self, Cause, Stored};
 
-/// The columns that [`order_from`] reads. Never `*`: PostgreSQL refuses a prepared statement whose result has changed, and
-/// the release before goes on after a migration.
+/// The columns that [`order_from`] reads. Never use `*`: PostgreSQL rejects a prepared statement whose result type has
+/// changed, and the previous release keeps running after a migration.
 macro_rules! order_columns {
     () => {
         "id, user_id, cart_id, currency, status, version, subtotal, shipping_total, tax_total, included_tax, total, \
@@ -29,7 +29,7 @@ macro_rules! order_columns {
 }
 
 database::statements! {
-    /// Stores orders with their items and sagas. An order that is there already stays as it is.
+    /// Inserts orders with their items and sagas. Existing orders are left unchanged.
     INSERT = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address)
@@ -52,8 +52,8 @@ database::statements! {
             FROM unnest($15::uuid[], $6::uuid[], $1::uuid[], $16::text[]) AS s (id, correlation_id, order_id, payload)
             WHERE order_id IN (SELECT id FROM placed))
         SELECT id, created_at FROM placed";
-    /// In key order, so that two batches never wait for each other in a circle. Locks the order too: of a row that
-    /// is only joined, whoever had to wait for the lock would read the version from before the wait.
+    /// Locks in key order to avoid deadlocks between batches. Also locks the order row: if it were only joined, a
+    /// transaction that waited for the lock would read a stale version.
     LOCK = "SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
                    o.cancel_reason, s.payload, now() AS locked_at
         FROM saga_states s JOIN orders o ON o.id = s.order_id
@@ -64,7 +64,8 @@ database::statements! {
         WHERE s.expires_at <= now() AND ($2::text[] IS NULL OR s.status = ANY ($2))
             AND s.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') -- as the index has it
         ORDER BY s.expires_at LIMIT $1 FOR NO KEY UPDATE OF s, o SKIP LOCKED";
-    /// The saga's snapshot, too: nobody keeps an address that is wrong. The timeline outlives addresses, and names none.
+    /// Also updates the saga snapshot, so that the old address is not kept. The timeline entry contains no address,
+    /// because timelines are retained longer than addresses.
     CORRECT_ADDRESS = "WITH snapshot AS (
             UPDATE saga_states SET payload = jsonb_set(payload, '{shipping_address}', $2) WHERE order_id = $1),
         told AS (
@@ -76,7 +77,7 @@ database::statements! {
             ON CONFLICT (order_id) DO UPDATE SET tracking = excluded.tracking)
         UPDATE orders SET version = version + 1, updated_at = now() WHERE id = $1";
     POSTPONE = "UPDATE saga_states SET expires_at = now() + $2::float8 * interval '1 second' WHERE order_id = ANY ($1)";
-    /// The new states of sagas and orders, and what is told of them.
+    /// Saves the new saga and order states, and their timeline entries.
     SAVE = "WITH moved AS (
             SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::text[],
                                  $8::bigint[], $9::text[], $10::text[], $11::text[])
@@ -130,33 +131,34 @@ database::statements! {
             SELECT ", order_columns!(), " FROM orders WHERE user_id = users.id AND ($2::uuid IS NULL OR id < $2)
             ORDER BY id DESC LIMIT $3) AS of_user
         ORDER BY id DESC");
-    /// Each by an index of its own.
+    /// Each branch uses its own index.
     ABOUT = "SELECT id FROM orders WHERE id = $1
         UNION SELECT id FROM orders WHERE saga_correlation_id = $1
         UNION SELECT order_id FROM timeline WHERE event_id = $1";
-    /// Of a user's own orders, or of the newest million: people ask about orders of late, and a checkout writes no index for it.
+    /// Searches one user's orders, or else the newest million. Lookups are for recent orders, and an index on the
+    /// number would add a write to every checkout.
     NUMBERED = "SELECT id FROM (
             SELECT id FROM orders WHERE $2::uuid IS NULL OR user_id = $2 ORDER BY id DESC LIMIT 1000000) AS latest
         WHERE right(id::text, 8) = $1 LIMIT 1";
-    /// Those of one order: the plan for one key serves every order.
+    /// Separate statement for a single order, so that one generic plan serves every order.
     ITEMS_OF_ONE = "SELECT order_id, product_id, name, quantity, price, currency, sku FROM order_items
         WHERE order_id = $1 ORDER BY id";
     ITEMS = "SELECT order_id, product_id, name, quantity, price, currency, sku FROM order_items
         WHERE order_id = ANY ($1) ORDER BY order_id, id";
-    /// In the order in which they were heard of: the clocks of other services disagree.
+    /// Sorted by arrival rather than by timestamp, because the services' clocks differ.
     TIMELINE = "SELECT event, service, detail, at FROM timeline WHERE order_id = $1 ORDER BY heard";
     TIMELINES = "SELECT t.order_id, t.event, t.service, t.detail, t.at
         FROM orders o JOIN timeline t ON t.order_id = o.id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) ORDER BY t.order_id, t.heard";
 }
 
-/// Stores what the cart checked out, where it is not stored yet; returns when, for each that is new.
+/// Inserts the orders that do not exist yet. Returns the creation time of each new order.
 pub async fn insert(
     tx: &Connection,
     checkouts: impl IntoIterator<Item = &CartCheckoutInitiated>,
     patience: Duration,
 ) -> Result<HashMap<OrderId, DateTime<Utc>>, Error> {
-    // In key order, so that no two batches wait for each other; each once, also if somebody came twice.
+    // Sort by key to avoid deadlocks between batches, and drop duplicates.
     let checkouts: BTreeMap<OrderId, &CartCheckoutInitiated> =
         checkouts.into_iter().map(|it| (it.order_id, it)).collect();
     let lines = || checkouts.values().flat_map(|it| it.lines.iter().map(|line| (it.order_id, line)));
@@ -191,7 +193,7 @@ fn json(value: &impl serde::Serialize) -> String {
     serde_json::to_string(value).expect("structs of the published language serialise")
 }
 
-/// Sagas that were locked, by order; of those that cannot be moved until somebody mends their rows, what is wrong.
+/// Locked sagas by order id. A saga with an invalid row maps to the error, and cannot advance until it is repaired.
 pub type Locked = BTreeMap<OrderId, Result<Stored, String>>;
 
 /// Locks the sagas of these orders until the transaction ends.
@@ -199,12 +201,12 @@ pub async fn lock(tx: &Connection, orders: &[OrderId]) -> Result<Locked, Error> 
     locked(&tx.query(LOCK, &[&orders]).await?)
 }
 
-/// Locks up to `limit` sagas whose deadline has passed (`only` those in these states) and that nobody else is moving.
+/// Locks up to `limit` expired sagas, skipping locked ones. `only` restricts them to the given states.
 pub async fn lock_expired(tx: &Connection, only: Option<&[&str]>, limit: i64) -> Result<Locked, Error> {
     locked(&tx.query(LOCK_EXPIRED, &[&limit, &only]).await?)
 }
 
-/// One row that makes no sense keeps nobody from reading the others.
+/// Parses rows individually, so that one invalid row does not block the others.
 fn locked(rows: &[Row]) -> Result<Locked, Error> {
     rows.iter().map(|row| Ok((row.try_get("order_id")?, stored(row)))).collect()
 }
@@ -234,19 +236,19 @@ fn stored(row: &Row) -> Result<Stored, String> {
         .ok_or_else(|| "status, ending, compensation_log and asked do not fit together".to_owned())
 }
 
-/// Sends an order elsewhere.
+/// Changes an order's shipping address.
 pub async fn correct_address(tx: &Connection, id: OrderId, address: &Address) -> Result<(), Error> {
     tx.execute(CORRECT_ADDRESS, &[&id, &Json(address), &EventId::new()]).await?;
     Ok(())
 }
 
-/// Notes how to find an order's parcel.
+/// Sets an order's tracking information.
 pub async fn track(tx: &Connection, id: OrderId, tracking: &Tracking) -> Result<(), Error> {
     tx.execute(TRACK, &[&id, &Json(tracking)]).await?;
     Ok(())
 }
 
-/// The watchdog looks at these sagas again after `patience`.
+/// Sets the deadline of these sagas to `patience` from now.
 pub async fn postpone(tx: &Connection, orders: &[OrderId], patience: Duration) -> Result<(), Error> {
     if !orders.is_empty() {
         tx.execute(POSTPONE, &[&orders, &patience.as_secs_f64()]).await?;
@@ -254,7 +256,7 @@ pub async fn postpone(tx: &Connection, orders: &[OrderId], patience: Duration) -
     Ok(())
 }
 
-/// The new states of sagas and orders, and what is added to timelines.
+/// Builds the command that saves new saga and order states and appends timeline entries.
 pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [Happened]) -> Command<'a> {
     let states: Vec<_> = moved.iter().map(|saga| model::columns(&saga.state)).collect();
     Command::new(SAVE)
@@ -277,17 +279,17 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [Happ
         .column(happened, |it| it.cause.at)
 }
 
-/// A line of an order's timeline.
+/// A new timeline entry.
 pub struct Happened {
-    /// Whose.
+    /// Order id.
     pub order_id: OrderId,
-    /// The event that it tells of.
+    /// The event to record.
     pub cause: Cause,
-    /// More, if there is more to say.
+    /// Additional detail, such as a failure code or cancellation reason.
     pub detail: Option<String>,
 }
 
-/// Logs undos by the events that ask for them; one asked for again is logged once.
+/// Builds the command that logs compensation requests. A repeated request is logged once.
 pub fn begin_undos(requests: &[Envelope]) -> Option<Command<'_>> {
     (!requests.is_empty()).then(|| {
         Command::new(BEGIN_UNDOS)
@@ -298,13 +300,13 @@ pub fn begin_undos(requests: &[Envelope]) -> Option<Command<'_>> {
     })
 }
 
-/// Logs that undos were answered: orders, and the events that asked.
+/// Builds the command that marks compensations as completed, given order ids and request event types.
 pub fn end_undos<'a>(answered: &[(OrderId, &'a str)]) -> Option<Command<'a>> {
     (!answered.is_empty())
         .then(|| Command::new(END_UNDOS).column(answered, |(id, _)| *id).column(answered, |(_, event)| *event))
 }
 
-/// Copies holds to their orders, each with its status.
+/// Builds the command that records stock reservations on their orders, each with its status.
 pub fn hold<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
     let lines = || holds.iter().flat_map(|(hold, status)| hold.lines.iter().map(move |line| (hold, line, *status)));
     (!holds.is_empty()).then(|| {
@@ -318,24 +320,24 @@ pub fn hold<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
     })
 }
 
-/// Notes that these orders' holds became sales.
+/// Builds the command that marks these orders' stock reservations as committed.
 pub fn commit_holds(orders: &[OrderId]) -> Option<Command<'_>> {
     (!orders.is_empty()).then(|| Command::new(COMMIT_HOLDS).with(orders))
 }
 
-/// Notes that these orders hold nothing any more.
+/// Builds the command that marks these orders' stock reservations as released.
 pub fn release_holds(orders: &[OrderId]) -> Option<Command<'_>> {
     (!orders.is_empty()).then(|| Command::new(RELEASE_HOLDS).with(orders))
 }
 
-/// One order with its items.
+/// Loads one order with its items.
 pub async fn order(db: &Connection, id: OrderId) -> Result<Option<Order>, Error> {
     Ok(by_id(db, &[id]).await?.remove(&id))
 }
 
-/// Those of these orders that exist, with their items; one round trip.
+/// Loads orders with their items in one round trip. Unknown ids are omitted.
 pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, Order>, Error> {
-    // Items last: an order that is found has them by then.
+    // Read the items second: any order found by the first statement has its items by then.
     let commands = match ids {
         [] => return Ok(HashMap::new()),
         [id] => [ORDER, ITEMS_OF_ONE].map(|sql| Command::new(sql).with(id)),
@@ -345,7 +347,7 @@ pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
     Ok(orders_from(&rows[0], &rows[1])?.into_iter().map(|order| (order.id, order)).collect())
 }
 
-/// Orders of a user (or everybody's), newest first, with their items.
+/// Lists the orders that match `filter`, newest first, with their items.
 pub async fn orders(
     db: &Connection,
     filter: &OrderFilter,
@@ -359,8 +361,8 @@ pub async fn orders(
     };
     let about: Option<Vec<OrderId>> = found.map(|rows| rows.iter().map(|row| row.get("id")).collect());
     let status = filter.status.map(OrderStatus::as_str);
-    // The ids lead to the right part of the list: an order has its own since the checkout, and is stored after that, a
-    // month later at most, if what told of it was replayed. Clocks differ by less than a day.
+    // Narrow the index scan by id. The id is generated at checkout, and the order is stored at most a month later (if
+    // its event was replayed). Clock skew is less than a day.
     let first = filter.from.and_then(|from| from.checked_sub_signed(TimeDelta::days(32))).map(first_id_of);
     let last = filter.to.and_then(|to| to.checked_add_signed(TimeDelta::days(1))).map(first_id_of);
     let parameters: [&(dyn ToSql + Sync); 9] =
@@ -369,12 +371,12 @@ pub async fn orders(
     with_items(db, &rows).await
 }
 
-/// No UUIDv7 of that time or later is smaller.
+/// Returns a lower bound for UUIDv7 values generated at or after `time`.
 pub fn first_id_of(time: DateTime<Utc>) -> Uuid {
     Uuid::from_u128(u128::from(u64::try_from(time.timestamp_millis()).unwrap_or(0)) << 80)
 }
 
-/// So many orders of each of these users, newest first, with their items.
+/// Lists up to `rows` orders for each user, newest first, with their items.
 pub async fn orders_of_users(
     db: &Connection,
     users: &[UserId],
@@ -449,12 +451,12 @@ fn money(row: &Row, column: &str) -> Result<Money, Error> {
     Ok(Money::from_decimal(row.try_get(column)?, currency).expect("amounts are written with their currency's digits"))
 }
 
-/// What happened to an order, oldest first.
+/// Loads an order's timeline, oldest first.
 pub async fn timeline(db: &Connection, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
     Ok(db.query(TIMELINE, &[&id]).await?.iter().map(entry).collect())
 }
 
-/// What happened to several orders (of one user's, if one is named), each oldest first.
+/// Loads several timelines, each oldest first. If `user` is given, only for that user's orders.
 pub async fn timelines(db: &Connection, ids: &[OrderId], user: Option<UserId>) -> Result<Vec<Timeline>, Error> {
     let mut timelines: Vec<Timeline> = Vec::new();
     for row in &db.query(TIMELINES, &[&ids, &user]).await? {

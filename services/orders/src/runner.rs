@@ -1,5 +1,5 @@
-//! Moves sagas: locks their rows, asks [`crate::saga::next`], and writes states, logs and events, a whole
-//! batch at a time, in the transaction it is given.
+//! Saga runner: locks saga rows, calls [`crate::saga::next`], and writes states, logs and events. Works on a batch at a
+//! time, in the caller's transaction.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,20 +16,20 @@ use crate::repository::{self, Happened, Locked};
 use crate::saga::{self, Command, Input, State, Transition, Undo};
 use crate::{OrdersConfig, durations, letters};
 
-/// What became of a step.
+/// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    /// The saga moved, or did not need to.
+    /// The saga advanced, or needed no change.
     Done,
-    /// The order's state does not allow it.
+    /// The order's state does not allow the step.
     Illegal,
-    /// There is no such order.
+    /// The order does not exist.
     Unknown,
-    /// The saga's row makes no sense.
+    /// The saga's row is invalid.
     Unreadable,
 }
 
-/// After so long the watchdog complains again about a saga that cannot be read.
+/// Delay before the watchdog reports an unreadable saga again.
 const UNREADABLE_PATIENCE: Duration = Duration::from_secs(5 * 60);
 
 /// Everything that a batch of steps changes besides the sagas, collected before anything is written.
@@ -47,24 +47,24 @@ struct Changes {
     letters: Vec<Mail>,
 }
 
-/// What became of steps, and all that they change; nothing is written yet.
+/// The outcomes and changes of a batch of steps, not yet written.
 pub struct Decided {
-    /// One answer for each step, in order.
+    /// One outcome per step, in order.
     pub outcomes: Vec<Outcome>,
     sagas: Locked,
     changes: Changes,
 }
 
-/// Takes these steps, in order. Nothing leaves the process before the commit.
+/// Applies the steps in order and writes the changes. Nothing is published before the commit.
 pub async fn advance(tx: &Connection, config: &OrdersConfig, steps: &[Step]) -> Result<Vec<Outcome>, database::Error> {
     let decided = decide(tx, config, &[], steps).await?;
     decided.write(tx, config).await?;
     Ok(decided.outcomes)
 }
 
-/// Locks the sagas of these steps and decides.
+/// Locks the sagas of these steps and computes their transitions.
 ///
-/// An order that is not stored yet is, if it is among `checkouts`: usually POST /orders was here before.
+/// Inserts any order in `checkouts` that does not exist yet. Usually `POST /orders` has already stored it.
 pub async fn decide(
     tx: &Connection,
     config: &OrdersConfig,
@@ -78,15 +78,16 @@ pub async fn decide(
     if !missing.is_empty() {
         let ids: Vec<OrderId> = missing.iter().map(|it| it.order_id).collect();
         repository::insert(tx, missing, config.reservation_deadline).await?;
-        // Out of order: should two batches meet in a circle, the database parts them, and they go one by one.
+        // These locks are out of key order. If two batches deadlock, the database aborts one, and its events are
+        // retried one by one.
         locked.extend(repository::lock(tx, &ids).await?);
     }
     report_unreadable(&locked);
     Ok(Decided::of(config, locked, steps))
 }
 
-/// Gives every saga whose deadline has passed (`only` those in these states) its `Deadline`; one that cannot be read is
-/// postponed, so that it keeps no other waiting. Returns how many there were.
+/// Sends `Deadline` to up to `limit` expired sagas, restricted to the states in `only` if given. Unreadable sagas are
+/// postponed so that they do not block others. Returns the number of expired sagas.
 pub async fn expire(
     tx: &Connection,
     config: &OrdersConfig,
@@ -124,7 +125,7 @@ impl Decided {
         Decided { outcomes, sagas, changes }
     }
 
-    /// Everything at once, in one pipeline. The last of a transaction's work, where that is a batch of events.
+    /// Writes all changes in one pipeline. In an event handler's transaction, this must be the last operation.
     pub async fn write(&self, tx: &Connection, config: &OrdersConfig) -> Result<(), database::Error> {
         let changes = &self.changes;
         if changes.happened.is_empty() && changes.moved.is_empty() {
@@ -187,7 +188,7 @@ impl Changes {
         Outcome::Done
     }
 
-    /// Closes the log of the undo that was owed next, if it is owed no more.
+    /// Marks the first pending compensation as completed if the transition removes it.
     fn log_answer(&mut self, saga: &Stored, to: &State) {
         if let [undo, others @ ..] = saga.state.owed()
             && to.owed() == others

@@ -1,24 +1,24 @@
 //! The checkout saga: one pure function from a state and an input to the next state and its commands.
 //!
-//! The product, the simulation and the model check all call [`next`]. Payment is the pivot: before it a
-//! failure is undone, after it everything is retried forward. Undos run one by one, in reverse order of
-//! the steps; each is a request that the other service answers, however often it is asked.
+//! Production code, the simulation and the model check all call [`next`]. Payment is the pivot: a failure before it is
+//! compensated, and everything after it is retried until it succeeds. Compensations run one at a time, in reverse step
+//! order. Each is an idempotent request, and the other service replies to every attempt.
 
 use events::OrderStatus;
 
-/// A step that has to be undone.
+/// A compensation: the action that reverses one step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Undo {
-    /// Payments gives back what it captured, and captures nothing more.
+    /// The payments service refunds what it captured, and captures nothing more.
     Refund,
-    /// Products gives back what it holds or sold, and holds nothing more.
+    /// The products service releases the reserved or sold stock, and reserves nothing more.
     Release,
-    /// Cart makes the cart active again.
+    /// The cart service reactivates the cart.
     Reopen,
 }
 
 impl Undo {
-    /// The name in `saga_states.compensation_log`.
+    /// Returns the name stored in `saga_states.compensation_log`.
     pub fn as_str(self) -> &'static str {
         match self {
             Undo::Refund => "REFUND",
@@ -27,22 +27,22 @@ impl Undo {
         }
     }
 
-    /// Reads a name back.
+    /// Parses a stored name.
     pub fn parse(name: &str) -> Option<Undo> {
         [Undo::Refund, Undo::Release, Undo::Reopen].into_iter().find(|undo| undo.as_str() == name)
     }
 }
 
-/// Undos still owed, the next one first, and how often that one was asked for.
+/// Progress of a saga's compensations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Undoing {
-    /// Never empty.
+    /// Pending compensations, in execution order. Never empty.
     pub owed: Vec<Undo>,
-    /// Counts the requests for `owed[0]`; at least 1.
+    /// Number of attempts at `owed[0]`; at least 1.
     pub asked: u8,
 }
 
-/// How an order that is being undone will end.
+/// Why an order is being compensated, which determines its final status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Ending {
     /// It failed: `FAILED`, then `COMPENSATED`.
@@ -51,34 +51,34 @@ pub enum Ending {
     Cancellation,
 }
 
-/// Where a saga rests. `PAYMENT_PROCESSED` is missing, because no order rests there: it is passed through
-/// on the way to `CONFIRMED`, in one transaction.
+/// Saga state. There is no `PAYMENT_PROCESSED` state, because an order passes through that status to `CONFIRMED` in one
+/// transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum State {
-    /// The order is stored; the cart's word is awaited.
+    /// The order is stored; waiting for the cart's checkout event.
     Pending,
-    /// OrderPlaced is out; the stock's answer is awaited.
+    /// `OrderPlaced` is published; waiting for the stock reservation.
     CartValidated,
-    /// PaymentRequested is out; the payment's answer is awaited.
+    /// `PaymentRequested` is published; waiting for the payment result.
     InventoryReserved,
     /// Paid.
     Confirmed,
-    /// On its way.
+    /// Shipped to the customer.
     Shipped,
-    /// Arrived. Final.
+    /// Delivered. Final.
     Delivered,
-    /// The next undo is asked for; its answer is awaited.
+    /// A compensation is requested; waiting for its result.
     Undoing(Ending, Undoing),
-    /// An undo was asked for in vain too often. Loud, and resumable.
+    /// A compensation got no reply after [`MAX_ASKED`] attempts. Logged as an error; an admin can retry it.
     Stuck(Ending, Undoing),
-    /// Failed and undone. Final.
+    /// Failed and fully compensated. Final.
     Compensated,
-    /// Cancelled and undone. Final.
+    /// Cancelled and fully compensated. Final.
     Cancelled,
 }
 
 impl State {
-    /// What the shopper sees. A stuck saga's order is still being undone.
+    /// Returns the status that the shopper sees. A stuck saga's order appears as failed or cancelling.
     pub fn order_status(&self) -> OrderStatus {
         match self {
             State::Pending => OrderStatus::Pending,
@@ -94,12 +94,12 @@ impl State {
         }
     }
 
-    /// The name in `saga_states.status`: that of the order's status, or `STUCK`.
+    /// Returns the name stored in `saga_states.status`: the order status, or `STUCK`.
     pub fn name(&self) -> &'static str {
         if matches!(self, State::Stuck(..)) { "STUCK" } else { self.order_status().as_str() }
     }
 
-    /// The undos still owed, the next one first.
+    /// Returns the pending compensations, in execution order.
     pub fn owed(&self) -> &[Undo] {
         match self {
             State::Undoing(_, undoing) | State::Stuck(_, undoing) => &undoing.owed,
@@ -114,7 +114,7 @@ impl State {
         }
     }
 
-    /// Nothing is awaited and nothing is owed.
+    /// Returns whether the saga is waiting for nothing and has no pending compensation.
     pub fn is_at_rest(&self) -> bool {
         match self {
             State::Confirmed | State::Shipped | State::Delivered | State::Compensated | State::Cancelled => true,
@@ -127,36 +127,36 @@ impl State {
     }
 }
 
-/// What can happen to a saga: events of other services, wishes of people, and the clock.
+/// Saga input: an event from another service, a user command or a deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Input {
     /// The cart checked out.
     CheckoutInitiated,
-    /// All lines are held.
+    /// Stock is reserved for all lines.
     StockReserved,
-    /// Nothing is held, and nothing will be.
+    /// The stock reservation was rejected for good.
     StockRefused,
-    /// The money is captured.
+    /// The payment is captured.
     PaymentProcessed,
-    /// Nothing is captured, and nothing will be.
+    /// The payment failed for good; nothing is captured.
     PaymentFailed,
-    /// Nothing of the order's money is left with the shop.
+    /// The payment is fully refunded.
     Refunded,
-    /// Some of it was given back, and some is left; or what was given back is with the shop again.
+    /// The payment is partially refunded, or a refund was returned to the shop.
     PartlyRefunded,
-    /// Nothing is held or sold any more.
+    /// The order's reserved or sold stock is released.
     StockReleased,
     /// The cart is active again.
     CartReopened,
-    /// The shopper or an operator cancels.
+    /// The shopper or an admin cancels the order.
     Cancel,
-    /// An operator ships.
+    /// An admin marks the order as shipped.
     Ship,
-    /// An operator notes the arrival.
+    /// An admin marks the order as delivered.
     Deliver,
-    /// The deadline of the state passed.
+    /// The current state's deadline has passed.
     Deadline,
-    /// An operator sets a stuck saga going again.
+    /// An admin retries a stuck saga.
     Retry,
 }
 
@@ -180,14 +180,14 @@ impl Input {
     ];
 }
 
-/// What a transition makes known or asks for. Each becomes one event in the outbox.
+/// Output of a transition. Each command becomes one event in the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// OrderPlaced: hold the stock.
+    /// `OrderPlaced`: reserve the stock.
     Place,
-    /// PaymentRequested: capture the money.
+    /// `PaymentRequested`: capture the payment.
     RequestPayment,
-    /// OrderConfirmed: the hold becomes a sale, the cart is ordered.
+    /// `OrderConfirmed`: commit the stock reservation and mark the cart as ordered.
     Confirm,
     /// OrderFailed.
     Fail,
@@ -203,56 +203,56 @@ pub enum Command {
     Deliver,
 }
 
-/// What becomes of a saga.
+/// Result of applying an input to a state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Transition {
-    /// Where it rests now.
+    /// The new state.
     pub to: State,
-    /// What follows from it, in order.
+    /// Commands to publish, in order.
     pub commands: Vec<Command>,
 }
 
-/// Somebody asked for what this state does not allow.
+/// Error for a user command that the current state does not allow.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Illegal;
 
-/// An undo is asked for this often before the saga is stuck.
+/// Maximum attempts at a compensation before the saga is stuck.
 pub const MAX_ASKED: u8 = 10;
 
-/// Decides what an input means in a state. Messages never fail: late, repeated and overtaking ones are
-/// decided here, mostly by staying. Wishes of people may be [`Illegal`].
+/// Computes the transition for an input. Events never fail: late, duplicate and out-of-order ones mostly leave the
+/// state unchanged. User commands can be [`Illegal`].
 pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
     use Input::*;
     use State::*;
     match (state, input) {
-        // ---- the way forward ----
+        // ---- happy path ----
         (Pending, CheckoutInitiated) => go(CartValidated, &[Command::Place]),
         (CartValidated, StockReserved) => go(InventoryReserved, &[Command::RequestPayment]),
         (InventoryReserved, PaymentProcessed) => go(Confirmed, &[Command::Confirm]),
         (Confirmed, Input::Ship) => go(Shipped, &[Command::Ship]),
         (Shipped, Input::Deliver) => go(Delivered, &[Command::Deliver]),
 
-        // ---- failures: undo what was done, or may have been done ----
+        // ---- failures: compensate every step that ran or may have run ----
         (CartValidated, StockRefused) => fail(&[Undo::Reopen]),
         (InventoryReserved, PaymentFailed) => fail(&[Undo::Release, Undo::Reopen]),
         (Pending, Deadline) => fail(&[Undo::Reopen]),
         (CartValidated, Deadline) => fail(&[Undo::Release, Undo::Reopen]),
-        // An unknown payment is no failed one: payments finds out, and gives back what it captured.
+        // The payment's outcome is unknown, so request a refund: payments returns anything it captured.
         (InventoryReserved, Deadline) => fail(&[Undo::Refund, Undo::Release, Undo::Reopen]),
 
         // ---- cancellation: likewise; after the sale the cart stays ordered ----
         (Pending, Cancel) => cancel(&[Undo::Reopen]),
         (CartValidated, Cancel) => cancel(&[Undo::Release, Undo::Reopen]),
         (InventoryReserved, Cancel) => cancel(&[Undo::Refund, Undo::Release, Undo::Reopen]),
-        // Stock is released only when an undo asks for it. A sale that hears of it lost its cancellation when the
-        // database fell back to an older state: nothing is held for it any more.
+        // Stock is released only by a compensation. If a confirmed order sees a release, its cancellation was lost when
+        // the database reverted to an older state. Its stock is gone, so cancel it again.
         (Confirmed, Cancel | StockReleased) => cancel(&[Undo::Refund, Undo::Release]),
         (Undoing(Ending::Cancellation, _) | Stuck(Ending::Cancellation, _) | Cancelled, Cancel) => stay(state),
         (Undoing(Ending::Failure, _) | Stuck(Ending::Failure, _) | Compensated | Shipped | Delivered, Cancel) => {
             Err(Illegal)
         }
 
-        // ---- undoing: the awaited answer brings the next undo or the end ----
+        // ---- compensation: each reply starts the next one or ends the saga ----
         (Undoing(ending, undoing) | Stuck(ending, undoing), Refunded) => {
             answered(state, *ending, undoing, Undo::Refund)
         }
@@ -269,7 +269,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
             go(State::Undoing(*ending, undoing), &[ask])
         }
 
-        // ---- money that arrives after the end is given back; payments answers a repeated request ----
+        // ---- a late capture is refunded; payments accepts repeated requests ----
         (Undoing(_, undoing) | Stuck(_, undoing), PaymentProcessed) if undoing.owed.contains(&Undo::Refund) => {
             stay(state)
         }
@@ -277,7 +277,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
             go(state.clone(), &[Command::Ask(Undo::Refund)])
         }
 
-        // ---- wishes that come too early or too late ----
+        // ---- user commands that come too early or too late ----
         (
             Pending | CartValidated | InventoryReserved | Undoing(..) | Stuck(..) | Compensated | Cancelled,
             Input::Ship | Input::Deliver,
@@ -291,7 +291,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
             Retry,
         ) => Err(Illegal),
 
-        // ---- repeated, late or overtaking messages that change nothing ----
+        // ---- duplicate, late or out-of-order events that change nothing ----
         (
             Pending,
             StockReserved | StockRefused | PaymentProcessed | PaymentFailed | Refunded | PartlyRefunded | StockReleased
@@ -340,7 +340,7 @@ fn cancel(owed: &[Undo]) -> Result<Transition, Illegal> {
     go(State::Undoing(Ending::Cancellation, undoing), &[Command::Ask(owed[0])])
 }
 
-/// An answer counts only for the undo that is next: a later one is asked for in its turn.
+/// Handles a compensation's reply. Only the first pending one counts; later ones are requested in turn.
 fn answered(state: &State, ending: Ending, undoing: &Undoing, undo: Undo) -> Result<Transition, Illegal> {
     if undoing.owed[0] != undo {
         return stay(state);

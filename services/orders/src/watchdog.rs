@@ -1,4 +1,4 @@
-//! Finds sagas that nobody moved in time, and tells how many are open.
+//! Saga watchdog: enforces deadlines and reports the number of open sagas.
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -10,13 +10,13 @@ use crate::{Orders, repository, runner};
 
 const BATCH: i64 = 100;
 
-/// The states in which a saga may stand that has not ended.
+/// States of an unfinished saga.
 const OPEN: [&str; 6] = ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "FAILED", "CANCELLING", "STUCK"];
-/// Those in which an undo is waited for.
+/// States in which a saga waits for a compensation.
 const UNDOING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 
-/// Runs until `shutdown`. Several may run: each takes rows that no other holds. `transport` is that of the service's
-/// consumers.
+/// Runs the watchdog and the daily address erasure until `shutdown`. Several instances can run at once, because each
+/// skips locked rows. `transport` must be the one that the service's consumers use.
 pub async fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) {
     let forget = service.addresses.walk_daily(&service.database, "forget addresses", &shutdown);
     tokio::join!(watch(&service, &transport, &shutdown), forget);
@@ -34,8 +34,8 @@ async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationT
             Ok(()) => hears_since.or(Some(Instant::now())),
             Err(_) => None,
         };
-        // After an outage the answers that lie in the queues come first: an order that was paid in time is not given up
-        // because nobody could tell it. An undo is asked for again meanwhile.
+        // After an outage, let queued replies arrive first, so that an order paid in time does not expire because its
+        // payment event was delayed. Compensations are still retried meanwhile.
         let has_heard = hears_since.is_some_and(|since| since.elapsed() >= hearing_time);
         if let Err(error) = round(service, (!has_heard).then_some(UNDOING)).await {
             tracing::warn!(%error, "the watchdog could not look at the sagas; it looks again");
@@ -58,7 +58,7 @@ async fn round(service: &Orders, only: Option<&'static [&'static str]>) -> Resul
     let db = service.database.read().await?;
     let open = repository::sagas::open_by_status(&db).await?;
     for status in OPEN {
-        // Never zero in between: whoever reads the metrics at that moment would take an alert back.
+        // Set each gauge once. Resetting it to zero first could make a concurrent scrape resolve an alert.
         let count = open.iter().find(|(found, _)| found == status).map_or(0, |(_, count)| *count);
         metrics::gauge!("sagas_open", "status" => status).set(count as f64);
     }

@@ -1,11 +1,11 @@
-//! The events that tell the order what became of its money.
+//! Payment and refund events for the order's saga.
 
 use events::{Draft, EventId, PaymentFailed, PaymentProcessed, PaymentRefunded, RefundReturned};
 
 use crate::SERVICE;
 use crate::model::{Answer, Payment, Refund};
 
-/// The event that tells the order `answer`, because of `cause`.
+/// Builds the event that reports `answer` to the order. `cause` is the request that it replies to.
 pub(crate) fn answer(payment: &Payment, answer: Answer, cause: Option<EventId>) -> Draft {
     let bill = payment.bill.as_ref();
     let draft = match (answer, bill) {
@@ -27,7 +27,7 @@ pub(crate) fn answer(payment: &Payment, answer: Answer, cause: Option<EventId>) 
             let event = PaymentRefunded {
                 order_id: payment.order_id,
                 payment_id: bill.map(|_| payment.id),
-                // What was given back before was told then.
+                // Earlier refunds were reported by their own events.
                 amount: None,
                 complete: true,
             };
@@ -37,7 +37,7 @@ pub(crate) fn answer(payment: &Payment, answer: Answer, cause: Option<EventId>) 
     caused(draft, cause)
 }
 
-/// The event that tells the order about a refund that succeeded.
+/// Builds the event for a successful refund.
 pub(crate) fn refunded(payment: &Payment, refund: &Refund) -> Draft {
     let event = PaymentRefunded {
         order_id: payment.order_id,
@@ -48,7 +48,7 @@ pub(crate) fn refunded(payment: &Payment, refund: &Refund) -> Draft {
     caused(Draft::new(&event, payment.version, payment.correlation_id, SERVICE), refund.requested_by)
 }
 
-/// The event that tells of a refund that came back.
+/// Builds the event for a refund that was returned to the shop or reverted.
 pub(crate) fn refund_returned(payment: &Payment, refund: &Refund) -> Draft {
     let event = RefundReturned { order_id: payment.order_id, payment_id: payment.id, amount: refund.amount };
     Draft::new(&event, payment.version, payment.correlation_id, SERVICE)

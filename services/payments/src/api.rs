@@ -1,4 +1,5 @@
-//! Routes: extract, call the authorising function, answer.
+//! REST endpoints of the payments service. Each extracts its arguments and calls [`PaymentsApi`], which authorises the
+//! caller.
 
 use std::sync::Arc;
 
@@ -14,7 +15,7 @@ use utoipa_axum::routes;
 
 use crate::Payments;
 
-/// The endpoints of this service.
+/// Builds the router for all payment endpoints.
 pub fn router(service: Arc<Payments>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(payments_of_order))
@@ -29,12 +30,12 @@ pub fn router(service: Arc<Payments>) -> OpenApiRouter {
 #[derive(Debug, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 struct OfOrder {
-    /// The order whose payment is wanted.
+    /// Id of the order whose payment to return.
     #[param(value_type = uuid::Uuid)]
     order_id: OrderId,
 }
 
-/// The payment of an order: of the caller's own, for admins of any.
+/// Get the payment of one of the caller's orders. Admins can read any order's payment.
 #[utoipa::path(
     get, path = "/payments", params(OfOrder), security(("bearer" = [])),
     responses((status = 200, body = Page<Payment>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody))
@@ -47,7 +48,7 @@ async fn payments_of_order(
     service.payments_of_order(&caller, query.order_id).await.map(Json)
 }
 
-/// One payment: of the caller's own order, for admins any.
+/// Get a payment of one of the caller's orders. Admins can read any payment.
 #[utoipa::path(
     get, path = "/payments/{id}", params(("id" = uuid::Uuid, Path,)), security(("bearer" = [])),
     responses((status = 200, body = Payment), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody))
@@ -60,7 +61,7 @@ async fn payment(
     service.payment(&caller, id).await.map(Json)
 }
 
-/// The payments of several orders. Those that the caller may not see are left out.
+/// Get the payments of several orders. Omits payments that the caller may not see.
 #[utoipa::path(
     get, path = "/payments/by-orders", params(OfOrders), security(("bearer" = [])),
     responses(
@@ -76,7 +77,7 @@ async fn payments_of_orders(
     service.payments_of_orders(&caller, &query.ids).await.map(Json)
 }
 
-/// Gives money back; `PaymentRefunded` follows once the provider has done it.
+/// Create a refund (admin). `PaymentRefunded` is published once the provider completes it.
 #[utoipa::path(
     post, path = "/payments/{id}/refunds", params(("id" = uuid::Uuid, Path,)), security(("bearer" = [])),
     responses(
@@ -98,7 +99,7 @@ async fn create_refund(
     Ok((StatusCode::CREATED, Json(refund)))
 }
 
-/// Takes back that a refund was booked as returned elsewhere; asked again, it changes nothing.
+/// Revert a manual refund, one recorded with `returned_elsewhere` (admin). Idempotent.
 #[utoipa::path(
     post, path = "/payments/{id}/refunds/{refund_id}/take-back",
     params(("id" = uuid::Uuid, Path,), ("refund_id" = uuid::Uuid, Path,)), security(("bearer" = [])),
@@ -120,8 +121,8 @@ async fn take_back_refund(
     service.take_back_refund(&caller, payment_id, refund_id, request).await.map(Json)
 }
 
-/// For Stripe alone, whose signature it checks: a payment or refund that the event names is asked about at once. Events
-/// about anything else are taken, too, and change nothing.
+/// Receive a signed Stripe webhook. Triggers an immediate status check of the payment or refund that the event names.
+/// Other events are accepted and ignored.
 #[utoipa::path(
     post, path = "/webhooks/stripe",
     params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),

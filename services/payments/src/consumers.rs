@@ -1,6 +1,6 @@
-//! What orders ask for: money, or their money back.
+//! Event consumers for the orders service's payment and refund requests.
 //!
-//! The handler stores intents and decides; the provider is called by the worker after the commit.
+//! The handler only stores the requests. The worker calls the provider after the commit.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use crate::repository::{self, NewPayment, NewRefundRequest, StoreError};
 use crate::worker::{Call, Worker};
 use crate::{Payments, SERVICE, announce};
 
-/// The consumers of this service.
+/// Returns the consumers of this service.
 pub fn consumers(service: &Arc<Payments>) -> Vec<Consumer> {
     QUEUES
         .iter()
@@ -49,7 +49,7 @@ impl Handler for OrdersHandler {
                 return Err(DecodeError::UnknownType(envelope.event_type.clone()).into());
             }
         }
-        // Refunds first: an order called off in the same batch is not charged at all.
+        // Refunds first, so that an order cancelled in the same batch is never charged.
         if !refunds.is_empty() {
             self.request_refunds(tx, refunds).await?;
         }
@@ -61,8 +61,8 @@ impl Handler for OrdersHandler {
 }
 
 impl OrdersHandler {
-    /// Stores intents; as many as there are free slots are leased to this process, and charged once that is committed. What
-    /// comes after its order gave up, because nobody took messages for so long, is never charged.
+    /// Stores payment requests. As many as there are free slots are pre-leased to this process and charged after the
+    /// commit. A request that arrives after its order's deadline, e.g. after a consumer outage, is never charged.
     async fn request_payments(&self, tx: &Connection, mut wanted: Vec<NewPayment>) -> Result<(), StoreError> {
         let (lease, free) = (Uuid::new_v4(), self.worker.free_slots());
         for new in wanted.iter_mut().take(free) {
@@ -97,7 +97,7 @@ impl OrdersHandler {
     }
 
     async fn request_refunds(&self, tx: &Connection, wanted: Vec<NewRefundRequest>) -> Result<(), StoreError> {
-        // An order that asks twice in one batch is answered once, for its latest request.
+        // If an order has several requests in one batch, reply only to the latest.
         let wanted: HashMap<OrderId, NewRefundRequest> = wanted.into_iter().map(|new| (new.order_id, new)).collect();
         let wanted: Vec<NewRefundRequest> = wanted.into_values().collect();
         let mut payments = repository::request_refunds(tx, &wanted, self.worker.providers.current().name()).await?;
@@ -105,7 +105,7 @@ impl OrdersHandler {
         for payment in &mut payments {
             begin_refund(payment, &mut refunds, &mut drafts)?;
         }
-        // What is not settled yet may be leased to somebody, and has not changed.
+        // Unsettled payments are unchanged and may be leased to another worker, so do not save them.
         let changed: Vec<&Payment> = payments.iter().filter(|payment| payment.is_settled()).collect();
         repository::save_payments(tx, &changed).await?;
         repository::insert_refunds(tx, &refunds).await?;
@@ -116,7 +116,7 @@ impl OrdersHandler {
     }
 }
 
-/// These payments were stored just now, and nobody charges them any more.
+/// Fails newly stored payments whose deadline has passed, without charging them.
 async fn call_off(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError> {
     let orders: Vec<OrderId> = late.iter().map(|new| new.order_id).collect();
     let mut payments = repository::lock_payments_of_orders(tx, &orders).await?;
@@ -132,7 +132,7 @@ async fn call_off(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError
     Ok(())
 }
 
-/// Orders that have a payment are told again what became of it, if it is known.
+/// Replies to duplicate payment requests by publishing the result again, if it is known.
 async fn answer_again(tx: &Connection, repeated: &[NewPayment]) -> Result<(), StoreError> {
     let causes: HashMap<OrderId, EventId> = repeated.iter().map(|new| (new.order_id, new.requested_by)).collect();
     let orders: Vec<OrderId> = causes.keys().copied().collect();
@@ -154,7 +154,8 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         return Err(HandlerError::Reject(format!("{} asks for a negative amount", PaymentRequested::TYPE)));
     }
     Ok(NewPayment {
-        // Not a fresh one: if this database forgets the payment, whoever asks again asks with the provider's old key.
+        // Derived from the order id, so that the provider's idempotency key stays the same even if this database loses
+        // the payment.
         id: PaymentId(event.order_id.uuid()),
         order_id: event.order_id,
         user_id: event.user_id,

@@ -1,4 +1,4 @@
-//! Tells Prometheus how many payments are open, and the log which of them nobody here can end.
+//! Metrics of open payments and refunds, and a startup check for open ones whose provider is not configured.
 
 mod repository;
 
@@ -9,15 +9,15 @@ use tokio_util::sync::CancellationToken;
 
 pub(crate) use repository::ALL;
 
-/// As often as most scrape.
+/// Matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
-/// Counts until `shutdown`; `providers` are those that can be asked.
+/// Updates the gauges until `shutdown`. `providers` names the configured providers.
 pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &CancellationToken) {
     if let Err(error) = tell_what_is_out_of_reach(database, providers).await {
         tracing::warn!(%error, "it could not be seen whether payments of other providers are open");
     }
-    // Known from the beginning, or the first one would not look like an increase.
+    // Export the counter from the start, or the first failure would not register as an increase.
     refunds_failed().increment(0);
     loop {
         if let Err(error) = count(database).await {
@@ -29,7 +29,7 @@ pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &Canc
     }
 }
 
-/// Refunds whose money is with the shop again, or never left it: somebody has to look after each.
+/// Counter of refunds that were rejected or returned to the shop. Each needs manual attention.
 pub(crate) fn refunds_failed() -> metrics::Counter {
     metrics::counter!("refunds_failed_total")
 }

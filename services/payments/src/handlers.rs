@@ -1,4 +1,5 @@
-//! Who calls -> may they -> is it acceptable -> one transaction -> answer.
+//! Implementation of [`PaymentsApi`]. Each operation authorises the caller, validates the input and runs at most one
+//! transaction.
 
 use std::slice;
 use std::sync::Arc;
@@ -121,7 +122,7 @@ impl PaymentsApi for Payments {
     }
 }
 
-/// Whose payments the caller may see; `None`: everybody's.
+/// Returns the user whose payments the caller may see, or `None` for an admin, who sees all.
 fn owner(caller: &Caller) -> Result<Option<UserId>, Error> {
     let user = caller.user()?.user_id;
     Ok((!caller.is_admin()).then_some(user))
@@ -146,7 +147,7 @@ fn check(reason: &str) -> Result<(), Error> {
     Ok(())
 }
 
-/// Stores a refund that is to be carried out, and takes it off what is left.
+/// Stores a pending refund and deducts it from the refundable amount.
 async fn promise(
     tx: &Connection,
     payment: &mut model::Payment,
@@ -159,8 +160,8 @@ async fn promise(
     Ok(refund)
 }
 
-/// Books what was given back without the provider, and tells the order. A refund that is open is over with it, but only
-/// where its provider is out of reach: else that may still carry it out. Returns the last one.
+/// Records a manual refund and publishes its events. A full manual refund also completes pending refunds, but only if
+/// their provider is not configured; otherwise the provider could still pay them out. Returns the last refund.
 async fn book(
     tx: &Connection,
     payment: &mut model::Payment,
@@ -176,7 +177,7 @@ async fn book(
         return Err(Error::conflict("refund_pending", message));
     }
     for refund in &mut refunds {
-        // Its provider may have been asked, and the answer be lost: whoever takes this back has to find it open again.
+        // The provider may have received it and the response been lost, so a revert must leave it pending.
         refund.attempts = refund.attempts.max(1);
     }
     if refunds.is_empty() || !payment.is_all_promised() {
@@ -193,7 +194,8 @@ async fn book(
     refunds.pop().ok_or_else(|| Error::internal("nothing was booked"))
 }
 
-/// A refund that had succeeded failed after all, as happens when the bank sends it back: it is open again, and asked about.
+/// Handles a refund that failed after succeeding, e.g. because the bank returned it: sets it to pending for a new
+/// check.
 async fn reopen(tx: &Connection, payment_id: PaymentId, refund_id: RefundId) -> Result<(), Error> {
     let Some((mut payment, mut refund)) = lock(tx, payment_id, refund_id).await? else { return Ok(()) };
     if model::reopen_refund(&mut payment, &mut refund).map_err(StoreError::from)? {
@@ -204,7 +206,7 @@ async fn reopen(tx: &Connection, payment_id: PaymentId, refund_id: RefundId) -> 
     Ok(())
 }
 
-/// A refund that was booked had not been given back after all.
+/// Reverts a manual refund that was recorded by mistake.
 async fn take_back(
     tx: &Connection,
     payment_id: PaymentId,
@@ -222,7 +224,7 @@ async fn take_back(
     Ok(())
 }
 
-/// A refund and its payment, locked.
+/// Locks a refund and its payment.
 async fn lock(
     tx: &Connection,
     payment_id: PaymentId,
@@ -233,7 +235,7 @@ async fn lock(
     Ok(refunds.into_iter().find(|refund| refund.id == refund_id).map(|refund| (payment, refund)))
 }
 
-/// The money of a refund is with the shop again, and all who count it hear so.
+/// Saves a returned refund and publishes `RefundReturned`.
 async fn save_returned(tx: &Connection, payment: &model::Payment, refund: model::Refund) -> Result<(), StoreError> {
     outbox::record(tx, &[announce::refund_returned(payment, &refund)]).await?;
     repository::save_payments(tx, &[payment]).await?;

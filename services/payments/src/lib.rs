@@ -1,15 +1,15 @@
-//! Payments: charges an order once, gives money back, and never takes "unknown" for "no".
+//! Payments service: charges each order once and issues refunds. An unknown outcome is never treated as a failure.
 //!
-//! An order asks with `PaymentRequested`: the intent is stored first, then the provider is called outside
-//! any transaction with the payment's id as idempotency key, then the result is stored together with the
-//! event that tells the order. A lost answer is asked for again with the same key until the truth is known.
+//! On `PaymentRequested`, the service stores the payment, calls the provider outside any transaction with the payment
+//! id as idempotency key, and stores the result together with its event. If the response is lost, it retries with the
+//! same key until the outcome is known.
 
 mod announce;
 mod api;
 mod consumers;
 mod gauges;
 mod handlers;
-/// Open for the proof, which calls these decisions.
+/// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
 pub mod model;
 mod provider;
@@ -36,27 +36,27 @@ pub use worker::PaymentsConfig;
 
 use worker::{Answered, Worker};
 
-/// Name of the service: its role is `prost_payments`.
+/// Service name. Its database role is `prost_payments`.
 pub const SERVICE: &str = "payments";
-/// The schema it owns.
+/// Database schema name.
 pub const SCHEMA: &str = "payments";
-/// Its tables, besides those every schema has.
+/// Tables that the service requires, besides those common to every schema.
 pub const TABLES: &[&str] =
     &["payments", "refunds", "stripe_intents", "test_provider_charges", "test_provider_refunds"];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// Its migrations, the foundation included.
+/// Returns the migrations of the service's schema, including the shared foundation.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Every statement, by name, for the test that prepares them.
+/// Returns every SQL statement with its name, for the test that prepares them.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [repository::ALL, repository::shown::ALL, gauges::ALL, stripe::ALL, test_provider::ALL].concat()
 }
 
-/// The service.
+/// The payments service.
 pub struct Payments {
     database: Database,
     worker: Arc<Worker>,
@@ -64,7 +64,7 @@ pub struct Payments {
 }
 
 impl Payments {
-    /// A service that lets `providers` move the money. It calls them only while [`background`] runs.
+    /// Creates the service. `providers` are called only while [`background`] runs.
     pub fn new(database: Database, providers: Providers, config: PaymentsConfig) -> Arc<Payments> {
         let (sender, answers) = mpsc::channel(config.concurrency.max(1));
         let worker = Arc::new(Worker::new(database.clone(), providers, config, sender));
@@ -72,7 +72,7 @@ impl Payments {
     }
 }
 
-/// Calls the provider and records its answers until `shutdown`; ends when every call under way is recorded.
+/// Calls the providers and records their results until `shutdown`. Returns once every call in progress is recorded.
 pub async fn background(service: Arc<Payments>, shutdown: CancellationToken) {
     let mut answers = service.answers.lock().await;
     let finished = CancellationToken::new();

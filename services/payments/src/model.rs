@@ -1,4 +1,4 @@
-//! Decisions about payments and refunds. No I/O: what happened goes in, what follows comes out.
+//! State machines of payments and refunds. Pure functions without I/O.
 
 use std::time::Duration;
 
@@ -14,23 +14,23 @@ pub struct Payment {
     pub order_id: OrderId,
     pub user_id: UserId,
     pub status: PaymentStatus,
-    /// None: the order was called off before a payment was asked for.
+    /// `None` if the order was cancelled before it requested a payment.
     pub bill: Option<Bill>,
     pub provider_ref: Option<String>,
     pub failure: Option<Failure>,
     pub correlation_id: CorrelationId,
-    /// The event that asked for the money.
+    /// The event that requested the payment.
     pub requested_by: Option<EventId>,
     pub refund_request: Option<RefundRequest>,
-    /// Calls that stayed unanswered.
+    /// Number of provider calls without a definite result.
     pub attempts: u32,
-    /// Answers given so far; the version of the events about it.
+    /// Version of the payment's events; increases with each new result.
     pub version: i64,
-    /// Its order has given up waiting, by the database's clock.
+    /// Whether the order's payment deadline has passed, by the database's clock.
     pub is_overdue: bool,
 }
 
-/// What is to be paid and what was.
+/// Amounts due, captured and refunded.
 ///
 /// Invariant: refunded <= promised <= captured <= amount, all in one currency.
 #[derive(Debug, Clone, PartialEq)]
@@ -38,13 +38,13 @@ pub struct Bill {
     pub amount: Money,
     pub method: String,
     pub captured: Money,
-    /// Refunds pending or succeeded.
+    /// Total of pending and succeeded refunds.
     pub promised: Money,
-    /// Refunds succeeded.
+    /// Total of succeeded refunds.
     pub refunded: Money,
 }
 
-/// The order wants its money back, all of it.
+/// An order's request for a full refund.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RefundRequest {
     pub requested_by: EventId,
@@ -59,7 +59,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// The order had given up before it was charged.
+    /// Failure for an order whose deadline passed before it was charged.
     fn too_late() -> Failure {
         Failure {
             code: "EXPIRED".to_owned(),
@@ -67,7 +67,7 @@ impl Failure {
         }
     }
 
-    /// The order was called off before anything was charged.
+    /// Failure for an order that was cancelled before it was charged.
     pub fn called_off() -> Failure {
         Failure {
             code: "ORDER_CALLED_OFF".to_owned(),
@@ -76,7 +76,7 @@ impl Failure {
     }
 }
 
-/// One refund, with what is needed to carry it out.
+/// A refund, with the data needed to process it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Refund {
     pub id: RefundId,
@@ -86,15 +86,15 @@ pub struct Refund {
     pub status: RefundStatus,
     pub provider_ref: Option<String>,
     pub failure_reason: Option<String>,
-    /// The admin who asked; none: the order did.
+    /// The admin who requested it; `None` if the order's saga did.
     pub asked_by: Option<UserId>,
-    /// The event with which the order asked.
+    /// The event with which the order's saga requested it.
     pub requested_by: Option<EventId>,
     pub attempts: u32,
 }
 
 impl Refund {
-    /// One that is to be carried out; who asked for it is still to be said.
+    /// Creates a pending refund. The caller sets `asked_by` or `requested_by`.
     pub fn new(payment_id: PaymentId, amount: Money, reason: String) -> Refund {
         Refund {
             id: RefundId::new(),
@@ -110,21 +110,21 @@ impl Refund {
         }
     }
 
-    /// An operator booked it as returned without the provider, and may have taken that back.
+    /// Returns whether an admin recorded this as a manual refund, even if that was later reverted.
     pub fn is_booked(&self) -> bool {
         self.provider_ref.as_deref() == Some(RETURNED_ELSEWHERE)
     }
 }
 
-/// Whether the order still wants to pay.
+/// The order's latest request: to pay or to be refunded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Wish {
     Pay,
-    /// It asked for its money back.
+    /// The order requested a refund.
     Refund,
 }
 
-/// What is told to the order.
+/// Reply to the order's saga.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
     /// `PaymentProcessed`
@@ -133,26 +133,26 @@ pub enum Answer {
     Failed,
     /// `PaymentRefunded`: nothing was captured and nothing will be.
     NothingCaptured,
-    /// `PaymentRefunded`: all of it was given back before.
+    /// `PaymentRefunded`: the payment was already fully refunded.
     AllRefunded,
 }
 
-/// What follows from a provider's answer.
+/// Decision on a provider's response to a charge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
-    /// This status, and this answer.
+    /// Set this status and send this reply.
     Settle(PaymentStatus, Answer),
-    /// The money is taken although the order wants it back: captured, and a refund of all of it.
+    /// Captured, but the order has requested a refund: record the capture and refund it in full.
     CaptureAndRefund,
-    /// Nobody knows: ask again with the same key.
+    /// Outcome unknown: retry with the same idempotency key.
     AskAgain,
-    /// Decided before, and alike.
+    /// Already settled, and the response does not conflict.
     Keep,
-    /// Decided before, and otherwise: a provider that breaks its word. For people to look at.
+    /// Already settled with a different outcome. The provider is inconsistent, which needs manual review.
     Contradiction,
 }
 
-/// Decides what a provider's answer about a charge means. Unknown is never a failure.
+/// Decides how to handle a provider's response to a charge. An unknown outcome is never a failure.
 pub fn settle(status: PaymentStatus, wish: Wish, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
     use ChargeOutcome::{Captured, Declined, Voided};
     use PaymentStatus as S;
@@ -183,18 +183,18 @@ pub fn settle(status: PaymentStatus, wish: Wish, said: &Result<ChargeOutcome, Un
     }
 }
 
-/// What follows from the order's wish to have all its money back.
+/// Decision on an order's request for a full refund.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RefundPlan {
-    /// It is under way; its end is the answer.
+    /// A charge or refund is in progress; reply when it completes.
     Wait,
-    /// Give this much back.
+    /// Refund this amount.
     Begin(Money),
-    /// Answer at once.
+    /// Reply immediately.
     Answer(Answer),
 }
 
-/// Why a refund is not begun, or not taken back.
+/// Why a refund cannot be created or reverted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RefundRefusal {
     #[error("the payment is not captured, so there is nothing to give back")]
@@ -214,7 +214,7 @@ pub enum RefundRefusal {
 }
 
 impl Payment {
-    /// Whether the truth about its charge is known.
+    /// Returns whether the outcome of the charge is known.
     pub fn is_settled(&self) -> bool {
         use PaymentStatus as S;
         match self.status {
@@ -227,7 +227,7 @@ impl Payment {
         if self.refund_request.is_some() { Wish::Refund } else { Wish::Pay }
     }
 
-    /// Applies a provider's answer about the charge.
+    /// Applies a provider's response to the charge.
     pub fn settle(&mut self, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
         let verdict = settle(self.status, self.wish(), said);
         match verdict {
@@ -267,7 +267,7 @@ impl Payment {
         }
     }
 
-    /// Its order gave up before a provider was asked, and none will be.
+    /// Fails a payment whose deadline passed before any provider call.
     pub fn expire(&mut self) -> Answer {
         self.status = PaymentStatus::Failed;
         self.failure = Some(Failure::too_late());
@@ -275,7 +275,7 @@ impl Payment {
         Answer::Failed
     }
 
-    /// The first answer has version 1, whatever undoes it a higher one.
+    /// The charge's result has version 1. Events that reverse it have higher versions.
     fn count_answer(&mut self, answer: Answer) {
         self.version = match answer {
             Answer::Processed | Answer::Failed => self.version.max(1),
@@ -283,22 +283,22 @@ impl Payment {
         };
     }
 
-    /// The order asks to be charged, though it has a payment: what it is told again.
+    /// Returns the reply to a duplicate payment request, if there is one.
     pub fn answer_again(&self) -> Option<Answer> {
         use PaymentStatus as S;
         match (self.status, self.wish()) {
             (S::Captured | S::PartiallyRefunded, Wish::Pay) => Some(Answer::Processed),
             (S::Declined | S::Failed, Wish::Pay) => Some(Answer::Failed),
             (S::Refunded, Wish::Pay | Wish::Refund) => Some(Answer::AllRefunded),
-            // Its answer is on the way.
+            // A reply will follow.
             (S::Pending | S::Authorized, Wish::Pay | Wish::Refund)
             | (S::Captured | S::PartiallyRefunded, Wish::Refund) => None,
-            // It asked for its money back, and was told that there is none.
+            // Its refund request was already answered: nothing was captured.
             (S::Declined | S::Failed, Wish::Refund) => None,
         }
     }
 
-    /// The order wants all its money back. Whatever is begun is promised from here on.
+    /// Handles the order's request for a full refund. The amount of a new refund is added to `promised`.
     pub fn refund_all(&mut self) -> Result<RefundPlan, MoneyError> {
         use PaymentStatus as S;
         let plan = match (self.status, &mut self.bill) {
@@ -325,13 +325,13 @@ impl Payment {
         Ok(plan)
     }
 
-    /// Refuses whoever was shown another sum as given back or on its way.
+    /// Checks that the total of pending and succeeded refunds is the one that the admin was shown.
     pub fn check_promised(&self, shown: Option<Money>) -> Result<(), RefundRefusal> {
         let Some(Bill { promised, .. }) = self.bill else { return Ok(()) };
         if shown.is_some_and(|shown| shown != promised) { Err(RefundRefusal::Changed { promised }) } else { Ok(()) }
     }
 
-    /// An admin wants to give back `amount`, or whatever is left. What is granted is promised from here on.
+    /// Handles an admin's refund of `amount`, by default the remaining amount, and adds it to `promised`.
     pub fn refund_some(&mut self, amount: Option<Money>) -> Result<Money, RefundRefusal> {
         use PaymentStatus as S;
         let bill = match (self.status, &mut self.bill) {
@@ -355,33 +355,33 @@ impl Payment {
         Ok(amount)
     }
 
-    /// Nothing is left that a refund could still promise.
+    /// Returns whether pending and succeeded refunds cover the captured amount.
     pub fn is_all_promised(&self) -> bool {
         self.bill.as_ref().is_none_or(|bill| bill.promised == bill.captured)
     }
 
-    /// Nothing of the order's money is left with the shop.
+    /// Returns whether succeeded refunds cover the captured amount.
     pub fn is_all_back(&self) -> bool {
         self.bill.as_ref().is_none_or(|bill| bill.refunded == bill.captured)
     }
 }
 
-/// What follows from a provider's answer about a refund.
+/// Decision on a provider's response to a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RefundVerdict {
-    /// The money is back: tell the order.
+    /// Refunded: notify the order.
     Succeeded,
-    /// Nothing was given back; the promise is taken off. The order asks again, an admin may.
+    /// Rejected: the amount is refundable again. The saga retries its request; an admin can retry too.
     Failed,
-    /// Nobody knows: ask again with the same key.
+    /// Outcome unknown: retry with the same idempotency key.
     AskAgain,
-    /// Decided before, and alike.
+    /// Already settled, and the response does not conflict.
     Keep,
-    /// Decided before, and otherwise.
+    /// Already settled with a different outcome.
     Contradiction,
 }
 
-/// Applies a provider's answer about a refund to it and to its payment.
+/// Applies a provider's response to a refund and its payment.
 pub fn settle_refund(
     payment: &mut Payment,
     refund: &mut Refund,
@@ -419,16 +419,16 @@ pub fn settle_refund(
     }
 }
 
-/// What stands for the provider's reference where the money went back without it.
+/// Stored in place of the provider's reference for a manual refund.
 pub const RETURNED_ELSEWHERE: &str = "returned elsewhere";
 
-/// Takes back that the provider gave a refund back: it is open again, and what it promises stays promised. `false`: it
-/// had not.
+/// Sets a refund that succeeded at the provider back to pending; its amount stays in `promised`. Returns `false` for a
+/// refund that had not succeeded, or a manual one.
 pub fn reopen_refund(payment: &mut Payment, refund: &mut Refund) -> Result<bool, MoneyError> {
     if refund.is_booked() { Ok(false) } else { reopen(payment, refund) }
 }
 
-/// Takes back that a refund was returned elsewhere. `false`: that was done before.
+/// Reverts a manual refund. Returns `false` if it was already reverted.
 pub fn take_back_booking(payment: &mut Payment, refund: &mut Refund) -> Result<bool, RefundRefusal> {
     if !refund.is_booked() {
         return Err(RefundRefusal::NotBooked);
@@ -436,7 +436,7 @@ pub fn take_back_booking(payment: &mut Payment, refund: &mut Refund) -> Result<b
     if !reopen(payment, refund)? {
         return Ok(false);
     }
-    // What was open before it was booked stays open: its provider may have carried it out, and knows it by this id.
+    // A refund that was pending before stays pending: the provider may have completed it under this id.
     if refund.requested_by.is_none() && refund.attempts == 0 {
         let mistaken = ReversalOutcome::Refused { reason: "it was booked, but no money had gone back".to_owned() };
         settle_refund(payment, refund, &Ok(mistaken))?;
@@ -450,16 +450,17 @@ fn reopen(payment: &mut Payment, refund: &mut Refund) -> Result<bool, MoneyError
     payment.status = if bill.refunded.is_zero() { PaymentStatus::Captured } else { PaymentStatus::PartiallyRefunded };
     payment.version += 1;
     refund.status = RefundStatus::Pending;
-    // Asked about again soon.
+    // Reset the backoff, so that it is checked again soon.
     refund.attempts = refund.attempts.min(1);
     Ok(true)
 }
 
-/// An outcome that is open for so many questions, eight minutes, is open for hours: a refund, say, that waits for money on
-/// the shop's account.
+/// After this many attempts (eight minutes), the outcome is likely to stay open for hours, e.g. for a refund that waits
+/// for funds in the shop's account.
 const PATIENT_AFTER: u32 = 100;
 
-/// How long to wait after the n-th unanswered call: 0.5 s, 1 s, 2 s, 4 s, then every 5 s, and in the end every 30 s.
+/// Returns the retry delay after `attempts` inconclusive calls: 0.5 s, 1 s, 2 s, 4 s, then 5 s, and 30 s after 100
+/// attempts.
 pub fn ask_again_after(attempts: u32) -> Duration {
     if attempts > PATIENT_AFTER {
         return Duration::from_secs(30);

@@ -1,95 +1,95 @@
-//! The boundary to whoever moves the money.
+//! Payment provider interface.
 //!
-//! A call may fail in between: then nobody here knows whether it took effect. Every call therefore carries
-//! a key, and repeating it with the same key gives the first call's result without a second effect.
+//! A call can fail without revealing whether it took effect. Every call therefore carries an idempotency key: repeating
+//! it returns the first result and has no further effect.
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
 use events::{Money, OrderId, PaymentId, RefundId};
 
-/// Money to be taken.
+/// A charge request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Charge {
     /// The idempotency key.
     pub key: PaymentId,
-    /// For the provider's books.
+    /// Order id, for the provider's records.
     pub order_id: OrderId,
-    /// How much.
+    /// Amount to charge.
     pub amount: Money,
-    /// With what, e.g. `pm_card_visa`.
+    /// Payment method, e.g. `pm_card_visa`.
     pub method: String,
 }
 
-/// Money to be given back.
+/// A refund request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Reversal {
     /// The idempotency key.
     pub key: RefundId,
-    /// The charge it is taken from.
+    /// The charge to refund.
     pub charge: PaymentId,
-    /// How much.
+    /// Amount to refund.
     pub amount: Money,
 }
 
-/// What a provider says about a charge; final, however often it is asked.
+/// Final result of a charge. Repeated calls return the same result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChargeOutcome {
-    /// The money is taken, once.
+    /// Captured, exactly once.
     Captured {
-        /// The provider's name for the charge.
+        /// The provider's id for the charge.
         reference: String,
     },
-    /// Refused: nothing is taken and nothing will be.
+    /// Declined: nothing is or will be captured.
     Declined {
-        /// Machine code, e.g. `PAYMENT_DECLINED`.
+        /// Machine-readable code, e.g. `PAYMENT_DECLINED`.
         code: String,
-        /// A sentence for the shopper.
+        /// Message for the shopper.
         reason: String,
     },
-    /// Never charged, and with this key never will be.
+    /// Not charged, and this key can never be charged.
     Voided,
 }
 
-/// What a provider says about a refund; final.
+/// Final result of a refund.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReversalOutcome {
-    /// The money is given back, once.
+    /// Refunded, exactly once.
     Reversed {
-        /// The provider's name for the refund.
+        /// The provider's id for the refund.
         reference: String,
     },
-    /// Refused: nothing was given back.
+    /// Rejected: nothing was refunded.
     Refused {
-        /// Why.
+        /// Why the refund was rejected.
         reason: String,
     },
 }
 
-/// No answer, or none that decides anything: whether the call took effect is unknown. Ask again with the same key.
+/// Error for a call with an unknown outcome: no response, or an inconclusive one. Retry with the same key.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct Unanswered(pub String);
 
-/// Moves money outside this process. Every call is idempotent by its key.
+/// An external payment provider. Every call is idempotent by its key.
 #[async_trait]
 pub trait PaymentProvider: Send + Sync {
-    /// Its name, as it stands in the column `provider`.
+    /// Returns the name stored in the `provider` column.
     fn name(&self) -> &'static str;
 
-    /// Takes the money, or says what became of that key before.
+    /// Charges the payment method, or returns the earlier result for this key.
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered>;
 
-    /// Says what became of that key, and forbids it if nothing did: a charge still on its way will be
-    /// refused.
+    /// Returns the earlier result for this key. If there is none, voids the key so that a charge still in flight is
+    /// rejected.
     async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered>;
 
-    /// Gives money back, or says what became of that key before.
+    /// Refunds an amount, or returns the earlier result for this key.
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered>;
 }
 
-/// Who moves the money. A payment stays with the provider that began it, by the column `provider`: a shop that changes
-/// from one to another still has open charges and refunds with the first.
+/// The configured payment providers. A payment stays with the provider named in its `provider` column, because a shop
+/// that switches providers still has open charges and refunds with the old one.
 #[derive(Clone)]
 pub struct Providers {
     current: Arc<dyn PaymentProvider>,
@@ -97,29 +97,29 @@ pub struct Providers {
 }
 
 impl Providers {
-    /// Every new payment goes to `current`.
+    /// Creates a set in which `current` handles all new payments.
     pub fn new(current: Arc<dyn PaymentProvider>) -> Providers {
         Providers { current, earlier: Vec::new() }
     }
 
-    /// Ends what `provider` began, and gives it nothing new.
+    /// Adds a former provider, which handles only its existing payments.
     #[must_use]
     pub fn and_earlier(mut self, provider: Arc<dyn PaymentProvider>) -> Providers {
         self.earlier.push(provider);
         self
     }
 
-    /// Whose new payments are.
+    /// Returns the provider for new payments.
     pub(crate) fn current(&self) -> &Arc<dyn PaymentProvider> {
         &self.current
     }
 
-    /// The one of that name, if it can be asked here.
+    /// Returns the provider with this name, if it is configured.
     pub(crate) fn named(&self, name: &str) -> Option<&Arc<dyn PaymentProvider>> {
         self.all().find(|provider| provider.name() == name)
     }
 
-    /// The names of all.
+    /// Returns the names of all configured providers.
     pub(crate) fn names(&self) -> Vec<&'static str> {
         self.all().map(|provider| provider.name()).collect()
     }

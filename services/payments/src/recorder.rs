@@ -1,4 +1,4 @@
-//! Writes down what the provider said: all answers at hand in one transaction, with the events they cause.
+//! Result recorder: stores provider responses and their events, one batch per transaction.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -17,15 +17,15 @@ use crate::provider::{ChargeOutcome, ReversalOutcome, Unanswered};
 use crate::repository::{self, StoreError};
 use crate::worker::{Answered, Worker};
 
-/// Answers per transaction, at most.
+/// Maximum responses per transaction.
 const BATCH: usize = 200;
 
-/// A provider's answers about charges, by payment.
+/// Provider responses to charges, by payment id.
 type Charges = HashMap<PaymentId, (Uuid, Result<ChargeOutcome, Unanswered>)>;
-/// A provider's answers about refunds, by refund.
+/// Provider responses to refunds, by refund id.
 type Reversals = HashMap<RefundId, (Uuid, Result<ReversalOutcome, Unanswered>)>;
 
-/// Records answers until `finished` and nothing is left.
+/// Records responses until `finished` is cancelled and the channel is empty.
 pub(crate) async fn run(worker: &Arc<Worker>, answers: &mut mpsc::Receiver<Answered>, finished: &CancellationToken) {
     let mut batch = Vec::with_capacity(BATCH);
     loop {
@@ -38,7 +38,7 @@ pub(crate) async fn run(worker: &Arc<Worker>, answers: &mut mpsc::Receiver<Answe
     }
 }
 
-/// Tries until the leases run out: after that somebody asks the provider again, with the same keys.
+/// Records a batch, retrying until the leases expire. After that, a worker repeats the calls with the same keys.
 async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
     let started = Instant::now();
     let mut delay = Duration::from_millis(50);
@@ -54,7 +54,7 @@ async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
             delay = (delay * 2).min(Duration::from_secs(1));
             parts.push(part);
         } else if part.len() > 1 {
-            // One of them is to blame: each by itself, so that it takes nobody along.
+            // Retry one by one, so that a bad response does not fail the others.
             parts.extend(part.into_iter().map(|answered| vec![answered]));
         } else {
             tracing::error!(%error, answers = ?part, "an answer of the provider cannot be recorded");
@@ -134,7 +134,8 @@ async fn record_charges(
     Ok(())
 }
 
-/// Gives back what the order asked for, or tells it that there is nothing; what is begun ends with an answer.
+/// Handles an order's refund request: starts a refund, or replies that there is nothing to refund. A started refund
+/// replies when it completes.
 pub(crate) fn begin_refund(
     payment: &mut Payment,
     refunds: &mut Vec<Refund>,
@@ -176,7 +177,7 @@ async fn record_refunds(tx: &Connection, reversals: &Reversals, drafts: &mut Vec
             }
         }
     }
-    // Payments of refunds are settled and hold no lease of their own, except those not ours to touch.
+    // Save only the payments of refunds whose lease we hold. They are settled, so saving clears no other lease.
     let touched: Vec<&Payment> =
         payments.iter().filter(|payment| refunds.iter().any(|refund| refund.payment_id == payment.id)).collect();
     repository::save_payments(tx, &touched).await?;

@@ -1,5 +1,4 @@
-//! All SQL about payments and refunds: functions on a connection. Rows are locked in the order of their
-//! order ids, so that batches never wait for each other in a circle.
+//! SQL for payments and refunds. Rows are locked in order id order to avoid deadlocks between batches.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -14,7 +13,7 @@ use uuid::Uuid;
 
 use crate::model::{Bill, Failure, Payment, Refund, RefundRequest, ask_again_after};
 
-/// The clocks of orders and of this database differ by less than a minute.
+/// Allows one minute of clock skew between the orders service and this database.
 macro_rules! is_overdue {
     () => {
         "coalesce(payments.due_at < now() - interval '1 minute', false) AS is_overdue"
@@ -46,7 +45,7 @@ macro_rules! refund_columns {
 pub(crate) mod shown;
 
 database::statements! {
-    /// The durable intent of a batch. An order that has a row keeps it, whichever of its two keys meets the other first.
+    /// Inserts a batch of pending payments. An order's existing row is kept, whichever unique key conflicts first.
     INSERT_PAYMENTS = concat!("INSERT INTO payments (id, order_id, user_id, amount, currency, payment_method,
              correlation_id, requested_by, lease, traceparent, due_at, provider, status, next_attempt_at)
          SELECT id, order_id, user_id, amount, currency, payment_method, correlation_id, requested_by, lease,
@@ -57,8 +56,8 @@ database::statements! {
          ORDER BY order_id
          ON CONFLICT DO NOTHING
          RETURNING id, ", is_overdue!());
-    /// Marks the refund as wanted, or makes a row that forbids every later payment of the order. What is not
-    /// being asked right now is asked at once.
+    /// Marks payments for refund, or inserts a tombstone that blocks any later payment for the order. Payments that are
+    /// not leased become due immediately.
     REQUEST_REFUNDS = concat!(
         "INSERT INTO payments (id, order_id, user_id, correlation_id, refund_requested_by, refund_reason, provider,
              status, failure_code, failure_reason)
@@ -74,7 +73,7 @@ database::statements! {
     LOCK_PAYMENTS_OF_ORDERS = concat!("SELECT ", payment_columns!(),
         " FROM payments WHERE order_id = ANY($1) ORDER BY order_id FOR UPDATE");
     LOCK_PAYMENT = concat!("SELECT provider, ", payment_columns!(), " FROM payments WHERE id = $1 FOR UPDATE");
-    /// Those whose lease is still held.
+    /// Locks only the payments whose lease is still held.
     LOCK_LEASED_PAYMENTS = concat!("SELECT ", payment_columns!(),
         " FROM payments JOIN unnest($1::uuid[], $2::uuid[]) AS held (id, lease)
             ON payments.id = held.id AND payments.lease = held.lease
@@ -109,7 +108,7 @@ database::statements! {
          UPDATE refunds SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
          FROM due WHERE refunds.id = due.id
          RETURNING due.provider, ", refund_columns!());
-    /// The payments of refunds whose lease is still held. Payments are locked before refunds, everywhere.
+    /// Locks the payments of the given refunds. Payments are always locked before refunds.
     LOCK_PAYMENTS_OF_REFUNDS = concat!("SELECT ", payment_columns!(),
         " FROM payments WHERE id IN (SELECT payment_id FROM refunds WHERE id = ANY($1)) ORDER BY order_id FOR UPDATE");
     LOCK_LEASED_REFUNDS = concat!("SELECT ", refund_columns!(),
@@ -128,7 +127,7 @@ database::statements! {
         " FROM refunds WHERE payment_id = $1 ORDER BY id FOR UPDATE");
 }
 
-/// A statement failed, or a row holds what it must not.
+/// A statement failed, or a row contains invalid data.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StoreError {
     #[error(transparent)]
@@ -157,7 +156,7 @@ impl From<StoreError> for service::Error {
     }
 }
 
-/// A payment that is wanted, about to be stored.
+/// A requested payment, not yet stored.
 #[derive(Debug, Clone)]
 pub(crate) struct NewPayment {
     pub id: PaymentId,
@@ -167,13 +166,13 @@ pub(crate) struct NewPayment {
     pub method: String,
     pub correlation_id: CorrelationId,
     pub requested_by: EventId,
-    /// The order gives up at this time.
+    /// The order's payment deadline.
     pub due_at: DateTime<Utc>,
-    /// Held by this process from the start, where it is about to be charged at once.
+    /// Set if the payment is pre-leased to this process, to be charged immediately.
     pub lease: Option<Uuid>,
 }
 
-/// A refund that an order wants.
+/// An order's refund request, not yet stored.
 #[derive(Debug, Clone)]
 pub(crate) struct NewRefundRequest {
     pub order_id: OrderId,
@@ -183,7 +182,7 @@ pub(crate) struct NewRefundRequest {
     pub reason: String,
 }
 
-/// Stores intents; returns the ids of those that were new, each with whether its order has given up already.
+/// Inserts pending payments. Returns the ids of the new ones, each with whether its deadline has passed.
 pub(crate) async fn insert_payments(
     tx: &Connection,
     wanted: &[NewPayment],
@@ -208,7 +207,7 @@ pub(crate) async fn insert_payments(
     Ok(rows.iter().map(|row| (row.get("id"), row.get("is_overdue"))).collect())
 }
 
-/// Marks refunds as wanted, and returns the payments as they are, locked. `wanted` names an order once.
+/// Marks payments for refund and returns them locked. `wanted` must contain each order at most once.
 pub(crate) async fn request_refunds(
     tx: &Connection,
     wanted: &[NewRefundRequest],
@@ -228,17 +227,17 @@ pub(crate) async fn request_refunds(
     tx.run(&command).await?.iter().map(payment).collect()
 }
 
-/// The payments of these orders, locked.
+/// Locks and returns the payments of these orders.
 pub(crate) async fn lock_payments_of_orders(tx: &Connection, orders: &[OrderId]) -> Result<Vec<Payment>, StoreError> {
     tx.query(LOCK_PAYMENTS_OF_ORDERS, &[&orders]).await?.iter().map(payment).collect()
 }
 
-/// One payment and the name of its provider, locked.
+/// Locks and returns a payment with its provider's name.
 pub(crate) async fn lock_payment(tx: &Connection, id: PaymentId) -> Result<Option<(String, Payment)>, StoreError> {
     tx.query_opt(LOCK_PAYMENT, &[&id]).await?.as_ref().map(|row| Ok((row.get("provider"), payment(row)?))).transpose()
 }
 
-/// Those of the payments whose lease is still held, locked. Opens the transaction, if it is not open.
+/// Locks and returns the payments whose lease is still held. Begins the transaction if necessary.
 pub(crate) async fn lock_leased_payments(
     tx: &Connection,
     held: &[(PaymentId, Uuid)],
@@ -249,7 +248,7 @@ pub(crate) async fn lock_leased_payments(
     rows.iter().map(payment).collect()
 }
 
-/// Leases up to `limit` payments of these providers whose time has come; each with its provider's name.
+/// Leases up to `limit` due payments of these providers. Returns each with its provider's name.
 pub(crate) async fn claim_payments(
     db: &Connection,
     limit: i64,
@@ -261,7 +260,7 @@ pub(crate) async fn claim_payments(
     rows.iter().map(|row| Ok((row.get("provider"), payment(row)?))).collect()
 }
 
-/// Stores what was decided about payments, and gives their leases back.
+/// Saves payments and releases their leases.
 pub(crate) async fn save_payments(tx: &Connection, payments: &[&Payment]) -> Result<(), StoreError> {
     if payments.is_empty() {
         return Ok(());
@@ -285,7 +284,7 @@ pub(crate) async fn save_payments(tx: &Connection, payments: &[&Payment]) -> Res
     Ok(())
 }
 
-/// Stores refunds that are to be carried out.
+/// Inserts pending refunds.
 pub(crate) async fn insert_refunds(tx: &Connection, refunds: &[Refund]) -> Result<(), StoreError> {
     if refunds.is_empty() {
         return Ok(());
@@ -302,7 +301,7 @@ pub(crate) async fn insert_refunds(tx: &Connection, refunds: &[Refund]) -> Resul
     Ok(())
 }
 
-/// Leases up to `limit` refunds from these providers whose time has come; each with its provider's name.
+/// Leases up to `limit` due refunds of these providers. Returns each with its provider's name.
 pub(crate) async fn claim_refunds(
     db: &Connection,
     limit: i64,
@@ -314,8 +313,7 @@ pub(crate) async fn claim_refunds(
     rows.iter().map(|row| Ok((row.get("provider"), refund(row)?))).collect()
 }
 
-/// Those of the refunds whose lease is still held, and their payments, all locked. Opens the transaction, if it is not
-/// open.
+/// Locks and returns the refunds whose lease is still held, and their payments. Begins the transaction if necessary.
 pub(crate) async fn lock_leased_refunds(
     tx: &Connection,
     held: &[(RefundId, Uuid)],
@@ -329,12 +327,12 @@ pub(crate) async fn lock_leased_refunds(
     Ok((payments?, refunds?))
 }
 
-/// The refunds of a payment that is locked, locked as well.
+/// Locks and returns a payment's refunds. The payment must already be locked.
 pub(crate) async fn lock_refunds(tx: &Connection, payment_id: PaymentId) -> Result<Vec<Refund>, StoreError> {
     tx.query(LOCK_REFUNDS, &[&payment_id]).await?.iter().map(refund).collect()
 }
 
-/// Stores what was decided about refunds, and gives their leases back.
+/// Saves refunds and releases their leases.
 pub(crate) async fn save_refunds(tx: &Connection, refunds: &[Refund]) -> Result<(), StoreError> {
     let command = Command::new(SAVE_REFUNDS)
         .column(refunds, |refund| refund.id)
@@ -347,7 +345,7 @@ pub(crate) async fn save_refunds(tx: &Connection, refunds: &[Refund]) -> Result<
     Ok(())
 }
 
-/// What is announced about these payments belongs to the traces of the requests that asked for them.
+/// Links the events published for these payments to the traces of the original requests.
 fn note_traces(tx: &Connection, rows: &[Row]) {
     for row in rows {
         let trace = row.get::<_, Option<&str>>("traceparent").and_then(|text| text.parse::<TraceParent>().ok());

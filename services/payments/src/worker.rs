@@ -1,8 +1,8 @@
-//! Carries out what is wanted: calls the provider outside every transaction, as many at once as there are slots.
+//! Payment worker: calls the provider outside any transaction, with a limited number of concurrent calls (slots).
 //!
-//! A charge usually comes straight from the consumer that stored its intent, already leased to this process.
-//! Whatever has no free slot, waits for another try, or was left behind by a process that died is found by the
-//! sweep: by state, with `SKIP LOCKED`, under a new lease.
+//! A charge usually comes directly from the consumer that stored it, pre-leased to this process. A periodic sweep
+//! claims the rest under a new lease, by status and with `SKIP LOCKED`: work that found no free slot, is due for a
+//! retry, or was left by a crashed process.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -19,18 +19,18 @@ use crate::model::{Payment, Refund, Wish};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, Unanswered};
 use crate::repository::{self, StoreError};
 
-/// How the worker works.
+/// Settings of the payments service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PaymentsConfig {
-    /// Calls to the provider at once.
+    /// Maximum concurrent provider calls.
     pub concurrency: usize,
-    /// A call that takes longer counts as unanswered. Shorter than the lease.
+    /// Timeout of a provider call, after which its outcome is unknown. Must be shorter than `lease`.
     pub call_timeout: Duration,
-    /// A process that dies with a payment in hand holds it no longer than this.
+    /// Lease duration: the longest that a crashed process can block a payment.
     pub lease: Duration,
-    /// How often due work is looked for that nobody pointed to.
+    /// How often the worker polls for due work.
     pub sweep: Duration,
-    /// Signs what Stripe tells at `POST /webhooks/stripe`; without it nobody is believed there.
+    /// Signing secret for `POST /webhooks/stripe`. Without it, all webhooks are rejected.
     pub stripe_webhook_secret: Option<Token>,
 }
 
@@ -50,12 +50,12 @@ impl Default for PaymentsConfig {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Call {
     Charge(Charge),
-    /// The order has given up, or wants its money back, and nobody knows whether it was charged.
+    /// The order expired or requested a refund, and the outcome of its charge is unknown.
     Void(Charge),
     Refund(Reversal),
 }
 
-/// A provider's answer, and the lease under which it was asked.
+/// A provider's response, with the lease under which the call was made.
 #[derive(Debug, Clone)]
 pub(crate) enum Answered {
     Charge { payment: PaymentId, lease: Uuid, said: Result<ChargeOutcome, Unanswered> },
@@ -73,7 +73,7 @@ pub(crate) struct Worker {
 }
 
 impl Worker {
-    /// A worker whose answers go to `answers`.
+    /// Creates a worker that sends provider responses to `answers`.
     pub fn new(
         database: Database,
         providers: Providers,
@@ -91,18 +91,18 @@ impl Worker {
         }
     }
 
-    /// How many calls could begin right now; none while the worker shuts down.
+    /// Returns how many calls could start now; 0 during shutdown.
     pub fn free_slots(&self) -> usize {
         if self.slots.is_closed() { 0 } else { self.slots.available_permits() }
     }
 
-    /// Tells the sweep that something is due.
+    /// Wakes the sweep because work is due.
     pub fn nudge(&self) {
         self.due.notify_one();
     }
 
-    /// Calls the provider of new payments for each, in the background, as soon as there is a slot. Whatever finds none
-    /// because the worker shuts down keeps its lease until that expires, and is found by a sweep.
+    /// Runs each call against the current provider in the background, once a slot is free. A call that gets no slot
+    /// before shutdown is claimed by a sweep after its lease expires.
     pub fn start(self: &Arc<Self>, lease: Uuid, calls: Vec<Call>) {
         for call in calls {
             let worker = Arc::clone(self);
@@ -114,10 +114,10 @@ impl Worker {
         }
     }
 
-    /// One call, and its answer to the recorder.
+    /// Makes one call and sends the response to the recorder.
     async fn ask(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call, slot: OwnedSemaphorePermit) {
         let answered = self.call(provider, lease, call).await;
-        // The recorder outlives every call that it waits for; after it, the lease expires.
+        // The recorder outlives all tracked calls. If it has stopped, the lease expires and the call is retried.
         if self.answers.send(answered).await.is_err() {
             tracing::debug!("an answer of the provider came after the end; it is asked for again");
         }
@@ -155,7 +155,7 @@ impl Worker {
         }
     }
 
-    /// Looks for due work until `shutdown`, then waits for the calls that are under way.
+    /// Polls for due work until `shutdown`, then waits for the calls in progress.
     pub async fn run(self: &Arc<Self>, shutdown: &CancellationToken) {
         loop {
             tokio::select! {
@@ -177,7 +177,7 @@ impl Worker {
         self.calls.wait().await;
     }
 
-    /// Takes due work as long as there is some.
+    /// Claims and starts due work until none is left.
     async fn sweep(self: &Arc<Self>) -> Result<(), StoreError> {
         loop {
             let Ok(mut slots) = Arc::clone(&self.slots).acquire_owned().await else { return Ok(()) };
@@ -199,7 +199,7 @@ impl Worker {
         }
     }
 
-    /// At most `limit` calls that are due, each with whom to ask.
+    /// Leases up to `limit` due calls, each with its provider.
     async fn claim(&self, limit: usize, lease: Uuid) -> Result<Vec<(Arc<dyn PaymentProvider>, Call)>, StoreError> {
         let db = self.database.read().await?;
         let names = self.providers.names();
@@ -217,7 +217,7 @@ impl Worker {
     }
 }
 
-/// What to ask the provider about an open payment.
+/// Returns the provider call for an open payment.
 fn call_of(payment: Payment) -> Option<Call> {
     let is_wanted = payment.wish() == Wish::Pay && !payment.is_overdue;
     let bill = payment.bill?;

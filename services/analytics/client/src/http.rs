@@ -1,4 +1,4 @@
-//! The analytics service in another process.
+//! HTTP client for the analytics service.
 
 use async_trait::async_trait;
 use service::{Caller, ConfigError, Error, HttpClient, Page};
@@ -11,7 +11,7 @@ use crate::types::{Rebuild, Report, ReportInfo, ReportName, ReportQuery};
 pub struct Http(HttpClient);
 
 impl Http {
-    /// `base_url`: the value of `ANALYTICS_URL`, e.g. `http://127.0.0.1:8086`.
+    /// Creates a client. `base_url` is the value of `ANALYTICS_URL`, e.g. `http://127.0.0.1:8086`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         HttpClient::new("analytics", base_url).map(Http)
     }

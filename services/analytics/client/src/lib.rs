@@ -1,6 +1,6 @@
-//! What the analytics service offers: the trait, its types, and a client over HTTP.
+//! Client library of the analytics service: the [`AnalyticsApi`] trait, its types and an HTTP client.
 //!
-//! The service itself implements [`AnalyticsApi`] too: the same authorising functions, called in process.
+//! The service also implements [`AnalyticsApi`], with the same authorisation, for callers in its own process.
 
 mod api;
 mod http;

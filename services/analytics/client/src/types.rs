@@ -1,4 +1,4 @@
-//! Reports, once for both sides of the wire. Days are UTC's.
+//! Report types shared by the analytics service and its clients. All dates are UTC.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,22 +8,22 @@ use events::{Money, ProductId};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// Days that one report covers at most.
+/// Maximum number of days in one report.
 pub const MAX_DAYS: i64 = 366;
 
-/// A report.
+/// Name of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ReportName {
-    /// Orders, takings and refunds per day and currency.
+    /// Orders, sales and refunds per day and currency.
     SalesPerDay,
-    /// What sold most.
+    /// Best-selling products.
     TopProducts,
-    /// How far the checkouts of a day came.
+    /// Number of each day's checkouts that reached each stage.
     CheckoutFunnel,
-    /// Carts left with something in them.
+    /// Non-empty carts that were not checked out.
     AbandonedCarts,
-    /// How orders ended, and how long it took.
+    /// Order outcomes and their duration.
     SagaOutcomes,
 }
 
@@ -37,7 +37,7 @@ impl ReportName {
         ReportName::SagaOutcomes,
     ];
 
-    /// As in paths and in the table.
+    /// Returns the name used in URLs and in the `reports` table.
     pub fn as_str(self) -> &'static str {
         match self {
             ReportName::SalesPerDay => "sales_per_day",
@@ -48,7 +48,7 @@ impl ReportName {
         }
     }
 
-    /// What it tells.
+    /// Returns a one-line description of the report.
     pub fn description(self) -> &'static str {
         match self {
             ReportName::SalesPerDay => "Confirmed orders, their totals and their refunds, per day and currency",
@@ -76,63 +76,63 @@ impl FromStr for ReportName {
     }
 }
 
-/// A report in the list of reports.
+/// Entry in the list of reports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ReportInfo {
-    /// For the path.
+    /// Report name, as used in the URL path.
     pub name: ReportName,
-    /// What it tells.
+    /// Description of the report.
     pub description: String,
-    /// When an event last changed it; `null` if none did.
+    /// When an event last changed the report; `null` if never.
     pub updated_at: Option<DateTime<Utc>>,
 }
 
-/// Which days, and how much of them.
+/// Date range and row limit of a report.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ReportQuery {
-    /// First day; 30 days before the last unless told.
+    /// First day (UTC). Defaults to 30 days before `to`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<NaiveDate>,
-    /// Last day; today unless told.
+    /// Last day (UTC), inclusive. Defaults to today.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<NaiveDate>,
-    /// Top products: how many, 1 to 100; 20 unless told.
+    /// Maximum number of rows in `top_products`, 1 to 100. Defaults to 20.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(minimum = 1, maximum = 100)]
     pub limit: Option<i64>,
 }
 
-/// How far the reports are rebuilt from the archive of events.
+/// Progress of rebuilding the reports from the event archive.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Rebuild {
-    /// Is a rebuilding under way? If nothing moves any more, whoever did it has died: begin again.
+    /// Whether a rebuild is running. If it makes no progress, its process has died; start a new rebuild.
     pub running: bool,
-    /// Events that it, or the last one, has read.
+    /// Number of events read by the current or last rebuild.
     pub events_read: i64,
-    /// About how many events there were when it began, as the database's statistics say; 0 where there are none yet.
+    /// Estimated number of events at the start, from database statistics; 0 if there are no statistics yet.
     pub events: i64,
-    /// Who wanted it: `user:` and an id, or `shell:` and a login.
+    /// Who started the rebuild: `user:` followed by an id, or `shell:` followed by a login name.
     pub actor: Option<String>,
-    /// When it began; `null` if there never was one.
+    /// When the rebuild started; `null` if there has never been one.
     pub began_at: Option<DateTime<Utc>>,
-    /// When it last moved.
+    /// When the rebuild last made progress.
     pub moved_at: Option<DateTime<Utc>>,
 }
 
-/// A report over some days.
+/// A report for a date range.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Report {
     /// First day.
     pub from: NaiveDate,
     /// Last day.
     pub to: NaiveDate,
-    /// What it is, and its rows.
+    /// Report name and rows.
     #[serde(flatten)]
     pub rows: Rows,
 }
 
-/// The rows of a report, beside its name.
+/// Rows of a report, tagged with its name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "name", content = "rows", rename_all = "snake_case")]
 pub enum Rows {
@@ -148,69 +148,69 @@ pub enum Rows {
     SagaOutcomes(Vec<OutcomeDay>),
 }
 
-/// What a day brought in one currency.
+/// Sales for one day and currency.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SalesDay {
-    /// The day.
+    /// Date (UTC).
     pub day: NaiveDate,
-    /// Orders confirmed on it.
+    /// Number of orders confirmed on this day.
     pub orders: i64,
-    /// Their totals.
+    /// Sum of those orders' totals.
     pub gross: Money,
-    /// Refunds made on it, whenever the order was confirmed.
+    /// Number of refunds on this day, regardless of the order date.
     pub refunds: i64,
-    /// Their sum.
+    /// Sum of those refunds.
     pub refunded: Money,
-    /// `gross` less `refunded`.
+    /// `gross` minus `refunded`.
     pub net: Money,
-    /// Confirmed orders cancelled on it, whenever they were confirmed.
+    /// Number of confirmed orders cancelled on this day, regardless of the order date.
     pub cancelled: i64,
 }
 
-/// How one product sold.
+/// Sales of one product.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProductSales {
-    /// The product.
+    /// Product id.
     pub product_id: ProductId,
-    /// Its name when it was last ordered.
+    /// Product name in its most recent order.
     pub name: String,
-    /// Confirmed orders with it, less those cancelled.
+    /// Number of confirmed orders with this product, excluding cancelled orders.
     pub orders: i64,
-    /// Units sold, less those cancelled.
+    /// Units sold, excluding cancelled orders.
     pub units: i64,
-    /// Line totals, less those cancelled.
+    /// Sum of line totals, excluding cancelled orders.
     pub revenue: Money,
 }
 
-/// How far shoppers came.
+/// Checkout funnel for one day.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FunnelDay {
-    /// The day.
+    /// Date (UTC).
     pub day: NaiveDate,
-    /// Carts that got their first item on it.
+    /// Carts that received their first item on this day.
     pub carts_filled: i64,
-    /// Checkouts begun on it. All that follows counts those of them that came so far, whenever that was.
+    /// Checkouts started on this day. The later stages count these checkouts, whenever they reached the stage.
     pub checkouts: i64,
-    /// Stock was held.
+    /// Checkouts whose stock was reserved.
     pub stock_reserved: i64,
-    /// The money was captured.
+    /// Checkouts whose payment was captured.
     pub paid: i64,
-    /// The order was confirmed.
+    /// Checkouts whose order was confirmed.
     pub confirmed: i64,
-    /// It left the house.
+    /// Checkouts whose order was shipped.
     pub shipped: i64,
-    /// It arrived.
+    /// Checkouts whose order was delivered.
     pub delivered: i64,
 }
 
-/// Carts last changed on a day and not checked out since.
+/// Abandoned carts: last changed on one day and not checked out since.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AbandonedDay {
-    /// The day.
+    /// Date (UTC).
     pub day: NaiveDate,
-    /// How many carts.
+    /// Number of carts.
     pub carts: i64,
-    /// What lies in them.
+    /// Total value of the carts.
     pub value: Money,
 }
 
@@ -220,23 +220,23 @@ pub struct AbandonedDay {
 pub enum Outcome {
     /// Paid, and not cancelled since.
     Confirmed,
-    /// Failed, and everything undone.
+    /// Failed and fully compensated.
     Compensated,
-    /// Cancelled, and everything undone.
+    /// Cancelled and fully compensated.
     Cancelled,
 }
 
-/// Sagas that ended on a day in one way.
+/// Sagas that ended on one day with the same outcome.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OutcomeDay {
-    /// The day.
+    /// Date (UTC).
     pub day: NaiveDate,
-    /// How they ended.
+    /// Outcome of the sagas.
     pub outcome: Outcome,
-    /// Why, if they failed, e.g. `PAYMENT_DECLINED`.
+    /// Failure code, if they failed, e.g. `PAYMENT_DECLINED`.
     pub code: Option<String>,
-    /// How many.
+    /// Number of sagas.
     pub sagas: i64,
-    /// From checkout to the end, on average.
+    /// Mean time from checkout to the outcome, in milliseconds.
     pub mean_duration_ms: i64,
 }

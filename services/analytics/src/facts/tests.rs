@@ -51,7 +51,7 @@ fn of(report: ReportName, tally: &Tally) -> Vec<(&str, i64, i64, String)> {
         .collect()
 }
 
-/// A life of an order, as it may be told.
+/// One possible event history of an order.
 fn life() -> Vec<OrderChange> {
     vec![
         OrderChange::CheckoutStarted(at(0)),
@@ -89,7 +89,7 @@ fn cart_life() -> Vec<CartChange> {
     ]
 }
 
-/// Some of these, in some order, some of them again.
+/// A subset of these changes, shuffled and with duplicates.
 fn told<C: Clone + std::fmt::Debug + 'static>(life: Vec<C>) -> impl Strategy<Value = (Vec<C>, Vec<C>)> {
     let length = life.len();
     subsequence(life, 0..=length).prop_flat_map(|some| {
@@ -104,7 +104,7 @@ fn told<C: Clone + std::fmt::Debug + 'static>(life: Vec<C>) -> impl Strategy<Val
     })
 }
 
-/// What the table holds after these changes came in batches of these sizes.
+/// Returns the table's contents after applying these changes in batches of these sizes.
 fn table<F: Facts>(changes: Vec<F::Change>, sizes: &[usize]) -> Tally {
     let (mut table, mut state, mut changes) = (Tally::default(), None, changes.into_iter());
     for size in sizes.iter().copied().chain([usize::MAX]) {

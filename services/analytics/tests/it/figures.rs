@@ -1,4 +1,4 @@
-//! Figures are exact however the events came.
+//! Report accuracy with duplicate and reordered events.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The analytics service on a real PostgreSQL: events in, figures out.
+//! Integration tests of the analytics service on a real PostgreSQL: publish events, check reports.
 
 #![expect(clippy::unwrap_used, reason = "in a test, a fault of the surroundings is a failed test")]
 

@@ -1,4 +1,4 @@
-//! The REST API as the HTTP client sees it.
+//! REST API tests through the HTTP client.
 
 use analytics_client::{AnalyticsApi, Http, ReportName, ReportQuery, Rows};
 use events::{CorrelationId, ProductId};

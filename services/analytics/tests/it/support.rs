@@ -1,4 +1,4 @@
-//! An analytics service of the test's own, and the events of some orders.
+//! Test fixture: an analytics service per test, and builders for order events.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -67,7 +67,7 @@ impl World {
         }
     }
 
-    /// Publishes archived envelopes, each twice, in an order that has nothing to do with time.
+    /// Publishes archived envelopes, each twice and out of chronological order.
     pub async fn replay(&self, archived: &[String]) {
         let owner = self.db.owner().await;
         let mut twice: Vec<&String> = archived.iter().chain(archived).collect();
@@ -79,7 +79,7 @@ impl World {
         }
     }
 
-    /// Until every message of the service's queues is applied or dead.
+    /// Waits until every message in the service's queues is handled or dead-lettered.
     pub async fn idle(&self) {
         eventually(Duration::from_secs(20), || async {
             let depths = self.transport.depths().await.map_err(|error| error.to_string())?;
@@ -234,7 +234,7 @@ impl Story {
         drafts
     }
 
-    /// Five of it were given back, which the bank returned; then they were given back for good.
+    /// Events for a refund of five that the bank returns, followed by a second refund that succeeds.
     pub fn refunded_twice(&self) -> Vec<Draft> {
         let (order_id, payment_id, amount) = (self.order_id, PaymentId::new(), eur("5.00"));
         let refunded =
@@ -245,7 +245,7 @@ impl Story {
         drafts
     }
 
-    /// Left in a cart that was filled: lines worth this.
+    /// Returns the event for a cart change that leaves lines worth `total`.
     pub fn changed(&self, total: Money) -> Draft {
         self.draft(&CartChanged { cart_id: self.cart_id, total }, 2, 5)
     }

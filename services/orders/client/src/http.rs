@@ -1,4 +1,4 @@
-//! Orders over HTTP.
+//! HTTP client for the orders service.
 
 use async_trait::async_trait;
 use events::{OrderId, UserId};
@@ -11,13 +11,13 @@ use crate::{
     Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
 
-/// Orders in another process.
+/// [`OrdersApi`] client for an orders service that runs in another process.
 pub struct Http {
     http: HttpClient,
 }
 
 impl Http {
-    /// Asks the service at `base_url`.
+    /// Creates a client for the service at `base_url`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         Ok(Http { http: HttpClient::new("orders", base_url)? })
     }

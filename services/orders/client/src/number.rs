@@ -1,21 +1,22 @@
-//! What people call an order.
+//! Order numbers: the short form of an order id that shoppers and merchants see.
 
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// How many digits it has.
+/// Number of hexadecimal digits in an order number.
 const DIGITS: usize = 8;
-/// What is wrong with another text.
+/// Error message for an invalid order number.
 const NO_NUMBER: &str = "an order's number has eight digits from 0 to F";
 
-/// An order's number: the end of its id, which differs most, as the shop's pages show it. Two orders hardly ever share one.
+/// Order number: the last eight hexadecimal digits of the order id, which vary the most. Shown in the storefront and
+/// console. Collisions are possible but rare.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct OrderNumber(String);
 
 impl OrderNumber {
-    /// In lower case, as ids are written.
+    /// Returns the number in lower case, as it appears in the id.
     pub fn as_str(&self) -> &str {
         &self.0
     }

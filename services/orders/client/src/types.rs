@@ -1,4 +1,4 @@
-//! What goes in and what comes out.
+//! Request and response types of the orders service.
 
 use chrono::{DateTime, Utc};
 use events::{Address, CartId, CorrelationId, Language, Money, OrderId, OrderStatus, ProductId, Tracking, UserId};
@@ -10,92 +10,91 @@ use uuid::Uuid;
 
 use crate::OrderNumber;
 
-/// Places an order from a cart.
+/// Request to place an order from a cart.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
-    /// E.g. `pm_card_visa`.
+    /// Payment method, e.g. `pm_card_visa`.
     #[schema(example = "pm_card_visa")]
     pub payment_method: String,
-    /// Where it goes.
+    /// Shipping address.
     pub shipping_address: Address,
-    /// What the shopper was shown to pay, shipping and tax and all: another sum is refused (409 `cart_changed`), so that
-    /// nobody pays a price that was not shown.
+    /// Total shown to the shopper, including shipping and tax. If the actual total differs, the request fails with 409
+    /// `cart_changed`, so that the shopper never pays a price that was not shown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_total: Option<Money>,
-    /// In which language the shop writes to the shopper about this order: `en` or `de`, or a tag such as `de-AT`; English
-    /// if absent or another.
+    /// Language of the order's emails: `en`, `de` or a tag such as `de-AT`. English if absent or unsupported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }
 
-/// Cancels an order.
+/// Request to cancel an order.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CancelOrder {
-    /// Why, for the record; 500 characters at most.
+    /// Reason for the cancellation, at most 500 characters.
     #[serde(default)]
     pub reason: Option<String>,
 }
 
-/// Corrects where an order goes.
+/// Request to change an order's shipping address.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct CorrectAddress {
-    /// Where it goes instead.
+    /// New shipping address.
     #[garde(dive)]
     pub shipping_address: Address,
 }
 
-/// Marks an order as shipped.
+/// Request to mark an order as shipped.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct ShipOrder {
-    /// How the shopper finds the parcel.
+    /// Tracking information for the shipment.
     #[serde(default)]
     #[garde(dive)]
     pub tracking: Option<Tracking>,
-    /// The `address_stamp` of what was printed on the label. If the order goes elsewhere by now, it is not shipped
-    /// (409 `address_changed`).
+    /// Fingerprint (`address_stamp`) of the address printed on the shipping label. If the address has changed since,
+    /// the request fails with 409 `address_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
 }
 
-/// Which orders.
+/// Filter for listing orders.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct OrderFilter {
-    /// Only those in this state.
+    /// Only orders with this status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub status: Option<OrderStatus>,
-    /// Only this user's; others than oneself only for admins.
+    /// Only this user's orders. Only admins can list another user's orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user_id: Option<UserId>,
-    /// Only the one with this id, of the order, its saga's correlation or an event that moved it.
+    /// Only the order with this order id, saga correlation id or timeline event id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<Uuid>,
-    /// Only the one with this number: the last eight digits of its id.
+    /// Only the order with this number (the last eight hexadecimal digits of its id).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(value_type = Option<String>, example = "F30C4DBD")]
     #[schema(value_type = Option<String>, example = "F30C4DBD")]
     pub number: Option<OrderNumber>,
-    /// Only those placed then or later.
+    /// Only orders placed at or after this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<DateTime<Utc>>,
-    /// Only those placed before.
+    /// Only orders placed before this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<DateTime<Utc>>,
 }
 
-/// Whose orders are wanted.
+/// Query for the orders of several users.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ListOfUsers {
-    /// Ids of users, separated by commas; at most 100.
+    /// Comma-separated user ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub user_ids: Vec<UserId>,
@@ -104,68 +103,70 @@ pub struct ListOfUsers {
 /// A page of a user's orders.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrdersOfUser {
-    /// The user.
+    /// User id.
     pub user_id: UserId,
-    /// Their orders, newest first.
+    /// The user's orders, newest first.
     pub orders: Page<Order>,
 }
 
 /// An order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Order {
-    /// Its id.
+    /// Order id.
     pub id: OrderId,
-    /// Who bought.
+    /// Id of the customer.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was placed from.
     pub cart_id: CartId,
-    /// Where it stands.
+    /// Current status.
     pub status: OrderStatus,
-    /// May it still be cancelled, or be sent elsewhere? A wish that comes at the same time as a shipment may come too late
-    /// nevertheless.
+    /// Whether the order can still be cancelled or have its address changed. Such a request can still fail if the order
+    /// ships at the same time.
     pub cancellable: bool,
-    /// Counts its changes.
+    /// Version number, incremented on every change.
     pub version: i64,
-    /// What was bought.
+    /// Line items.
     pub items: Vec<OrderItem>,
-    /// Sum of the items.
+    /// Sum of the line totals.
     pub subtotal: Money,
-    /// Shipping; zero where it was free.
+    /// Shipping cost; zero for free shipping.
     pub shipping_total: Money,
-    /// Tax that was added to the prices; zero where they contain it.
+    /// Tax added to the prices; zero if prices include tax.
     pub tax_total: Money,
-    /// Tax that the prices contain; zero where it was added to them. Absent only from what the release before answered.
+    /// Tax included in the prices; zero if tax is added to them. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub included_tax: Option<Money>,
-    /// What is paid: subtotal, shipping and added tax.
+    /// Amount to pay: subtotal, shipping and added tax.
     pub total: Money,
-    /// Where it goes.
+    /// Shipping address.
     pub shipping_address: Option<Address>,
-    /// Tells this address from another; for `expected_address_stamp` of whoever prints labels.
+    /// Fingerprint of the shipping address. Pass it as `expected_address_stamp` when shipping to detect an outdated
+    /// label.
     #[serde(default)]
     #[schema(example = "5D41402A")]
     pub address_stamp: Option<String>,
-    /// Its saga's id, in every log line and event.
+    /// Correlation id of the order's saga, included in every log line and event.
     pub correlation_id: CorrelationId,
-    /// Why it failed, for machines: `PAYMENT_DECLINED`, `OUT_OF_STOCK`, `PRICE_CHANGED`, `EXPIRED`, …
+    /// Machine-readable failure code: `PAYMENT_DECLINED`, `OUT_OF_STOCK`, `PRICE_CHANGED`, `EXPIRED`, …
     pub failure_code: Option<String>,
-    /// Why it failed, for the shopper.
+    /// Failure message for the shopper.
     pub failure_reason: Option<String>,
-    /// When it was placed.
+    /// When the order was placed.
     pub created_at: DateTime<Utc>,
-    /// When it last changed.
+    /// When the order last changed.
     pub updated_at: DateTime<Utc>,
-    /// When it left the house.
+    /// When the order was shipped.
     pub shipped_at: Option<DateTime<Utc>>,
-    /// How to find its parcel, if that was told.
+    /// Tracking information, if provided.
     pub tracking: Option<Tracking>,
-    /// When it arrived.
+    /// When the order was delivered.
     pub delivered_at: Option<DateTime<Utc>>,
-    /// When it was cancelled.
+    /// When the order was cancelled.
     pub cancelled_at: Option<DateTime<Utc>>,
 }
 
-/// May a person still cancel an order that stands there? Whoever asks at rest hears what the saga will say.
+/// Returns whether an order with this status can be cancelled. Matches the saga's decision, unless the status changes
+/// in the meantime.
 pub fn is_cancellable(status: OrderStatus) -> bool {
     match status {
         OrderStatus::Pending
@@ -182,113 +183,113 @@ pub fn is_cancellable(status: OrderStatus) -> bool {
     }
 }
 
-/// A line of an order.
+/// Line item of an order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderItem {
-    /// The product.
+    /// Product id.
     pub product_id: ProductId,
-    /// Its name when ordered.
+    /// Product name at the time of the order.
     pub name: String,
-    /// Its stock keeping unit when ordered; older orders have none.
+    /// SKU at the time of the order; absent on older orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    /// How many.
+    /// Quantity ordered.
     pub quantity: u32,
-    /// Price of one.
+    /// Price per unit.
     pub unit_price: Money,
-    /// Price of all.
+    /// Unit price multiplied by quantity.
     pub line_total: Money,
 }
 
-/// Something that happened to an order.
+/// Event in an order's timeline.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TimelineEntry {
-    /// The event, e.g. `StockReserved`.
+    /// Event type, e.g. `StockReserved`.
     pub event: String,
-    /// When.
+    /// When the event occurred.
     pub at: DateTime<Utc>,
-    /// The service that said so.
+    /// Service that published the event.
     pub service: String,
-    /// More, if there is more to say.
+    /// Additional detail, such as a failure code or cancellation reason.
     pub detail: Option<String>,
 }
 
-/// Whose timelines are wanted.
+/// Query for the timelines of several orders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ListTimelines {
-    /// Ids of orders, separated by commas; at most 100.
+    /// Comma-separated order ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub ids: Vec<OrderId>,
 }
 
-/// What happened to an order.
+/// Timeline of an order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Timeline {
-    /// The order.
+    /// Order id.
     pub order_id: OrderId,
-    /// What happened to it, oldest first.
+    /// The order's events, oldest first.
     pub entries: Vec<TimelineEntry>,
 }
 
-/// Which sagas.
+/// Filter for listing sagas.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, IntoParams, ToSchema)]
 #[into_params(parameter_in = Query)]
 pub struct SagaFilter {
-    /// A saga's status: an order's, or `STUCK`.
+    /// Only sagas with this status: an order status or `STUCK`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
-    /// Only those of this user's orders.
+    /// Only sagas of this user's orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user_id: Option<UserId>,
 }
 
-/// A saga in a list.
+/// Summary of an order's saga.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Saga {
-    /// Its row.
+    /// Saga id.
     pub id: Uuid,
-    /// The order it carries.
+    /// Order id.
     pub order_id: OrderId,
-    /// Who ordered.
+    /// Id of the customer.
     pub user_id: UserId,
-    /// Its id in events and logs.
+    /// Correlation id used in events and logs.
     pub correlation_id: CorrelationId,
-    /// An order's status, or `STUCK`.
+    /// Saga status: an order status or `STUCK`.
     pub status: String,
-    /// Undos still owed, the next one first.
+    /// Pending compensations, in execution order.
     pub owed: Vec<String>,
-    /// How often the next undo was asked for.
+    /// Number of attempts at the first pending compensation.
     pub asked: i32,
-    /// When it began.
+    /// When the saga started.
     pub created_at: DateTime<Utc>,
-    /// When it last moved.
+    /// When the saga last changed.
     pub updated_at: DateTime<Utc>,
-    /// When the watchdog looks at it.
+    /// Deadline of the current state, after which the watchdog handles the saga.
     pub expires_at: Option<DateTime<Utc>>,
 }
 
-/// One saga with all that happened.
+/// Saga with its timeline and compensations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct SagaDetail {
-    /// The saga.
+    /// Saga summary.
     pub saga: Saga,
-    /// What happened, oldest first.
+    /// The order's events, oldest first.
     pub timeline: Vec<TimelineEntry>,
-    /// Each undo's run, oldest first.
+    /// Compensations requested so far, oldest first.
     pub compensations: Vec<Compensation>,
 }
 
-/// The run of one undo.
+/// Progress of one compensation.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Compensation {
-    /// The request, e.g. `RefundRequested`.
+    /// Event that requests the compensation, e.g. `RefundRequested`.
     pub event: String,
     /// `requested` or `completed`.
     pub status: String,
-    /// When it was first asked for.
+    /// When the compensation was first requested.
     pub created_at: DateTime<Utc>,
-    /// When it was answered.
+    /// When the compensation completed.
     pub completed_at: Option<DateTime<Utc>>,
 }

@@ -1,4 +1,4 @@
-//! Orders that are over, in the order of their ids.
+//! SQL for reconciliation: scans confirmed and finished orders by id.
 
 use database::{Connection, Error};
 use events::{OrderId, OrderStatus};
@@ -11,7 +11,7 @@ database::statements! {
     AMONG = "SELECT id, status FROM orders WHERE id = ANY ($1)";
 }
 
-/// Up to `limit` orders after this one that ended or are paid.
+/// Returns up to `limit` confirmed or finished orders with an id greater than `after`.
 pub(super) async fn ended(
     db: &Connection,
     after: Option<OrderId>,
@@ -20,7 +20,7 @@ pub(super) async fn ended(
     Ok(db.query(ENDED, &[&after, &limit]).await?.iter().map(order).collect())
 }
 
-/// These orders, as they are now.
+/// Returns the current status of these orders.
 pub(super) async fn among(db: &Connection, orders: &[OrderId]) -> Result<Vec<(OrderId, OrderStatus)>, Error> {
     Ok(db.query(AMONG, &[&orders]).await?.iter().map(order).collect())
 }

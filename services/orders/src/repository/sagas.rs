@@ -1,4 +1,4 @@
-//! Sagas, as operators look at them.
+//! SQL for the admin views and metrics of sagas.
 
 use database::{Connection, Error, Row};
 use events::OrderId;
@@ -22,12 +22,12 @@ database::statements! {
         WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') GROUP BY status";
 }
 
-/// Sagas by state, and by whose order they carry.
+/// Lists sagas, filtered by status and user.
 pub async fn sagas(db: &Connection, filter: &SagaFilter, after: Option<Uuid>, rows: i64) -> Result<Vec<Saga>, Error> {
     Ok(db.query(SAGAS, &[&filter.status, &after, &rows, &filter.user_id]).await?.iter().map(saga_from).collect())
 }
 
-/// The saga of an order, by order, saga or correlation id.
+/// Finds a saga by order, saga or correlation id.
 pub async fn saga(db: &Connection, id: Uuid) -> Result<Option<Saga>, Error> {
     Ok(db.query_opt(SAGA, &[&id]).await?.as_ref().map(saga_from))
 }
@@ -47,7 +47,7 @@ fn saga_from(row: &Row) -> Saga {
     }
 }
 
-/// Each undo's run, oldest first.
+/// Lists an order's compensations, oldest first.
 pub async fn compensations(db: &Connection, id: OrderId) -> Result<Vec<Compensation>, Error> {
     let rows = db.query(COMPENSATIONS, &[&id]).await?;
     Ok(rows
@@ -61,7 +61,7 @@ pub async fn compensations(db: &Connection, id: OrderId) -> Result<Vec<Compensat
         .collect())
 }
 
-/// How many sagas are open, by state.
+/// Counts open sagas by status.
 pub async fn open_by_status(db: &Connection) -> Result<Vec<(String, i64)>, Error> {
     let rows = db.query(OPEN_BY_STATUS, &[]).await?;
     Ok(rows.iter().map(|row| (row.get("status"), row.get("sagas"))).collect())

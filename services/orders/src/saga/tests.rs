@@ -138,7 +138,7 @@ fn every_waiting_state_has_a_way_out() {
     }
 }
 
-/// The diagram of the docs is drawn from the code.
+/// The state diagram in the docs is generated from the code.
 #[test]
 fn the_diagram() {
     let mut lines: Vec<String> = reachable()
@@ -175,7 +175,7 @@ proptest! {
         for input in inputs {
             let Ok(transition) = next(&state, input) else { continue };
             state = transition.to;
-            // The clock may strike twice; a late payment is always asked back.
+            // A deadline can fire twice, and a late payment always triggers a refund request.
             if matches!(input, Input::Deadline | Input::PaymentProcessed | Input::Cancel | Input::Retry) {
                 continue;
             }

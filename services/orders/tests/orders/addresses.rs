@@ -1,4 +1,4 @@
-//! Where an order goes can be corrected until it is shipped.
+//! Shipping address changes, which are allowed until the order ships.
 
 use events::{Address, OrderStatus};
 use orders::OrdersConfig;

@@ -1,4 +1,4 @@
-//! Many orders in few transactions.
+//! Batching tests: many orders in few transactions.
 
 use events::{Draft, OrderStatus, StockRefusal};
 use orders::OrdersConfig;

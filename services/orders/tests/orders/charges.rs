@@ -1,4 +1,4 @@
-//! Shipping and taxes, as the cart worked them out.
+//! Shipping costs and taxes: orders store the amounts that the cart calculated.
 
 use events::{CartCheckoutInitiated, Charges, OrderStatus};
 use orders_client::{CorrectAddress, Order, OrdersApi};

@@ -1,4 +1,5 @@
-//! Shoppers who hang up at any await of a request, over a pool of one: the next user would get what was left behind.
+//! Cancellation safety: clients disconnect at every await point of a request. The pool has one connection, so any
+//! leftover state would reach the next request.
 
 use axum::Router;
 use orders::OrdersConfig;

@@ -1,4 +1,4 @@
-//! The REST interface: who may, lists, keys, and its description.
+//! REST API tests: authorisation, lists, idempotency keys and the OpenAPI document.
 
 use events::{OrderId, OrderStatus};
 use orders_client::{CancelOrder, Order, OrderFilter, OrdersApi, SagaFilter, ShipOrder};

@@ -1,5 +1,5 @@
-//! What shoppers are written, and when. How it gets to them is the crate `mail`'s to test, and what it says that of the
-//! whole shop.
+//! Order emails: which are queued, and when. Delivery is tested in the `mail` crate, and content in the end-to-end
+//! tests.
 
 use events::{Language, OrderStatus};
 use mail::{Letter, LetterFilter};

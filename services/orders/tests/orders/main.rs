@@ -1,4 +1,5 @@
-//! Orders on a real PostgreSQL, with real messages, a cart over HTTP, and peers that say what they say.
+//! Integration tests of the orders service, with a real PostgreSQL, real messaging, a cart service over HTTP and
+//! simulated events from other services.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 

@@ -1,8 +1,8 @@
-//! Every interleaving of one order's saga with its peers, from the very function that the product runs.
+//! Model check of every interleaving of one saga with the other services, using the production transition function.
 //!
-//! A message once sent may arrive at any later time, again and again, or never: so duplicates, reordering,
-//! loss and unbounded delay are all here. Products, payments and cart behave as their contract says: they
-//! answer a repeated request again, and remember what was called off. People and the clock act at any time.
+//! A sent message may arrive at any later time, repeatedly or never, which covers duplicates, reordering, loss and
+//! unbounded delay. Products, payments and cart follow their contracts: they reply again to a repeated request, and
+//! remember what was cancelled. User commands and deadlines can occur at any time.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 

@@ -1,4 +1,4 @@
-//! Every list, read while orders come and change.
+//! Pagination of every list while orders are created and changed.
 
 use events::{OrderStatus, UserId};
 use orders_client::{Order, OrderFilter, OrdersApi, SagaFilter};

@@ -1,4 +1,4 @@
-//! Several processes of orders on one database.
+//! Concurrency tests: several instances of the orders service on one database.
 
 use events::OrderStatus;
 use orders::OrdersConfig;

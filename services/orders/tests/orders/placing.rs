@@ -1,4 +1,4 @@
-//! From a cart to a stored order.
+//! Order placement: from a cart to a stored order.
 
 use events::OrderStatus;
 use futures_util::future::join_all;

@@ -1,4 +1,4 @@
-//! Addresses go, orders stay.
+//! Personal data retention: addresses are erased and orders are kept.
 
 use events::OrderStatus;
 use orders::OrdersConfig;

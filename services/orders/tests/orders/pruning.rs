@@ -1,4 +1,4 @@
-//! Old orders go, and do not come back.
+//! Order retention: old orders are deleted and never recreated.
 
 use events::{OrderId, OrderStatus};
 use orders::OrdersConfig;

@@ -1,4 +1,4 @@
-//! A thousand orders whose payment arrives in the moment in which their time is up.
+//! Race test: a thousand orders whose payment arrives just as their deadline passes.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};

@@ -1,4 +1,4 @@
-//! The way of an order that goes well, and of those that fail.
+//! Saga tests: the happy path and failed orders.
 
 use events::{OrderStatus, StockRefusal};
 use orders_client::OrdersApi;

@@ -1,4 +1,5 @@
-//! Orders on a database of its own, with a cart that it can ask, peers that tell, and people who want things.
+//! Test fixture: the orders service on its own database, with a stub cart service, simulated events from other
+//! services, and test users.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, Mutex};
@@ -31,7 +32,7 @@ use tower::ServiceExt;
 
 pub const SOON: Duration = Duration::from_secs(20);
 
-/// The carts' service, as far as orders asks it.
+/// Stub of the cart service, limited to what orders calls.
 #[derive(Clone, Default)]
 pub struct OtherCarts {
     checkouts: Arc<Mutex<HashMap<CartId, CartCheckoutInitiated>>>,
@@ -91,7 +92,7 @@ impl Shop {
         shop
     }
 
-    /// With its consumers and one watchdog that looks all the time.
+    /// Starts a shop with its consumers and a watchdog that polls continuously.
     pub async fn watched(config: OrdersConfig) -> Shop {
         let (watch_interval, hearing_time) = (Duration::from_millis(10), Duration::ZERO);
         let shop = Shop::closed(OrdersConfig { watch_interval, hearing_time, ..config }).await;
@@ -100,7 +101,7 @@ impl Shop {
         shop
     }
 
-    /// Nobody consumes yet; what is published waits.
+    /// Creates a shop without consumers, so published events stay queued.
     pub async fn closed(config: OrdersConfig) -> Shop {
         let elsewhere = foundation_with("products", "catalog", "");
         let test = TestDatabase::new(&[orders::migrations().unwrap(), elsewhere]).await;
@@ -119,13 +120,13 @@ impl Shop {
         Shop { test, database, orders, owner, admin, carts, cart_url, config, keys, elsewhere, transport, running }
     }
 
-    /// The same service once more, as in another process.
+    /// Creates a second instance of the service, as in another process.
     pub fn replica(&self) -> Arc<Orders> {
         let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
         Orders::new(self.test.database("orders", "orders"), cart, self.config.clone())
     }
 
-    /// The same service in a process from which no cart can be reached.
+    /// Creates an instance of the service that cannot reach the cart service.
     pub async fn replica_without_cart(&self) -> Arc<Orders> {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let nowhere = format!("http://{}", listener.local_addr().unwrap());
@@ -154,18 +155,18 @@ impl Shop {
         someone(&self.keys, id, Role::User)
     }
 
-    /// A cart ready to check out.
+    /// Creates a cart that is ready to check out.
     pub fn cart(&self) -> Checkout {
         self.cart_of(Checkout::new())
     }
 
-    /// A cart that checks out like this.
+    /// Creates a cart that returns this checkout.
     pub fn cart_of(&self, checkout: Checkout) -> Checkout {
         self.carts.checkouts.lock().unwrap().insert(checkout.0.cart_id, checkout.0.clone());
         checkout
     }
 
-    /// Whether the cart was ever asked to check out.
+    /// Returns whether checkout was ever called for this cart.
     pub fn was_asked(&self, checkout: &Checkout) -> bool {
         self.carts.asked.lock().unwrap().contains(&checkout.0.cart_id)
     }
@@ -174,7 +175,7 @@ impl Shop {
         self.orders.place(&self.user(checkout.0.user_id), checkout.input()).await.unwrap()
     }
 
-    /// Events from elsewhere in one batch, each twice, as brokers do; returns when they are applied.
+    /// Publishes events in one batch, each twice to simulate redelivery, and waits until they are handled.
     pub async fn tell(&self, drafts: Vec<Draft>) {
         for draft in drafts.iter().rev() {
             self.publish(draft).await;
@@ -183,7 +184,7 @@ impl Shop {
         self.rest().await;
     }
 
-    /// A message as it arrives, without anybody being woken.
+    /// Enqueues a message without waking a consumer.
     pub async fn publish(&self, draft: &Draft) {
         let body = serde_json::to_string(&draft.envelope).unwrap();
         publish_to_postgres(&self.owner, draft.exchange.name(), draft.routing_key, &body).await;
@@ -193,13 +194,13 @@ impl Shop {
         drain_until_idle(&self.test, &self.transport, &["orders"], SOON).await;
     }
 
-    /// Messages in the dead letters of the service.
+    /// Counts the service's dead letters.
     pub async fn dead(&self) -> i64 {
         let depths = self.transport.depths().await.unwrap();
         depths.iter().filter(|depth| depth.service == "orders").map(|depth| depth.dead).sum()
     }
 
-    /// An order that its saga has brought so far.
+    /// Creates an order and advances its saga to `status`.
     pub async fn order_in(&self, status: OrderStatus) -> Checkout {
         let it = self.cart();
         self.place(&it).await;
@@ -259,7 +260,7 @@ impl Shop {
         self.orders.saga(&self.admin, checkout.id().uuid()).await.unwrap()
     }
 
-    /// What orders told about this order: types and envelopes, oldest first.
+    /// Returns the types and envelopes of the events published for this order, oldest first.
     pub async fn told(&self, checkout: &Checkout) -> Vec<(String, Value)> {
         let sql = "SELECT event_type, envelope FROM orders.events WHERE aggregate_id = $1 ORDER BY event_id";
         let rows = self.owner.query(sql, &[&checkout.id()]).await.unwrap();
@@ -270,7 +271,7 @@ impl Shop {
         self.told(checkout).await.into_iter().map(|(event_type, _)| event_type).collect()
     }
 
-    /// The statuses of the order's copy of its hold, line by line.
+    /// Returns the status of each line of the order's stock reservation.
     pub async fn holds(&self, checkout: &Checkout) -> Vec<String> {
         let sql = "SELECT status FROM orders.inventory_reservations WHERE order_id = $1 ORDER BY id";
         let rows = self.owner.query(sql, &[&checkout.id()]).await.unwrap();
@@ -290,13 +291,13 @@ impl Shop {
         .await;
     }
 
-    /// The deadline of the order's present state passes.
+    /// Expires the deadline of the order's current state.
     pub async fn time_passes(&self, checkout: &Checkout) {
         let sql = "UPDATE orders.saga_states SET expires_at = now() WHERE order_id = $1 AND expires_at IS NOT NULL";
         assert_eq!(self.owner.execute(sql, &[&checkout.id()]).await.unwrap(), 1, "no deadline is set");
     }
 
-    /// Messages that wait for their next try are due.
+    /// Makes all messages that await a retry due now.
     pub async fn retries_are_due(&self) {
         self.owner.batch_execute("UPDATE messaging.delayed_messages SET due_at = now()").await.unwrap();
     }
@@ -310,7 +311,7 @@ impl Shop {
         app(router, AppConfig::new("orders", self.keys.clone()))
     }
 
-    /// The service over HTTP, with a single connection to its database.
+    /// Returns the service's router, backed by a single database connection.
     pub fn app_over_a_pool_of_one(&self) -> Router {
         let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
         let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
@@ -318,18 +319,18 @@ impl Shop {
         self.app_of(&Orders::new(database, cart, self.config.clone()))
     }
 
-    /// The same service over HTTP.
+    /// Returns an HTTP client for the service.
     pub async fn client(&self) -> orders_client::Http {
         orders_client::Http::new(&listen(self.app()).await).unwrap()
     }
 
-    /// Asks over HTTP: status, headers' `WWW-Authenticate`, body.
+    /// Sends an HTTP request. Returns the status, whether `WWW-Authenticate` is set, and the body.
     pub async fn http(&self, caller: Option<&Caller>, method: &str, path: &str, body: Option<Value>) -> Answer {
         ask(self.app(), caller, method, path, body).await
     }
 }
 
-/// Asks an app.
+/// Sends an HTTP request to a router.
 pub async fn ask(app: Router, caller: Option<&Caller>, method: &str, path: &str, body: Option<Value>) -> Answer {
     let mut request = Request::builder().method(method).uri(path);
     if let Some(token) = caller.and_then(|caller| caller.token.as_ref()) {
@@ -353,7 +354,7 @@ pub async fn ask(app: Router, caller: Option<&Caller>, method: &str, path: &str,
 
 pub struct Answer {
     pub status: u16,
-    /// Whether it says how to log in.
+    /// Whether the response has a `WWW-Authenticate` challenge.
     pub challenges: bool,
     pub body: Vec<u8>,
 }
@@ -363,7 +364,7 @@ impl Answer {
         serde_json::from_slice(&self.body).unwrap()
     }
 
-    /// The status and the machine code of a refusal.
+    /// Returns the status and error code of an error response.
     pub fn refusal(&self) -> (u16, String) {
         (self.status, self.json()["error"].as_str().unwrap().to_owned())
     }
@@ -386,7 +387,7 @@ pub fn eur(amount: &str) -> Money {
     Money::parse(amount, Currency::EUR).unwrap()
 }
 
-/// A cart's checkout, and what its peers say about the order that it becomes.
+/// A cart's checkout, with builders for the other services' events about its order.
 pub struct Checkout(pub CartCheckoutInitiated);
 
 impl Checkout {

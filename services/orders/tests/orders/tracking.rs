@@ -1,4 +1,4 @@
-//! How a parcel is found at its carrier.
+//! Tracking information of shipped orders.
 
 use axum::http::StatusCode;
 use events::{OrderStatus, Tracking};

@@ -1,4 +1,4 @@
-//! Messages that come late, early, or about nobody.
+//! Events that arrive late, early or for an unknown order.
 
 use events::{Draft, OrderStatus, StockReserved};
 use testkit::eventually;

@@ -1,4 +1,4 @@
-//! Time passes and nobody answers.
+//! Watchdog tests: deadlines pass without a reply.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What people want: cancel, ship, deliver.
+//! User commands: cancel, ship and deliver.
 
 use events::{OrderCancelled, OrderStatus};
 use orders_client::{CancelOrder, OrdersApi, ShipOrder};

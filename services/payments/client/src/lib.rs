@@ -1,4 +1,4 @@
-//! What payments offers to other parts of the shop: the trait, its types, and the client over HTTP.
+//! Client library of the payments service: the [`PaymentsApi`] trait, its types and an HTTP client.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,46 +12,46 @@ use serde::{Deserialize, Serialize};
 use service::{Caller, ConfigError, Error, HttpClient, Page};
 use utoipa::{IntoParams, ToSchema};
 
-/// Orders whose payments are read at once, at most.
+/// Maximum number of orders whose payments one request may read.
 pub const MAX_ORDERS: usize = 100;
 
-/// The header with which Stripe signs an event.
+/// Header that carries the signature of a Stripe webhook event.
 pub const STRIPE_SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 
-/// What may be asked of payments. Implemented by the service itself and by [`Http`].
+/// Operations of the payments service. Implemented by the service itself and by [`Http`].
 #[async_trait]
 pub trait PaymentsApi: Send + Sync {
-    /// The payment of an order, on a page of one or none. An order that is somebody else's looks like one
-    /// without payment; an admin sees every one.
+    /// Returns an order's payment as a page of at most one item. The page is empty for another user's order, unless the
+    /// caller is an admin.
     ///
-    /// Errors: 401 without login.
+    /// Errors: 401 if not signed in.
     async fn payments_of_order(&self, caller: &Caller, order_id: OrderId) -> Result<Page<Payment>, Error>;
 
-    /// One payment: of the caller's own order, an admin's any.
+    /// Returns a payment of one of the caller's orders. Admins can read any payment.
     ///
-    /// Errors: 401 without login; 404 `payment_not_found`.
+    /// Errors: 401 if not signed in; 404 `payment_not_found`.
     async fn payment(&self, caller: &Caller, id: PaymentId) -> Result<Payment, Error>;
 
-    /// The payments of several orders, in no particular order; what is somebody else's is left out, as above. For
-    /// loaders.
+    /// Returns the payments of several orders, in no particular order. Omits other users' payments unless the caller is
+    /// an admin. Used by data loaders.
     ///
-    /// Errors: 401 without login; 422 for more than [`MAX_ORDERS`] ids.
+    /// Errors: 401 if not signed in; 422 for more than [`MAX_ORDERS`] ids.
     async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error>;
 
-    /// Begins to give money back: the refund is certain and `pending` when this answers; `PaymentRefunded`
-    /// follows once the provider has done it. What was `returned_elsewhere` is `succeeded` at once. The same
-    /// idempotency key has one effect.
+    /// Creates a refund. On return it is stored as `pending`; `PaymentRefunded` follows once the provider completes it.
+    /// A manual refund (`returned_elsewhere`) is `succeeded` immediately. Requests with the same idempotency key take
+    /// effect once.
     ///
-    /// Errors: 401, 403 without the role admin; 404 `payment_not_found`; 409 `payment_not_captured`,
-    /// `refund_exceeds_captured`, `refunds_changed`, `refund_pending` or `payment_provider_missing`; 422 for an amount or a
-    /// reason that is not acceptable.
+    /// Errors: 401; 403 without the admin role; 404 `payment_not_found`; 409 `payment_not_captured`,
+    /// `refund_exceeds_captured`, `refunds_changed`, `refund_pending` or `payment_provider_missing`; 422 for an invalid
+    /// amount or reason.
     async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error>;
 
-    /// Takes back that a refund was `returned_elsewhere`, once, and tells so with `RefundReturned`. It is `failed` then, or
-    /// `pending` again if its provider was to carry it out before it was booked. Asked again, it changes nothing.
+    /// Reverts a manual refund (`returned_elsewhere`) and publishes `RefundReturned`. The refund becomes `failed`, or
+    /// `pending` again if it was pending at the provider before it was marked as manual. Idempotent.
     ///
-    /// Errors: 401, 403 without the role admin; 404 `refund_not_found`; 409 `refund_not_booked` for what the provider gave
-    /// back or is about to; 422 for a reason that is not acceptable.
+    /// Errors: 401; 403 without the admin role; 404 `refund_not_found`; 409 `refund_not_booked` for a refund made
+    /// through the provider; 422 for an invalid reason.
     async fn take_back_refund(
         &self,
         caller: &Caller,
@@ -60,34 +60,34 @@ pub trait PaymentsApi: Send + Sync {
         request: TakeBackRefund,
     ) -> Result<Refund, Error>;
 
-    /// Hears an event of Stripe, as it came and with what stood in [`STRIPE_SIGNATURE`]. The payment or refund that it
-    /// names is asked about at once.
+    /// Handles a Stripe webhook, given its raw body and its [`STRIPE_SIGNATURE`] header. Triggers an immediate status
+    /// check of the payment or refund that the event names.
     ///
     /// Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`.
     async fn hear_stripe(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
 }
 
-/// What became of a payment.
+/// Status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
-    /// Wanted; the provider's answer is not known yet.
+    /// Requested; the provider's result is not known yet.
     Pending,
-    /// The provider holds the money ready; not captured yet.
+    /// Authorised by the provider, but not captured yet.
     Authorized,
-    /// The money is ours.
+    /// Captured in full.
     Captured,
-    /// The provider refused it, for certain.
+    /// Declined by the provider. Final.
     Declined,
-    /// Ended without a charge for another reason, e.g. called off before it began.
+    /// Ended without a charge for another reason, e.g. the order was cancelled first.
     Failed,
-    /// All of it is given back.
+    /// Fully refunded.
     Refunded,
-    /// Some of it is given back.
+    /// Partially refunded.
     PartiallyRefunded,
 }
 
-/// A text that is no status.
+/// Error for a string that is not a valid status.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnknownStatus(pub String);
 
@@ -111,7 +111,7 @@ impl PaymentStatus {
         PaymentStatus::PartiallyRefunded,
     ];
 
-    /// As stored and as in JSON.
+    /// Returns the name used in the database and in JSON.
     pub fn as_str(self) -> &'static str {
         match self {
             PaymentStatus::Pending => "pending",
@@ -135,49 +135,49 @@ impl FromStr for PaymentStatus {
 /// The payment of an order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Payment {
-    /// The payment.
+    /// Payment id.
     pub id: PaymentId,
-    /// The order it pays.
+    /// Order id.
     pub order_id: OrderId,
-    /// Who pays.
+    /// Id of the customer.
     pub user_id: UserId,
-    /// What is to be paid.
+    /// Amount due.
     pub amount: Money,
-    /// With what, e.g. `pm_card_visa`.
+    /// Payment method, e.g. `pm_card_visa`.
     pub payment_method: String,
-    /// Who moves the money, e.g. `test`.
+    /// Payment provider, e.g. `test`.
     pub provider: String,
-    /// What became of it.
+    /// Current status.
     pub status: PaymentStatus,
-    /// What was captured.
+    /// Amount captured.
     pub captured: Money,
-    /// What of it was given back.
+    /// Amount refunded.
     pub refunded: Money,
-    /// Why it was refused, as a machine code, e.g. `PAYMENT_DECLINED`.
+    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_code: Option<String>,
-    /// Why it was refused, as a sentence for the shopper.
+    /// Failure message for the shopper.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
-    /// The saga it belongs to.
+    /// Correlation id of the order's saga.
     pub correlation_id: CorrelationId,
-    /// What was given back or is about to be, oldest first.
+    /// The payment's refunds, including pending ones, oldest first.
     pub refunds: Vec<Refund>,
-    /// When it was wanted.
+    /// When the payment was requested.
     pub created_at: DateTime<Utc>,
-    /// When it last changed.
+    /// When the payment last changed.
     pub updated_at: DateTime<Utc>,
 }
 
-/// What became of a refund.
+/// Status of a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundStatus {
-    /// Certain to be tried until the provider gives an answer.
+    /// In progress; retried until the provider returns a result.
     Pending,
-    /// The money is back.
+    /// The money was returned to the customer.
     Succeeded,
-    /// The provider refused it, for certain.
+    /// Rejected by the provider. Final.
     Failed,
 }
 
@@ -185,7 +185,7 @@ impl RefundStatus {
     /// Every status.
     pub const ALL: [RefundStatus; 3] = [RefundStatus::Pending, RefundStatus::Succeeded, RefundStatus::Failed];
 
-    /// As stored and as in JSON.
+    /// Returns the name used in the database and in JSON.
     pub fn as_str(self) -> &'static str {
         match self {
             RefundStatus::Pending => "pending",
@@ -202,28 +202,29 @@ impl FromStr for RefundStatus {
     }
 }
 
-/// Money on its way back.
+/// A full or partial refund of a payment.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Refund {
-    /// The refund.
+    /// Refund id.
     pub id: RefundId,
-    /// The payment it is taken from.
+    /// Id of the refunded payment.
     pub payment_id: PaymentId,
-    /// How much.
+    /// Refund amount.
     pub amount: Money,
-    /// Why.
+    /// Reason for the refund.
     pub reason: String,
-    /// What became of it.
+    /// Current status.
     pub status: RefundStatus,
-    /// Why it was refused.
+    /// Why the refund failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
-    /// The money went back without the provider, as an operator booked it: that can be taken back.
+    /// Whether this is a manual refund: made outside the shop and recorded by an admin. A manual refund can be
+    /// reverted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub returned_elsewhere: bool,
-    /// When it was asked for.
+    /// When the refund was requested.
     pub created_at: DateTime<Utc>,
-    /// When it last changed.
+    /// When the refund last changed.
     pub updated_at: DateTime<Utc>,
 }
 
@@ -231,18 +232,18 @@ pub struct Refund {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRefund {
-    /// How much; whatever is left of the capture unless told.
+    /// Amount to refund. Defaults to the captured amount not yet refunded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// Why, 1 to 500 characters.
+    /// Reason for the refund, 1 to 500 characters.
     #[schema(example = "damaged in transit")]
     pub reason: String,
-    /// The money is back already in another way, from the provider's dashboard or by bank transfer: only the books
-    /// change. Refused while a refund is open at the provider, which may still carry it out.
+    /// Records a manual refund that was already made, e.g. in the provider's dashboard or by bank transfer, without
+    /// calling the provider. Rejected while a refund is pending at the provider, which could still complete it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub returned_elsewhere: bool,
-    /// What the admin was shown of it as given back or on its way, all refunds but the failed: another sum is refused (409
-    /// `refunds_changed`), so that two do not give back the same.
+    /// Total of pending and succeeded refunds that the admin was shown. If the actual total differs, the request fails
+    /// with 409 `refunds_changed`, so that two admins do not issue the same refund.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_refunded: Option<Money>,
 }
@@ -251,27 +252,27 @@ pub struct CreateRefund {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TakeBackRefund {
-    /// Why, 1 to 500 characters.
+    /// Reason for reverting the refund, 1 to 500 characters.
     #[schema(example = "the transfer was never made")]
     pub reason: String,
 }
 
-/// Whose payments are wanted.
+/// Query for the payments of several orders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct OfOrders {
-    /// Ids of orders, separated by commas; at most 100.
+    /// Comma-separated order ids, at most 100.
     #[serde(with = "service::ids")]
     #[param(value_type = String)]
     pub ids: Vec<OrderId>,
 }
 
-/// Payments in another process.
+/// [`PaymentsApi`] client for a payments service that runs in another process.
 #[derive(Debug, Clone)]
 pub struct Http(HttpClient);
 
 impl Http {
-    /// `base_url`: the value of `PAYMENTS_URL`, e.g. `http://127.0.0.1:8085`.
+    /// Creates a client. `base_url` is the value of `PAYMENTS_URL`, e.g. `http://127.0.0.1:8085`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         HttpClient::new("payments", base_url).map(Http)
     }

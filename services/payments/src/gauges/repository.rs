@@ -1,4 +1,4 @@
-//! Payments whose outcome is open.
+//! SQL for the metrics of open payments and refunds.
 
 use database::{Connection, Error};
 
@@ -16,28 +16,28 @@ database::statements! {
         WHERE provider <> ALL($1) GROUP BY provider ORDER BY provider";
 }
 
-/// How many payments are open, and for how long.
+/// Number and age of open payments.
 pub(super) struct Open {
-    /// Being asked for the first time, or about to be.
+    /// Payments awaiting or in their first attempt.
     pub pending: i64,
-    /// Those of which an answer got lost.
+    /// Payments whose outcome is unknown after at least one attempt.
     pub unknown: i64,
-    /// Age of the oldest of both; 0 if there is none.
+    /// Age of the oldest open payment in seconds; 0 if there is none.
     pub oldest_age_s: f64,
 }
 
-/// Counts them, by the index of what is due.
+/// Counts open payments, using the index of due payments.
 pub(super) async fn open(db: &Connection) -> Result<Open, Error> {
     let row = db.query_one(OPEN, &[]).await?;
     Ok(Open { pending: row.get("pending"), unknown: row.get("unknown"), oldest_age_s: row.get("oldest_age_s") })
 }
 
-/// Age of the oldest refund that is still open, in seconds; 0 if there is none.
+/// Returns the age of the oldest pending refund in seconds; 0 if there is none.
 pub(super) async fn oldest_refund(db: &Connection) -> Result<f64, Error> {
     Ok(db.query_one(OLDEST_REFUND, &[]).await?.get("age_s"))
 }
 
-/// Open charges and refunds of other providers than these: the providers' names, and how many each has.
+/// Counts open charges and refunds by provider, for providers not in `providers`.
 pub(super) async fn out_of_reach(db: &Connection, providers: &[&str]) -> Result<Vec<(String, i64)>, Error> {
     let rows = db.query(OUT_OF_REACH, &[&providers]).await?;
     Ok(rows.iter().map(|row| (row.get("provider"), row.get("count"))).collect())

@@ -170,7 +170,7 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 proptest! {
-    /// Whatever happens in whatever order: money adds up, and nothing decided is decided again.
+    /// For any sequence of inputs, the amounts stay consistent and a settled outcome never changes.
     #[test]
     fn money_adds_up(steps in prop::collection::vec(step(), 0..40)) {
         let mut payment = payment(PaymentStatus::Pending, 0);

@@ -1,4 +1,4 @@
-//! Payments and refunds as they are shown.
+//! Read queries that return payments and refunds as API types.
 
 use database::{Connection, Row};
 use events::{OrderId, PaymentId, RefundId, UserId};
@@ -16,7 +16,7 @@ database::statements! {
     REFUND = concat!("SELECT ", refund_columns!(), ", created_at, updated_at FROM refunds WHERE id = $1");
 }
 
-/// The payments of orders as they are shown; with `owner` only those that are that user's.
+/// Loads the payments of these orders. If `owner` is given, only that user's.
 pub(crate) async fn payments_of_orders(
     db: &Connection,
     orders: &[OrderId],
@@ -25,7 +25,7 @@ pub(crate) async fn payments_of_orders(
     all(db, &db.query(PAYMENTS_OF_ORDERS, &[&orders, &owner]).await?).await
 }
 
-/// One payment as it is shown; with `owner` only if it is that user's.
+/// Loads a payment. If `owner` is given, only if it is that user's.
 pub(crate) async fn payment_by_id(
     db: &Connection,
     id: PaymentId,
@@ -68,7 +68,7 @@ fn one(row: &Row, refunds: &[payments_client::Refund]) -> Result<Option<payments
     }))
 }
 
-/// A refund as it is shown.
+/// Loads a refund.
 pub(crate) async fn refund_by_id(db: &Connection, id: RefundId) -> Result<payments_client::Refund, StoreError> {
     refund_of(&db.query_one(REFUND, &[&id]).await?)
 }

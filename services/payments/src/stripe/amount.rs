@@ -1,18 +1,18 @@
-//! Amounts as Stripe counts them: whole numbers of a unit that is not always the currency's smallest.
+//! Conversion to Stripe amounts: integers in a unit that is not always the currency's minor unit.
 
 use events::Money;
 
-/// Whole units: 500 yen are 500.
+/// Zero-decimal currencies: 500 yen is 500.
 const WHOLE: [&str; 15] =
     ["BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF"];
-/// Thousandths, of which card networks take whole hundredths only.
+/// Three-decimal currencies. Card networks accept only multiples of ten.
 const THOUSANDTHS: [&str; 5] = ["BHD", "JOD", "KWD", "OMR", "TND"];
-/// Stripe's own pages contradict each other about its unit (whole shillings, or hundredths): a wrong guess would take a
-/// hundred times too much.
+/// Unsupported, because Stripe's documentation is inconsistent about the unit (whole shillings or hundredths). A wrong
+/// guess would charge a hundred times too much.
 const UNCERTAIN: [&str; 1] = ["UGX"];
 
-/// The amount in Stripe's units, exactly; `None` if it cannot be said in them. All other currencies count in hundredths,
-/// the Icelandic króna included, which has none.
+/// Converts an amount to Stripe's units, or returns `None` if that cannot be done exactly. Currencies not listed above
+/// use hundredths, including the Icelandic króna, which has no minor unit.
 pub(super) fn of_stripe(money: Money) -> Option<i64> {
     let code = money.currency().code();
     if UNCERTAIN.contains(&code) {

@@ -1,15 +1,15 @@
-//! What Stripe's answers mean. No I/O: an answer goes in, what is done about it comes out.
+//! Interpretation of Stripe responses. Pure functions that map a response to the next action.
 
 use serde::Deserialize;
 
 use super::api::Fault;
 use crate::provider::{ChargeOutcome, ReversalOutcome, Unanswered};
 
-/// Why an intent was cancelled, in Stripe's words: no charge came about, or nobody wanted one any more.
+/// Stripe cancellation reasons: the charge was declined, or the order no longer needs it.
 pub(super) const NOT_PAID: &str = "abandoned";
 pub(super) const NOT_WANTED: &str = "requested_by_customer";
 
-/// A payment intent: what Stripe knows about one payment. It takes money at most once.
+/// A Stripe payment intent. It is charged at most once.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub(super) struct Intent {
     pub id: String,
@@ -30,22 +30,22 @@ pub(super) enum IntentStatus {
     Processing,
     Succeeded,
     Canceled,
-    /// One that came later than this code.
+    /// A status that Stripe added after this code was written.
     #[serde(other)]
     Unknown,
 }
 
-/// What is done about an intent.
+/// Next action for a payment intent.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Next {
-    /// It is over.
+    /// The outcome is final.
     Say(ChargeOutcome),
-    /// Nothing was tried yet: take the money.
+    /// Not attempted yet: confirm the intent.
     Confirm,
-    /// Refused. But an intent that was refused can be tried again, also by a request that is still on its way: it has to be
-    /// cancelled before anybody is told.
+    /// Declined. A declined intent can be confirmed again, even by a request still in flight, so it must be cancelled
+    /// before the decline is reported.
     Decline(ChargeOutcome),
-    /// Nobody knows yet.
+    /// The outcome is not known yet.
     Wait(&'static str),
 }
 
@@ -65,7 +65,7 @@ pub(super) fn next(intent: &Intent) -> Next {
     }
 }
 
-/// Why an intent could not even be made.
+/// Interprets an error from creating an intent.
 pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
     match fault.code.as_deref() {
         Some("amount_too_small") => Ok(decline(
@@ -75,19 +75,19 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
         Some("amount_too_large") => {
             Ok(decline("AMOUNT_TOO_LARGE", "The total is too large to be paid by card at once. Please order in parts."))
         }
-        // Nothing that a shopper could change, e.g. a currency that the account does not take.
+        // Nothing that the shopper can fix, e.g. a currency that the account does not accept.
         _ => Err(told(fault)),
     }
 }
 
-/// What follows from a confirmation that was refused. An intent is confirmed with nothing but a payment method: what is
-/// wrong with the request is wrong with that.
+/// Interprets an error from confirming an intent. The payment method is the request's only variable, so an invalid
+/// request means an invalid payment method.
 pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, Unanswered> {
     match (fault.status, fault.code.as_deref(), fault.param.as_deref()) {
         (402, _, _) => Ok(Next::Decline(declined(fault))),
-        // Somebody else was quicker; its state tells what became of it.
+        // A concurrent request changed the intent; its status will show the outcome.
         (_, Some("payment_intent_unexpected_state"), _) => Ok(Next::Wait("the payment intent has changed meanwhile")),
-        // Another account's key.
+        // The API key belongs to another account.
         (_, Some("resource_missing"), Some("intent")) => Err(told(fault)),
         _ => Ok(Next::Decline(decline(
             "INVALID_PAYMENT_METHOD",
@@ -96,7 +96,7 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, Unanswered> {
     }
 }
 
-/// An amount that Stripe does not take in its currency.
+/// Returns the decline for an amount that Stripe cannot represent in its currency.
 pub(super) fn not_payable() -> ChargeOutcome {
     decline("AMOUNT_NOT_PAYABLE", "This total cannot be paid by card in its currency.")
 }
@@ -119,7 +119,7 @@ fn declined(fault: &Fault) -> ChargeOutcome {
         Some("processing_error" | "try_again_later" | "issuer_not_available" | "reenter_transaction") => {
             "Your card could not be charged just now. Please try again."
         }
-        // Whoever holds a stolen card is not told that this is known.
+        // Deliberately generic, so as not to reveal that a card is known to be stolen.
         _ => "Your card was declined. Please use another card or payment method.",
     };
     decline("PAYMENT_DECLINED", reason)
@@ -140,7 +140,7 @@ fn told(fault: &Fault) -> Unanswered {
     ))
 }
 
-/// A refund of an intent.
+/// A Stripe refund.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub(super) struct Refund {
     pub id: String,
@@ -153,7 +153,7 @@ pub(super) struct Refund {
     pub pending_reason: Option<String>,
 }
 
-/// What we wrote on a refund.
+/// Metadata that we set on a refund.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 pub(super) struct Metadata {
     #[serde(default)]
@@ -168,7 +168,7 @@ pub(super) enum RefundStatus {
     RequiresAction,
     Failed,
     Canceled,
-    /// One that came later than this code.
+    /// A status that Stripe added after this code was written.
     #[serde(other)]
     Unknown,
 }
@@ -181,8 +181,8 @@ pub(super) struct Refunds {
     pub has_more: bool,
 }
 
-/// A refund is over once the money is on its way to the shopper: one that waits, for instance for money on the shop's own
-/// account, may still fail.
+/// Interprets a refund's status. It is final only once the money is sent: a pending refund, e.g. one waiting for funds
+/// in the shop's account, can still fail.
 pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
     match refund.status {
         RefundStatus::Succeeded => Ok(ReversalOutcome::Reversed { reference: refund.id.clone() }),
@@ -197,14 +197,14 @@ pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
     }
 }
 
-/// Why a refund could not even be made.
+/// Interprets an error from creating a refund.
 pub(super) fn not_refunded(fault: &Fault) -> ReversalOutcome {
     if fault.is_missing() {
         let reason = "another account of Stripe took this payment: give the money back there, then book that here";
         return ReversalOutcome::Refused { reason: reason.to_owned() };
     }
     match fault.code.as_deref() {
-        // By hand, at Stripe: the shopper has all of it back, which is what was wanted.
+        // Refunded manually in Stripe. The shopper has the full amount back, so this counts as success.
         Some("charge_already_refunded") => ReversalOutcome::Reversed { reference: "refunded at Stripe".to_owned() },
         _ => ReversalOutcome::Refused { reason: told(fault).0 },
     }

@@ -1,4 +1,4 @@
-//! Speaks Stripe's HTTP: form bodies, keys, and answers that say something or nothing.
+//! Stripe HTTP client: form-encoded requests, idempotency keys, and classification of responses as conclusive or not.
 
 use std::time::Duration;
 
@@ -10,9 +10,9 @@ use service::{ConfigError, Token};
 use super::settings::StripeConfig;
 use crate::provider::Unanswered;
 
-/// Answers have the shape of this release of the API, whatever the account's default is.
+/// Pinned API version, which overrides the account's default.
 const VERSION: &str = "2025-12-15.clover";
-/// The worker is less patient; this bounds what it forgets.
+/// Upper bound for a request. The worker's own call timeout is shorter.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Names and values of a form or a query.
@@ -24,24 +24,24 @@ pub(super) struct Api {
     key: Token,
 }
 
-/// An answer that was read to its end.
+/// A fully read HTTP response.
 pub(super) struct Answer {
     status: StatusCode,
-    /// The stored answer of an earlier request with the same key.
+    /// Whether Stripe replayed the stored response to an earlier request with the same idempotency key.
     is_replayed: bool,
-    /// By which Stripe's support and dashboard find it.
+    /// Identifies the request in Stripe's dashboard and to its support.
     request_id: String,
     body: Vec<u8>,
 }
 
-/// An answer that says something.
+/// A conclusive response.
 #[derive(Debug, PartialEq)]
 pub(super) enum Said<T> {
     Object(T),
     Refused(Fault),
 }
 
-/// Why Stripe did not do it, as its documentation of errors names it.
+/// A Stripe error object.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub(super) struct Fault {
@@ -56,7 +56,7 @@ pub(super) struct Fault {
 }
 
 impl Fault {
-    /// Whatever was asked about is not in the account of this key.
+    /// Returns whether the object does not exist in this API key's account.
     pub fn is_missing(&self) -> bool {
         self.code.as_deref() == Some("resource_missing")
     }
@@ -79,7 +79,7 @@ impl Api {
         self.send(self.request(Method::GET, path)?.query(query)).await
     }
 
-    /// `key`: of several requests with the same one, Stripe carries out the first, for a day at least.
+    /// Sends a POST. Stripe executes only the first request with a given idempotency `key`, for at least a day.
     pub async fn post(&self, path: &str, key: Option<&str>, form: Fields<'_>) -> Result<Answer, Unanswered> {
         let request = self.request(Method::POST, path)?.form(form);
         self.send(match key {
@@ -107,15 +107,16 @@ impl Api {
 }
 
 impl Answer {
-    /// Will this key never do what it was meant for? Stripe keeps the first answer to a key, also when that is a fault of its
-    /// own; and it refuses a key that came with other fields before, as from another release of ours.
+    /// Returns whether this idempotency key can never succeed. Stripe replays the first response to a key even if it
+    /// was a server error, and rejects a key first used with other parameters, e.g. by another release of Prost.
     pub fn is_spent(&self) -> bool {
         let came_with_other_fields =
             self.status == StatusCode::BAD_REQUEST && self.fault().kind.as_deref() == Some("idempotency_error");
         came_with_other_fields || (self.status.is_server_error() && self.is_replayed)
     }
 
-    /// What it says. A fault that is Stripe's, or that lies in how we ask, decides nothing about anybody's money.
+    /// Parses the response. Server, authentication and idempotency errors are inconclusive: they never settle a
+    /// payment.
     pub fn read<T: DeserializeOwned>(&self) -> Result<Said<T>, Unanswered> {
         let request_id = &self.request_id;
         match self.status {
@@ -125,7 +126,7 @@ impl Answer {
             StatusCode::BAD_REQUEST | StatusCode::PAYMENT_REQUIRED | StatusCode::NOT_FOUND if !self.is_spent() => {
                 Ok(Said::Refused(self.fault()))
             }
-            // Their message shows a part of the key.
+            // Omit Stripe's message, which contains part of the API key.
             StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
                 tracing::error!(request_id, status = %self.status, "Stripe refuses the key in STRIPE_SECRET_KEY");
                 Err(Unanswered("Stripe refuses the key in STRIPE_SECRET_KEY".to_owned()))
@@ -145,7 +146,7 @@ impl Answer {
 
 #[cfg(test)]
 impl Answer {
-    /// As it would come over the wire.
+    /// Builds a response for tests.
     pub fn of(status: u16, is_replayed: bool, body: &str) -> Answer {
         let status = StatusCode::from_u16(status).unwrap();
         Answer { status, is_replayed, request_id: "req_1".to_owned(), body: body.as_bytes().to_vec() }

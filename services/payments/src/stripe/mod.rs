@@ -1,8 +1,9 @@
-//! Payments through Stripe: cards, captured at once.
+//! Stripe payment provider: card payments with immediate capture.
 //!
-//! A payment is a payment intent, made first and paid second. Making one moves no money, so it may happen twice; but only
-//! the one that is entered in `stripe_intents` is ever paid, and Stripe takes money for an intent at most once. That holds
-//! however old a payment is, while Stripe forgets idempotency keys after a day. See ADR 26.
+//! Each payment is a payment intent that is first created and then confirmed. Creating one moves no money, so
+//! duplicates are harmless: only the intent recorded in `stripe_intents` is ever confirmed, and Stripe charges an
+//! intent at most once. This holds for payments of any age, whereas Stripe's idempotency keys expire after a day. See
+//! ADR 26.
 
 mod amount;
 mod answers;
@@ -27,36 +28,36 @@ pub(crate) use repository::{ALL, make_due};
 pub use settings::{StripeConfig, StripeMode};
 pub(crate) use webhook::about;
 
-/// As it stands in the column `provider`.
+/// Name stored in the `provider` column.
 const NAME: &str = "stripe";
-/// A payment that is older and was never begun will not be: its order is long over, and a database that came back from a
-/// backup may have forgotten an intent that Stripe would not find by its key any more.
+/// Older payments without an intent are never started. Their order has long expired, and a database restored from a
+/// backup may have lost an intent whose idempotency key has expired at Stripe.
 const BEGIN_WITHIN: Duration = Duration::from_secs(20 * 3600);
-/// Keys that are tried for one thing, where Stripe answers the ones before with a fault for ever.
+/// Number of idempotency keys to try per operation, because Stripe replays a failed key's error.
 const KEYS: u32 = 3;
 
-/// What a charge has at Stripe before any money moves.
+/// Result of finding or creating a charge's intent, before any money moves.
 enum Begun {
     Intent(Intent),
-    /// None, and this is why.
+    /// There is no intent, and this is the final outcome.
     Over(ChargeOutcome),
 }
 
-/// Lets Stripe move the money.
+/// Payment provider that uses Stripe.
 pub struct Stripe {
     api: Api,
     database: Database,
 }
 
 impl Stripe {
-    /// A client whose notes lie in the table `stripe_intents` of `database`.
+    /// Creates a provider that records its intents in the `stripe_intents` table of `database`.
     ///
-    /// Errors: `STRIPE_API_BASE` cannot be asked.
+    /// Errors: no HTTP client can be built for `STRIPE_API_BASE`.
     pub fn new(config: &StripeConfig, database: Database) -> Result<Stripe, ConfigError> {
         Ok(Stripe { api: Api::new(config)?, database })
     }
 
-    /// The intent that pays this; made now, if there is none yet.
+    /// Returns the charge's intent, creating it if necessary.
     async fn begin(&self, charge: &Charge) -> Result<Begun, Unanswered> {
         let known = repository::find(&self.database, charge.key).await.map_err(unwritten)?;
         let (known, made) = match known {
@@ -64,7 +65,7 @@ impl Stripe {
             None if age(charge.key) > BEGIN_WITHIN => (self.enter(charge.key, Entry::Forbidden).await?, None),
             None => match self.make_intent(charge).await? {
                 Begun::Intent(made) => (self.enter(charge.key, Entry::Intent(made.id.clone())).await?, Some(made)),
-                // Whoever asks at the same time must not fare better.
+                // Block the payment, so that a concurrent attempt cannot succeed.
                 over @ Begun::Over(_) => match self.enter(charge.key, Entry::Forbidden).await? {
                     Entry::Forbidden => return Ok(over),
                     known @ Entry::Intent(_) => (known, None),
@@ -102,17 +103,17 @@ impl Stripe {
     async fn look_at(&self, intent: &str) -> Result<Intent, Unanswered> {
         match self.api.get(&format!("/v1/payment_intents/{intent}"), &[]).await?.read()? {
             Said::Object(intent) => Ok(intent),
-            // Another account's key.
+            // The API key belongs to another account.
             Said::Refused(_) => Err(loudly(Unanswered(format!(
                 "Stripe does not know {intent}; is STRIPE_SECRET_KEY of another account?"
             )))),
         }
     }
 
-    /// Takes the money, if the shopper's bank lets us.
+    /// Confirms the intent, which charges the card.
     async fn confirm(&self, charge: &Charge, intent: &str) -> Result<Next, Unanswered> {
         let path = format!("/v1/payment_intents/{intent}/confirm");
-        // A shopper who would have to confirm it, too, is not there any more.
+        // The shopper is no longer present to authenticate the payment.
         let form = [("payment_method", charge.method.as_str()), ("error_on_requires_action", "true")];
         match self.post_surely(&path, &format!("{}:pay", charge.key), &form).await?.read()? {
             Said::Object(intent) => Ok(answers::next(&intent)),
@@ -123,10 +124,11 @@ impl Stripe {
         }
     }
 
-    /// Ends an intent, so that nothing can be taken for it; `outcome` is what that means. If it cannot be ended any more, its
-    /// state says what became of it.
+    /// Cancels an intent so that it cannot be charged, and returns `outcome`. If it can no longer be cancelled, its
+    /// status determines the result.
     ///
-    /// Without a key: it may happen twice, and a refusal must not be remembered beyond the state that was its reason.
+    /// Uses no idempotency key: cancelling twice is harmless, and a rejection must not be replayed after the status
+    /// changes.
     async fn cancel(&self, intent: &str, why: &str, outcome: ChargeOutcome) -> Result<ChargeOutcome, Unanswered> {
         let path = format!("/v1/payment_intents/{intent}/cancel");
         let answer = self.api.post(&path, None, &[("cancellation_reason", why)]).await?;
@@ -140,7 +142,7 @@ impl Stripe {
         }
     }
 
-    /// For what may happen twice without harm.
+    /// Sends a POST, retrying with a new idempotency key if one is spent. Only for requests that are safe to repeat.
     async fn post_surely(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, Unanswered> {
         for attempt in 1..=KEYS {
             let answer = self.api.post(path, Some(&format!("{key}:{attempt}")), form).await?;
@@ -151,7 +153,7 @@ impl Stripe {
         Err(Unanswered(format!("Stripe answers {path} with faults only")))
     }
 
-    /// The refund with our id, if Stripe has it; refused if it has not even the payment.
+    /// Finds the Stripe refund that carries our id. Returns `Refused` if Stripe does not know the payment.
     async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Said<Option<Refund>>, Unanswered> {
         let wanted = reversal.key.to_string();
         let mut last: Option<String> = None;
@@ -171,8 +173,9 @@ impl Stripe {
         }
     }
 
-    /// What it means that Stripe makes no refund. It does not know a payment that another account took; but a wrong key,
-    /// which somebody will mend, knows none of them, not even the last one, and decides nothing.
+    /// Interprets a rejected refund. An unknown payment was either made with another account, which is final, or the
+    /// API key is wrong, which can be fixed. If the key cannot see the latest payment either, the result is
+    /// inconclusive.
     async fn not_refunded(&self, fault: &Fault) -> Result<ReversalOutcome, Unanswered> {
         if fault.is_missing() {
             let last = repository::last_paid(&self.database).await.map_err(unwritten)?;
@@ -228,7 +231,8 @@ impl PaymentProvider for Stripe {
             ("metadata[payment_id]", &payment),
         ];
         for attempt in 1..=KEYS {
-            // Before each key: Stripe forgets keys, and a fault that it remembers may have had its effect.
+            // Check before each attempt: idempotency keys expire, and a request that failed may still have taken
+            // effect.
             match self.find_refund(&intent, reversal).await? {
                 Said::Object(Some(refund)) => return answers::reversal(&refund),
                 Said::Object(None) => {}
@@ -246,13 +250,13 @@ impl PaymentProvider for Stripe {
     }
 }
 
-/// Nothing will change by itself: somebody has to look at how Stripe is asked.
+/// Logs an error that retries will not fix: the request or the configuration is wrong.
 fn loudly(unanswered: Unanswered) -> Unanswered {
     tracing::error!(%unanswered, "Stripe refuses how it is asked, which is nobody's decline");
     unanswered
 }
 
-/// Since when a payment is wanted, by its id.
+/// Returns the age of a payment from the timestamp in its id.
 fn age(payment: PaymentId) -> Duration {
     let born = payment.uuid().get_timestamp().map_or(Duration::ZERO, |at| {
         let (seconds, nanoseconds) = at.to_unix();

@@ -1,4 +1,4 @@
-//! All SQL about Stripe. Each function is one statement that commits by itself.
+//! SQL for the Stripe provider. Each statement commits on its own.
 
 use database::{Database, Error};
 use events::PaymentId;
@@ -7,14 +7,14 @@ use super::webhook::Subject;
 
 database::statements! {
     INTENT = "SELECT intent_id FROM stripe_intents WHERE payment_id = $1";
-    /// Whoever comes second gets what the first one entered.
+    /// The first writer wins; later ones get its entry.
     ENTER = "INSERT INTO stripe_intents AS known (payment_id, intent_id) VALUES ($1, $2)
          ON CONFLICT (payment_id) DO UPDATE SET intent_id = known.intent_id
          RETURNING intent_id";
-    /// Looks at one payment after the other, the latest first.
+    /// Scans payments one by one, newest first.
     LAST_PAID = "SELECT intent_id FROM stripe_intents
          WHERE (SELECT captured > 0 FROM payments WHERE id = payment_id) ORDER BY payment_id DESC LIMIT 1";
-    /// Whoever asks about it right now hears the truth anyway.
+    /// Skips leased payments: the call in progress will get the current status.
     PAYMENT_IS_DUE = "UPDATE payments SET next_attempt_at = now()
          WHERE id = $1 AND provider = $2 AND status IN ('pending', 'authorized') AND lease IS NULL";
     REFUND_IS_DUE = "UPDATE refunds SET next_attempt_at = now() FROM payments
@@ -22,12 +22,12 @@ database::statements! {
            AND refunds.status = 'pending' AND refunds.lease IS NULL";
 }
 
-/// What stands about a payment.
+/// A payment's entry in `stripe_intents`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Entry {
-    /// It is paid with this payment intent and no other.
+    /// The only payment intent that may be charged for it.
     Intent(String),
-    /// It will never be paid.
+    /// The payment must never be charged.
     Forbidden,
 }
 
@@ -37,13 +37,13 @@ impl Entry {
     }
 }
 
-/// What stands about a payment, if anything does.
+/// Returns a payment's entry, if any.
 pub(super) async fn find(database: &Database, payment: PaymentId) -> Result<Option<Entry>, Error> {
     let row = database.read().await?.query_opt(INTENT, &[&payment]).await?;
     Ok(row.map(|row| Entry::of(row.get("intent_id"))))
 }
 
-/// Enters this, unless something stands there, and says what stands there from now on.
+/// Inserts the entry unless one exists. Returns the stored entry.
 pub(super) async fn enter(database: &Database, payment: PaymentId, entry: Entry) -> Result<Entry, Error> {
     let intent = match entry {
         Entry::Intent(id) => Some(id),
@@ -53,12 +53,13 @@ pub(super) async fn enter(database: &Database, payment: PaymentId, entry: Entry)
     Ok(Entry::of(row.get("intent_id")))
 }
 
-/// With which payment intent the shop was paid last.
+/// Returns the intent of the most recent captured payment.
 pub(super) async fn last_paid(database: &Database) -> Result<String, Error> {
     Ok(database.read().await?.query_one(LAST_PAID, &[]).await?.get("intent_id"))
 }
 
-/// What this is about is asked about at once, if it is open; `false`: it names nothing.
+/// Schedules an immediate check of the event's payment or refund, if it is open. Returns `false` if the event names
+/// neither.
 pub(crate) async fn make_due(database: &Database, about: &Subject) -> Result<bool, Error> {
     let db = database.read().await?;
     if let Some(refund) = about.refund {

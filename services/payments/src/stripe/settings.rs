@@ -1,4 +1,4 @@
-//! What the environment says about Stripe.
+//! Stripe settings, read from environment variables.
 
 use std::fmt;
 
@@ -13,25 +13,25 @@ const SECRET_KEY: &str = "STRIPE_SECRET_KEY";
 const WEBHOOK_SECRET: &str = "STRIPE_WEBHOOK_SECRET";
 const API_BASE: &str = "STRIPE_API_BASE";
 
-/// How Stripe is reached.
+/// Stripe connection settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StripeConfig {
     /// `sk_…`, or a restricted key `rk_…`.
     pub secret_key: Token,
-    /// Whose money it moves.
+    /// Test or live mode, derived from the key.
     pub mode: StripeMode,
-    /// `whsec_…`: signs what Stripe tells us. Without it nobody is believed.
+    /// Webhook signing secret, `whsec_…`. Without it, all webhooks are rejected.
     pub webhook_secret: Option<Token>,
-    /// Where its API is.
+    /// Base URL of the Stripe API.
     pub api_base: Url,
 }
 
-/// Whose money a key moves.
+/// Mode of a Stripe API key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StripeMode {
-    /// Nobody's.
+    /// Test mode: no real charges.
     Test,
-    /// That of people.
+    /// Live mode: real charges.
     Live,
 }
 
@@ -45,12 +45,12 @@ impl fmt::Display for StripeMode {
 }
 
 impl StripeConfig {
-    /// What [`StripeConfig::from_env`] reads.
+    /// Environment variables that [`StripeConfig::from_env`] reads.
     pub const VARIABLES: [&str; 3] = [SECRET_KEY, WEBHOOK_SECRET, API_BASE];
 
     /// Reads `STRIPE_SECRET_KEY`, `STRIPE_WEBHOOK_SECRET` and `STRIPE_API_BASE`; `None` if none is set.
     ///
-    /// Errors: one that makes no sense, or that does not go with the others. No value is part of them.
+    /// Errors: a variable is invalid or inconsistent with the others. Errors never contain the values.
     pub fn from_env(env: &Env) -> Result<Option<StripeConfig>, ConfigError> {
         let (key, webhooks, base) = (env.get(SECRET_KEY), env.get(WEBHOOK_SECRET), env.get(API_BASE));
         let Some(key) = key else {
@@ -77,7 +77,7 @@ impl StripeConfig {
         Ok(Some(StripeConfig { secret_key: Token::new(key), mode, webhook_secret: webhooks.map(Token::new), api_base }))
     }
 
-    /// Does Stripe answer, and take the key?
+    /// Checks that Stripe is reachable and accepts the key.
     pub async fn check(&self) -> Result<(), Unanswered> {
         let api = Api::new(self).map_err(|error| Unanswered(error.to_string()))?;
         match api.get("/v1/payment_intents", &[("limit", "1")]).await?.read::<IgnoredAny>()? {

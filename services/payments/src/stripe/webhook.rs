@@ -1,5 +1,5 @@
-//! What Stripe tells by itself. Whatever is named is asked about at once, and the answer counts; a refund that is told to
-//! have failed after all is open until then.
+//! Stripe webhook verification and parsing. An event only triggers an immediate status check, whose result is
+//! authoritative. A refund reported as failed after succeeding is pending until that check.
 
 use std::time::UNIX_EPOCH;
 
@@ -9,10 +9,10 @@ use serde_json::Value;
 use service::Token;
 use sha2::Sha256;
 
-/// A message that was signed longer ago may be an old one, sent again by somebody else.
+/// Maximum age of a signature in seconds, to prevent replay attacks.
 const TOLERANCE_S: u64 = 300;
 
-/// Why a message is not believed.
+/// Why a webhook failed verification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Untrusted {
     #[error("the header Stripe-Signature is missing or malformed")]
@@ -23,23 +23,23 @@ pub(crate) enum Untrusted {
     Stale,
 }
 
-/// What a message is about; of another application of the same account, nothing that we know.
+/// The payment and refund that an event refers to. Empty for events of other applications on the same account.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Subject {
     pub payment: Option<PaymentId>,
     pub refund: Option<RefundId>,
-    /// The refund came to nothing, perhaps after it had succeeded.
+    /// The refund failed or was cancelled, possibly after succeeding.
     pub has_failed: bool,
 }
 
-/// What an event is about, if it was signed with the secret lately.
+/// Verifies an event's signature and age, and returns its subject.
 pub(crate) fn about(secret: &Token, signature: &str, event: &[u8]) -> Result<Subject, Untrusted> {
     verify(secret, signature, event, UNIX_EPOCH.elapsed().unwrap_or_default().as_secs())?;
     Ok(subject(event))
 }
 
-/// `header`: `t=SECONDS,v1=HEX`, with a signature for each secret while one replaces the other. What is signed is the
-/// time, a full stop and the body as it came.
+/// Verifies `header`: `t=SECONDS,v1=HEX`, with one signature per secret during a rotation. The signed data is the
+/// timestamp, a full stop and the raw body.
 fn verify(secret: &Token, header: &str, body: &[u8], now_s: u64) -> Result<(), Untrusted> {
     let parts = || header.split(',').filter_map(|part| part.trim().split_once('='));
     let signed_at = parts().find(|(name, _)| *name == "t").map(|(_, value)| value).ok_or(Untrusted::Unsigned)?;

@@ -1,7 +1,7 @@
-//! The built-in payment provider: what a shop without a Stripe account pays with.
+//! Built-in test payment provider, for shops without a Stripe account.
 //!
-//! It plays the outside world. Its books are tables of its own, written in transactions of its own, so
-//! that "charged, then the answer was lost" is real, and that one charge per order can be proved.
+//! It simulates an external provider. Its ledger has its own tables and transactions, so a charge can really succeed
+//! while its response is lost, and tests can verify that each order is charged once.
 //!
 //! | method | what happens |
 //! |---|---|
@@ -26,23 +26,23 @@ use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, Reversal
 
 pub(crate) use repository::ALL;
 
-/// Charges written to the books in one statement, at most.
+/// Maximum charges written to the ledger in one statement.
 const BATCH: usize = 200;
 
-/// Moves no money, but keeps books as one who does.
+/// Simulated payment provider: moves no money, but keeps a ledger like a real one.
 pub struct TestProvider {
     database: Database,
     slow_answer: Duration,
     till: mpsc::Sender<Request>,
 }
 
-/// A charge, and who waits for it.
+/// A queued charge and the channel for its result.
 struct Request {
     charge: Charge,
     answer: oneshot::Sender<Result<Entry, Unanswered>>,
 }
 
-/// What a method stands for.
+/// Behaviour selected by the payment method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Method {
     Visa,
@@ -65,7 +65,7 @@ impl Method {
         }
     }
 
-    /// What stands in the books after the first call.
+    /// Returns the ledger status after the first call.
     fn first_status(self) -> Status {
         match self {
             Method::Visa | Method::Slow | Method::Timeout => Status::Captured,
@@ -75,12 +75,12 @@ impl Method {
     }
 }
 
-/// What stands in the books about a charge.
+/// Status of a charge in the ledger.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Status {
     Captured,
     Declined,
-    /// Asked, but the provider stumbled.
+    /// Attempted, but hit a simulated transient error.
     Faulty,
     Voided,
 }
@@ -102,7 +102,7 @@ impl Status {
     }
 }
 
-/// A line of the books.
+/// A ledger entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Entry {
     key: PaymentId,
@@ -134,8 +134,8 @@ impl Entry {
 }
 
 impl TestProvider {
-    /// A provider whose books lie in the tables `test_provider_*` of `database`; `slow_answer` is what
-    /// `pm_test_slow` takes. Must be called inside a tokio runtime.
+    /// Creates a provider whose ledger is in the `test_provider_*` tables of `database`. `slow_answer` is the delay of
+    /// `pm_test_slow`. Must be called inside a tokio runtime.
     pub fn new(database: Database, slow_answer: Duration) -> TestProvider {
         let (till, requests) = mpsc::channel(BATCH);
         tokio::spawn(keep_books(database.clone(), requests));
@@ -176,7 +176,7 @@ impl PaymentProvider for TestProvider {
     }
 }
 
-/// Writes whatever charges have come in the meantime with one statement: one commit for many.
+/// Writes queued charges to the ledger, one statement and commit per batch.
 async fn keep_books(database: Database, mut requests: mpsc::Receiver<Request>) {
     let mut batch = Vec::with_capacity(BATCH);
     while requests.recv_many(&mut batch, BATCH).await > 0 {

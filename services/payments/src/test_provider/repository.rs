@@ -1,4 +1,4 @@
-//! All SQL of the test provider's books. Each function is one statement that commits by itself.
+//! SQL for the test provider's ledger. Each statement commits on its own.
 
 use database::{Command, Database, Error, Row};
 use tokio_postgres::error::SqlState;
@@ -6,7 +6,7 @@ use tokio_postgres::error::SqlState;
 use super::{Entry, Method, Status};
 use crate::provider::{Charge, Reversal};
 
-/// A method of two faults succeeds with this call.
+/// The call on which `pm_test_error` succeeds, after two transient errors.
 const CALLS_UNTIL_HEALTHY: i32 = 3;
 
 database::statements! {
@@ -25,7 +25,7 @@ database::statements! {
          SET calls = book.calls + 1,
              status = CASE WHEN book.status = 'faulty' THEN 'voided' ELSE book.status END
          RETURNING key, status, payment_method, calls";
-    /// The charge's own row decides how much is left: whoever comes second sees what the first one took.
+    /// Updates the charge's row, so that concurrent refunds see each other's amounts.
     REFUND = "WITH taken AS (
              UPDATE test_provider_charges SET refunded = refunded + $3
              WHERE key = $2 AND status = 'captured' AND refunded + $3 <= amount
@@ -35,7 +35,7 @@ database::statements! {
     FIND_REFUND = "SELECT 1 FROM test_provider_refunds WHERE key = $1";
 }
 
-/// Enters charges, or counts the call where the key is known. Keys are distinct.
+/// Inserts charges, or counts another call for known keys. Keys must be distinct.
 pub(super) async fn charge(database: &Database, charges: &[Charge]) -> Result<Vec<Entry>, Error> {
     let command = Command::new(CHARGE)
         .column(charges, |charge| charge.key)
@@ -49,7 +49,7 @@ pub(super) async fn charge(database: &Database, charges: &[Charge]) -> Result<Ve
     Ok(rows.iter().filter_map(entry).collect())
 }
 
-/// Forbids the key, unless something became of it before.
+/// Voids the key, unless it already has a final result.
 pub(super) async fn void(database: &Database, charge: &Charge) -> Result<Entry, VoidError> {
     let db = database.read().await?;
     let (amount, currency) = (charge.amount.decimal(), charge.amount.currency().code());
@@ -57,7 +57,7 @@ pub(super) async fn void(database: &Database, charge: &Charge) -> Result<Entry, 
     entry(&row).ok_or(VoidError::Unreadable)
 }
 
-/// Why a key could not be forbidden.
+/// Why a key could not be voided.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum VoidError {
     #[error(transparent)]
@@ -66,13 +66,13 @@ pub(super) enum VoidError {
     Unreadable,
 }
 
-/// Enters a refund; `false` if there is not that much left of the charge.
+/// Records a refund. Returns `false` if it exceeds the charge's remaining amount.
 pub(super) async fn refund(database: &Database, reversal: &Reversal) -> Result<bool, Error> {
     let db = database.read().await?;
     match db.execute(REFUND, &[&reversal.key, &reversal.charge, &reversal.amount.decimal()]).await {
         Ok(entered) if entered > 0 => Ok(true),
         Ok(_) => Ok(db.query_opt(FIND_REFUND, &[&reversal.key]).await?.is_some()),
-        // The same key came twice at once: the other one entered it.
+        // A concurrent call with the same key recorded it.
         Err(error) if error.sql_state() == Some(&SqlState::UNIQUE_VIOLATION) => Ok(true),
         Err(error) => Err(error),
     }

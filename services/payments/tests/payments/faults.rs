@@ -1,4 +1,4 @@
-//! A provider that stays silent at the worst moments.
+//! Fault injection: the provider fails to respond at critical moments.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};

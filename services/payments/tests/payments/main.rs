@@ -1,4 +1,4 @@
-//! The payments service on a real PostgreSQL, spoken to as the order's saga and as an admin.
+//! Integration tests of the payments service on a real PostgreSQL, acting as the order saga and as an admin.
 
 #![allow(clippy::unwrap_used, reason = "in a test it is the assertion")]
 

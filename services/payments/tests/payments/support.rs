@@ -1,4 +1,4 @@
-//! The payments service on a real database, with an "orders" that asks and listens.
+//! Test fixture: the payments service on a real database, with a simulated orders service.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,12 +22,12 @@ pub fn migrations() -> Vec<Migrations> {
     vec![payments::migrations().unwrap(), foundation_with("orders", "orders", "")]
 }
 
-/// As in production, but due work is looked for more often.
+/// Returns production settings with a shorter polling interval.
 pub fn attentive() -> PaymentsConfig {
     PaymentsConfig { sweep: Duration::from_millis(50), ..PaymentsConfig::default() }
 }
 
-/// Leases run out soon, for tests of crashes; a healthy call may then be asked twice on a busy machine.
+/// Returns settings with short leases, for crash tests. On a busy machine a healthy call may then run twice.
 pub fn forgetful() -> PaymentsConfig {
     PaymentsConfig { lease: Duration::from_millis(500), ..attentive() }
 }
@@ -55,7 +55,7 @@ impl Shop {
         Shop::open_with(attentive(), |provider| provider).await
     }
 
-    /// A shop whose provider is the test provider, perhaps with something around it.
+    /// Starts a shop with the test provider, optionally wrapped.
     pub async fn open_with(
         config: PaymentsConfig,
         wrap: impl FnOnce(Arc<dyn PaymentProvider>) -> Arc<dyn PaymentProvider>,
@@ -64,7 +64,7 @@ impl Shop {
         Shop::open_on(test, config, |database| Providers::new(wrap(test_provider(database)))).await
     }
 
-    /// A shop on a database that may have been another one's.
+    /// Starts a shop on an existing database.
     pub async fn open_on(
         test: TestDatabase,
         config: PaymentsConfig,
@@ -86,7 +86,7 @@ impl Shop {
         Shop { service, database, owner, orders, test, shutdown, tasks }
     }
 
-    /// Stops in order, as the process does, and hands back the database.
+    /// Shuts down gracefully and returns the database.
     pub async fn close(self) -> TestDatabase {
         self.shutdown.cancel();
         for task in self.tasks {
@@ -95,7 +95,7 @@ impl Shop {
         self.test
     }
 
-    /// Everything the order's saga sends, each message twice.
+    /// Publishes events as the order saga does, each twice.
     pub async fn send(&self, drafts: Vec<Draft>) {
         for draft in &drafts {
             let body = serde_json::to_string(&draft.envelope).unwrap();
@@ -117,7 +117,7 @@ impl Shop {
         drain_until_idle(&self.test, &self.test.transport(&self.database), &["payments"], SOON).await;
     }
 
-    /// The events about an order so far: type and payload, in the order they were recorded.
+    /// Returns the type and payload of each event published for an order, oldest first.
     pub async fn told(&self, order: &Order) -> Vec<(String, Value)> {
         self.owner
             .query(
@@ -131,7 +131,7 @@ impl Shop {
             .collect()
     }
 
-    /// Waits until the order was told this many events of a type; returns the last one's payload.
+    /// Waits for `count` events of a type for the order. Returns the last payload.
     pub async fn hear(&self, order: &Order, event_type: &str, count: usize) -> Value {
         eventually(SOON, || async {
             let told = self.told(order).await;
@@ -145,7 +145,7 @@ impl Shop {
         .await
     }
 
-    /// The payment's status.
+    /// Returns the payment's status.
     pub async fn status(&self, order: &Order) -> String {
         self.owner
             .query_one("SELECT status FROM payments.payments WHERE order_id = $1", &[&order.id])
@@ -154,7 +154,7 @@ impl Shop {
             .get("status")
     }
 
-    /// What stands in the provider's books for an order: status and calls of each charge.
+    /// Returns the status and call count of each of the order's charges in the provider's ledger.
     pub async fn books(&self, order: &Order) -> Vec<(String, i32)> {
         self.owner
             .query("SELECT status, calls FROM payments.test_provider_charges WHERE order_id = $1", &[&order.id])
@@ -165,7 +165,7 @@ impl Shop {
             .collect()
     }
 
-    /// What the provider holds of an order's money: captured less refunded.
+    /// Returns the order's net amount at the provider: captured minus refunded.
     pub async fn net(&self, order: &Order) -> String {
         self.owner
             .query_one(
@@ -179,14 +179,14 @@ impl Shop {
             .get("net")
     }
 
-    /// The payment as an admin sees it.
+    /// Returns the payment as an admin sees it.
     pub async fn shown(&self, order: &Order) -> payments_client::Payment {
         use payments_client::PaymentsApi;
         self.service.payments_of_order(&admin(), order.id).await.unwrap().items.remove(0)
     }
 }
 
-/// An order that wants to pay.
+/// An order that requests a payment.
 #[derive(Clone)]
 pub struct Order {
     pub id: OrderId,
@@ -194,7 +194,7 @@ pub struct Order {
     pub correlation: CorrelationId,
     pub method: String,
     pub amount: Money,
-    /// When it gives up.
+    /// The order's payment deadline.
     pub due_at: DateTime<Utc>,
 }
 

@@ -1,4 +1,4 @@
-//! Answers as Stripe's documentation shows them, shortened.
+//! Tests with shortened responses from Stripe's documentation.
 
 use super::super::api::{Answer, Said};
 use super::*;

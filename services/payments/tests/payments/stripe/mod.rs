@@ -1,4 +1,4 @@
-//! Payments through a Stripe that keeps books.
+//! Stripe provider tests against a stateful fake Stripe server.
 
 mod charges;
 mod refunds;

@@ -1,4 +1,4 @@
-//! A shop that changed from the test provider to Stripe, and back.
+//! Provider switching: from the test provider to Stripe, and back.
 
 use std::sync::Arc;
 
