@@ -1,4 +1,5 @@
-//! Lets cargo notice when a web part has been built: an embedded folder that is missing is not watched.
+//! Build script: makes cargo rebuild when a web bundle changes. It creates the folders, as a missing one is not
+//! watched.
 
 fn main() {
     for bundle in ["../web/dist/graphiql", "../web/dist/shop"] {

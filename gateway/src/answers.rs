@@ -1,9 +1,8 @@
-//! Whole answers about the catalogue, kept as they were sent: a full-response cache.
+//! Response cache for catalogue queries: stores complete serialised responses.
 //!
-//! Kept is what only the catalogue has a say in, what everybody who is not logged in is told alike, and what is no
-//! error. It is found by the very text of the question, and holds for as long as the catalogue's version is the one that
-//! was read before the answer was made: see [`products_client::ProductsApi::version`] and
-//! docs/adr/0024-whole-answers-about-the-catalogue.md.
+//! A response is cached only if it depends on the catalogue alone, is the same for all anonymous callers, and has no
+//! errors. The key is the exact request body. An entry is valid while the catalogue's version equals the one read
+//! before the query ran: see [`products_client::ProductsApi::version`] and ADR 24 in `docs/adr`.
 
 use std::time::Duration;
 
@@ -14,19 +13,19 @@ use products_client::CatalogueVersion;
 
 use crate::document::asks_only_for;
 
-/// The fields of `Query` behind which there is nothing but the catalogue. A test knows all types that they lead to.
+/// The fields of `Query` that depend only on the catalogue. A test lists all types that are reachable from them.
 const OF_THE_CATALOGUE: [&str; 6] = ["products", "product", "productGroup", "suggestions", "categories", "category"];
-/// Of all questions and answers together.
+/// Maximum total size of all cached requests and responses.
 const MAX_BYTES: u64 = 8 * 1024 * 1024;
-/// Of a question and its answer; what takes more is not kept. The cache looks after its bound after 64 entries at the
-/// latest: until then they take as much again at most.
+/// Maximum size of one request with its response; larger ones are not cached. The cache enforces its capacity at least
+/// every 64 inserts, so it can temporarily use up to twice `MAX_BYTES`.
 const MAX_ENTRY_BYTES: usize = 128 * 1024;
-/// What an entry weighs besides its texts.
+/// Overhead of an entry, in addition to its request and response.
 const ENTRY_BYTES: usize = 200;
-/// For how long an answer is kept at most. Only what changes behind the shop's back, e.g. by hand in psql, relies on it.
+/// Maximum age of an entry. It matters only for changes that bypass the services, such as manual edits in psql.
 pub const MAX_AGE: Duration = Duration::from_secs(1);
 
-/// The answers that are at hand.
+/// The response cache.
 pub struct Answers(Cache<Box<str>, Answer>);
 
 #[derive(Clone)]
@@ -35,17 +34,17 @@ struct Answer {
     json: Bytes,
 }
 
-/// Where the answer of a question belongs, if it is one to be kept.
+/// Identifies the cache entry of a cacheable request.
 #[derive(Debug, Clone, Copy)]
 pub struct Place<'a> {
-    /// The body of the request, which is all that the answer depends on.
+    /// The request body, which alone determines the response.
     pub question: &'a str,
-    /// The catalogue's version before it was asked.
+    /// The catalogue's version before the query ran.
     pub version: CatalogueVersion,
 }
 
 impl Answers {
-    /// None are kept yet.
+    /// Creates an empty cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> Self {
         let kept = Cache::<Box<str>, Answer>::builder()
             .max_capacity(MAX_BYTES)
@@ -54,18 +53,18 @@ impl Answers {
         Self(kept.build())
     }
 
-    /// The answer to a question, as JSON.
+    /// Returns the cached JSON response, if there is one for this request and catalogue version.
     pub async fn find(&self, place: Place<'_>) -> Option<Bytes> {
         let answer = self.0.get(place.question).await.filter(|answer| answer.version == place.version)?;
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "hit").increment(1);
         Some(answer.json)
     }
 
-    /// Keeps an answer for as long as the version of its place holds.
+    /// Caches a response for this request and catalogue version.
     pub async fn keep(&self, place: Place<'_>, json: &str) {
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "miss").increment(1);
         if weight(place.question, json.as_bytes()) <= MAX_ENTRY_BYTES {
-            // A copy, because a text that has grown takes more memory than it is long.
+            // Copied, because a string that has grown has more capacity than length.
             let answer = Answer { version: place.version, json: Bytes::copy_from_slice(json.as_bytes()) };
             self.0.insert(place.question.into(), answer).await;
         }
@@ -76,7 +75,7 @@ fn weight(question: &str, json: &[u8]) -> usize {
     question.len() + json.len() + ENTRY_BYTES
 }
 
-/// Whether nothing but the catalogue has a say in what an operation is answered.
+/// Whether an operation's response depends only on the catalogue.
 pub fn is_of_the_catalogue(operation: &OperationDefinition) -> bool {
     operation.ty == OperationType::Query && asks_only_for(operation, &OF_THE_CATALOGUE)
 }
@@ -98,14 +97,14 @@ mod tests {
         assert_eq!(answers.find(place("a", 2)).await.as_deref(), Some(&b"new"[..]));
         assert_eq!(answers.find(place("a", 1)).await, None);
         assert_eq!(answers.find(place("b", 2)).await, None);
-        // A reader who began before a change and ended after it.
+        // A read that began before a change and ended after it.
         answers.keep(place("a", 1), "old").await;
         assert_eq!(answers.find(place("a", 2)).await, None);
     }
 
     #[tokio::test]
     async fn memory_is_bounded_by_bytes() {
-        // Long questions count as long answers do.
+        // Long requests count towards the limit like long responses.
         for (question_bytes, answer_bytes) in [(10, 100_000), (100_000, 10)] {
             let answers = Answers::new(LONG);
             for number in 0..200 {

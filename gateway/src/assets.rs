@@ -1,4 +1,4 @@
-//! Built web parts, served from the binary: each its own pages under its own content security policy.
+//! Static file serving for the web bundles embedded in the binary, each with its own content security policy.
 
 use std::borrow::Cow;
 
@@ -22,32 +22,32 @@ pub fn embedded<Bundle: RustEmbed>(path: &str) -> Option<File> {
     Bundle::get(path).map(|file| File { hash: file.metadata.sha256_hash(), bytes: file.data })
 }
 
-/// A web part: a folder that its own build made, with an `index.html`.
+/// A web bundle: a built folder with an `index.html`.
 pub struct WebPart {
-    /// Finds a file by its path in the folder; nothing is found where the part has not been built.
+    /// Finds a file by its path in the folder. Finds nothing if the bundle has not been built.
     pub find: fn(&str) -> Option<File>,
-    /// What its pages may load.
+    /// The content security policy of the bundle's pages.
     pub policy: HeaderValue,
-    /// The page that says how to build it.
+    /// The HTML page with build instructions that is served if the bundle has not been built.
     pub not_built: &'static str,
 }
 
-/// Compressed forms that a build may have put beside a file, best first.
+/// Encodings and file extensions of precompressed files, in order of preference.
 const COMPRESSED: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];
 
 impl WebPart {
-    /// Its page; where it has not been built, one that says how to.
+    /// Serves `index.html`, or build instructions if the bundle has not been built.
     pub fn page(&self, headers: &HeaderMap) -> Response {
         let missing = || (StatusCode::NOT_FOUND, self.own_headers("index.html"), Html(self.not_built)).into_response();
         self.file("index.html", headers).unwrap_or_else(missing)
     }
 
-    /// One of its files, 404 if there is none.
+    /// Serves a file, or 404 if it does not exist.
     pub fn asset(&self, path: &str, headers: &HeaderMap) -> Response {
         self.file(path, headers).unwrap_or_else(|| nothing_here().into_response())
     }
 
-    /// One of its files, in the smallest form that the client takes.
+    /// Serves a file in the smallest encoding that the client accepts; `None` if it does not exist.
     pub fn file(&self, path: &str, headers: &HeaderMap) -> Option<Response> {
         let plain = (self.find)(path)?;
         let compressed = |(encoding, extension): (&'static str, &str)| {
@@ -55,7 +55,7 @@ impl WebPart {
             Some((file?, Some(encoding)))
         };
         let (file, encoding) = COMPRESSED.into_iter().find_map(compressed).unwrap_or((plain, None));
-        // Names of assets hold a hash of their content; the page's does not.
+        // Asset names contain a content hash; the page's name does not.
         let cache = if path.starts_with("assets/") { "public, max-age=31536000, immutable" } else { "no-cache" };
         let etag = etag(&file.hash);
         let common = [(VARY, "accept-encoding"), (CACHE_CONTROL, cache), (ETAG, etag.as_str())];
@@ -72,12 +72,12 @@ impl WebPart {
     }
 }
 
-/// What a path answers that nothing is at.
+/// Returns the 404 error for an unknown path.
 pub fn nothing_here() -> Error {
     Error::not_found("not_found", "there is nothing at this path")
 }
 
-/// Does the client already have what has this tag? Compared as a cache does: a weak tag is as good as a strong one.
+/// Whether `If-None-Match` matches this ETag. Uses weak comparison, as caches do.
 pub fn is_known(headers: &HeaderMap, etag: &str) -> bool {
     fn opaque(tag: &str) -> &str {
         tag.strip_prefix("W/").unwrap_or(tag)

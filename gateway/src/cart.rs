@@ -1,4 +1,4 @@
-//! Carts.
+//! GraphQL types, queries and mutations for carts.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
 use cart_client::{AddItem, UpdateItem};
@@ -10,58 +10,58 @@ use crate::products::Product;
 use crate::scalars::{Money, id_of};
 use crate::scope::Scope;
 
-/// Where a cart stands.
+/// The status of a cart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "cart_client::CartStatus")]
 pub enum CartStatus {
-    /// Can be shopped with.
+    /// Open for changes and checkout.
     Active,
-    /// Its order is being decided; it cannot be changed meanwhile.
+    /// Locked while its order is being processed.
     CheckingOut,
-    /// Bought.
+    /// Checked out successfully.
     Ordered,
-    /// Left alone for long; a change makes it active again.
+    /// Unchanged for a long time. Any change makes it active again.
     Abandoned,
 }
 
-/// A cart with its lines.
+/// A shopping cart with its line items.
 #[derive(Debug)]
 pub struct Cart(pub cart_client::Cart);
 
-/// A cart with its lines.
+/// A shopping cart with its line items.
 #[Object]
 impl Cart {
-    /// The cart's id. Whoever holds the id of a cart without an owner may use it.
+    /// The cart's id. Anyone who knows the id of an anonymous cart can use that cart.
     async fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
-    /// Where it stands.
+    /// The cart's status.
     async fn status(&self) -> CartStatus {
         self.0.status.into()
     }
 
-    /// Its lines, in the order in which they were first added.
+    /// The line items, in the order in which they were first added.
     async fn items(&self) -> Vec<CartItem<'_>> {
         self.0.items.iter().map(CartItem).collect()
     }
 
-    /// Sum of the lines.
+    /// The sum of the line totals, without shipping or added tax.
     async fn total(&self) -> Money {
         Money(self.0.total)
     }
 
-    /// Sum of the quantities.
+    /// The total quantity of all line items.
     async fn item_count(&self) -> i64 {
         self.0.item_count
     }
 
-    /// What it costs to send this cart to a country, tax and all; null if the shop sends nothing there.
+    /// Shipping, tax and total for delivering this cart to a country; null if the shop does not ship there.
     #[graphql(complexity = "5 + child_complexity")]
     async fn charges(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "ISO 3166-1 alpha-2, e.g. DE.")] country_code: String,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
     ) -> Result<Option<Charges>> {
         let scope = Scope::of(ctx);
         let region = region(Some(&country_code)).map_err(fault)?;
@@ -70,51 +70,51 @@ impl Cart {
     }
 }
 
-/// One line of a cart.
+/// A line item of a cart.
 pub struct CartItem<'a>(&'a cart_client::CartItem);
 
-/// One line of a cart.
+/// A line item of a cart.
 #[Object]
 impl CartItem<'_> {
-    /// The line's id.
+    /// The line item's id.
     async fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
-    /// The product; null if it is not in the catalogue any more.
+    /// The product; null if it is no longer in the catalogue.
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
         Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
     }
 
-    /// The product's name, as the cart last learned it.
+    /// The product's name, as last synchronised to the cart.
     async fn name(&self) -> &str {
         &self.0.name
     }
 
-    /// How many.
+    /// The number of units.
     async fn quantity(&self) -> i32 {
         self.0.quantity
     }
 
-    /// The price of one that was shown and will be paid.
+    /// The price per unit that the shopper was shown and will pay.
     async fn unit_price(&self) -> Money {
         Money(self.0.unit_price)
     }
 
-    /// Price of the line.
+    /// The unit price multiplied by the quantity.
     async fn line_total(&self) -> Money {
         Money(self.0.line_total)
     }
 }
 
-/// Queries about carts.
+/// Cart queries.
 #[derive(Default)]
 pub struct CartQueries;
 
 #[Object]
 impl CartQueries {
-    /// A cart: one without an owner, or the caller's own; null otherwise.
+    /// A cart by id; null unless it is anonymous or belongs to the caller.
     async fn cart(&self, ctx: &Context<'_>, #[graphql(desc = "The cart's id.")] id: ID) -> Option<Cart> {
         let Ok(id) = id.parse::<CartId>() else { return None };
         let scope = Scope::of(ctx);
@@ -122,70 +122,72 @@ impl CartQueries {
     }
 }
 
-/// A new cart.
+/// Input for `createCart`.
 #[derive(Debug, Default, InputObject)]
 pub struct CreateCartInput {
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
-/// Puts a product into a cart, or more of it.
+/// Input for `addToCart`.
 #[derive(Debug, InputObject)]
 pub struct AddToCartInput {
-    /// Into which cart; always into a new one if left out.
+    /// The cart to add to. If omitted, a new cart is always created.
     cart_id: Option<ID>,
-    /// Which product.
+    /// The id of the product to add.
     product_id: ID,
-    /// How many, 1 to 999.
+    /// The number of units to add, 1 to 999.
     #[graphql(default = 1)]
     quantity: i32,
-    /// Repeating the mutation with the same key has no second effect. Without login and cart it has to be a random
-    /// UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous and gives no cartId.
     idempotency_key: Option<String>,
 }
 
-/// Sets the quantity of a line.
+/// Input for `updateCartItem`.
 #[derive(Debug, InputObject)]
 pub struct UpdateCartItemInput {
-    /// The line.
+    /// The line item's id.
     item_id: ID,
-    /// How many, 1 to 999.
+    /// The new quantity, 1 to 999.
     quantity: i32,
-    /// The line takes the product's present price; else it keeps the one that was shown.
+    /// true updates the line item to the product's current price. By default it keeps the price that the shopper was
+    /// shown.
     take_present_price: Option<bool>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Takes a line out of its cart.
+/// Input for `removeFromCart`.
 #[derive(Debug, InputObject)]
 pub struct RemoveFromCartInput {
-    /// The line.
+    /// The id of the line item to remove.
     item_id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Takes all lines out of a cart.
+/// Input for `clearCart`.
 #[derive(Debug, InputObject)]
 pub struct ClearCartInput {
-    /// The cart.
+    /// The id of the cart to empty.
     cart_id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Puts what lies in one cart of the caller's into the latest one.
+/// Input for `mergeCart`.
 #[derive(Debug, InputObject)]
 pub struct MergeCartInput {
-    /// The cart that ends.
+    /// The id of the cart whose items move to the caller's latest active cart.
     cart_id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
 payload! {
-    /// What became of `createCart`.
+    /// The result of `createCart`.
     CreateCartPayload {
         /// The new cart; null if there are userErrors.
         cart: Cart
@@ -193,56 +195,56 @@ payload! {
 }
 
 payload! {
-    /// What became of `addToCart`.
+    /// The result of `addToCart`.
     AddToCartPayload {
-        /// The cart after it; null if there are userErrors.
+        /// The updated cart; null if there are userErrors.
         cart: Cart
     }
 }
 
 payload! {
-    /// What became of `updateCartItem`.
+    /// The result of `updateCartItem`.
     UpdateCartItemPayload {
-        /// The cart after it; null if there are userErrors.
+        /// The updated cart; null if there are userErrors.
         cart: Cart
     }
 }
 
 payload! {
-    /// What became of `removeFromCart`.
+    /// The result of `removeFromCart`.
     RemoveFromCartPayload {
-        /// The cart after it; null if there are userErrors.
+        /// The updated cart; null if there are userErrors.
         cart: Cart
     }
 }
 
 payload! {
-    /// What became of `clearCart`.
+    /// The result of `clearCart`.
     ClearCartPayload {
-        /// The cart after it; null if there are userErrors.
+        /// The emptied cart; null if there are userErrors.
         cart: Cart
     }
 }
 
 payload! {
-    /// What became of `mergeCart`.
+    /// The result of `mergeCart`.
     MergeCartPayload {
-        /// The cart that holds it all; null if there are userErrors.
+        /// The merged cart; null if there are userErrors.
         cart: Cart
     }
 }
 
-/// Changes of carts. None of them looks at stock: only the reservation at checkout decides.
+/// Cart mutations. None of them checks stock: the stock reservation at checkout does.
 #[derive(Default)]
 pub struct CartMutations;
 
 #[Object]
 impl CartMutations {
-    /// Makes an empty cart: the caller's own, or one without an owner.
+    /// Creates an empty cart. It belongs to the caller, or is anonymous if the caller is not logged in.
     async fn create_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "May be left out.")] input: Option<CreateCartInput>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<CreateCartInput>,
     ) -> Result<CreateCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
@@ -252,11 +254,11 @@ impl CartMutations {
         CreateCartPayload::new(create.await.map(Cart))
     }
 
-    /// Puts a product into a cart, or more of it; without a cart into a new one.
+    /// Adds a product to a cart, or increases its quantity. Creates a cart if no cartId is given.
     async fn add_to_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What, and into which cart.")] input: AddToCartInput,
+        #[graphql(desc = "The product, quantity and cart.")] input: AddToCartInput,
     ) -> Result<AddToCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let add = async {
@@ -271,11 +273,11 @@ impl CartMutations {
         AddToCartPayload::new(add.await.map(Cart))
     }
 
-    /// Sets the quantity of a line.
+    /// Sets the quantity of a line item.
     async fn update_cart_item(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which line, and how many.")] input: UpdateCartItemInput,
+        #[graphql(desc = "The line item and its new quantity.")] input: UpdateCartItemInput,
     ) -> Result<UpdateCartItemPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
@@ -288,11 +290,11 @@ impl CartMutations {
         UpdateCartItemPayload::new(update.await.map(Cart))
     }
 
-    /// Takes a line out.
+    /// Removes a line item from its cart.
     async fn remove_from_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which line.")] input: RemoveFromCartInput,
+        #[graphql(desc = "The line item to remove.")] input: RemoveFromCartInput,
     ) -> Result<RemoveFromCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
@@ -302,11 +304,11 @@ impl CartMutations {
         RemoveFromCartPayload::new(remove.await.map(Cart))
     }
 
-    /// Takes all lines out.
+    /// Removes all line items from a cart.
     async fn clear_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which cart.")] input: ClearCartInput,
+        #[graphql(desc = "The cart to empty.")] input: ClearCartInput,
     ) -> Result<ClearCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let clear = async {
@@ -316,12 +318,13 @@ impl CartMutations {
         ClearCartPayload::new(clear.await.map(Cart))
     }
 
-    /// Joins a cart with the caller's latest active one: two are active when an order gave its cart back and another had
-    /// been begun meanwhile. A cart that is the latest, or cannot be one with it (two currencies), stays as it is.
+    /// Merges a cart into the caller's latest active cart. A user has two active carts when an unsuccessful order
+    /// reopens its cart after they have started another. A cart is left unchanged if it is the latest one or cannot be
+    /// merged (different currencies).
     async fn merge_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which cart.")] input: MergeCartInput,
+        #[graphql(desc = "The cart to merge.")] input: MergeCartInput,
     ) -> Result<MergeCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let merge = async {

@@ -1,4 +1,4 @@
-//! Relay connections over the services' keyset pages.
+//! Relay connections built on the services' keyset pagination.
 
 use async_graphql::{Context, OutputType, SimpleObject};
 use service::pagination::{DEFAULT_LIMIT, MAX_LIMIT};
@@ -17,13 +17,13 @@ pub struct Connection<T: OutputType>
 where
     Edge<T>: OutputType,
 {
-    /// The items of the page, in the order of the list.
+    /// The items on this page, in list order.
     pub edges: Vec<Edge<T>>,
-    /// Where the page lies in the list.
+    /// Pagination details for this page.
     pub page_info: PageInfo,
 }
 
-/// An item of a list and its place.
+/// An item of a list, with its cursor.
 #[derive(Debug, Clone, SimpleObject)]
 #[graphql(concrete(name = "ProductEdge", params(Product)))]
 #[graphql(concrete(name = "StockChangeEdge", params(StockChange)))]
@@ -32,24 +32,24 @@ where
 pub struct Edge<T: OutputType> {
     /// The item.
     pub node: T,
-    /// Its place in the list; `after` continues behind it.
+    /// The item's cursor. Pass it as `after` to get the items that follow.
     pub cursor: String,
 }
 
-/// Where a page lies in its list.
+/// Pagination details for one page of a list.
 #[derive(Debug, Clone, Default, SimpleObject)]
 pub struct PageInfo {
-    /// Is there more behind this page?
+    /// Whether more items follow this page.
     pub has_next_page: bool,
-    /// Is there something before this page? True for every page that was asked for with `after`.
+    /// Whether items precede this page. True for every page that was requested with `after`.
     pub has_previous_page: bool,
     /// Cursor of the first item; null on an empty page.
     pub start_cursor: Option<String>,
-    /// Cursor of the last item, for `after` of the next page; null on an empty page.
+    /// Cursor of the last item; null on an empty page. Pass it as `after` to get the next page.
     pub end_cursor: Option<String>,
 }
 
-/// Which page is wanted.
+/// The validated pagination arguments of a connection field.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PageArguments {
     first: u16,
@@ -58,7 +58,7 @@ pub struct PageArguments {
 }
 
 impl PageArguments {
-    /// Reads the arguments of a connection field. Cursors are made only where the selection shows one.
+    /// Reads the arguments of a connection field. Cursors are requested only if the query selects one.
     ///
     /// Errors: 422 unless `first` is 0 to 100.
     pub fn new(ctx: &Context<'_>, first: Option<i32>, after: Option<String>) -> Result<Self, Error> {
@@ -74,7 +74,7 @@ impl PageArguments {
         Ok(Self { first, after, with_cursors })
     }
 
-    /// The page as services are asked for it.
+    /// Converts the arguments to a service's page query.
     pub fn query(&self) -> PageQuery {
         PageQuery {
             limit: Some(self.first.max(1).into()),
@@ -83,7 +83,7 @@ impl PageArguments {
         }
     }
 
-    /// A connection with nothing in it.
+    /// Returns an empty connection.
     pub fn nothing<T: OutputType>(&self) -> Connection<T>
     where
         Edge<T>: OutputType,
@@ -92,7 +92,7 @@ impl PageArguments {
         Connection { edges: Vec::new(), page_info }
     }
 
-    /// The connection of a service's page. `first: 0` asks only whether there is something.
+    /// Converts a service's page to a connection. `first: 0` reports only whether any item exists.
     pub fn connection<S, T: OutputType>(&self, page: Page<S>, node: impl Fn(S) -> T) -> Connection<T>
     where
         Edge<T>: OutputType,
@@ -115,7 +115,7 @@ impl PageArguments {
     }
 }
 
-/// What a connection costs: all that is selected of an item, for each item.
+/// Computes the complexity of a connection: the complexity of one item's selection times the page size.
 pub fn cost(first: Option<i32>, child_complexity: usize) -> usize {
     let first = usize::try_from(first.unwrap_or(DEFAULT_LIMIT.into())).unwrap_or(0).min(MAX_LIMIT.into());
     child_complexity.saturating_mul(first.max(1)).saturating_add(1)

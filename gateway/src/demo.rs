@@ -1,4 +1,4 @@
-//! What only a shop with demo data has: logins that anybody may use, and a way to break something.
+//! Features of a demo shop: public logins, and a mutation that sends a poison message to demonstrate dead letters.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,32 +15,32 @@ use crate::errors::{UserError, fault, settle};
 use crate::scope::Scope;
 use crate::users::Role;
 
-/// Keys whose poison is remembered: nobody poisons a shop more often.
+/// Maximum number of idempotency keys remembered for poison messages; far more than a demo needs.
 const MOST_KEYS: u64 = 1_000;
-/// As long as services keep theirs.
+/// How long a key is remembered: the same as in the services.
 const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// What a shop with demo data offers.
+/// The features of a shop with demo data.
 pub struct Demo {
     logins: Vec<DemoLogin>,
     poison: SendPoison,
-    /// By whose key it was sent. In memory, since nothing depends on it.
+    /// Sent messages by admin and idempotency key. Kept only in memory, since nothing depends on them.
     sent: Cache<(UserId, String), Poison>,
 }
 
 impl Demo {
-    /// Logins that everybody may know, and what sends a message that nobody can read.
+    /// Creates the demo features from the public logins and a function that sends a poison message.
     pub fn new(logins: Vec<DemoLogin>, poison: SendPoison) -> Arc<Demo> {
         let sent = Cache::builder().max_capacity(MOST_KEYS).time_to_live(KEPT).build();
         Arc::new(Demo { logins, poison, sent })
     }
 
-    /// Sends poison, once for each key of an admin.
+    /// Sends a poison message, once per admin and idempotency key.
     async fn poison(&self, caller: &Caller) -> Result<Poison, Error> {
         let admin = caller.admin()?.user_id;
         let Some(key) = &caller.idempotency_key else { return (self.poison)().await };
         self.sent
-            // Of its own: a client that hangs up half-way must not make the repetition a second one.
+            // Spawned, so that a client that disconnects and retries does not send a second message.
             .try_get_with((admin, key.as_str().to_owned()), async {
                 tokio::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
             })
@@ -49,10 +49,10 @@ impl Demo {
     }
 }
 
-/// Sends a message that nobody can read.
+/// A function that sends a poison message: one that no consumer can parse.
 pub type SendPoison = Arc<dyn Fn() -> BoxFuture<'static, Result<Poison, Error>> + Send + Sync>;
 
-/// The way to send one over a transport.
+/// Returns a [`SendPoison`] that publishes over `transport`.
 pub fn poison_over(transport: Transport) -> SendPoison {
     Arc::new(move || {
         let transport = transport.clone();
@@ -60,89 +60,89 @@ pub fn poison_over(transport: Transport) -> SendPoison {
     })
 }
 
-/// A login that everybody may know.
+/// A public demo login.
 #[derive(Debug, Clone)]
 pub struct DemoLogin {
-    /// With what one logs in.
+    /// The account's email address.
     pub email: String,
-    /// With what one logs in.
+    /// The account's password.
     pub password: String,
-    /// What it may do.
+    /// The account's role.
     pub role: service::Role,
 }
 
-/// Queries about the demo.
+/// Demo queries.
 #[derive(Default)]
 pub struct DemoQueries;
 
 #[Object]
 impl DemoQueries {
-    /// What a shop with demo data offers; null in every other.
+    /// The shop's demo features; null unless it runs with demo data.
     async fn demo(&self, ctx: &Context<'_>) -> Option<Arc<Demo>> {
         Scope::of(ctx).demo.clone()
     }
 }
 
-/// What a shop with demo data offers.
+/// The features of a shop with demo data.
 #[Object]
 impl Demo {
-    /// Logins that everybody may use.
+    /// Public logins for the demo accounts.
     async fn logins(&self) -> &[DemoLogin] {
         &self.logins
     }
 }
 
-/// A login that everybody may use.
+/// A public login for a demo account.
 #[Object]
 impl DemoLogin {
-    /// E-mail address.
+    /// The account's email address.
     async fn email(&self) -> &str {
         &self.email
     }
 
-    /// Password.
+    /// The account's password.
     async fn password(&self) -> &str {
         &self.password
     }
 
-    /// What it may do.
+    /// The account's role.
     async fn role(&self) -> Role {
         self.role.into()
     }
 }
 
-/// Sends poison.
+/// Input for `sendPoisonMessage`.
 #[derive(Debug, Default, InputObject)]
 pub struct SendPoisonMessageInput {
-    /// Repeating the mutation with the same key has no second effect, as long as this gateway runs.
+    /// Idempotency key: repeating the mutation with the same key has no further effect, until this gateway restarts.
     idempotency_key: Option<String>,
 }
 
-/// What became of `sendPoisonMessage`.
+/// The result of `sendPoisonMessage`.
 #[derive(Default, SimpleObject)]
 pub struct SendPoisonMessagePayload {
-    /// The queue of the service that it was meant to disturb; null if there are userErrors.
+    /// The queue of the targeted service; null if there are userErrors.
     queue: Option<String>,
-    /// All queues that it went into.
+    /// All queues that received the message.
     queues: Vec<String>,
-    /// Its id, by which its dead letters are found; null if there are userErrors.
+    /// The message's event id, for finding its dead letters; null if there are userErrors.
     event_id: Option<ID>,
-    /// Why it did not happen; empty if it did.
+    /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
 }
 
-/// What a demo may do.
+/// Demo mutations.
 #[derive(Default)]
 pub struct DemoMutations;
 
 #[Object]
 impl DemoMutations {
-    /// Publishes a message that nobody can read, so that it ends among the dead letters (admin, and only in a shop with
-    /// demo data). Nothing else comes of it.
+    /// Publishes a message that no consumer can parse, so that it becomes a dead letter (admin, demo shops only). It
+    /// has no other effect.
     async fn send_poison_message(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "May hold a key.")] input: Option<SendPoisonMessageInput>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<SendPoisonMessageInput>,
     ) -> Result<SendPoisonMessagePayload> {
         let scope = Scope::of_mutation(ctx);
         scope.caller.admin().map_err(fault)?;

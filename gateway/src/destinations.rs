@@ -1,4 +1,5 @@
-//! Where the shop sends to, what that costs, and which tax is due there.
+//! GraphQL types, queries and mutations for shipping zones (`Destination` in the API): shipping rate and tax per
+//! country.
 
 use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
 use cart_client::{Rate, Region};
@@ -8,80 +9,81 @@ use crate::errors::{UserError, fault, payload, settle};
 use crate::scalars::{DateTime, Decimal, Money, MoneyInput};
 use crate::scope::Scope;
 
-/// Where the shop sends to, what that costs, and which tax is due there.
+/// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
 #[derive(Debug)]
 pub struct Destination(cart_client::Destination);
 
-/// Where the shop sends to, what that costs, and which tax is due there.
+/// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
 #[Object]
 impl Destination {
-    /// ISO 3166-1 alpha-2, e.g. DE; null: everywhere else.
+    /// ISO 3166-1 alpha-2 country code, e.g. DE; null for the rest of the world.
     async fn country_code(&self) -> Option<String> {
         let region = self.0.country_code;
         (region != Region::Elsewhere).then(|| region.to_string())
     }
 
-    /// What shipping costs. Its currency is that of the carts that this is for.
+    /// The shipping rate. The zone applies to carts in this currency.
     async fn shipping(&self) -> Money {
         Money(self.0.rate.shipping)
     }
 
-    /// From this subtotal on shipping is free; null: never.
+    /// The minimum subtotal for free shipping; null if there is no such threshold.
     async fn free_from(&self) -> Option<Money> {
         self.0.rate.free_from.map(Money)
     }
 
-    /// The rate of the tax in percent, e.g. "19".
+    /// The tax rate in percent, e.g. "19".
     async fn tax_percent(&self) -> Decimal {
         Decimal(self.0.rate.tax_percent.to_string())
     }
 
-    /// Do the prices contain the tax? Else it is added to them and to shipping.
+    /// Whether prices include tax. If false, tax is added to the prices and to shipping.
     async fn tax_included(&self) -> bool {
         self.0.rate.tax_included
     }
 
-    /// When it was last set.
+    /// When the zone was last updated.
     async fn updated_at(&self) -> DateTime {
         DateTime(self.0.updated_at)
     }
 }
 
-/// What is paid for a cart beside its lines, and in all.
+/// The shipping, tax and total of a cart.
 #[derive(Debug)]
 pub struct Charges(pub cart_client::Quote);
 
-/// What is paid for a cart beside its lines, and in all.
+/// The shipping, tax and total of a cart.
 #[Object]
 impl Charges {
-    /// Shipping; zero where it is free.
+    /// The shipping cost; zero if shipping is free.
     async fn shipping_total(&self) -> Money {
         Money(self.0.charges.shipping_total)
     }
 
-    /// Tax that is added to the prices; zero where they contain it.
+    /// Tax added on top of the prices; zero if prices include tax.
     async fn tax_total(&self) -> Money {
         Money(self.0.charges.tax_total)
     }
 
-    /// Tax that the prices contain; zero where it is added to them.
+    /// Tax included in the prices; zero if tax is added on top.
     async fn included_tax(&self) -> Money {
         Money(self.0.charges.included_tax)
     }
 
-    /// What is paid: the cart's total, shipping and added tax. The `expectedTotal` of a checkout.
+    /// The amount to pay: cart total, shipping and added tax. Pass it to `checkout` as `expectedTotal`.
     async fn total(&self) -> Money {
         Money(self.0.total)
     }
 }
 
-/// Queries about destinations.
+/// Shipping zone queries.
 #[derive(Default)]
 pub struct DestinationQueries;
 
 #[Object]
 impl DestinationQueries {
-    /// Where the shop sends to, by country, "everywhere else" last. Empty: everywhere, free and untaxed.
+    /// All shipping zones, sorted by country, with the rest of the world last. If there are none, the shop ships
+    /// everywhere for free and charges no tax.
     async fn destinations(&self, ctx: &Context<'_>) -> Result<Vec<Destination>> {
         let scope = Scope::of(ctx);
         let found = scope.clients.cart.destinations(&scope.caller).await.map_err(fault)?;
@@ -89,61 +91,61 @@ impl DestinationQueries {
     }
 }
 
-/// Sets what it costs to send to a country, and its tax; what was set for it in this currency is replaced.
+/// Input for `setDestination`. Replaces any existing zone for the same country and currency.
 #[derive(Debug, InputObject)]
 pub struct SetDestinationInput {
-    /// ISO 3166-1 alpha-2, e.g. DE; everywhere else if left out.
+    /// ISO 3166-1 alpha-2 country code, e.g. DE. Omit it for the rest of the world.
     country_code: Option<String>,
-    /// What shipping costs. Its currency is that of the carts that this is for.
+    /// The shipping rate. The zone applies to carts in this currency.
     shipping: MoneyInput,
-    /// From this subtotal on shipping is free; never if left out.
+    /// The minimum subtotal for free shipping. If omitted, there is no such threshold.
     free_from: Option<MoneyInput>,
-    /// The rate of the tax in percent, 0 to 100, with three digits after the point at most.
+    /// The tax rate in percent, 0 to 100, with up to three decimal places.
     tax_percent: Decimal,
-    /// Do the prices contain the tax? Else it is added to them and to shipping.
+    /// Whether prices include tax. If false, tax is added to the prices and to shipping.
     tax_included: bool,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Takes a destination away.
+/// Input for `removeDestination`.
 #[derive(Debug, InputObject)]
 pub struct RemoveDestinationInput {
-    /// Which country; everywhere else if left out.
+    /// The zone's ISO 3166-1 alpha-2 country code. Omit it for the rest of the world.
     country_code: Option<String>,
-    /// The currency of its shipping costs.
+    /// The ISO 4217 currency code of the zone's shipping rate.
     currency_code: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
 payload! {
-    /// What became of `setDestination`.
+    /// The result of `setDestination`.
     SetDestinationPayload {
-        /// The destination as it is now; null if there are userErrors.
+        /// The saved shipping zone; null if there are userErrors.
         destination: Destination
     }
 }
 
-/// What became of `removeDestination`.
+/// The result of `removeDestination`.
 #[derive(Debug, SimpleObject)]
 pub struct RemoveDestinationPayload {
-    /// Why it did not happen; empty if it did.
+    /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
 }
 
-/// Mutations of destinations.
+/// Shipping zone mutations.
 #[derive(Default)]
 pub struct DestinationMutations;
 
 #[Object]
 impl DestinationMutations {
-    /// Sets what it costs to send to a country, and its tax (admin). As long as there is no destination at all, the shop
-    /// sends everywhere, free and untaxed; from the first one on, only to those there are.
+    /// Creates or replaces a shipping zone (admin). A shop without zones ships everywhere for free and charges no tax.
+    /// Once it has a zone, it ships only to its zones.
     async fn set_destination(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Where to, and for how much.")] input: SetDestinationInput,
+        #[graphql(desc = "The zone's country, shipping rate and tax.")] input: SetDestinationInput,
     ) -> Result<SetDestinationPayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
@@ -160,11 +162,12 @@ impl DestinationMutations {
         SetDestinationPayload::new(set.await.map(Destination))
     }
 
-    /// Takes a destination away (admin): carts in its currency are not sent there any more, unless "everywhere else" holds.
+    /// Removes a shipping zone (admin). Carts in its currency can no longer be shipped to that country, unless a zone
+    /// for the rest of the world applies.
     async fn remove_destination(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which one.")] input: RemoveDestinationInput,
+        #[graphql(desc = "The zone's country and currency.")] input: RemoveDestinationInput,
     ) -> Result<RemoveDestinationPayload> {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
@@ -178,7 +181,7 @@ impl DestinationMutations {
     }
 }
 
-/// The country that an argument names; everywhere else, if it names none.
+/// Parses a country code argument. `None` means the rest of the world.
 pub fn region(country_code: Option<&str>) -> Result<Region, Error> {
     let invalid = |error: String| Error::invalid("country_code", "invalid", error);
     country_code.map_or(Ok(Region::Elsewhere), |code| code.parse().map_err(invalid))

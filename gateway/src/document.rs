@@ -1,8 +1,8 @@
-//! Limits on documents, checked before anything walks them: tokens, nesting, aliases, depth, expanded size. What
-//! validation would multiply is refused here as well.
+//! Parsing and limits for GraphQL documents: tokens, nesting, aliases, depth and expanded size.
 //!
-//! Fragments are counted where they are spread, each looked at once: a document of fragments that spread each
-//! other twice stands for more fields than a server could visit. What passes is kept parsed, by its text.
+//! The limits are checked before validation, which also protects against documents that make validation expensive. A
+//! fragment counts at every spread but is measured only once, because fragments that each spread the next one twice
+//! expand to more fields than a server could visit. Accepted documents are cached by their text.
 
 mod conflicts;
 mod executed;
@@ -23,30 +23,30 @@ pub use uses::check_variables;
 
 type Fragments = HashMap<Name, Positioned<FragmentDefinition>>;
 
-/// Brackets in brackets, in any syntax: the parser recurses.
+/// Maximum nesting of brackets of any kind, because the parser is recursive.
 const MAX_NESTING: usize = 64;
-/// Names and numbers: validation says the name of an operation or a field again for each variable or argument.
+/// Maximum length of a name or number. Validation repeats an operation's or field's name for each variable or argument.
 const MAX_WORD_BYTES: usize = 200;
-/// Fields after fragments are spread.
+/// Maximum number of fields after expanding fragments.
 const MAX_FIELDS: usize = 5_000;
-/// Lists of fields in lists of fields: the schema's types refer to each other, so each level multiplies.
+/// Maximum nesting of introspection lists. The schema's types refer to each other, so each level multiplies the result.
 const MAX_INTROSPECTION_LISTS: usize = 2;
 const INTROSPECTION_LISTS: [&str; 4] = ["fields", "inputFields", "interfaces", "possibleTypes"];
-/// Texts longer than this are parsed each time.
+/// Longer documents are not cached.
 const MAX_KEPT_BYTES: usize = 16 * 1024;
-/// What the parsed documents that are kept take, roughly.
+/// Approximate memory limit of the document cache.
 const KEPT_BYTES: u64 = 32 * 1024 * 1024;
-/// A parsed field takes so many times its text, if that is as short as can be.
+/// Worst-case memory of a parsed document per byte of its text.
 const BYTES_PER_CHARACTER: usize = 110;
 
-/// What a document may be like.
+/// Limits on a GraphQL document.
 #[derive(Debug, Clone)]
 pub struct DocumentLimits {
-    /// Lexical tokens.
+    /// Maximum number of lexical tokens; 2,000 by default.
     pub max_tokens: usize,
-    /// Aliased fields.
+    /// Maximum number of aliased fields; 30 by default.
     pub max_aliases: usize,
-    /// Fields in fields, introspection aside.
+    /// Maximum depth of nested fields, excluding introspection; 15 by default.
     pub max_depth: usize,
 }
 
@@ -56,14 +56,14 @@ impl Default for DocumentLimits {
     }
 }
 
-/// Parses documents within their limits, and keeps those that recur.
+/// Document parser that enforces the limits and caches parsed documents.
 pub struct Documents {
     limits: DocumentLimits,
     kept: Cache<Box<str>, Arc<ExecutableDocument>>,
 }
 
 impl Documents {
-    /// Nothing is kept yet.
+    /// Creates a parser with an empty cache.
     pub fn new(limits: DocumentLimits) -> Self {
         let kept = Cache::<Box<str>, Arc<ExecutableDocument>>::builder()
             .max_capacity(KEPT_BYTES)
@@ -71,9 +71,9 @@ impl Documents {
         Self { limits, kept: kept.build() }
     }
 
-    /// The document of a text.
+    /// Parses a document, or returns it from the cache.
     ///
-    /// Errors: it does not parse, or is beyond a limit; the error's `extensions.code` says which.
+    /// Errors: a syntax error or an exceeded limit; the error's `extensions.code` says which.
     pub async fn parse(&self, text: &str) -> Result<Arc<ExecutableDocument>, ServerError> {
         if let Some(document) = self.kept.get(text).await {
             return Ok(document);
@@ -93,7 +93,7 @@ impl Documents {
     }
 }
 
-/// The operation that a request is about; `None` if it names none of the document.
+/// Selects the operation to execute; `None` if `name` does not identify one in the document.
 pub fn operation<'a>(document: &'a ExecutableDocument, name: Option<&str>) -> Option<&'a OperationDefinition> {
     match (&document.operations, name) {
         (DocumentOperations::Single(operation), _) => Some(&operation.node),
@@ -104,7 +104,7 @@ pub fn operation<'a>(document: &'a ExecutableDocument, name: Option<&str>) -> Op
     }
 }
 
-/// Whether an operation asks for none but these fields. Fragments of the root are not looked into.
+/// Whether an operation selects only these root fields. False if its root has a fragment.
 pub fn asks_only_for(operation: &OperationDefinition, fields: &[&str]) -> bool {
     operation.selection_set.node.items.iter().all(|item| match &item.node {
         Selection::Field(field) => fields.contains(&field.node.name.node.as_str()),
@@ -112,8 +112,8 @@ pub fn asks_only_for(operation: &OperationDefinition, fields: &[&str]) -> bool {
     })
 }
 
-/// The variables of a request, those with a default that were not given among them. async-graphql fills them in where
-/// they are arguments of fields, but not where `@include` and `@skip` ask.
+/// Adds the default values of variables that the request omits. async-graphql applies defaults in field arguments, but
+/// not in `@include` and `@skip`.
 pub fn with_defaults(mut variables: Variables, operation: &OperationDefinition) -> Variables {
     for definition in &operation.variable_definitions {
         if let Some(default) = &definition.node.default_value {
@@ -136,7 +136,7 @@ fn beyond(code: &str, message: String, pos: Option<Pos>) -> ServerError {
     coded(ServerError::new(message, pos), code)
 }
 
-/// Counts tokens and nesting without building anything.
+/// Checks the token and nesting limits without parsing.
 fn check_tokens(text: &str, max_tokens: usize) -> Result<(), ServerError> {
     let bytes = text.as_bytes();
     let (mut at, mut tokens, mut nesting) = (0, 0, 0_usize);
@@ -186,7 +186,7 @@ fn run(bytes: &[u8], is_in: impl Fn(u8) -> bool) -> usize {
     bytes.iter().position(|byte| !is_in(*byte)).unwrap_or(bytes.len())
 }
 
-/// Length of the string that begins here, to the end of the text if it is not closed.
+/// Returns the length of the string literal at the start of `bytes`, or of all of `bytes` if it is unterminated.
 fn string_length(bytes: &[u8]) -> usize {
     let (open, escape): (&[u8], &[u8]) = match bytes.starts_with(b"\"\"\"") {
         true => (b"\"\"\"", b"\\\"\"\""),
@@ -205,7 +205,7 @@ fn string_length(bytes: &[u8]) -> usize {
     bytes.len()
 }
 
-/// What a selection amounts to once fragments are spread.
+/// The size of a selection after expanding fragments.
 #[derive(Clone, Copy, Default)]
 struct Size {
     depth: usize,
@@ -227,7 +227,7 @@ impl Size {
 
 struct Expansion<'a> {
     fragments: &'a Fragments,
-    /// `None` while a fragment is being measured: whoever meets it then has found a cycle.
+    /// `None` while a fragment is being measured: finding `None` means that the fragments form a cycle.
     measured: HashMap<&'a str, Option<Size>>,
 }
 
@@ -246,7 +246,7 @@ impl<'a> Expansion<'a> {
             }
             whole = whole.beside(size);
         }
-        // Validation refuses them as well, but looks into them first.
+        // Validation also rejects unused fragments, but only after visiting them.
         let mut fragments = document.fragments.iter();
         if let Some((name, fragment)) = fragments.find(|(name, _)| !self.measured.contains_key(name.as_str())) {
             let message = format!("the fragment {name} is never spread");
@@ -292,7 +292,7 @@ impl<'a> Expansion<'a> {
         Ok(sum)
     }
 
-    /// A fragment's size; nothing if it does not exist, which validation will say better.
+    /// Returns a fragment's size. An unknown fragment has size zero: validation reports it with a better message.
     fn fragment(&mut self, name: &'a Name, pos: Pos) -> Result<Size, ServerError> {
         match self.measured.get(name.as_str()) {
             Some(Some(size)) => return Ok(*size),
@@ -343,7 +343,7 @@ mod tests {
         assert_eq!(refused(&name(201)).as_deref(), Some("TOKEN_LIMIT_EXCEEDED"));
     }
 
-    /// The texts between backticks in the web app's files of documents.
+    /// Collects the GraphQL documents (between backticks) from the web app's `documents.ts` files.
     fn texts_of_the_web_app(folder: &Path) -> Vec<String> {
         let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
         let texts = paths.flat_map(|path| match path.is_dir() {

@@ -1,26 +1,27 @@
-//! How a service's error shows in GraphQL.
+//! Mapping of service errors to GraphQL.
 //!
-//! What a shopper can act on is data: `userErrors` of a mutation's payload, code as in REST, in upper case.
-//! What does not exist, or is not the caller's, is `null` in a query. Everything else is a top-level error with
-//! `extensions.code`: `UNAUTHENTICATED`, `FORBIDDEN`, `RATE_LIMITED`, `REQUEST_IN_FLIGHT`, `UNAVAILABLE`, `INTERNAL`.
+//! An error that the user can correct is returned in the `userErrors` of a mutation's payload, with the REST error code
+//! in upper case. In a query, an object that does not exist or is not the caller's is `null`. Everything else is a
+//! top-level error with `extensions.code`: `UNAUTHENTICATED`, `FORBIDDEN`, `RATE_LIMITED`, `REQUEST_IN_FLIGHT`,
+//! `UNAVAILABLE`, `INTERNAL`.
 
 use async_graphql::{Context, ErrorExtensionValues, SimpleObject};
 use axum::http::StatusCode;
 use service::{Error, FieldError, Found};
 
-/// Why a mutation did not do what it was asked to, for the shopper or the form that asked.
+/// Why a mutation was rejected, for display to the user or in a form.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct UserError {
-    /// Stable machine code, the same as in REST, in upper case: EMAIL_ALREADY_EXISTS.
+    /// A stable, machine-readable code: the REST error code in upper case, e.g. EMAIL_ALREADY_EXISTS.
     pub code: String,
-    /// Path of the field in the input that is to blame: ["shippingAddress", "city"]; null if no field is.
+    /// The path of the invalid input field, e.g. ["shippingAddress", "city"]; null if the error is not about one field.
     pub field: Option<Vec<String>>,
-    /// A sentence for people.
+    /// A human-readable description of the error.
     pub message: String,
 }
 
 impl UserError {
-    /// One per field, or one for the whole.
+    /// Converts an error to one user error per invalid field, or to a single one if it names no field.
     pub fn of(error: &Error) -> Vec<UserError> {
         let code = error.code.to_uppercase();
         if error.fields.is_empty() {
@@ -36,7 +37,7 @@ impl UserError {
     }
 }
 
-/// Which field of the input a refusal is about that names none, because it is about what others have.
+/// Returns the input field for errors that name none because they depend on stored data, such as a duplicate email.
 fn field_of(code: &str) -> Option<&'static str> {
     match code {
         "email_already_exists" => Some("email"),
@@ -69,7 +70,7 @@ fn camel_case(name: &str) -> String {
     camel
 }
 
-/// A top-level error. Our own faults are logged here, once; nothing of their cause is shown.
+/// Converts an error to a top-level GraphQL error. Server errors are logged here, once, and their cause is not exposed.
 pub fn fault(error: Error) -> async_graphql::Error {
     if error.status.is_server_error() {
         tracing::error!(error = ?error, "a resolver failed");
@@ -94,24 +95,25 @@ pub fn fault(error: Error) -> async_graphql::Error {
     async_graphql::Error { extensions: Some(extensions), ..async_graphql::Error::new(message) }
 }
 
-/// The object, or `None` if it does not exist, is not the caller's, or cannot be asked for now, which is told.
+/// Returns the object, or `None` if it does not exist or is not the caller's. Any other error also gives `None`, and is
+/// added to the response.
 pub fn found<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
     or_null(ctx, asked.found()).flatten()
 }
 
-/// Tells of a fault beside the answer.
+/// Adds a top-level error for the current field to the response, without failing the field.
 pub fn tell(ctx: &Context<'_>, error: Error) {
     ctx.add_error(ctx.set_error_path(fault(error).into_server_error(ctx.item.pos)));
 }
 
-/// What a field has from another service: null while that cannot be asked. As the resolver's own error it would not make
-/// the field null, but leave it out.
+/// Turns an error into `None` and adds it to the response, for fields that another service resolves. If the resolver
+/// returned the error instead, the field would be omitted and not null.
 pub fn or_null<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
     asked.map_err(|error| tell(ctx, error)).ok()
 }
 
-/// What a mutation answers: the object, or why there is none. Whoever repeats a request while the first one is still
-/// under way has no answer yet: that is no refusal, and the key has to be kept.
+/// Splits a mutation's result into the object and user errors. `request_in_flight` is a top-level error: the first
+/// request is still running and has not been rejected, so the client must keep its idempotency key.
 pub fn settle<T>(result: Result<T, Error>) -> async_graphql::Result<(Option<T>, Vec<UserError>)> {
     match result {
         Ok(object) => Ok((Some(object), Vec::new())),
@@ -120,13 +122,13 @@ pub fn settle<T>(result: Result<T, Error>) -> async_graphql::Result<(Option<T>, 
     }
 }
 
-/// The same error, blamed on a field of the input.
+/// Attributes an error to an input field.
 pub fn at_field(mut error: Error, field: &str) -> Error {
     error.fields = Box::new([FieldError::new(field, error.code.clone(), error.message.clone())]);
     error
 }
 
-/// Declares a mutation's payload of one object and `userErrors`, made from a result with `new`.
+/// Declares a mutation payload with one object and `userErrors`, and a constructor `new` that takes a result.
 macro_rules! payload {
     ($(#[$doc:meta])* $name:ident { $(#[$field_doc:meta])* $field:ident: $type:ty }) => {
         $(#[$doc])*
@@ -134,12 +136,12 @@ macro_rules! payload {
         pub struct $name {
             $(#[$field_doc])*
             pub $field: Option<$type>,
-            /// Why it did not happen; empty if it did.
+            /// Why the mutation failed; empty on success.
             pub user_errors: Vec<$crate::errors::UserError>,
         }
 
         impl $name {
-            /// Refusals become data, faults an error.
+            /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
             pub fn new(result: Result<$type, service::Error>) -> async_graphql::Result<Self> {
                 let ($field, user_errors) = $crate::errors::settle(result)?;
                 Ok(Self { $field, user_errors })

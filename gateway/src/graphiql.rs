@@ -1,4 +1,4 @@
-//! GraphiQL, from the bundle that `web/graphiql` builds; it loads nothing from elsewhere.
+//! GraphiQL, served from the bundle that `web/graphiql` builds. It loads nothing from other origins.
 
 use axum::extract::Path;
 use axum::http::HeaderMap;
@@ -8,7 +8,7 @@ use rust_embed::RustEmbed;
 
 use crate::assets::{WebPart, embedded};
 
-/// The bundle; empty where the web part has not been built.
+/// The embedded bundle; empty if it has not been built.
 #[derive(RustEmbed)]
 #[folder = "../web/dist/graphiql"]
 #[allow_missing = true]
@@ -16,8 +16,8 @@ struct Bundle;
 
 static GRAPHIQL: WebPart = WebPart { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
 
-/// No script of the page's own, none from elsewhere. The editor styles its lines inline, and brings its fonts
-/// inside its style sheet.
+/// Content security policy: no inline or third-party scripts. The editor needs inline styles, and embeds its fonts in
+/// its style sheet.
 const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; \
      font-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",

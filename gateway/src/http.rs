@@ -1,8 +1,8 @@
 //! GraphQL over HTTP: <https://graphql.github.io/graphql-over-http/draft/>.
 //!
-//! Under `application/graphql-response+json` a document that does not parse or validate is 400; under
-//! `application/json` it is 200 with `errors`. A request that is no GraphQL request at all is 400 under both.
-//! Only `application/json` bodies are taken: a form of a foreign page cannot send those.
+//! With `application/graphql-response+json`, a document that fails to parse or validate gets status 400; with
+//! `application/json`, it gets 200 with `errors`. A malformed request gets 400 with both. Only `application/json`
+//! bodies are accepted, because a cross-site form cannot send them.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -31,20 +31,20 @@ use crate::scope::Scope;
 use crate::session::{OF_SESSIONS, Session};
 use crate::{Gateway, spans, websocket};
 
-/// Validation may find more: it looks at shared fragments anew for each operation.
+/// Maximum number of errors in a response. Validation can find more, as it checks shared fragments once per operation.
 const MAX_ERRORS: usize = 1_000;
 
-/// What the answer is sent as.
+/// The media type of the response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum MediaType {
-    /// Statuses mean what they say.
+    /// The status code reflects request errors.
     GraphqlResponse,
-    /// 200, whatever became of a well-formed request.
+    /// The status is 200 for every well-formed request.
     Json,
 }
 
 impl MediaType {
-    /// The best that the client accepts; `None` if it accepts neither.
+    /// Picks the media type that the client prefers; `None` if it accepts neither.
     fn accepted(headers: &HeaderMap) -> Option<MediaType> {
         let mut accept = headers.get_all(ACCEPT).iter().filter_map(|value| value.to_str().ok()).peekable();
         if accept.peek().is_none() {
@@ -61,7 +61,7 @@ impl MediaType {
             let quality = parameters.find_map(|parameter| parameter.strip_prefix("q=")).map_or(1000, per_mille);
             let is_better = match best {
                 None => quality > 0,
-                // Of two that are equally welcome, the one with honest statuses.
+                // On a tie, prefer the media type with meaningful status codes.
                 Some((_, q)) if q == quality => media_type == MediaType::GraphqlResponse,
                 Some((_, q)) => quality > q,
             };
@@ -79,7 +79,7 @@ impl MediaType {
         })
     }
 
-    /// The status of a well-formed request that did not get to be executed.
+    /// Returns the status for a well-formed request that was rejected before execution.
     fn refusal(self) -> StatusCode {
         match self {
             MediaType::GraphqlResponse => StatusCode::BAD_REQUEST,
@@ -88,7 +88,7 @@ impl MediaType {
     }
 }
 
-/// `0.75` → 750; what is no quality counts as none given.
+/// Parses a quality value: `0.75` → 750. An invalid value counts as absent, which is 1000.
 fn per_mille(quality: &str) -> u16 {
     let (whole, rest) = quality.split_once('.').unwrap_or((quality, ""));
     if whole != "0" || rest.len() > 3 || !rest.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -97,7 +97,7 @@ fn per_mille(quality: &str) -> u16 {
     format!("{rest:0<3}").parse().unwrap_or(1000)
 }
 
-/// The parameters of a request, whichever way they came.
+/// The parameters of a GraphQL request, from any transport.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Parameters {
@@ -105,7 +105,7 @@ pub struct Parameters {
     operation_name: Option<String>,
     #[serde(default)]
     variables: Variables,
-    /// Allowed by the specification, and not used; but it has to be an object.
+    /// Allowed by the specification and ignored, but must be an object.
     #[serde(rename = "extensions")]
     _extensions: Option<HashMap<String, IgnoredAny>>,
 }
@@ -122,7 +122,7 @@ impl Parameters {
     }
 }
 
-/// The same in a query string: variables are JSON in a text.
+/// The parameters of a GET request, in which `variables` and `extensions` are JSON strings.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct QueryString {
@@ -146,7 +146,7 @@ impl QueryString {
     }
 }
 
-/// What goes over the wire: `data` only if the operation was executed.
+/// The response body. `data` is present only if the operation was executed.
 #[derive(Serialize)]
 struct Answer<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -155,18 +155,18 @@ struct Answer<'a> {
     data: Option<&'a Value>,
 }
 
-/// A response as its JSON object.
+/// Serialises a response as JSON.
 pub fn to_json(response: &Response) -> Result<String, serde_json::Error> {
     let data = (!is_request_error(response)).then_some(&response.data);
     serde_json::to_string(&Answer { errors: &response.errors, data })
 }
 
-/// Whether nothing was executed: errors of a resolver have a path, errors of the request have none.
+/// Whether the request failed before execution. Resolver errors have a path; request errors do not.
 pub fn is_request_error(response: &Response) -> bool {
     response.data == Value::Null && response.errors.iter().any(|error| error.path.is_empty())
 }
 
-/// By which way an operation came: each takes its own kinds of operation.
+/// The transport by which an operation arrived, which determines the allowed operation types.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Way {
     /// Queries only.
@@ -189,42 +189,42 @@ impl Way {
 
 /// Why an operation was not executed.
 pub enum Refused {
-    /// This is no GraphQL request.
+    /// The request is not a valid GraphQL request.
     Malformed(ServerError),
-    /// The document is at fault.
+    /// The document is invalid or exceeds a limit.
     Document(ServerError),
-    /// This kind of operation does not come this way.
+    /// This transport does not allow this operation type.
     Way(ServerError),
 }
 
 /// An operation within its limits, ready to be executed.
 pub struct Prepared {
-    /// What to execute.
+    /// The request to execute.
     pub request: Request,
-    /// Its kind, unless it names no operation of its document.
+    /// The operation's type; `None` if the request selects no operation of its document.
     pub kind: Option<OperationType>,
-    /// Whether nothing but the catalogue has a say in its answer.
+    /// Whether the response depends only on the catalogue.
     pub is_of_the_catalogue: bool,
-    /// Whether it is about nothing but sessions: a token that came along may have expired, and does not matter.
+    /// Whether the operation selects only session mutations. These ignore an invalid or expired bearer token.
     pub is_of_sessions: bool,
-    /// Ends with the operation.
+    /// The operation's tracing span.
     pub span: Span,
 }
 
-/// Who asks, by which way, and what is to become of the answer.
+/// The context of a request: its caller, its transport, and how to send and cache the response.
 struct Asked<'a> {
     caller: Caller,
-    /// Why the token that came along is not valid. The caller is nobody then.
+    /// Why the request's token is invalid. If set, `caller` is anonymous.
     invalid_token: Option<Error>,
     session: Arc<Session>,
     way: Way,
     media_type: MediaType,
-    /// Where the answer may be kept.
+    /// The response cache entry, if the response may be cached.
     place: Option<Place<'a>>,
 }
 
 impl Gateway {
-    /// Parses an operation, holds it against the limits, and puts the caller into its context.
+    /// Parses an operation, checks the limits, and adds the request's [`Scope`] to its context.
     pub async fn prepare(
         &self,
         parameters: Parameters,
@@ -315,7 +315,7 @@ impl Gateway {
     }
 }
 
-/// No table can hold it. In a document it may be escaped.
+/// Whether the request contains NUL, which PostgreSQL cannot store. In a document it may be escaped.
 fn holds_nul(document: &str, variables: &Variables) -> bool {
     fn is_in(value: &Value) -> bool {
         match value {
@@ -328,7 +328,7 @@ fn holds_nul(document: &str, variables: &Variables) -> bool {
     document.contains('\0') || document.contains("\\u0000") || variables.values().any(is_in)
 }
 
-/// Gives validation errors their code, and leaves out what nobody reads.
+/// Adds a code to errors that have none, and keeps at most `MAX_ERRORS` errors.
 pub fn with_codes(mut response: Response) -> Response {
     if !response.errors.is_empty() {
         let code = if is_request_error(&response) { "GRAPHQL_VALIDATION_FAILED" } else { "BAD_USER_INPUT" };
@@ -337,7 +337,7 @@ pub fn with_codes(mut response: Response) -> Response {
     response
 }
 
-/// Measures a query or a mutation; a subscription lasts as long as its client likes.
+/// Records the duration of a query or mutation. Subscriptions are skipped: their duration is up to the client.
 pub fn record(kind: Option<OperationType>, errors: &[ServerError], started: Instant) {
     let kind = match kind {
         Some(OperationType::Query) => "query",
@@ -374,7 +374,7 @@ fn bad_request(message: impl Into<String>, media_type: MediaType) -> axum::respo
     refuse(coded(ServerError::new(message, None), "BAD_REQUEST"), StatusCode::BAD_REQUEST, media_type)
 }
 
-/// A token that is not valid is the whole request's fault, under both media types.
+/// Responds to an invalid token. It fails the whole request with 401, for both media types.
 fn unauthenticated(error: Error, media_type: MediaType) -> axum::response::Response {
     if error.status != StatusCode::UNAUTHORIZED {
         return error.into_response();
@@ -390,7 +390,7 @@ fn not_acceptable() -> axum::response::Response {
     Error::new(StatusCode::NOT_ACCEPTABLE, "not_acceptable", message).into_response()
 }
 
-/// Who calls: nobody, if the token is not valid, and why it is not.
+/// Extracts the caller. For an invalid token, returns an anonymous caller and the token's error.
 async fn caller(parts: &mut Parts) -> Result<(Caller, Option<Error>), Error> {
     match Caller::from_request_parts(parts, &()).await {
         Err(error) if error.status == StatusCode::UNAUTHORIZED => {
@@ -410,14 +410,15 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
         Err(error) => return error.into_response(),
     };
     let session = Session::of(&parts.headers);
-    // The extractor refuses what is not JSON (415, 400) and what is too large (413), in the uniform shape.
+    // The extractor rejects bodies that are not JSON (415, 400) or too large (413), in the standard error format.
     let request = axum::extract::Request::from_parts(parts, body);
     let service::Json(body) = match service::Json::<Box<RawValue>>::from_request(request, &()).await {
         Ok(body) => body,
         Err(error) => return error.into_response(),
     };
     let started = Instant::now();
-    // Once all of the question is there: whoever sends it slowly is told nothing older than what was answered meanwhile.
+    // Read the version after the whole body has arrived, so that a slow client gets nothing older than responses sent
+    // in the meantime.
     let is_anonymous = caller.claims.is_none() && invalid_token.is_none();
     let version = gateway.clients.products.version().filter(|_| is_anonymous);
     let place = version.map(|version| Place { question: body.get(), version });
@@ -437,7 +438,7 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     }
 }
 
-/// `GET /graphql`: queries; WebSockets; and a browser that was pointed here is sent to GraphiQL.
+/// `GET /graphql`: executes queries, upgrades WebSockets, and redirects browsers to GraphiQL.
 pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Request) -> axum::response::Response {
     let (mut parts, _) = request.into_parts();
     if parts.headers.contains_key(UPGRADE) {
@@ -465,7 +466,7 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
     }
 }
 
-/// Is this a browser that opens an address?
+/// Whether the request accepts HTML, as a browser navigation does.
 pub fn accepts_html(headers: &HeaderMap) -> bool {
     headers.get(ACCEPT).is_some_and(|accept| accept.as_bytes().windows(9).any(|text| text == b"text/html"))
 }

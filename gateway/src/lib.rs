@@ -1,7 +1,7 @@
-//! The gateway: one GraphQL API over all services, reached through their clients only.
+//! The gateway: one GraphQL API for all services, which it calls only through their client traits.
 //!
-//! One file per domain holds its types, queries and mutations; [`Gateway::router`] is what the outside sees. The
-//! gateway decides nothing about the shop: each service verifies the forwarded caller itself.
+//! Each domain has a module with its types, queries and mutations. [`router`] returns the HTTP routes. The gateway
+//! makes no business decisions, and each service verifies the forwarded caller itself.
 
 mod answers;
 mod assets;
@@ -63,13 +63,13 @@ use document::Documents;
 use live::LiveOrders;
 use schema::Schema;
 
-/// Name in logs, metrics and configuration.
+/// The service's name in logs, metrics and configuration.
 pub const SERVICE: &str = "gateway";
 
-/// What an operation may cost, unless something else is configured.
+/// The default complexity limit of an operation.
 pub const MAX_COMPLEXITY: usize = 20_000;
 
-/// The services that the gateway asks, in this process or over HTTP.
+/// Clients of the services that the gateway calls, in process or over HTTP.
 #[derive(Clone)]
 pub struct Clients {
     /// Accounts.
@@ -88,33 +88,34 @@ pub struct Clients {
     pub payments: Arc<dyn PaymentsApi>,
     /// Reports.
     pub analytics: Arc<dyn AnalyticsApi>,
-    /// What operators do, at each service that has a database.
+    /// The admin operations API of each service that has a database.
     pub operations: Vec<Operated>,
 }
 
-/// How the gateway behaves.
+/// The gateway's configuration.
 #[derive(Clone)]
 pub struct GatewayConfig {
     /// Verifies tokens that come over WebSockets.
     pub keys: TokenKeys,
-    /// Web origins besides our own that may open WebSockets (`CORS_ALLOWED_ORIGINS`).
+    /// Origins other than the gateway's own that may open WebSockets (`CORS_ALLOWED_ORIGINS`).
     pub allowed_origins: Vec<HeaderValue>,
-    /// What a document may be like.
+    /// Limits on GraphQL documents.
     pub document: DocumentLimits,
-    /// What an operation may cost: one per field, times `first` in a connection, and the usual length of other lists.
+    /// Maximum complexity of an operation. Each field costs 1, multiplied by `first` in a connection and by the typical
+    /// length in other lists.
     pub max_complexity: usize,
-    /// How WebSockets are treated.
+    /// Limits on WebSockets.
     pub websocket: WebSocketLimits,
-    /// What only a shop with demo data has.
+    /// The demo features; `None` unless the shop has demo data.
     pub demo: Option<Arc<Demo>>,
-    /// How long an answer about the catalogue is kept at most.
+    /// Maximum age of an entry in the response cache; 1 second by default.
     pub max_answer_age: Duration,
-    /// How long events are still followed after the last live view was closed.
+    /// How long the order event tap stays open after the last subscription ends; 30 seconds by default.
     pub tap_linger: Duration,
 }
 
 impl GatewayConfig {
-    /// The contract's limits, and no foreign origins.
+    /// Returns the default configuration: standard limits, and no additional origins.
     pub fn new(keys: TokenKeys) -> Self {
         Self {
             keys,
@@ -129,7 +130,7 @@ impl GatewayConfig {
     }
 }
 
-/// The gateway.
+/// The gateway's shared state: schema, service clients, caches and subscriptions.
 pub struct Gateway {
     clients: Arc<Clients>,
     config: GatewayConfig,
@@ -142,8 +143,8 @@ pub struct Gateway {
 }
 
 impl Gateway {
-    /// A gateway over these services. `tap` is opened while somebody watches an order; live views and WebSockets
-    /// end with `shutdown`.
+    /// Creates a gateway. `tap` is opened while any order has a subscriber. Subscriptions and WebSockets end on
+    /// `shutdown`.
     pub fn new(clients: Clients, tap: TapSource, config: GatewayConfig, shutdown: Shutdown) -> Arc<Gateway> {
         Arc::new(Gateway {
             clients: Arc::new(clients),
@@ -158,7 +159,8 @@ impl Gateway {
     }
 }
 
-/// The gateway's own routes. They need [`service::server::app`] around them, and the routes that every service has.
+/// Returns the gateway's routes. The caller must wrap them in [`service::server::app`] and add the routes that all
+/// services share.
 pub fn router(gateway: Arc<Gateway>) -> Router {
     let sdl: axum::body::Bytes = sdl().into();
     let schema = async move || ([(CONTENT_TYPE, "text/plain; charset=utf-8")], sdl);

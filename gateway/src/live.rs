@@ -1,8 +1,8 @@
-//! Orders as they change: one tap on the orders' events per process, fanned out to whoever watches an order.
+//! Live order updates: one tap on the order events per process, fanned out to the watchers of each order.
 //!
-//! The tap is open only while somebody watches, and a little longer. It may miss events and says so with a gap;
-//! then, and when it opens, every watcher is told to read its order again. So nothing is missed, and whoever
-//! subscribes before reading misses nothing in between either.
+//! The tap is open while any order is watched, and for a short time afterwards. It can miss events, which it reports as
+//! a gap. After a gap, and when the tap opens, every watcher is told to read its order again. A watcher that subscribes
+//! before its first read therefore misses no change.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -18,13 +18,13 @@ use serde::Deserialize;
 use service::Shutdown;
 use tokio::sync::{Notify, broadcast};
 
-/// Changes that wait for a slow watcher; one that falls behind reads its order again.
+/// Number of changes buffered per watched order. A watcher that falls further behind reads the order again.
 const BACKLOG: usize = 32;
 
-/// Opens a live view of the orders' events.
+/// A function that opens a stream of order events.
 pub type TapSource = Arc<dyn Fn() -> BoxStream<'static, Tapped> + Send + Sync>;
 
-/// The live view that a transport offers.
+/// Returns a [`TapSource`] that taps the orders exchange of `transport`.
 pub fn tap_source(transport: Transport) -> TapSource {
     Arc::new(move || {
         let transport = transport.clone();
@@ -34,39 +34,39 @@ pub fn tap_source(transport: Transport) -> TapSource {
     })
 }
 
-/// What a watcher is told.
+/// A notification to a watcher.
 #[derive(Debug, Clone)]
 pub enum Change {
-    /// The order moved on.
+    /// The order changed.
     Moved(Arc<Moved>),
-    /// Something may have been missed: read the order.
+    /// Changes may have been missed: the watcher must read the order again.
     Unknown,
 }
 
-/// One change of an order, as its event tells it.
+/// One change to an order, as described by its event.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Moved {
-    /// The order's version after it.
+    /// The order's version after the change.
     pub version: i64,
-    /// The states passed through, oldest first.
+    /// The statuses that the order passed through, oldest first.
     pub statuses: Vec<OrderStatus>,
-    /// When.
+    /// When the change happened.
     pub at: DateTime<Utc>,
-    /// Code and reason, if this is where it failed.
+    /// The failure code and reason, if the order failed in this change.
     pub failure: Option<(String, String)>,
 }
 
-/// What every event of an order carries.
+/// The payload field that all order events share.
 #[derive(Deserialize)]
 struct Passed {
     statuses: Vec<OrderStatus>,
 }
 
 impl Change {
-    /// Reads an event; one that this release does not understand still says that something changed.
+    /// Converts an event to a change. An event that this release cannot decode becomes `Unknown`.
     ///
-    /// A failure is told by several events: the failure itself, and each request to undo something. Only the
-    /// first knows the reason, so the others are passed over, whichever comes first.
+    /// A failure produces several events: `OrderFailed` and the compensation requests. Only `OrderFailed` has the
+    /// reason, so the others are ignored, in whatever order they arrive.
     fn of(envelope: &Envelope) -> Option<Change> {
         let Ok(passed) = serde_json::from_str::<Passed>(envelope.payload.get()) else { return Some(Change::Unknown) };
         let failure = match envelope.is::<OrderFailed>() {
@@ -82,7 +82,7 @@ impl Change {
     }
 }
 
-/// Where orders are watched. Cheap to clone.
+/// The registry of watched orders. Cheap to clone.
 #[derive(Clone)]
 pub struct LiveOrders(Arc<Inner>);
 
@@ -118,12 +118,12 @@ impl Topic {
 }
 
 impl LiveOrders {
-    /// Taps `source` while somebody watches, and for `linger` after the last one left.
+    /// Creates a registry that taps `source` while any order is watched, and for `linger` afterwards.
     pub fn new(source: TapSource, linger: Duration, shutdown: Shutdown) -> Self {
         Self(Arc::new(Inner { source, linger, shutdown, watched: Mutex::default(), changed: Notify::new() }))
     }
 
-    /// Tells every change of an order from now on. Read the order after this call, not before.
+    /// Subscribes to an order's changes. Read the order after this call, not before.
     pub fn watch(&self, id: OrderId) -> Watcher {
         let mut watched = self.0.lock();
         let topic = watched.orders.entry(id).or_insert_with(Topic::new);
@@ -164,15 +164,15 @@ fn count(watched: &Watched) -> f64 {
     u32::try_from(watched.orders.len()).map_or(f64::MAX, f64::from)
 }
 
-/// However the tapping ends, by shutdown or by a panic: watchers learn that there is nothing more to come.
+/// Guard of the tap task. If the task ends by shutdown or panic, dropping the guard closes all watchers' channels.
 struct Tapping {
     inner: Arc<Inner>,
-    /// Nobody watched. Whoever has come since is told by a tapping of its own.
+    /// The tap stopped because no order was watched. Watchers that arrived since have started a new tap.
     is_over: bool,
 }
 
 impl Tapping {
-    /// Ends it unless somebody came meanwhile.
+    /// Stops the tap unless a watcher has arrived in the meantime. Returns whether it stopped.
     fn stop_if_unwatched(&mut self) -> bool {
         let mut watched = self.inner.lock();
         self.is_over = watched.orders.is_empty();
@@ -214,7 +214,7 @@ async fn tap(inner: Arc<Inner>) {
     drop(tapping);
 }
 
-/// Watches one order.
+/// A subscription to the changes of one order.
 pub struct Watcher {
     id: OrderId,
     changes: broadcast::Receiver<Change>,
@@ -222,7 +222,7 @@ pub struct Watcher {
 }
 
 impl Watcher {
-    /// Waits for the next change; `None` when there is nothing more to come.
+    /// Waits for the next change; `None` once the tap has ended.
     pub async fn next(&mut self) -> Option<Change> {
         match self.changes.recv().await {
             Ok(change) => Some(change),
@@ -235,7 +235,7 @@ impl Watcher {
 impl Drop for Watcher {
     fn drop(&mut self) {
         let mut watched = self.inner.lock();
-        // A closed channel is no longer in the map; what stands under the id then is somebody else's.
+        // A closed channel has been removed from the map, so an entry under this id belongs to newer watchers.
         if !self.changes.is_closed()
             && let Some(topic) = watched.orders.get_mut(&self.id)
         {

@@ -1,7 +1,7 @@
-//! Loads of nested fields in batches: what the fields of one level ask for becomes one call.
+//! Data loaders: they batch the loads of nested fields, so that one level of a query makes one service call.
 //!
-//! A batch runs inside the request that asked, not in a task: it ends with the request, in its span. It goes
-//! off as soon as every field of the level has asked, without a timer.
+//! A batch runs inside its request and not in a separate task, so it ends with the request and shares its span. It is
+//! dispatched as soon as every field of the level has added its key, without a timer.
 
 use std::collections::HashMap;
 use std::future::Future;
@@ -25,12 +25,12 @@ use crate::connections::{Connection, PageArguments};
 use crate::orders::Order;
 use crate::products::{Category, Product, ProductGroup, StockChange};
 
-/// Ids in one call at most.
+/// Maximum number of keys in one call.
 const MAX_BATCH: usize = 100;
 
 type Answers<K, V> = Shared<BoxFuture<'static, Result<Arc<HashMap<K, V>>, Error>>>;
 
-/// Gathers the keys that are asked for at the same time, and remembers the answers.
+/// A data loader: batches the keys that are requested together, and caches the results.
 pub struct Batch<K, V>(Mutex<State<K, V>>);
 
 struct State<K, V> {
@@ -38,7 +38,7 @@ struct State<K, V> {
     open: Option<(Keys<K>, Answers<K, V>)>,
 }
 
-/// The keys of a batch; `None` once it has gone off.
+/// The keys of a batch; `None` once it has been dispatched.
 type Keys<K> = Arc<Mutex<Option<Vec<K>>>>;
 
 impl<K, V> Default for Batch<K, V> {
@@ -52,7 +52,7 @@ where
     K: Clone + Eq + Hash + Send + Sync + 'static,
     V: Clone + Send + Sync + 'static,
 {
-    /// The value of a key, `None` if there is none; `fetch` gets all keys of the batch.
+    /// Loads the value of a key; `None` if there is none. `fetch` is called with all keys of the batch.
     pub async fn load<F>(&self, key: K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> Result<Option<V>, Error>
     where
         F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
@@ -82,7 +82,7 @@ where
     }
 }
 
-/// Adds a key to a batch that has not gone off and is not full.
+/// Adds a key to a batch. Returns false if the batch is full or has been dispatched.
 fn join<K: Clone>(keys: &Keys<K>, key: &K) -> bool {
     let mut keys = keys.lock().unwrap_or_else(PoisonError::into_inner);
     let Some(keys) = keys.as_mut().filter(|keys| keys.len() < MAX_BATCH) else { return false };
@@ -106,8 +106,8 @@ where
     (keys, answers.boxed().shared())
 }
 
-/// Ends with the runtime's present turn. Unlike a bare `yield_now` it stays pending however often it is polled
-/// within that turn, as every field that joins a batch does.
+/// A future that completes after the runtime's current turn. Unlike `yield_now`, it stays pending however often it is
+/// polled within that turn; every field that joins a batch polls it.
 #[derive(Default)]
 struct Turn(Option<Arc<Ended>>);
 
@@ -164,12 +164,12 @@ struct Batches {
 }
 
 impl Loaders {
-    /// Nothing is loaded yet.
+    /// Creates empty loaders.
     pub fn new(clients: Arc<Clients>) -> Self {
         Self { clients, batches: Mutex::default() }
     }
 
-    /// Forgets everything: a mutation may have changed it.
+    /// Clears all cached results, which a mutation may have made stale.
     pub fn clear(&self) {
         *self.batches.lock().unwrap_or_else(PoisonError::into_inner) = Arc::default();
     }
@@ -178,7 +178,7 @@ impl Loaders {
         self.batches.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// A product; `None` if it is not in the catalogue any more.
+    /// Loads a product; `None` if it is no longer in the catalogue.
     pub async fn product(&self, caller: &Caller, id: ProductId) -> Result<Option<Product>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
@@ -188,7 +188,7 @@ impl Loaders {
         self.batches().products.load(id, fetch).await
     }
 
-    /// A product group; `None` if it has no variant that the caller can see.
+    /// Loads a product group; `None` if it has no variant that the caller can see.
     pub async fn group(&self, caller: &Caller, id: ProductGroupId) -> Result<Option<ProductGroup>, Error> {
         let (groups, caller) = (self.clients.groups.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductGroupId>| {
@@ -198,7 +198,7 @@ impl Loaders {
         self.batches().groups.load(id, fetch).await
     }
 
-    /// The variants of a group. Groups are read one after another, since each may be large.
+    /// Loads the variants of a group. Groups are read one after another, since each may be large.
     pub async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
         let (groups, caller) = (self.clients.groups.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductGroupId>| {
@@ -211,7 +211,7 @@ impl Loaders {
         Ok(self.batches().variants.load(id, fetch).await?.unwrap_or_default())
     }
 
-    /// The past prices of a product, newest first.
+    /// Loads the past prices of a product, newest first.
     pub async fn past_prices(&self, caller: &Caller, id: ProductId) -> Result<Vec<PastPrice>, Error> {
         let (groups, caller) = (self.clients.groups.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
@@ -224,7 +224,7 @@ impl Loaders {
         Ok(self.batches().past_prices.load(id, fetch).await?.unwrap_or_default())
     }
 
-    /// Brands, tags and options of the products that pass a filter.
+    /// Loads the brand, tag and option facets of the products that match a filter.
     pub async fn attribute_facets(
         &self,
         caller: &Caller,
@@ -242,7 +242,7 @@ impl Loaders {
         Ok(self.batches().attribute_facets.load(filter.clone(), fetch).await?.unwrap_or_default())
     }
 
-    /// A category; `None` if it is gone.
+    /// Loads a category; `None` if it no longer exists.
     pub async fn category(&self, caller: &Caller, id: CategoryId) -> Result<Option<Category>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<CategoryId>| {
@@ -252,7 +252,7 @@ impl Loaders {
         self.batches().categories.load(id, fetch).await
     }
 
-    /// A page of a category's products.
+    /// Loads a page of a category's products.
     pub async fn products_of_category(
         &self,
         caller: &Caller,
@@ -272,7 +272,7 @@ impl Loaders {
         Ok(found.unwrap_or_else(|| page.nothing()))
     }
 
-    /// What is told of all products that pass a filter.
+    /// Loads the counts and facets of the products that match a filter.
     pub async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<Arc<ProductFacets>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |filters: Vec<ProductFilter>| {
@@ -286,7 +286,7 @@ impl Loaders {
         found.ok_or_else(|| Error::internal("a filter has no facets"))
     }
 
-    /// What is told of all products of a category.
+    /// Loads the counts and facets of a category's products.
     pub async fn facets_of_category(&self, caller: &Caller, id: CategoryId) -> Result<Arc<ProductFacets>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<CategoryId>| {
@@ -297,7 +297,7 @@ impl Loaders {
         found.ok_or_else(|| Error::internal("a category has no facets"))
     }
 
-    /// What goes with a product, so many at most.
+    /// Loads up to `first` related products.
     pub async fn related(&self, caller: &Caller, id: ProductId, first: Option<i64>) -> Result<Vec<Product>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |keys| {
@@ -311,7 +311,7 @@ impl Loaders {
         Ok(self.batches().related.load((id, first), fetch).await?.unwrap_or_default())
     }
 
-    /// A page of how a product's stock came to be.
+    /// Loads a page of a product's stock history.
     pub async fn stock_history(
         &self,
         caller: &Caller,
@@ -331,7 +331,8 @@ impl Loaders {
         Ok(found.unwrap_or_else(|| page.nothing()))
     }
 
-    /// What happened to an order, oldest first. Whoever logs in asks after a mutation, which forgets what others asked.
+    /// Loads an order's history, oldest first. The cache key can omit the caller: the caller changes only with a login,
+    /// and every mutation clears the loaders.
     pub async fn timeline(&self, caller: &Caller, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
         let (orders, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
@@ -341,7 +342,7 @@ impl Loaders {
         Ok(self.batches().timelines.load(id, fetch).await?.unwrap_or_default())
     }
 
-    /// The payments of an order.
+    /// Loads the payments of an order.
     pub async fn payments(&self, caller: &Caller, id: OrderId) -> Result<Vec<Payment>, Error> {
         let (payments, caller) = (self.clients.payments.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
@@ -354,7 +355,7 @@ impl Loaders {
         Ok(self.batches().payments.load(id, fetch).await?.unwrap_or_default())
     }
 
-    /// An account that the caller may see; `None` if it is gone.
+    /// Loads an account that the caller may see; `None` if it no longer exists.
     pub async fn user(&self, caller: &Caller, id: UserId) -> Result<Option<users_client::User>, Error> {
         let (users, caller) = (self.clients.users.clone(), caller.clone());
         let fetch = async move |ids: Vec<UserId>| {
@@ -364,7 +365,7 @@ impl Loaders {
         self.batches().users.load(id, fetch).await
     }
 
-    /// The latest active cart of a user. The account is shown to `caller`, who may just have logged in.
+    /// Loads a user's latest active cart, with the permissions of `caller`, who may just have logged in.
     pub async fn active_cart(&self, caller: &Caller, id: UserId) -> Result<Option<cart_client::Cart>, Error> {
         let (carts, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |ids: Vec<UserId>| {
@@ -374,7 +375,7 @@ impl Loaders {
         self.batches().active_carts.load(id, fetch).await
     }
 
-    /// What it costs to send a cart somewhere; `None` if it is not sent there.
+    /// Loads a cart's shipping and tax for a region; `None` if the shop does not ship there.
     pub async fn quote(&self, caller: &Caller, id: CartId, region: Region) -> Result<Option<Quote>, Error> {
         let (carts, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |keys| {
@@ -387,7 +388,7 @@ impl Loaders {
         Ok(self.batches().quotes.load((id, region), fetch).await?.flatten())
     }
 
-    /// A page of a user's orders.
+    /// Loads a page of a user's orders.
     pub async fn orders_of_user(
         &self,
         caller: &Caller,
@@ -408,7 +409,7 @@ impl Loaders {
     }
 }
 
-/// One call for all ids that ask for the same, e.g. for the same page.
+/// Groups ids by their arguments, such as the page, and makes one call per group.
 async fn grouped<I, A, V, F>(keys: Vec<(I, A)>, ask: impl Fn(A, Vec<I>) -> F) -> Result<HashMap<(I, A), V>, Error>
 where
     I: Eq + Hash,

@@ -1,8 +1,9 @@
-//! The gateway's HTTP side for `/openapi.json`; what it says over GraphQL, the schema describes.
+//! OpenAPI description of the gateway's HTTP routes, for `/openapi.json`. The GraphQL API is described by its schema.
 
 use utoipa::openapi::OpenApi;
 
-/// Its own routes; the routes that every service has are added where they are mounted.
+/// Returns the description of the gateway's own routes. The routes that all services share are added where they are
+/// mounted.
 pub fn openapi() -> OpenApi {
     serde_json::from_str(include_str!("../openapi.json")).expect("a test reads it")
 }

@@ -1,7 +1,7 @@
-//! What operators see and do, over all services at once. Every field here needs the role admin, and every service
-//! asks for it again.
+//! Admin queries that span all services: dead letters, outboxes, queues, sagas, the audit log and search.
 //!
-//! A service that is away does not hide the others: lists name who is missing.
+//! Every field requires the admin role, and each service checks it again. An unavailable service does not hide the
+//! results of the others: lists name the services that are missing.
 
 mod merged;
 mod mutations;
@@ -28,16 +28,16 @@ use search::Findings;
 use trace::{Saga, SagaList};
 use types::{DeadLetter, DeadLetterList, OperatorAct, Outbox, Queue, UnsentEvent, UnsentEventList, UnsentStatus};
 
-/// The operations of one service.
+/// A service's name and its operations API.
 #[derive(Clone)]
 pub struct Operated {
     /// The service's name.
     pub service: &'static str,
-    /// Its operations.
+    /// The service's operations API.
     pub api: Arc<dyn OperationsApi>,
 }
 
-/// Queries of operators.
+/// Admin queries.
 #[derive(Default)]
 pub struct OperationQueries;
 
@@ -48,11 +48,11 @@ impl OperationQueries {
     async fn dead_letters(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 1 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only those of this service.")] service: Option<String>,
-        #[graphql(desc = "Only those of this queue, e.g. orders.cart.events.queue.")] queue: Option<String>,
-        #[graphql(desc = "Only those that hold this text: an id of an event, a saga or an order, an e-mail address.")]
+        #[graphql(default = 20, desc = "Page size, 1 to 100.")] first: Option<i32>,
+        #[graphql(desc = "The nextCursor of the previous page.")] after: Option<String>,
+        #[graphql(desc = "Only dead letters of this service.")] service: Option<String>,
+        #[graphql(desc = "Only dead letters of this queue, e.g. orders.cart.events.queue.")] queue: Option<String>,
+        #[graphql(desc = "Only messages that contain this text, e.g. an event, saga or order id, or an email address.")]
         about: Option<String>,
     ) -> Result<DeadLetterList> {
         let scope = Scope::of(ctx);
@@ -60,13 +60,13 @@ impl OperationQueries {
         letters(scope, service.as_deref(), DeadLetterFilter { queue, about }, page).await.map_err(fault)
     }
 
-    /// One dead letter, with its message (admin); null if there is none.
+    /// A dead letter with its message body (admin); null if it does not exist.
     async fn dead_letter(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The service whose queue it is.")] service: String,
-        #[graphql(desc = "The queue it was parked of.")] queue: String,
-        #[graphql(desc = "Its id.")] id: ID,
+        #[graphql(desc = "The service that owns the queue.")] service: String,
+        #[graphql(desc = "The queue that the message came from.")] queue: String,
+        #[graphql(desc = "The dead letter's id.")] id: ID,
     ) -> Result<Option<DeadLetter>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -76,7 +76,7 @@ impl OperationQueries {
         Ok(detail.map(|detail| DeadLetter { body: Some(detail.body), ..detail.letter.into() }))
     }
 
-    /// How each service's outbox stands (admin).
+    /// The outbox status of each service (admin).
     #[graphql(complexity = "6 + 6 * child_complexity")]
     async fn outboxes(&self, ctx: &Context<'_>) -> Result<Vec<Outbox>> {
         let scope = Scope::of(ctx);
@@ -102,15 +102,15 @@ impl OperationQueries {
         Ok(answers.await.into_iter().map(outbox).collect())
     }
 
-    /// Events of all services that are recorded and not published yet, oldest first (admin).
+    /// Outbox events of all services that are not yet published, oldest first (admin).
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn outbox_events(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 1 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only those of this service.")] service: Option<String>,
-        #[graphql(desc = "Only those that are still tried, or that were given up.")] status: Option<UnsentStatus>,
+        #[graphql(default = 20, desc = "Page size, 1 to 100.")] first: Option<i32>,
+        #[graphql(desc = "The nextCursor of the previous page.")] after: Option<String>,
+        #[graphql(desc = "Only events of this service.")] service: Option<String>,
+        #[graphql(desc = "Only events with this status.")] status: Option<UnsentStatus>,
     ) -> Result<UnsentEventList> {
         let scope = Scope::of(ctx);
         let page = PageQuery { limit: first.map(Into::into), cursor: after, with_cursors: None };
@@ -118,12 +118,12 @@ impl OperationQueries {
         unsent(scope, service.as_deref(), filter, page).await.map_err(fault)
     }
 
-    /// One unsent event, with its message (admin); null if there is none.
+    /// An unpublished outbox event with its message body (admin); null if it does not exist.
     async fn outbox_event(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The service that recorded it.")] service: String,
-        #[graphql(desc = "The event.")] event_id: ID,
+        #[graphql(desc = "The service that recorded the event.")] service: String,
+        #[graphql(desc = "The event's id.")] event_id: ID,
     ) -> Result<Option<UnsentEvent>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -132,14 +132,14 @@ impl OperationQueries {
         Ok(found(ctx, api.unsent_event(&scope.caller, event_id).await).map(UnsentEvent::from))
     }
 
-    /// Sagas by state, oldest first (admin).
+    /// Order sagas, oldest first, optionally filtered by status (admin).
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn sagas(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 1 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only those in this state: an order's status, or STUCK.")] status: Option<String>,
+        #[graphql(default = 20, desc = "Page size, 1 to 100.")] first: Option<i32>,
+        #[graphql(desc = "The nextCursor of the previous page.")] after: Option<String>,
+        #[graphql(desc = "Only sagas with this status: an OrderStatus value, or STUCK.")] status: Option<String>,
     ) -> Result<SagaList> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -149,11 +149,11 @@ impl OperationQueries {
         Ok(SagaList { items: page.items.into_iter().map(Saga::from).collect(), next_cursor: page.next_cursor })
     }
 
-    /// One saga by order, saga or correlation id (admin); null if there is none.
+    /// A saga by order id, saga id or correlation id (admin); null if it does not exist.
     async fn saga(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The order's id, the saga's, or its correlation id.")] id: ID,
+        #[graphql(desc = "The order id, saga id or correlation id.")] id: ID,
     ) -> Result<Option<Saga>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -161,7 +161,7 @@ impl OperationQueries {
         Ok(found(ctx, scope.clients.orders.saga(&scope.caller, id).await).map(Saga::from))
     }
 
-    /// How much waits in each queue, as it is now (admin). Queues of services that do not answer are missing.
+    /// The current message counts of each queue (admin). Queues of unreachable services are omitted.
     #[graphql(complexity = "6 + 11 * child_complexity")]
     async fn queues(&self, ctx: &Context<'_>) -> Result<Vec<Queue>> {
         let scope = Scope::of(ctx);
@@ -171,15 +171,15 @@ impl OperationQueries {
         Ok(queues.into_iter().flatten().map(Queue::from).collect())
     }
 
-    /// What operators did, newest first (admin).
+    /// The audit log of admin actions, newest first (admin). Entries of unreachable services are omitted.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn operator_acts(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 100, desc = "How many, 1 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this act: the id of the last one.")] after: Option<ID>,
+        #[graphql(default = 100, desc = "Page size, 1 to 100.")] first: Option<i32>,
+        #[graphql(desc = "The id of the last entry on the previous page.")] after: Option<ID>,
         #[graphql(
-            desc = "Only acts on this dead letter, event, order, payment or account, or on anything of this saga: its correlation id."
+            desc = "Only entries about the dead letter, event, order, payment or account with this id, or about anything in the saga with this correlation id."
         )]
         about: Option<ID>,
     ) -> Result<Vec<OperatorAct>> {
@@ -192,13 +192,13 @@ impl OperationQueries {
         acts(scope, ActFilter { about }, first, after).await.map_err(fault)
     }
 
-    /// Everything about an id, of an order, saga, correlation, event, dead letter or account, about an order's number
-    /// (the last eight digits of its id), or about an e-mail address or a username, whole or as it begins (admin).
+    /// Searches all services (admin). Accepts the id of an order, saga, correlation, event, dead letter or account; an
+    /// order number (the last eight digits of the order's id); or an email address or username, or a prefix of one.
     #[graphql(complexity = "50 + 20 * child_complexity")]
     async fn search(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The id or the text.")] text: String,
+        #[graphql(desc = "An id, order number, email address or username.")] text: String,
     ) -> Result<Findings> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -206,7 +206,7 @@ impl OperationQueries {
     }
 }
 
-/// Asks every service at once.
+/// Calls all services concurrently.
 async fn each<'a, T, F>(
     scope: &'a Scope,
     ask: impl Fn(&'a dyn OperationsApi) -> F,
@@ -221,9 +221,9 @@ where
     .await
 }
 
-/// What services answered, and the names of those that are away, which are logged.
+/// Splits results into the successful ones and the names of unavailable services, which it logs.
 ///
-/// Errors: those that are not a service's being away.
+/// Errors: any error other than a 5xx.
 fn unless_away<T>(
     answers: impl IntoIterator<Item = (&'static str, Result<T, Error>)>,
 ) -> Result<(Vec<T>, Vec<&'static str>), Error> {

@@ -1,4 +1,4 @@
-//! Orders and the checkout.
+//! GraphQL types and queries for orders.
 
 mod by_address;
 mod mutations;
@@ -19,35 +19,35 @@ use crate::users::User;
 pub use mutations::OrderMutations;
 pub use payments::Payment;
 
-/// Where an order stands.
+/// The status of an order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "events::OrderStatus")]
 pub enum OrderStatus {
-    /// Stored; nothing decided yet.
+    /// Placed and not yet processed.
     Pending,
-    /// The cart is accepted; stock is being held.
+    /// The cart is validated, and stock is being reserved.
     CartValidated,
-    /// All lines are held; payment is under way.
+    /// Stock is reserved for all line items, and payment is in progress.
     InventoryReserved,
-    /// Paid. Passing: becomes CONFIRMED in the same breath.
+    /// Paid. A transient status that becomes CONFIRMED immediately.
     PaymentProcessed,
-    /// Paid and final; waits to be shipped.
+    /// Paid and confirmed; ready to ship.
     Confirmed,
-    /// On its way.
+    /// Shipped to the customer.
     Shipped,
-    /// Arrived.
+    /// Delivered to the customer.
     Delivered,
-    /// Something failed; what was done is being undone.
+    /// A step failed, and the completed steps are being reversed.
     Failed,
-    /// Failed, and everything is undone.
+    /// Failed, and all completed steps have been reversed.
     Compensated,
-    /// Cancelled; what was done is being undone.
+    /// Cancelled, and the completed steps are being reversed.
     Cancelling,
-    /// Cancelled, and everything is undone.
+    /// Cancelled, and all completed steps have been reversed.
     Cancelled,
 }
 
-/// An order, and to whom it is shown.
+/// An order, with the caller whose permissions apply to its nested fields.
 #[derive(Debug, Clone)]
 pub struct Order {
     order: orders_client::Order,
@@ -55,7 +55,7 @@ pub struct Order {
 }
 
 impl Order {
-    /// Shows an order to a caller who may see it.
+    /// Wraps an order for a caller who is authorised to see it.
     pub fn new(order: orders_client::Order, caller: Caller) -> Self {
         Self { order, caller }
     }
@@ -69,73 +69,74 @@ impl Order {
         self.order.id.to_string().into()
     }
 
-    /// Where it stands.
+    /// The order's status.
     async fn status(&self) -> OrderStatus {
         self.order.status.into()
     }
 
-    /// What was bought.
+    /// The order's line items.
     #[graphql(complexity = "1 + 5 * child_complexity")]
     async fn items(&self) -> Vec<OrderItem<'_>> {
         self.order.items.iter().map(OrderItem).collect()
     }
 
-    /// Sum of the items.
+    /// The sum of the line totals.
     async fn subtotal(&self) -> Money {
         Money(self.order.subtotal)
     }
 
-    /// Shipping; zero where it was free.
+    /// The shipping cost; zero if shipping was free.
     async fn shipping_total(&self) -> Money {
         Money(self.order.shipping_total)
     }
 
-    /// Tax that was added to the prices; zero where they contain it.
+    /// Tax added on top of the prices; zero if prices include tax.
     async fn tax_total(&self) -> Money {
         Money(self.order.tax_total)
     }
 
-    /// Tax that the prices contain; zero where it was added to them.
+    /// Tax included in the prices; zero if tax was added on top.
     async fn included_tax(&self) -> Money {
         Money(self.order.included_tax.unwrap_or_else(|| events::Money::zero(self.order.total.currency())))
     }
 
-    /// What is paid: subtotal, shipping and added tax.
+    /// The amount to pay: subtotal, shipping and added tax.
     async fn total(&self) -> Money {
         Money(self.order.total)
     }
 
-    /// Where it goes.
+    /// The shipping address.
     async fn shipping_address(&self) -> Option<Address> {
         self.order.shipping_address.clone().map(Address::from)
     }
 
-    /// Tells this address from another; for `shipOrder(expectedAddressStamp)`.
+    /// A fingerprint of the shipping address. Pass it to `shipOrder` as `expectedAddressStamp` to detect a changed
+    /// address.
     async fn address_stamp(&self) -> Option<&str> {
         self.order.address_stamp.as_deref()
     }
 
-    /// The id of its saga, in every log line and event about it.
+    /// The correlation id of the order's saga, which appears in every event and log line about the order.
     async fn correlation_id(&self) -> ID {
         self.order.correlation_id.to_string().into()
     }
 
-    /// Why it failed, for machines: PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED, EXPIRED and others.
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED or EXPIRED.
     async fn failure_code(&self) -> Option<&str> {
         self.order.failure_code.as_deref()
     }
 
-    /// Why it failed, for the shopper.
+    /// Why the order failed, in words for the shopper.
     async fn failure_reason(&self) -> Option<&str> {
         self.order.failure_reason.as_deref()
     }
 
-    /// May it still be cancelled, or be sent elsewhere?
+    /// Whether the order can still be cancelled or have its shipping address changed.
     async fn cancellable(&self) -> bool {
         self.order.cancellable
     }
 
-    /// Who bought; null to everybody but them and admins, and after the account was closed.
+    /// The customer. Null unless the caller is that customer or an admin, and null once the account is closed.
     #[graphql(complexity = "5 + child_complexity")]
     async fn customer(&self, ctx: &Context<'_>) -> Result<Option<User>> {
         let scope = Scope::of(ctx);
@@ -143,7 +144,8 @@ impl Order {
         Ok(or_null(ctx, user).flatten().map(|user| User::new(user, self.caller.clone())))
     }
 
-    /// What was paid for it, and given back; empty until the payment is wanted. Null while payments cannot be asked.
+    /// The order's payments with their refunds. Empty until payment is requested; null if the payments service is
+    /// unavailable.
     #[graphql(complexity = "5 + child_complexity")]
     async fn payments(&self, ctx: &Context<'_>) -> Result<Option<Vec<Payment>>> {
         let scope = Scope::of(ctx);
@@ -151,32 +153,32 @@ impl Order {
         Ok(or_null(ctx, payments).map(|payments| payments.into_iter().map(Payment).collect()))
     }
 
-    /// When it was placed.
+    /// When the order was placed.
     async fn created_at(&self) -> DateTime {
         DateTime(self.order.created_at)
     }
 
-    /// When it last changed.
+    /// When the order last changed.
     async fn updated_at(&self) -> DateTime {
         DateTime(self.order.updated_at)
     }
 
-    /// When it left the house.
+    /// When the order was shipped.
     async fn shipped_at(&self) -> Option<DateTime> {
         self.order.shipped_at.map(DateTime)
     }
 
-    /// How to find its parcel, if that was told.
+    /// The shipment's tracking details, if any were given.
     async fn tracking(&self) -> Option<Tracking> {
         self.order.tracking.clone().map(Tracking::from)
     }
 
-    /// When it arrived.
+    /// When the order was delivered.
     async fn delivered_at(&self) -> Option<DateTime> {
         self.order.delivered_at.map(DateTime)
     }
 
-    /// What happened to it, oldest first, across services.
+    /// The order's history across services, oldest first.
     #[graphql(complexity = "10 + child_complexity")]
     async fn timeline(&self, ctx: &Context<'_>) -> Result<Vec<TimelineEntry>> {
         let scope = Scope::of(ctx);
@@ -185,18 +187,18 @@ impl Order {
     }
 }
 
-/// A line of an order.
+/// A line item of an order.
 pub struct OrderItem<'a>(&'a orders_client::OrderItem);
 
-/// A line of an order.
+/// A line item of an order.
 #[Object]
 impl OrderItem<'_> {
-    /// The product's id, whether or not the catalogue still has it.
+    /// The product's id, even if the product is no longer in the catalogue.
     async fn product_id(&self) -> ID {
         self.0.product_id.to_string().into()
     }
 
-    /// The product; null if it is not in the catalogue any more.
+    /// The product; null if it is no longer in the catalogue.
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
         Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
@@ -212,32 +214,32 @@ impl OrderItem<'_> {
         self.0.sku.as_deref()
     }
 
-    /// How many.
+    /// The number of units.
     async fn quantity(&self) -> u32 {
         self.0.quantity
     }
 
-    /// Price of one when it was ordered.
+    /// The price per unit when the order was placed.
     async fn unit_price(&self) -> Money {
         Money(self.0.unit_price)
     }
 
-    /// Price of the line.
+    /// The unit price multiplied by the quantity.
     async fn line_total(&self) -> Money {
         Money(self.0.line_total)
     }
 }
 
-/// Something that happened to an order.
+/// An entry in an order's history.
 #[derive(Debug, SimpleObject)]
 pub struct TimelineEntry {
-    /// What happened, e.g. StockReserved.
+    /// The event's type, e.g. StockReserved.
     event: String,
-    /// When.
+    /// When the event happened.
     at: DateTime,
-    /// The service that said so.
+    /// The service that reported the event.
     service: String,
-    /// More, if there is more to say.
+    /// Further details, if any.
     detail: Option<String>,
 }
 
@@ -251,19 +253,19 @@ impl From<orders_client::TimelineEntry> for TimelineEntry {
 #[derive(Debug, Clone, SimpleObject, InputObject)]
 #[graphql(name = "Address", input_name = "AddressInput")]
 pub struct Address {
-    /// Who receives it.
+    /// The recipient's full name.
     full_name: String,
-    /// Street and number.
+    /// Street and house number.
     line1: String,
-    /// Flat, floor, company.
+    /// Flat, floor or company.
     line2: Option<String>,
-    /// Town.
+    /// City or town.
     city: String,
     /// Postal code.
     postal_code: String,
-    /// ISO 3166-1 alpha-2, e.g. DE.
+    /// ISO 3166-1 alpha-2 country code, e.g. DE.
     country_code: String,
-    /// For the carrier.
+    /// The recipient's phone number, for the carrier.
     phone: Option<String>,
 }
 
@@ -281,15 +283,15 @@ impl From<Address> for events::Address {
     }
 }
 
-/// How to find a parcel at its carrier.
+/// The tracking details of a shipment.
 #[derive(Debug, Clone, SimpleObject, InputObject)]
 #[graphql(name = "Tracking", input_name = "TrackingInput")]
 pub struct Tracking {
-    /// Who carries it, e.g. DHL.
+    /// The carrier's name, e.g. DHL.
     carrier: String,
-    /// What the carrier calls it.
+    /// The tracking number.
     number: String,
-    /// The carrier's page about it, an https URL.
+    /// The https URL of the carrier's tracking page.
     url: Option<String>,
 }
 
@@ -307,28 +309,29 @@ impl From<Tracking> for events::Tracking {
     }
 }
 
-/// Queries about orders.
+/// Order queries.
 #[derive(Default)]
 pub struct OrderQueries;
 
 #[Object]
 impl OrderQueries {
-    /// The caller's orders, newest first; an admin sees everybody's.
+    /// The caller's orders, newest first. Admins get the orders of all customers.
     #[graphql(complexity = "cost(first, child_complexity)")]
-    #[expect(clippy::too_many_arguments, reason = "they are the field's in the schema")]
+    #[expect(clippy::too_many_arguments, reason = "they are the GraphQL field's arguments")]
     async fn orders(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only those in this state.")] status: Option<OrderStatus>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Only orders with this status.")] status: Option<OrderStatus>,
         #[graphql(
-            desc = "Only the one with this id of the order, of its correlation, or of an event that moved it, or with this \
-            number, the last eight digits of its id; or those of everybody with exactly this e-mail address, the latest hundred (admin)."
+            desc = "Finds an order by its id, its correlation id, the id of an event that changed it, or its number \
+                    (the last eight digits of its id). Admins can also give an exact email address, which finds the \
+                    orders of the latest 100 customers with that address."
         )]
         q: Option<String>,
-        #[graphql(desc = "Only those placed then or later.")] from: Option<DateTime>,
-        #[graphql(desc = "Only those placed before.")] to: Option<DateTime>,
+        #[graphql(desc = "Only orders placed at or after this time.")] from: Option<DateTime>,
+        #[graphql(desc = "Only orders placed before this time.")] to: Option<DateTime>,
     ) -> Result<Connection<Order>> {
         let scope = Scope::of(ctx);
         scope.caller.user().map_err(fault)?;
@@ -347,7 +350,7 @@ impl OrderQueries {
         Ok(page.connection(orders, |order| Order::new(order, scope.caller.clone())))
     }
 
-    /// An order of the caller's own, an admin's any; null otherwise.
+    /// An order by id; null unless it belongs to the caller or the caller is an admin.
     async fn order(&self, ctx: &Context<'_>, #[graphql(desc = "The order's id.")] id: ID) -> Option<Order> {
         let Ok(id) = id.parse::<OrderId>() else { return None };
         let scope = Scope::of(ctx);
@@ -356,7 +359,7 @@ impl OrderQueries {
     }
 }
 
-/// Those that a text is about: an id, an order's number, or a customer's e-mail address.
+/// Finds orders by an id, an order number, or a customer's email address.
 async fn searched(
     scope: &Scope,
     filter: OrderFilter,

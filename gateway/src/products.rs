@@ -1,4 +1,4 @@
-//! The catalogue.
+//! GraphQL types, queries and mutations for the catalogue: products, product groups, categories and stock.
 
 mod details;
 mod groups;

@@ -1,4 +1,4 @@
-//! Figures for whoever runs the shop, as analytics counts them from events.
+//! GraphQL types and queries for the sales reports that the analytics service builds from events.
 
 use std::collections::BTreeMap;
 
@@ -12,31 +12,31 @@ use crate::products::Product;
 use crate::scalars::{Date, DateTime, Money};
 use crate::scope::Scope;
 
-/// Queries for reports.
+/// Report queries.
 #[derive(Default)]
 pub struct ReportQueries;
 
 #[Object]
 impl ReportQueries {
-    /// Figures about carts, orders and money (admin). Exact, and a moment behind what happens.
+    /// Reports on carts, orders and revenue (admin). The figures are exact, but updated with a short delay.
     async fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
         Scope::of(ctx).caller.admin().map_err(fault)?;
         Ok(Reports)
     }
 }
 
-/// The reports there are.
+/// The root object of all reports.
 pub struct Reports;
 
-/// Figures about carts, orders and money. Days are UTC's; those on which nothing happened are left out.
+/// Reports on carts, orders and revenue. Days are in UTC, and days without activity are omitted.
 #[Object]
 impl Reports {
-    /// What each day brought, oldest first.
+    /// Sales per day and currency, oldest first.
     #[graphql(complexity = "20 + 30 * child_complexity")]
     async fn sales_per_day(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "How many days, today included, 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<SalesDay>> {
         match report(ctx, ReportName::SalesPerDay, days, None).await?.rows {
             Rows::SalesPerDay(days) => Ok(days.into_iter().map(SalesDay::from).collect()),
@@ -44,13 +44,13 @@ impl Reports {
         }
     }
 
-    /// What sold most, by units; cancelled orders are taken off.
+    /// The best-selling products by units, excluding cancelled orders.
     #[graphql(complexity = "20 + 10 * child_complexity")]
     async fn top_products(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 10, desc = "How many, 1 to 100.")] first: Option<i32>,
-        #[graphql(default = 30, desc = "Of how many days, today included, 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<TopProduct>> {
         let first = first.unwrap_or(10);
         match report(ctx, ReportName::TopProducts, days, Some(first.into())).await?.rows {
@@ -59,12 +59,12 @@ impl Reports {
         }
     }
 
-    /// How far shoppers came who began in these days.
+    /// The conversion funnel of the carts and checkouts that were started in the period.
     #[graphql(complexity = "20 + 5 * child_complexity")]
     async fn checkout_funnel(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "How many days, today included, 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Funnel> {
         match report(ctx, ReportName::CheckoutFunnel, days, None).await?.rows {
             Rows::CheckoutFunnel(days) => Ok(Funnel::of(&days)),
@@ -72,12 +72,12 @@ impl Reports {
         }
     }
 
-    /// Carts that were left with something in them.
+    /// Carts that were abandoned with items in them.
     #[graphql(complexity = "20 + 5 * child_complexity")]
     async fn abandoned_carts(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "How many days, today included, 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<AbandonedCarts> {
         match report(ctx, ReportName::AbandonedCarts, days, None).await?.rows {
             Rows::AbandonedCarts(days) => AbandonedCarts::of(days).map_err(fault),
@@ -85,12 +85,12 @@ impl Reports {
         }
     }
 
-    /// How orders ended and why, by day, oldest first.
+    /// Order outcomes and failure reasons per day, oldest first.
     #[graphql(complexity = "20 + 30 * child_complexity")]
     async fn saga_outcomes(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "How many days, today included, 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<SagaOutcome>> {
         match report(ctx, ReportName::SagaOutcomes, days, None).await?.rows {
             Rows::SagaOutcomes(days) => Ok(days.into_iter().map(SagaOutcome::from).collect()),
@@ -98,7 +98,7 @@ impl Reports {
         }
     }
 
-    /// When an event last changed one of these figures; null if none ever did.
+    /// When an event last updated any report; null if none has.
     async fn as_of(&self, ctx: &Context<'_>) -> Result<Option<DateTime>> {
         let scope = Scope::of(ctx);
         let reports = scope.clients.analytics.reports(&scope.caller).await.map_err(fault)?;
@@ -106,7 +106,7 @@ impl Reports {
     }
 }
 
-/// A report over the last days.
+/// Fetches a report for the last `days` days, including today.
 async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: Option<i64>) -> Result<Report> {
     let scope = Scope::of(ctx);
     let days = days.unwrap_or(30);
@@ -118,27 +118,27 @@ async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: O
     scope.clients.analytics.report(&scope.caller, name, query).await.map_err(fault)
 }
 
-/// Analytics answered another report than was asked for.
+/// Builds the error for a response that holds a different report than the one requested.
 fn unexpected(rows: &Rows) -> async_graphql::Error {
     fault(Error::internal(format!("analytics answered {rows:?}")))
 }
 
-/// What a day brought in one currency.
+/// The sales of one day in one currency.
 #[derive(Debug, SimpleObject)]
 pub struct SalesDay {
-    /// The day.
+    /// The day, in UTC.
     day: Date,
-    /// Orders confirmed on it.
+    /// The number of orders confirmed on this day.
     orders: i64,
-    /// Their totals.
+    /// The sum of the totals of the orders confirmed on this day.
     gross: Money,
-    /// Refunds made on it, whenever the order was confirmed.
+    /// The number of refunds made on this day, regardless of when their orders were confirmed.
     refunds: i64,
-    /// Their sum.
+    /// The sum of the refunds made on this day.
     refunded: Money,
-    /// What is left of the totals after the refunds; may be negative.
+    /// Net revenue: gross minus refunded. May be negative.
     revenue: Money,
-    /// Confirmed orders cancelled on it, whenever they were confirmed.
+    /// The number of confirmed orders cancelled on this day, regardless of when they were confirmed.
     cancelled: i64,
 }
 
@@ -150,11 +150,11 @@ impl From<analytics_client::SalesDay> for SalesDay {
     }
 }
 
-/// How one product sold.
+/// The sales of one product.
 #[derive(Debug)]
 pub struct TopProduct(analytics_client::ProductSales);
 
-/// How one product sold.
+/// The sales of one product.
 #[Object]
 impl TopProduct {
     /// The product's id.
@@ -162,49 +162,50 @@ impl TopProduct {
         self.0.product_id.to_string().into()
     }
 
-    /// The product; null if it is not in the catalogue any more.
+    /// The product; null if it is no longer in the catalogue.
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
         scope.loaders.product(&scope.caller, self.0.product_id).await.map_err(fault)
     }
 
-    /// Its name when it was last ordered.
+    /// The product's name when it was last ordered.
     async fn name(&self) -> &str {
         &self.0.name
     }
 
-    /// Confirmed orders with it.
+    /// The number of confirmed orders that contain the product.
     async fn orders(&self) -> i64 {
         self.0.orders
     }
 
-    /// Units sold.
+    /// The number of units sold.
     async fn units(&self) -> i64 {
         self.0.units
     }
 
-    /// What was asked for them.
+    /// The sum of the product's line totals, excluding cancelled orders.
     async fn revenue(&self) -> Money {
         Money(self.0.revenue)
     }
 }
 
-/// How far shoppers came: each figure counts those of the one before it that came so far, whenever that was.
+/// The checkout funnel. Each step counts how many from the previous step reached it, even if they did so after the
+/// period.
 #[derive(Debug, SimpleObject)]
 pub struct Funnel {
-    /// Carts that got their first item in these days.
+    /// The number of carts that got their first item in the period.
     carts_filled: i64,
-    /// Checkouts begun in these days.
+    /// The number of checkouts started in the period.
     checkouts: i64,
-    /// Stock was held.
+    /// The number of those checkouts whose stock was reserved.
     stock_reserved: i64,
-    /// The money was captured.
+    /// The number of those checkouts whose payment was captured.
     paid: i64,
-    /// The order was confirmed.
+    /// The number of those checkouts whose order was confirmed.
     confirmed: i64,
-    /// It left the house.
+    /// The number of those checkouts whose order was shipped.
     shipped: i64,
-    /// It arrived.
+    /// The number of those checkouts whose order was delivered.
     delivered: i64,
 }
 
@@ -223,25 +224,25 @@ impl Funnel {
     }
 }
 
-/// Carts that were left with something in them.
+/// Carts that were abandoned with items in them.
 #[derive(Debug, SimpleObject)]
 pub struct AbandonedCarts {
-    /// How many.
+    /// The number of abandoned carts.
     carts: i64,
-    /// What lies in them, per currency.
+    /// The total value of the abandoned carts, per currency.
     value: Vec<Money>,
-    /// The same by the day when they were last changed, oldest first.
+    /// The abandoned carts by the day of their last change, oldest first.
     per_day: Vec<AbandonedDay>,
 }
 
-/// Carts last changed on a day, in one currency.
+/// The abandoned carts in one currency that were last changed on one day.
 #[derive(Debug, SimpleObject)]
 pub struct AbandonedDay {
-    /// The day.
+    /// The day, in UTC.
     day: Date,
-    /// How many carts.
+    /// The number of abandoned carts.
     carts: i64,
-    /// What lies in them.
+    /// The total value of the abandoned carts.
     value: Money,
 }
 
@@ -263,30 +264,30 @@ impl AbandonedCarts {
     }
 }
 
-/// How an order ended.
+/// The outcome of an order's saga.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "analytics_client::Outcome")]
 pub enum Outcome {
     /// Paid, and not cancelled since.
     Confirmed,
-    /// Failed, and everything undone.
+    /// Failed, and all completed steps were reversed.
     Compensated,
-    /// Cancelled, and everything undone.
+    /// Cancelled, and all completed steps were reversed.
     Cancelled,
 }
 
-/// Orders that ended on a day in one way.
+/// The orders that ended with the same outcome on one day.
 #[derive(Debug, SimpleObject)]
 pub struct SagaOutcome {
-    /// The day.
+    /// The day, in UTC.
     day: Date,
-    /// How they ended.
+    /// The outcome of the orders.
     outcome: Outcome,
-    /// Why, if they failed: PAYMENT_DECLINED and others.
+    /// The failure code of failed orders, e.g. PAYMENT_DECLINED.
     code: Option<String>,
-    /// How many.
+    /// The number of orders.
     sagas: i64,
-    /// From checkout to the end, on average, in milliseconds.
+    /// The mean time from checkout to the outcome, in milliseconds.
     mean_duration_ms: i64,
 }
 

@@ -1,4 +1,4 @@
-//! Scalars and value objects that every domain uses: exact numbers, times, money, ids.
+//! Shared GraphQL scalars and value types: decimals, dates and times, money and ids.
 
 use std::str::FromStr;
 
@@ -11,7 +11,8 @@ use service::Error;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Decimal(pub String);
 
-/// An exact decimal number as a string, with all digits of its currency where it is money: "25.00". Never a float.
+/// An exact decimal number as a string, never a float. Money amounts have all decimal places of their currency, e.g.
+/// "25.00".
 #[Scalar]
 impl ScalarType for Decimal {
     fn parse(value: Value) -> InputValueResult<Self> {
@@ -30,7 +31,7 @@ impl ScalarType for Decimal {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DateTime(pub chrono::DateTime<Utc>);
 
-/// A point in time as RFC 3339 in UTC: "2026-03-01T09:30:00.123Z".
+/// A timestamp in RFC 3339 format, in UTC, e.g. "2026-03-01T09:30:00.123Z".
 #[Scalar(specified_by_url = "https://www.rfc-editor.org/rfc/rfc3339")]
 impl ScalarType for DateTime {
     fn parse(value: Value) -> InputValueResult<Self> {
@@ -49,7 +50,7 @@ impl ScalarType for DateTime {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Date(pub NaiveDate);
 
-/// A day of the calendar, in UTC: "2026-03-01".
+/// A calendar date in UTC, e.g. "2026-03-01".
 #[Scalar(specified_by_url = "https://www.rfc-editor.org/rfc/rfc3339")]
 impl ScalarType for Date {
     fn parse(value: Value) -> InputValueResult<Self> {
@@ -71,7 +72,7 @@ pub struct Money(pub events::Money);
 /// An exact amount of money.
 #[Object]
 impl Money {
-    /// The amount, with all digits of the currency.
+    /// The amount, with all decimal places of the currency.
     async fn amount(&self) -> Decimal {
         Decimal(self.0.amount())
     }
@@ -85,14 +86,14 @@ impl Money {
 /// An exact amount of money.
 #[derive(Debug, InputObject)]
 pub struct MoneyInput {
-    /// The amount, with no more digits than the currency has.
+    /// The amount, with no more decimal places than the currency has.
     pub amount: Decimal,
     /// ISO 4217 code of the currency, e.g. EUR.
     pub currency_code: String,
 }
 
 impl MoneyInput {
-    /// The amount, or which part of the input `field` is to blame.
+    /// Parses the amount. An error names the invalid part of the input `field`.
     pub fn money(&self, field: &str) -> Result<events::Money, Error> {
         let currency: Currency = self.currency_code.parse().map_err(|error: events::MoneyError| {
             Error::invalid(format!("{field}.currency_code"), "invalid", error.to_string())
@@ -102,7 +103,7 @@ impl MoneyInput {
     }
 }
 
-/// An id that an input names; a text that is no id is the field's fault.
+/// Parses an id from an input. A malformed id is a validation error on `field`.
 pub fn id_of<T: FromStr>(id: &ID, field: &str) -> Result<T, Error> {
     id.parse().map_err(|_| Error::invalid(field, "invalid", "this is not an id"))
 }

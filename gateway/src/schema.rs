@@ -1,4 +1,4 @@
-//! The schema, put together from the domains.
+//! The GraphQL schema, merged from the queries and mutations of each domain.
 
 use async_graphql::MergedObject;
 
@@ -14,7 +14,7 @@ use crate::session::SessionMutations;
 use crate::subscription::Subscriptions;
 use crate::users::{UserMutations, UserQueries};
 
-/// What can be asked.
+/// The root of all queries. Fields marked "(admin)" require the ADMIN role.
 #[derive(MergedObject, Default)]
 #[graphql(name = "Query")]
 pub struct Query(
@@ -30,7 +30,8 @@ pub struct Query(
     DemoQueries,
 );
 
-/// What can be changed. What a shopper can act on comes back as userErrors.
+/// The root of all mutations. Errors that the user can correct are returned in the payload's userErrors. Fields marked
+/// "(admin)" require the ADMIN role.
 #[derive(MergedObject, Default)]
 #[graphql(name = "Mutation")]
 pub struct Mutation(
@@ -49,7 +50,7 @@ pub struct Mutation(
 /// The gateway's schema.
 pub type Schema = async_graphql::Schema<Query, Mutation, Subscriptions>;
 
-/// Builds the schema; operations of more than `max_complexity` are refused.
+/// Builds the schema. It rejects operations whose complexity exceeds `max_complexity`.
 pub fn build(max_complexity: usize) -> Schema {
     Schema::build(Query::default(), Mutation::default(), Subscriptions)
         .limit_complexity(max_complexity)
@@ -57,7 +58,7 @@ pub fn build(max_complexity: usize) -> Schema {
         .finish()
 }
 
-/// The schema in its definition language, as committed in `schema.graphql`.
+/// Returns the schema as SDL, as committed in `schema.graphql`.
 pub fn sdl() -> String {
     build(usize::MAX).sdl()
 }

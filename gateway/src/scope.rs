@@ -1,4 +1,4 @@
-//! What every resolver finds in its context: who calls, the clients, the loaders of this request.
+//! The per-request context of resolvers: caller, session, service clients and loaders.
 
 use std::sync::Arc;
 
@@ -12,51 +12,51 @@ use crate::live::LiveOrders;
 use crate::loaders::Loaders;
 use crate::session::Session;
 
-/// The surroundings of one request.
+/// The context of one request.
 pub struct Scope {
-    /// Who calls.
+    /// The caller.
     pub caller: Caller,
-    /// The session of the browser that calls.
+    /// The calling browser's session.
     pub session: Arc<Session>,
-    /// The services.
+    /// The service clients.
     pub clients: Arc<Clients>,
-    /// Verifies the token that a registration or login just brought.
+    /// Verifies the token that a registration or login has just issued.
     pub keys: TokenKeys,
-    /// What only a shop with demo data has.
+    /// The demo features; `None` unless the shop has demo data.
     pub demo: Option<Arc<Demo>>,
-    /// Orders as they change.
+    /// Live order updates.
     pub live: LiveOrders,
-    /// Batches and remembers what nested fields load.
+    /// Batches and caches the loads of nested fields.
     pub loaders: Loaders,
 }
 
 impl Scope {
-    /// The scope that the endpoint put into the request.
+    /// Returns the scope that the endpoint added to the request.
     pub fn of<'a>(ctx: &Context<'a>) -> &'a Arc<Scope> {
         ctx.data_unchecked::<Arc<Scope>>()
     }
 
-    /// The scope of a mutation: what was loaded before may be out of date after it.
+    /// Returns the scope for a mutation, and clears the loaders because the mutation may make their results stale.
     pub fn of_mutation<'a>(ctx: &Context<'a>) -> &'a Arc<Scope> {
         let scope = Scope::of(ctx);
         scope.loaders.clear();
         scope
     }
 
-    /// The caller with the idempotency key of a mutation's input. Keys of the HTTP request do not count: a
-    /// document may hold several mutations.
+    /// Returns the caller with the idempotency key from a mutation's input. The HTTP request's key is ignored, because
+    /// a document can contain several mutations.
     pub fn caller_with_key(&self, key: Option<&str>) -> Result<Caller, Error> {
         let key = key.map(IdempotencyKey::new).transpose()?;
         Ok(self.caller.with_idempotency_key(key))
     }
 
-    /// The language that a mutation's input names, else the one that the browser likes best.
+    /// Returns the language from a mutation's input, or else the browser's preferred language.
     pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
         let named = tag.map(Language::try_from).transpose();
         Ok(named.map_err(|error| Error::invalid("language", "too_long", error))?.or(self.session.language()))
     }
 
-    /// The same of a mutation for admins only.
+    /// Like [`Scope::caller_with_key`], but fails unless the caller is an admin.
     pub fn admin_with_key(&self, key: Option<&str>) -> Result<Caller, Error> {
         self.caller.admin()?;
         self.caller_with_key(key)

@@ -1,9 +1,12 @@
-//! The session of a browser: its refresh token, in a cookie that no script can read. It goes nowhere else.
+//! Browser sessions: the refresh token is kept in an `HttpOnly` cookie and is sent nowhere else.
 //!
-//! No other site can make use of it, for three reasons, each of which is enough: browsers do not send it with requests
-//! that another site causes (`SameSite=Strict`); such requests cannot have a JSON body without asking first, and nothing
-//! but JSON is taken; and a page of another origin that asks nevertheless has no session here: its cookie is not
-//! read, and none is set. See docs/adr/0017-sessions-of-browsers.md.
+//! Three measures prevent cross-site use, and each is sufficient alone:
+//!
+//! - Browsers do not send the cookie with cross-site requests (`SameSite=Strict`).
+//! - Only JSON bodies are accepted, and a cross-site request needs a CORS preflight to send one.
+//! - For a request from another origin, the cookie is neither read nor set.
+//!
+//! See ADR 17 in `docs/adr`.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -19,7 +22,7 @@ use crate::errors::{fault, payload};
 use crate::scope::Scope;
 use crate::users::{logged_in, session_payload};
 
-/// The fields of `Mutation` that begin, renew or end a session. None of them asks for a bearer token.
+/// The fields of `Mutation` that start, renew or end a session. None of them needs a bearer token.
 pub const OF_SESSIONS: [&str; 7] = [
     "loginUser",
     "registerUser",
@@ -31,11 +34,11 @@ pub const OF_SESSIONS: [&str; 7] = [
 ];
 /// The cookie's name.
 const NAME: &str = "prost_refresh";
-/// Longer than any token of ours.
+/// Maximum token length; longer than any token that the shop issues.
 const MAX_TOKEN_BYTES: usize = 128;
 
-/// What a request brings of a session, and what its answer takes back. The default is that of whoever can have none: a
-/// WebSocket, a page of another origin.
+/// The session cookie of a request, and the change to it in the response. The default value is for clients that cannot
+/// have a session: WebSockets and pages of other origins.
 #[derive(Default)]
 pub struct Session {
     page: Page,
@@ -45,20 +48,20 @@ pub struct Session {
     is_begun: AtomicBool,
 }
 
-/// Where a request comes from.
+/// The origin of a request.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 enum Page {
-    /// Another origin's, or no page of a browser that could keep a cookie.
+    /// Another origin, or a transport that cannot set a cookie.
     #[default]
     Foreign,
-    /// Our own, over HTTP (or no browser's at all).
+    /// The gateway's own origin over HTTP, or a client that is not a browser.
     Http,
-    /// Our own, over HTTPS.
+    /// The gateway's own origin over HTTPS.
     Https,
 }
 
 impl Session {
-    /// The session of a request.
+    /// Reads the session from a request's headers.
     pub fn of(headers: &HeaderMap) -> Session {
         let page = match headers.get(ORIGIN) {
             None => Page::Http,
@@ -72,33 +75,33 @@ impl Session {
         Session { page, language, presented, ..Session::default() }
     }
 
-    /// In which language the browser likes to be written to, if it says so and the shop speaks it.
+    /// Returns the best supported match for the request's `Accept-Language`, if there is one.
     pub fn language(&self) -> Option<Language> {
         self.language
     }
 
-    /// The refresh token that came with the request.
+    /// Returns the refresh token from the request's cookie.
     pub fn refresh_token(&self) -> Option<&Secret> {
         self.presented.as_ref()
     }
 
-    /// Lets the browser keep a refresh token for as long as it lives.
+    /// Sets the cookie to a refresh token, until that token expires.
     pub fn keep(&self, token: &Secret, until: DateTime<Utc>) {
         self.is_begun.store(true, Ordering::Relaxed);
         self.leave(token.reveal(), (until - Utc::now()).num_seconds().max(0));
     }
 
-    /// Makes the browser forget its refresh token.
+    /// Clears the cookie.
     pub fn end(&self) {
         self.leave("", 0);
     }
 
-    /// Whether the answer holds a token, which it does for pages that can have no cookie, too.
+    /// Whether the response contains a token. It can do so even for clients that get no cookie.
     pub fn is_begun(&self) -> bool {
         self.is_begun.load(Ordering::Relaxed)
     }
 
-    /// `Set-Cookie` of the answer, if the session changed.
+    /// Returns the response's `Set-Cookie` value, if the session changed.
     pub fn cookie(&self) -> Option<HeaderValue> {
         self.leaving.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -116,7 +119,7 @@ impl Session {
     }
 }
 
-/// Does a browser name the very origin that it asks? Whoever forwards the request leaves `Host` as it is.
+/// Whether the request's `Origin` matches its `Host`. A reverse proxy must leave `Host` unchanged.
 pub fn is_own_origin(headers: &HeaderMap) -> bool {
     let text = |value: Option<&HeaderValue>| value.and_then(|value| value.to_str().ok()).map(str::to_owned);
     let origin = text(headers.get(ORIGIN));
@@ -133,53 +136,55 @@ fn token(headers: &HeaderMap) -> Option<Secret> {
     is_token.then(|| Secret::new(token))
 }
 
-/// Goes on with the browser's session.
+/// Input for `refreshSession`.
 #[derive(Debug, Default, InputObject)]
 pub struct RefreshSessionInput {
-    /// A cart without an owner that becomes the user's: merged into the latest active one, if there is one.
+    /// The id of an anonymous cart to assign to the user. It is merged into their latest active cart, if they have one.
     cart_id: Option<ID>,
 }
 
 session_payload! {
-    /// What became of `refreshSession`.
+    /// The result of `refreshSession`.
     RefreshSessionPayload, "if there is no session"
 }
 
-/// Ends the browser's session.
+/// Input for `logout`.
 #[derive(Debug, Default, InputObject)]
 pub struct LogoutInput {
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
 payload! {
-    /// What became of `logout`.
+    /// The result of `logout`.
     LogoutPayload {
-        /// True: the browser has no session any more; null if there are userErrors.
+        /// true if the browser no longer has a session; null if there are userErrors.
         done: bool
     }
 }
 
-/// Changes of sessions.
+/// Session mutations.
 #[derive(Default)]
 pub struct SessionMutations;
 
 #[Object]
 impl SessionMutations {
-    /// Trades the browser's refresh token, a cookie that only the browser can read, for a bearer token and the next
-    /// refresh token. Several tabs may do so at once. Without a session it answers nulls, and so it does to pages of another
-    /// origin than that of `/graphql`: a storefront passes `/graphql` on under its own, with `Host` unchanged.
+    /// Exchanges the refresh token in the browser's HttpOnly cookie for a bearer token and a new refresh token. Several
+    /// tabs can do this concurrently. Returns nulls if there is no session, or if the page's origin differs from that
+    /// of `/graphql`. A separate storefront must therefore proxy `/graphql` under its own origin, with `Host`
+    /// unchanged.
     async fn refresh_session(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What to take along.")] input: Option<RefreshSessionInput>,
+        #[graphql(desc = "An optional cart to assign to the user.")] input: Option<RefreshSessionInput>,
     ) -> Result<RefreshSessionPayload> {
         let scope = Scope::of_mutation(ctx);
         let nobody = RefreshSessionPayload { user: None, token: None, user_errors: Vec::new() };
         let Some(refresh_token) = scope.session.refresh_token().cloned() else { return Ok(nobody) };
         let caller = scope.caller.with_idempotency_key(None);
         let answer = match scope.clients.users.refresh(&caller, Refresh { refresh_token }).await {
-            // The cookie stays: another tab may just have got a new one.
+            // Keep the cookie: another tab may just have received a new one.
             Err(error) if error.status == StatusCode::UNAUTHORIZED => return Ok(nobody),
             answer => answer.map_err(fault)?,
         };
@@ -187,12 +192,12 @@ impl SessionMutations {
         Ok(RefreshSessionPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Ends the browser's session: its refresh token, and all that it was ever traded for. Bearer tokens run out by
-    /// themselves; forget them.
+    /// Ends the browser's session by revoking its refresh token and all tokens rotated from it. Bearer tokens stay
+    /// valid until they expire, so the client must discard them.
     async fn logout(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Nothing that matters.")] input: Option<LogoutInput>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<LogoutInput>,
     ) -> Result<LogoutPayload> {
         let scope = Scope::of_mutation(ctx);
         let key = input.and_then(|input| input.idempotency_key);

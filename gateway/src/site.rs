@@ -1,5 +1,5 @@
-//! The storefront and the operator console: one page, from the bundle that `web/shop` builds, whose own router tells
-//! `/`, `/products/…` and `/console/…` apart.
+//! The storefront and the admin console: one single-page app, served from the bundle that `web/shop` builds. Its
+//! client-side router handles `/`, `/products/…` and `/console/…`.
 
 use axum::http::header::HeaderValue;
 use axum::http::{HeaderMap, Method, Uri};
@@ -9,7 +9,7 @@ use rust_embed::RustEmbed;
 use crate::assets::{WebPart, embedded, nothing_here};
 use crate::http::accepts_html;
 
-/// The bundle; empty where the web part has not been built.
+/// The embedded bundle; empty if it has not been built.
 #[derive(RustEmbed)]
 #[folder = "../web/dist/shop"]
 #[allow_missing = true]
@@ -17,7 +17,8 @@ struct Bundle;
 
 static SHOP: WebPart = WebPart { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
 
-/// Nothing inline, and from elsewhere only pictures: a product's may lie at any `https` address. `'self'` covers the WebSocket of the same host.
+/// Content security policy: nothing inline, and only images from other origins, because a product image can have any
+/// `https` URL. `'self'` covers WebSockets to the same host.
 const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
      connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
@@ -30,15 +31,15 @@ const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-
     Node.js is at hand; or build them yourself, and the shop after them:</p>\n\
     <pre>cd web/shop\nnpm ci\nnpm run build\ncd ../..\ncargo build</pre>\n</html>\n";
 
-/// Whatever has no route of its own: a file of the bundle; for a browser that opens an address, the page, which knows
-/// what to show there; for everybody else, nothing.
+/// Fallback handler. Serves a file of the bundle if the path names one, the app's page for a browser navigation, and
+/// 404 otherwise.
 pub async fn page_or_file(method: Method, uri: Uri, headers: HeaderMap) -> Response {
     if method != Method::GET && method != Method::HEAD {
         return nothing_here().into_response();
     }
     let path = uri.path().trim_start_matches('/');
     let file = (!path.is_empty()).then(|| SHOP.file(path, &headers)).flatten();
-    // A file that is missing is missing: a page in its stead would be taken for a script.
+    // A missing asset must be a 404: the browser would try to run the page as a script.
     let is_page = !path.starts_with("assets/") && accepts_html(&headers);
     match file {
         Some(file) => file,

@@ -1,4 +1,4 @@
-//! The span of a GraphQL operation. Every request is `POST /graphql`; here a trace tells what was asked for.
+//! Tracing spans for GraphQL operations. All requests share one route, so the span's name identifies the operation.
 
 use async_graphql::parser::types::{OperationDefinition, OperationType, Selection};
 use async_graphql::{Response, Value};
@@ -6,10 +6,10 @@ use traces::{KeyValue, Span};
 
 use crate::http::is_request_error;
 
-/// More fields than these are not named.
+/// Maximum number of root fields in a span's name.
 const NAMED_FIELDS: usize = 3;
 
-/// Begins it, e.g. `mutation checkout`. Neither arguments nor the name that the client gave it are told.
+/// Starts an operation's span, e.g. `mutation checkout`. Arguments and the client's operation name are not recorded.
 pub fn begin(operation: &OperationDefinition) -> Span {
     let kind = match operation.ty {
         OperationType::Query => "query",
@@ -29,7 +29,8 @@ fn fields(operation: &OperationDefinition) -> String {
     named.take(NAMED_FIELDS).collect::<Vec<_>>().join(", ")
 }
 
-/// Ends it. What was not executed may have asked for anything, so its fields are not told; a refusal is no fault.
+/// Ends an operation's span. A rejected operation can contain arbitrary field names, so its span gets a fixed name.
+/// Only server errors mark the span as failed.
 pub fn end(mut span: Span, response: &Response) {
     if is_request_error(response) {
         span.rename(|| "refused operation".to_owned());

@@ -1,4 +1,4 @@
-//! Live status of an order.
+//! The `orderStatus` subscription: live updates of an order.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -17,17 +17,17 @@ use crate::orders::Order;
 use crate::scalars::id_of;
 use crate::scope::Scope;
 
-/// A read that failed for want of the service is tried again after this time.
+/// Delay before retrying a read while the orders service is unavailable.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
-/// Live views.
+/// The root of all subscriptions.
 pub struct Subscriptions;
 
-/// What can be followed live, over WebSocket (graphql-transport-ws).
+/// The root of all subscriptions, served over WebSocket (graphql-transport-ws).
 #[Subscription(name = "Subscription")]
 impl Subscriptions {
-    /// The order as it is, at once, and then after every change, passing states included. Ends at CONFIRMED, SHIPPED,
-    /// DELIVERED, COMPENSATED or CANCELLED. Needs the login of the buyer, or of an admin.
+    /// Sends the order immediately and again after every status change, including transient statuses. Completes at
+    /// CONFIRMED, SHIPPED, DELIVERED, COMPENSATED or CANCELLED. Requires a login as the order's customer or an admin.
     async fn order_status(
         &self,
         ctx: &Context<'_>,
@@ -51,7 +51,7 @@ impl Subscriptions {
     }
 }
 
-/// One subscriber.
+/// The state of one `orderStatus` subscription.
 struct Following {
     id: OrderId,
     scope: Arc<Scope>,
@@ -83,7 +83,7 @@ impl Following {
     }
 }
 
-/// Reads an order, and waits for a service that is away: a watcher that gives up would miss the end.
+/// Reads an order, retrying while the service is unavailable: a subscriber that gave up would miss the final status.
 async fn read(clients: &Clients, caller: &Caller, id: OrderId) -> Result<orders_client::Order, Error> {
     loop {
         match clients.orders.order(caller, id).await {
@@ -96,7 +96,7 @@ async fn read(clients: &Clients, caller: &Caller, id: OrderId) -> Result<orders_
     }
 }
 
-/// What a subscriber knows of an order, and what is still to be shown. Never goes back to an older version.
+/// A subscriber's copy of an order, and the updates not yet sent. Never returns to an older version.
 struct View {
     order: orders_client::Order,
     unshown: VecDeque<orders_client::Order>,
@@ -108,13 +108,13 @@ impl View {
         Self { has_ended: order.status.ends_subscription(), unshown: VecDeque::from([order.clone()]), order }
     }
 
-    /// Whether the event tells enough. The end of a failure whose beginning came late or was missed does not tell
-    /// the reason.
+    /// Whether the event can be applied without reading the order. A compensation event lacks the failure reason, which
+    /// is unknown if the failure event was late or missed.
     fn can_follow(&self, moved: &Moved) -> bool {
         self.order.failure_code.is_some() || !moved.statuses.contains(&OrderStatus::Compensated)
     }
 
-    /// An event: shows each state that the order passed through.
+    /// Applies an event, and queues an update for each status that the order passed through.
     fn moved(&mut self, moved: &Moved) {
         if moved.version <= self.order.version || self.has_ended {
             return;
@@ -134,7 +134,7 @@ impl View {
         }
     }
 
-    /// A read after a gap: shows where the order stands now, if that is news.
+    /// Applies an order that was read after missed events, and queues an update if it is newer.
     fn read(&mut self, order: orders_client::Order) {
         if order.version <= self.order.version || self.has_ended {
             return;

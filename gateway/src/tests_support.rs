@@ -1,10 +1,10 @@
-//! What unit tests of this crate share.
+//! Fixtures shared by this crate's unit tests.
 
 use chrono::Utc;
 use events::{CartId, CorrelationId, Currency, Money, OrderId, OrderStatus, UserId};
 use orders_client::Order;
 
-/// An order at a version and in a state.
+/// Returns an order with this version and status.
 pub fn order(version: i64, status: OrderStatus) -> Order {
     let zero = Money::zero(Currency::EUR);
     Order {

@@ -1,4 +1,4 @@
-//! Accounts.
+//! GraphQL types and queries for user accounts.
 
 mod export;
 mod mutations;
@@ -19,17 +19,18 @@ use crate::scope::Scope;
 pub(crate) use mutations::session_payload;
 pub use mutations::{UserMutations, logged_in};
 
-/// What a user may do.
+/// A user's role, which determines their permissions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "service::Role")]
 pub enum Role {
-    /// A customer: own cart, own orders, own profile.
+    /// A customer, with access to their own carts, orders and profile.
     User,
-    /// Runs the shop.
+    /// An administrator, who manages the shop.
     Admin,
 }
 
-/// An account, and to whom it is shown: a login shows the account to the one who has just logged in.
+/// An account, with the caller whose permissions apply to its nested fields. After a login, that is the user who has
+/// just logged in.
 #[derive(Debug, Clone)]
 pub struct User {
     user: users_client::User,
@@ -37,13 +38,13 @@ pub struct User {
 }
 
 impl User {
-    /// Shows an account to a caller who may see it.
+    /// Wraps an account for a caller who is authorised to see it.
     pub fn new(user: users_client::User, caller: Caller) -> Self {
         Self { user, caller }
     }
 }
 
-/// An account.
+/// A user account.
 #[Object]
 impl User {
     /// The user's id.
@@ -51,32 +52,32 @@ impl User {
         self.user.id.to_string().into()
     }
 
-    /// E-mail address, as its owner wrote it.
+    /// The email address, as the user entered it.
     async fn email(&self) -> &str {
         &self.user.email
     }
 
-    /// The name shown to others.
+    /// The user's display name.
     async fn username(&self) -> &str {
         &self.user.username
     }
 
-    /// What the user may do.
+    /// The user's role.
     async fn role(&self) -> Role {
         self.user.role.into()
     }
 
-    /// Orders without an account: has no password, and may share the address with others.
+    /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
     async fn is_guest(&self) -> bool {
         self.user.is_guest
     }
 
-    /// When the account was opened.
+    /// When the account was created.
     async fn created_at(&self) -> DateTime {
         DateTime(self.user.created_at)
     }
 
-    /// The latest active cart; null if there is none.
+    /// The user's latest active cart; null if there is none.
     async fn cart(&self, ctx: &Context<'_>) -> Result<Option<Cart>> {
         let scope = Scope::of(ctx);
         let cart = scope.loaders.active_cart(&self.caller, self.user.id).await;
@@ -88,8 +89,8 @@ impl User {
     async fn orders(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<Connection<Order>> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
@@ -97,40 +98,40 @@ impl User {
     }
 }
 
-/// Queries about accounts.
+/// Account queries.
 #[derive(Default)]
 pub struct UserQueries;
 
 #[Object]
 impl UserQueries {
-    /// An account: the caller's own, or any for an admin; null otherwise.
+    /// An account by id; null unless it is the caller's own or the caller is an admin.
     async fn user(&self, ctx: &Context<'_>, #[graphql(desc = "The user's id.")] id: ID) -> Option<User> {
         let Ok(id) = id.parse::<UserId>() else { return None };
         profile(ctx, id).await
     }
 
-    /// The account of whoever is logged in; null for anonymous callers.
+    /// The caller's account; null for anonymous callers.
     async fn me(&self, ctx: &Context<'_>) -> Option<User> {
         profile(ctx, Scope::of(ctx).caller.user_id()?).await
     }
 
-    /// Does the shop send a letter to whoever forgot a password? If not, it has to be asked.
+    /// Whether the shop sends password reset emails. If false, users must contact the shop to reset a password.
     async fn password_reset_by_mail(&self, ctx: &Context<'_>) -> Result<bool> {
         let scope = Scope::of(ctx);
         scope.clients.users.reset_offer(&scope.caller).await.map(|offer| offer.by_mail).map_err(fault)
     }
 
-    /// Accounts, newest first (admin).
+    /// All accounts, newest first (admin).
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn users(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only those whose e-mail address or username begins like this, whatever its case.")] q: Option<
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Only accounts whose email address or username starts with this text, ignoring case.")] q: Option<
             String,
         >,
-        #[graphql(desc = "Only those in this role.")] role: Option<Role>,
+        #[graphql(desc = "Only accounts with this role.")] role: Option<Role>,
     ) -> Result<Connection<User>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
@@ -140,8 +141,8 @@ impl UserQueries {
         Ok(page.connection(users, |user| User::new(user, scope.caller.clone())))
     }
 
-    /// Everything that the shop keeps about the caller, as JSON: account, sessions, orders, payments, cart.
-    // All of it is in memory at once, so a request has room for one.
+    /// Exports all data that the shop stores about the caller, as JSON: account, sessions, orders, payments and cart.
+    // The whole export is held in memory, so the complexity allows only one per request.
     #[graphql(complexity = "MAX_COMPLEXITY / 2 + 1")]
     async fn export_my_data(&self, ctx: &Context<'_>) -> Result<String> {
         export::own_data(Scope::of(ctx)).await.map_err(fault)

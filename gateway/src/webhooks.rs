@@ -1,4 +1,4 @@
-//! What Stripe tells by itself, passed on to payments as it came: the gateway is the shop's only door.
+//! Stripe's webhook, forwarded unchanged to the payments service because the gateway is the only public entry point.
 
 use std::sync::Arc;
 

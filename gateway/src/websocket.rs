@@ -1,7 +1,7 @@
 //! `graphql-transport-ws` on `/graphql`: <https://github.com/enisdenjo/graphql-ws/blob/master/PROTOCOL.md>.
 //!
-//! The token comes in the payload of `connection_init`, because browsers cannot set headers of a WebSocket; so a
-//! page of another origin could only come in anonymously, and it is turned away besides.
+//! The token is sent in the payload of `connection_init`, because browsers cannot set WebSocket headers. A page of
+//! another origin could therefore connect only anonymously, and is rejected anyway unless its origin is allowed.
 
 use std::collections::HashMap;
 use std::future::pending;
@@ -31,24 +31,25 @@ use crate::http::{Parameters, Refused, Way, is_request_error, record, to_json, w
 use crate::session::is_own_origin;
 
 const PROTOCOL: &str = "graphql-transport-ws";
-/// What a socket reads at once. A buffer of this size belongs to each socket and is cleared before each read, and hardly any
-/// message is longer; the library's 128 KiB cost an eighth of the processor time under load.
+/// Size of each socket's read buffer, which is zeroed before every read. Few messages are longer, and the library's
+/// default of 128 KiB costs an eighth of the CPU time under load.
 const READ_BUFFER_BYTES: usize = 4096;
-/// A message that the client does not take within this time ends the connection.
+/// The connection is closed if the client does not accept a message within this time.
 const SEND_TIMEOUT: Duration = Duration::from_secs(10);
-/// A silent client is pinged this often; after two unanswered pings it is gone.
+/// Interval between pings. The connection is closed after two unanswered pings.
 const PING_INTERVAL: Duration = Duration::from_secs(30);
 
-/// How WebSockets are treated.
+/// Limits on WebSocket connections.
 #[derive(Debug, Clone)]
 pub struct WebSocketLimits {
-    /// `connection_init` has to come within this time.
+    /// How long the client has to send `connection_init`; 10 seconds by default.
     pub init_timeout: Duration,
-    /// Longer messages end the connection.
+    /// Maximum message size; 64 KiB by default. A larger message closes the connection.
     pub max_message_bytes: usize,
-    /// Operations at a time on one connection.
+    /// Maximum number of concurrent operations per connection; 50 by default.
     pub max_operations: usize,
-    /// Connections at a time; of one address, no more than stay free for all others.
+    /// Maximum number of concurrent connections; 5,000 by default. One client address can hold no more than remain free
+    /// for all others.
     pub max_connections: usize,
 }
 
@@ -63,7 +64,7 @@ impl Default for WebSocketLimits {
     }
 }
 
-/// What a client says.
+/// A message from the client.
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum Incoming {
@@ -75,14 +76,14 @@ enum Incoming {
     Complete { id: String },
 }
 
-/// What of a `connection_init` is of interest.
+/// The relevant part of the `connection_init` payload.
 #[derive(Default, Deserialize)]
 struct Credentials {
     #[serde(alias = "Authorization")]
     authorization: Option<String>,
 }
 
-/// What we say.
+/// A message to the client.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum Outgoing<'a> {
@@ -104,7 +105,7 @@ enum Outgoing<'a> {
     },
 }
 
-/// Why a connection ends, as the protocol numbers it.
+/// A close code and reason, as defined by the protocol.
 struct Close(u16, &'static str);
 
 impl Close {
@@ -121,7 +122,7 @@ impl Close {
     const SECOND_INIT: Close = Close(4429, "Too many initialisation requests");
 }
 
-/// Answers a handshake.
+/// Handles a WebSocket handshake.
 pub async fn upgrade(gateway: Arc<Gateway>, parts: &mut Parts) -> axum::response::Response {
     if !is_allowed_origin(&parts.headers, &gateway.config.allowed_origins) {
         let message = "this origin may not open WebSockets here; see CORS_ALLOWED_ORIGINS";
@@ -158,7 +159,7 @@ pub async fn upgrade(gateway: Arc<Gateway>, parts: &mut Parts) -> axum::response
     })
 }
 
-/// Counts a WebSocket among the open ones, until it is dropped.
+/// Guard that counts an open WebSocket in the `graphql_websockets` gauge.
 struct Open;
 
 impl Open {
@@ -174,15 +175,16 @@ impl Drop for Open {
     }
 }
 
-/// A browser names the page's origin: our own, or one on the list. Programs name none.
+/// Whether the request's origin is the gateway's own or on the allow list. Clients other than browsers send no origin,
+/// and are allowed.
 fn is_allowed_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> bool {
     headers.get(ORIGIN).is_none_or(|origin| allowed.contains(origin) || is_own_origin(headers))
 }
 
-/// Messages between two flushes, at most: then the client is heard again.
+/// Maximum number of messages sent before flushing and reading from the client again.
 const TOLD_AT_ONCE: usize = 8;
 
-/// Something of an operation, with its id.
+/// An item of an operation's output stream.
 enum Output {
     Result(Box<Response>),
     End,
@@ -191,7 +193,7 @@ enum Output {
 struct Connection {
     gateway: Arc<Gateway>,
     caller: Caller,
-    /// Each operation counts, as each request does.
+    /// The client's rate limit. Each operation counts like an HTTP request.
     limit: Option<AddressLimit>,
     is_initialised: bool,
     operations: HashMap<String, CancellationToken>,
@@ -216,7 +218,7 @@ impl Connection {
         }
     }
 
-    /// Until the client goes (`Ok`) or has to (`Err`).
+    /// Serves the connection until the client disconnects (`Ok`) or the server must close it (`Err`).
     async fn serve(&mut self, socket: &mut WebSocket) -> Result<(), Close> {
         if socket.protocol().is_none() {
             return Err(Close::PROTOCOL);
@@ -261,7 +263,7 @@ impl Connection {
         }
     }
 
-    /// An order ends with three messages at once: they leave in one packet.
+    /// Buffers the outputs that are already available, so that an order's last three messages are sent in one packet.
     async fn tell_what_is_at_hand(&mut self, socket: &mut WebSocket) -> Result<(), Close> {
         for _ in 1..TOLD_AT_ONCE {
             let Some((id, output)) = self.outputs.next().now_or_never().flatten() else { break };
@@ -356,9 +358,9 @@ impl Connection {
         }
     }
 
-    /// Passes on what an operation yielded. One that could not begin ends with `error`, others with `complete`.
+    /// Sends an operation's output. An operation that could not start ends with `error`, any other with `complete`.
     async fn tell(&mut self, socket: &mut WebSocket, id: &str, output: Output) -> Result<(), Close> {
-        // Streams end with the process: told so, the client would not come back for them.
+        // Shutdown ends all streams. If the client received `complete`, it would not resubscribe after reconnecting.
         if self.gateway.shutdown.is_draining() {
             return Err(Close::GOING_AWAY);
         }
@@ -381,14 +383,14 @@ impl Connection {
     }
 }
 
-/// Waits until the caller's token expires; for ever if there is none.
+/// Waits until the caller's token expires, or forever if there is no token.
 async fn expiry(caller: &Caller) {
     let Some(claims) = &caller.claims else { return pending().await };
     let left = claims.exp - chrono::Utc::now().timestamp();
     tokio::time::sleep(Duration::from_secs(u64::try_from(left).unwrap_or(0))).await;
 }
 
-/// Leaves with the next flush.
+/// Buffers a message until the next flush.
 async fn say(socket: &mut WebSocket, message: &Outgoing<'_>) -> Result<(), Close> {
     let json = serde_json::to_string(message).map_err(|error| {
         tracing::error!(%error, "a message does not serialise");

@@ -1,4 +1,4 @@
-//! What can happen next, and what comes of it.
+//! Transitions of the checkout model: which actions are enabled in a state, and their effects.
 
 mod faults;
 
@@ -12,59 +12,59 @@ use crate::world::{Call, Carried, ChargeEntry, Task, World};
 
 pub use faults::Fault;
 
-/// One thing that happens.
+/// One atomic step of the model.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Action {
-    /// A shopper checks a cart out: cart's transaction.
+    /// A shopper checks out a cart: the cart service's transaction.
     CheckOut(u8),
-    /// The rest of the same request: the order is stored, and the shopper is told.
+    /// The rest of the checkout request: the order is stored and returned to the shopper.
     Place(u8),
 
-    /// A relay claims, publishes, is confirmed and deletes, with nobody in between.
+    /// A relay claims, publishes and deletes an outbox row in one step, with the broker's confirmation.
     Relay(Service, Message),
-    /// A relay takes the lease of an outbox row.
+    /// A relay leases an outbox row.
     Claim(Service, u8, Message),
-    /// The broker takes and confirms what a relay carries.
+    /// The broker accepts and confirms a relay's claimed message.
     Publish(Service, u8),
-    /// The relay deletes what is confirmed, or puts back what is not, where the lease is still its own.
+    /// If it still holds the lease, the relay deletes a confirmed row or releases an unconfirmed one.
     Settle(Service, u8),
-    /// A message reaches its consumer: effect, commit, acknowledgement.
+    /// A consumer applies a message, commits, and acknowledges it.
     Deliver(Service, Message),
-    /// Several at once, in one transaction.
+    /// A consumer applies several messages in one transaction.
     DeliverBatch(Service, Vec<Message>),
-    /// Two replicas of products place two orders at the same time.
+    /// Two replicas of the products service reserve stock for two orders concurrently.
     PlaceTogether(Message, Message),
-    /// Events that did not commit with their effect follow.
+    /// An event that was not committed with its effect is written to the outbox.
     RecordOwed(Service, Message),
 
-    /// A worker takes the lease of a payment or a refund.
+    /// A payment worker leases a payment or a refund.
     Take(u8, u8),
-    /// It asks the provider, who decides so if the choice is his.
+    /// The worker calls the provider, which picks this outcome if it has not decided before.
     Ask(u8, ChargeEntry),
-    /// It writes down the answer.
+    /// The worker records the provider's response.
     Note(u8),
 
-    /// Trouble.
+    /// A fault occurs.
     Fault(Fault),
-    /// The deadline of an order's state passes.
+    /// The deadline of an order's current state passes.
     Deadline(u8),
-    /// Somebody wants something of an order.
+    /// A user sends a command for an order, such as cancel or ship.
     Wish(u8, Input),
-    /// An operator gives part of an order's money back.
+    /// An admin refunds part of an order's payment.
     RefundPart(u8),
 }
 
-/// What is possible at all.
+/// Options that determine which actions the model allows.
 #[derive(Debug, Clone, Copy)]
 pub struct Scope {
-    /// Relays take one step at a time, several at once.
+    /// Whether relays claim, publish and settle in separate steps, so that several relays can interleave.
     pub relays_in_steps: bool,
-    /// What a provider may decide.
+    /// The charge outcomes that the provider can choose from.
     pub outcomes: &'static [ChargeEntry],
 }
 
 impl World {
-    /// Everything that may happen next.
+    /// Appends all enabled actions to `actions`.
     pub fn actions(&self, setup: &Setup, scope: Scope, actions: &mut Vec<Action>) {
         self.shoppers(setup, actions);
         for service in Service::ALL {
@@ -91,7 +91,7 @@ impl World {
         }
     }
 
-    /// The first plan of a cart that was not begun.
+    /// Returns the first planned order of a cart whose checkout has not started.
     fn next_order_of(&self, setup: &Setup, cart: u8) -> Option<u8> {
         (0..).zip(&setup.orders).find_map(|(order, plan)| {
             let begun = self.recorded.contains(&Message { order, kind: Kind::CheckoutInitiated, nth: 0 });
@@ -120,7 +120,7 @@ impl World {
                         actions.push(Action::Fault(Fault::NotConfirmed(service, *message)));
                     }
                 }
-                // Free where the relay is dead: the lease runs out by itself.
+                // Costs no fault if the relay is dead: its lease simply expires.
                 Some(relay) => {
                     let carries = relays[usize::from(*relay)].is_some_and(|carried| carried.message == *message);
                     if faulty || !carries {
@@ -157,7 +157,7 @@ impl World {
                 }
             }
         }
-        // With row locks it is the same as one after the other, which is there already.
+        // With row locks, concurrent reservations equal sequential ones, which are already covered.
         if service == Service::Products && setup.has(Mistake::NoRowLock) {
             let placing: Vec<Message> =
                 queue.keys().filter(|message| message.kind == Kind::OrderPlaced).copied().collect();
@@ -220,14 +220,14 @@ impl World {
         }
     }
 
-    /// What comes of it; none if nothing does.
+    /// Returns the state after an action; `None` if the action changes nothing.
     pub fn after(&self, setup: &Setup, action: &Action) -> Option<World> {
         let mut world = self.clone();
         world.take(setup, action);
         (world != *self).then_some(world)
     }
 
-    /// Lets it happen.
+    /// Applies an action to this state.
     pub fn take(&mut self, setup: &Setup, action: &Action) {
         match action {
             Action::CheckOut(cart) => {
@@ -297,7 +297,7 @@ impl World {
         }
     }
 
-    /// Writes the events of a transaction, as the product does: with it.
+    /// Writes a transaction's events to the outbox in the same transaction, as production code does.
     fn commit(&mut self, setup: &Setup, service: Service, order: u8, kinds: &[Kind]) {
         let events = self.name(order, kinds);
         if setup.has(Mistake::EventsInASecondTransaction) {
@@ -316,7 +316,7 @@ impl World {
         before != self.sagas[usize::from(order)]
     }
 
-    /// The transaction of one message. Returns whether the message is done with.
+    /// Runs the transaction for one message. Returns whether the message should be acknowledged.
     fn apply(&mut self, setup: &Setup, service: Service, message: Message) -> bool {
         self.apply_by(setup, service, message, |world| rules::apply(world, setup, service, message))
     }
@@ -353,7 +353,7 @@ impl World {
         }
     }
 
-    /// One transaction for all of them; if one cannot be handled, each by itself.
+    /// Applies a batch in one transaction. If any message fails, applies them one by one.
     fn deliver_batch(&mut self, setup: &Setup, service: Service, batch: &[Message]) {
         let before = self.clone();
         let all = batch.iter().all(|message| self.apply(setup, service, *message));
@@ -414,7 +414,7 @@ impl World {
     }
 }
 
-/// What became of something that was published.
+/// The outcome of publishing a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Arrival {
     Confirmed,

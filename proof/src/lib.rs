@@ -1,14 +1,16 @@
-//! The proof that no order is lost, doubled or oversold: the checkout as a value, in which everything can happen at
-//! any time.
+//! Model checker and simulator for the checkout. It verifies that no order is lost, duplicated or oversold, however its
+//! steps interleave.
 //!
-//! The decisions are the product's own functions: `orders::saga::next`, `products::model::stock::Ledger`,
-//! `payments::model`, `cart::model`, reached through the private module `rules`. What surrounds them, tables, outbox, queues, leases, workers and the
-//! provider, is modelled as what it promises: a transaction is one step, and a crash comes between any two. The tests
-//! on the real system ask whether PostgreSQL and RabbitMQ keep those promises.
+//! Decisions are made by the production functions, called through the private module `rules`: `orders::saga::next`,
+//! `products::model::stock::Ledger`, `payments::model` and `cart::model`. Tables, outboxes, queues, leases, workers and
+//! the payment provider are modelled by their guarantees: a transaction is one step, and a crash can happen between any
+//! two steps. Tests on the real system check that PostgreSQL and RabbitMQ provide those guarantees.
 //!
-//! [`model`] explores every order of events of a small shop; [`simulation`] plays large ones with random events, from
-//! a seed; [`oracle`] says what must hold; [`setup::Mistake`] breaks a rule at a time, to see that somebody notices, and
-//! [`mutants`] the product's own code.
+//! - [`model`] explores every interleaving in small shops.
+//! - [`simulation`] runs large shops with random actions from a seed.
+//! - [`oracle`] defines the invariants.
+//! - [`setup::Mistake`] injects one bug at a time into the model, to show that the checks detect it.
+//! - [`mutants`] does the same with the production code and its tests.
 
 pub mod action;
 pub mod message;

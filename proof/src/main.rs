@@ -1,4 +1,4 @@
-//! `prost-sim`: explores, simulates, plays a failing seed again, and tries mutants out.
+//! `prost-sim`: the command line for model checking, simulation, replaying a seed, and mutation testing.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -14,7 +14,7 @@ use proof::setup::Mistake;
 use proof::simulation::{Broken, Report, simulate};
 use stateright::{Checker, Model};
 
-/// Proves that no order is lost, doubled or oversold, in a model that runs the product's own decisions.
+/// Verifies that no order is lost, duplicated or oversold, in a model that runs Prost's production decision logic.
 #[derive(Parser)]
 #[command(name = "prost-sim")]
 struct Arguments {
@@ -24,33 +24,33 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Every order of events in small shops
+    /// Explore every interleaving of events in small shops
     Explore {
-        /// Stop in each shop after so many states; all of them unless told
+        /// Maximum number of states to explore per shop; unlimited by default
         #[arg(long)]
         states: Option<usize>,
     },
-    /// Large shops with random events
+    /// Simulate large shops with random events
     Simulate {
-        /// How many seeds
+        /// Number of seeds to run
         #[arg(long, default_value_t = 100_000)]
         seeds: u64,
-        /// The first one
+        /// First seed to run
         #[arg(long, default_value_t = 0)]
         from: u64,
     },
-    /// Plays one seed and prints everything that happens
+    /// Replay one seed, and print every action if it violates an invariant
     Seed {
-        /// Which
+        /// Seed to replay
         seed: u64,
     },
-    /// Breaks one rule of the model after the other, and tells who notices
+    /// Inject each known bug into the model, and report whether the simulation detects it
     Mistakes,
-    /// Breaks the product's own code, and tells whether the named tests notice
+    /// Apply mutation patches to the production code, and report whether their tests fail
     Mutants {
-        /// Which; all of them unless told
+        /// Names of the mutants to run; all by default
         names: Vec<String>,
-        /// Where the copy and its builds lie
+        /// Directory for the repository copy and its build output
         #[arg(long, default_value = concat!(env!("CARGO_MANIFEST_DIR"), "/../target/mutants"))]
         folder: PathBuf,
     },
@@ -144,7 +144,7 @@ fn tell(broken: &Broken) {
     println!("seed {}: {}", broken.seed, broken.violation);
 }
 
-/// After so many seeds a mistake counts as unnoticed.
+/// A mistake counts as undetected if this many seeds pass with it.
 const MOST_SEEDS: u64 = 20_000;
 
 fn mistakes() -> bool {

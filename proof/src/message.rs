@@ -1,4 +1,4 @@
-//! What travels between the services.
+//! The services of the checkout model and the messages between them.
 
 use events::topology::{EVENTS, QUEUES};
 use events::{
@@ -10,21 +10,21 @@ use events::{
 /// A service that takes part in a checkout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Service {
-    /// Freezes carts and gives them back.
+    /// Locks carts for checkout and reopens them.
     Cart,
     /// Runs the sagas.
     Orders,
-    /// Holds and sells stock.
+    /// Reserves stock and commits reservations.
     Products,
-    /// Takes and returns money.
+    /// Charges and refunds payments.
     Payments,
 }
 
 impl Service {
-    /// All four.
+    /// All modelled services.
     pub const ALL: [Service; 4] = [Service::Cart, Service::Orders, Service::Products, Service::Payments];
 
-    /// Its name in the topology.
+    /// Returns the service's name in the messaging topology.
     pub fn name(self) -> &'static str {
         match self {
             Service::Cart => "cart",
@@ -35,7 +35,7 @@ impl Service {
     }
 }
 
-/// What a message says. Events that nobody here listens to are left out.
+/// The type of a message. Events that no modelled service consumes are omitted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[expect(missing_docs, reason = "named as the events are")]
 pub enum Kind {
@@ -51,17 +51,17 @@ pub enum Kind {
     StockReleased,
     PaymentProcessed,
     PaymentFailed,
-    /// PaymentRefunded, of all.
+    /// `PaymentRefunded` for the full amount.
     Refunded,
-    /// PaymentRefunded, of a part.
+    /// `PaymentRefunded` for part of the amount.
     PartlyRefunded,
     CartReopened,
-    /// Cannot be read by anybody.
+    /// A poison message, which no consumer can parse.
     Poison,
 }
 
 impl Kind {
-    /// The event's name; none for what is no event.
+    /// Returns the event type's name; `None` for a poison message.
     pub fn event_type(self) -> Option<&'static str> {
         Some(match self {
             Kind::CheckoutInitiated => CartCheckoutInitiated::TYPE,
@@ -82,7 +82,8 @@ impl Kind {
         })
     }
 
-    /// Who hears it. Written out because it is asked millions of times; [`consumers_by_topology`] says the same.
+    /// Returns the services that consume this kind. Hard-coded because it is called millions of times; a test compares
+    /// it with [`consumers_by_topology`].
     pub fn consumers(self) -> &'static [Service] {
         match self {
             Kind::CheckoutInitiated
@@ -92,7 +93,7 @@ impl Kind {
             | Kind::Refunded
             | Kind::PartlyRefunded
             | Kind::CartReopened => &[Service::Orders],
-            // The cart's mirror of holds decides nothing, and is left out.
+            // The cart's read model of stock reservations affects no decision, and is omitted.
             Kind::StockReserved | Kind::StockReleased => &[Service::Orders],
             Kind::OrderPlaced | Kind::ReleaseRequested => &[Service::Products],
             Kind::PaymentRequested | Kind::RefundRequested => &[Service::Payments],
@@ -103,7 +104,7 @@ impl Kind {
     }
 }
 
-/// Who hears an event, as the product's own table of queues says.
+/// Returns the services that consume an event according to the production queue topology.
 pub fn consumers_by_topology(kind: Kind) -> Vec<Service> {
     let Some(event) = EVENTS.iter().find(|event| Some(event.event_type) == kind.event_type()) else {
         return Vec::new();
@@ -118,14 +119,14 @@ pub fn consumers_by_topology(kind: Kind) -> Vec<Service> {
     Service::ALL.into_iter().filter(hears).collect()
 }
 
-/// One message; equal ones are copies with the same event id.
+/// A message. Equal values are duplicates with the same event id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Message {
-    /// About which order.
+    /// The number of the order that the message is about.
     pub order: u8,
-    /// What it says.
+    /// The message's type.
     pub kind: Kind,
-    /// The how-manieth of its kind about its order: a repeated request is a new event.
+    /// Sequence number among the order's messages of this kind. A repeated request is a new event.
     pub nth: u8,
 }
 

@@ -1,4 +1,4 @@
-//! Every order of events in a small shop.
+//! Exhaustive model checking with `stateright`: explores every interleaving of actions in small shops.
 
 use products_client::StockPolicy;
 use stateright::{Model, Property};
@@ -8,24 +8,24 @@ use crate::oracle::{violation, violation_at_the_end};
 use crate::setup::{Mistake, OrderPlan, Setup};
 use crate::world::{Budget, ChargeEntry, Replicas, World};
 
-/// A small shop, and how far things may go wrong in it.
+/// A model-checking scenario: a small shop and its fault budget.
 #[derive(Debug, Clone)]
 pub struct SmallShop {
-    /// What it is called in reports.
+    /// The scenario's name in reports.
     pub name: &'static str,
-    /// Its stock and its shoppers.
+    /// The initial stock and the planned orders.
     pub setup: Setup,
-    /// What is possible.
+    /// The actions that the model allows.
     pub scope: Scope,
-    /// How many relays and workers.
+    /// The number of relays and workers.
     pub replicas: Replicas,
-    /// How much trouble.
+    /// The maximum number of faults, deadlines and user commands.
     pub budget: Budget,
 }
 
 const DECIDES: &[ChargeEntry] = &[ChargeEntry::Captured, ChargeEntry::Declined];
 
-/// The shops that are explored.
+/// Returns the scenarios to explore, optionally with an injected bug.
 pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
     let one_each = |cart| OrderPlan { cart, lines: vec![(0, 1)] };
     let coarse = Scope { relays_in_steps: false, outcomes: DECIDES };

@@ -1,5 +1,5 @@
-//! Faults built into the product's own code, one at a time: `proof/mutants/*.patch`. Each names the test that has to
-//! catch it. A copy of the last commit is patched, never this tree.
+//! Mutation testing: each patch in `proof/mutants` injects one bug into the production code, and names the test that
+//! must catch it. Patches are applied to a copy of the last commit, never to the working tree.
 //!
 //! Write a patch with `git diff --unified=0`, so that editing nearby comments cannot break it. Add a line of context
 //! only where the changed lines alone do not identify the place.
@@ -11,51 +11,51 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// A test that takes longer is hung, and counts as failed, as it does in `./prost test`.
+/// A test that runs longer is considered hung and counts as failed, as in `./prost test`.
 const HUNG: Duration = Duration::from_secs(300);
 
-/// Every patch of the repository.
+/// The directory with the mutant patches.
 pub const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/mutants");
 
-/// A fault that can be built in.
+/// A patch that injects one bug.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mutant {
-    /// Its file's name, without the ending.
+    /// The patch's file name without its extension.
     pub name: String,
-    /// The patch.
+    /// The path of the patch.
     pub file: PathBuf,
-    /// What is wrong with it.
+    /// A description of the bug.
     pub breaks: String,
-    /// Who notices.
+    /// The test that must catch the bug.
     pub killer: Killer,
 }
 
-/// A test, by package, test binary and path.
+/// The test that must catch a mutant, identified by package, test binary and path.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Killer {
     /// The package.
     pub package: String,
-    /// Its test binary.
+    /// The test binary's name.
     pub binary: String,
-    /// The test's path in it.
+    /// The test's path within the binary.
     pub test: String,
 }
 
-/// What became of a mutant.
+/// The result of running a mutant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Fate {
     /// The named test failed.
     Caught,
     /// The named test passed.
     Survived,
-    /// It proves nothing: the reason.
+    /// The mutant could not be tested, for this reason.
     Invalid(String),
 }
 
 impl Mutant {
-    /// Reads a patch: the lines `Breaks: …` and `Caught by: PACKAGE BINARY TEST`, then the difference.
+    /// Reads a patch file: the header lines `Breaks: …` and `Caught by: PACKAGE BINARY TEST`, then the diff.
     ///
-    /// Errors: the file cannot be read, or its head is not like that.
+    /// Errors: the file cannot be read, or its header is malformed.
     pub fn read(file: &Path) -> io::Result<Mutant> {
         let text = fs::read_to_string(file)?;
         let line = |head: &str| text.lines().find_map(|line| line.strip_prefix(head)).map(str::trim);
@@ -76,7 +76,7 @@ impl Mutant {
         }
     }
 
-    /// All of them, by name.
+    /// Reads all mutants, sorted by name.
     pub fn all() -> io::Result<Vec<Mutant>> {
         let files =
             fs::read_dir(FOLDER)?.map(|entry| entry.map(|entry| entry.path())).collect::<io::Result<Vec<_>>>()?;
@@ -87,16 +87,16 @@ impl Mutant {
     }
 }
 
-/// A copy of the repository that may be broken, with a target folder of its own.
+/// A scratch copy of the repository for applying mutants, with its own target directory.
 pub struct Copy {
     tree: PathBuf,
     target: PathBuf,
-    /// Of all mutants, so that each build has the same features and dependencies are built once.
+    /// The packages of all mutants' tests, so that every build has the same features and dependencies are built once.
     packages: Vec<String>,
 }
 
 impl Copy {
-    /// A copy of the last commit, in `folder`, which is used again next time.
+    /// Checks out the last commit in `folder`, which later runs reuse.
     ///
     /// Errors: git fails.
     pub fn make(folder: &Path, mutants: &[Mutant]) -> io::Result<Copy> {
@@ -115,7 +115,7 @@ impl Copy {
         Ok(copy)
     }
 
-    /// Builds one mutant in, runs its test, and takes it out again.
+    /// Applies one mutant, runs its test, and reverts the patch.
     ///
     /// Errors: git or cargo cannot be run.
     pub fn try_out(&self, mutant: &Mutant) -> io::Result<Fate> {
@@ -134,7 +134,7 @@ impl Copy {
         Ok(if self.passes(&mutant.killer)? { Fate::Survived } else { Fate::Caught })
     }
 
-    /// Runs a test to its end; whether it passed.
+    /// Runs a test and returns whether it passed.
     ///
     /// Errors: cargo cannot be run, or there is no such test.
     pub fn passes(&self, killer: &Killer) -> io::Result<bool> {
@@ -152,7 +152,7 @@ impl Copy {
             }
             std::thread::sleep(Duration::from_millis(100));
         }
-        // With the test that cargo waits for.
+        // Kill the process group, which includes the test that cargo is waiting for.
         succeed(Command::new("kill").args(["-9", "--", &format!("-{}", child.id())]))?;
         child.wait()?;
         Ok(false)

@@ -1,4 +1,4 @@
-//! What must be true: at every moment, and once everything is over.
+//! Invariants of the checkout model: those that hold in every state, and those that hold once all work has finished.
 
 use cart_client::CartStatus;
 use orders::saga::State;
@@ -9,10 +9,10 @@ use crate::rules::products::{product_number, stock_lines};
 use crate::setup::Setup;
 use crate::world::{ChargeEntry, HoldRow, World};
 
-/// A promise that is broken.
+/// The description of a violated invariant.
 pub type Violation = &'static str;
 
-/// What is wrong at this moment, if anything is.
+/// Returns the first invariant that this state violates, if any.
 pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
     if world.shelf.iter().zip(&setup.policies).any(|(units, policy)| *units < 0 && *policy != StockPolicy::Backorder) {
         return Some("less than nothing is on the shelf");
@@ -99,7 +99,7 @@ fn is_checking_out(world: &World, order: usize) -> bool {
     world.carts.iter().any(|cart| cart.status == CartStatus::CheckingOut && own(cart.order))
 }
 
-/// What is wrong although nothing is under way any more, if anything is.
+/// Returns the first invariant that a final state violates, if any. In a final state, all work must have finished.
 pub fn violation_at_the_end(world: &World, setup: &Setup) -> Option<Violation> {
     violation(world, setup).or_else(|| unfinished(world))
 }

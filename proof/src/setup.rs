@@ -1,82 +1,82 @@
-//! What is in the shop before anything happens, and which of its rules are broken on purpose.
+//! The initial configuration of a modelled shop, and the bugs that can be injected into it.
 
 use products_client::StockPolicy;
 
-/// A shop, its shoppers, and their plans.
+/// A shop's initial stock and planned orders.
 #[derive(Debug, Clone)]
 pub struct Setup {
     /// Units on hand, by product.
     pub stock: Vec<u8>,
     /// The stock policy, by product.
     pub policies: Vec<StockPolicy>,
-    /// What could be ordered, by order.
+    /// The planned orders, by order number.
     pub orders: Vec<OrderPlan>,
-    /// The rule that is broken, if one is.
+    /// The injected bug, if any.
     pub mistake: Option<Mistake>,
 }
 
-/// What a shopper might order.
+/// An order that a shopper may place.
 #[derive(Debug, Clone)]
 pub struct OrderPlan {
-    /// From which cart. A cart that came back is checked out again for its next plan.
+    /// The cart's number. A reopened cart is checked out again for its next planned order.
     pub cart: u8,
     /// Product and quantity of each line.
     pub lines: Vec<(u8, u8)>,
 }
 
 impl Setup {
-    /// How many carts there are.
+    /// Returns the number of carts.
     pub fn carts(&self) -> usize {
         self.orders.iter().map(|plan| usize::from(plan.cart) + 1).max().unwrap_or(0)
     }
 
-    /// Is this rule broken?
+    /// Whether this bug is injected.
     pub fn has(&self, mistake: Mistake) -> bool {
         self.mistake == Some(mistake)
     }
 }
 
-/// A rule of the product, broken on purpose: whoever checks the shop must notice.
+/// A bug that is injected into the model on purpose, to show that the invariants detect it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Mistake {
-    /// A consumer does not ask whether it handled an event before.
+    /// A consumer does not check whether it has already handled an event.
     NoIdempotencyRecord,
     /// A message is acknowledged before the effect commits.
     AcknowledgeBeforeCommit,
     /// An event that could not be handled is recorded as handled.
     FailureRecordedAsProcessed,
-    /// One message that nobody can read parks its whole batch.
+    /// One poison message dead-letters its whole batch.
     PoisonTakesItsBatch,
-    /// The outbox row goes before the broker confirmed.
+    /// The outbox row is deleted before the broker confirms the message.
     DeleteBeforeConfirm,
     /// Events are published before the transaction commits, which may still fail.
     PublishBeforeCommit,
-    /// Effects commit without the events they cause, which follow in a transaction of their own.
+    /// An effect's events are committed in a separate, later transaction.
     EventsInASecondTransaction,
-    /// Stock is granted without looking at what there is.
+    /// Stock is reserved without checking availability.
     NoStockCondition,
-    /// Two replicas decide from the same reading of the stock, and the last one writes.
+    /// Two replicas decide from the same stock reading, and the last write wins.
     NoRowLock,
-    /// A release that finds no hold leaves no trace of itself.
+    /// A release that finds no stock reservation leaves no tombstone.
     NoStockTombstone,
-    /// A refund that finds no payment leaves no trace of itself.
+    /// A refund that finds no payment leaves no tombstone.
     NoPaymentTombstone,
-    /// Each try at a charge has a key of its own.
+    /// Each charge attempt uses a new idempotency key.
     ChargeWithoutKey,
-    /// Each try at a refund has a key of its own.
+    /// Each refund attempt uses a new idempotency key.
     RefundWithoutKey,
-    /// An unanswered charge counts as declined.
+    /// A charge without a response counts as declined.
     SilenceIsADecline,
-    /// The undos run in the order of the steps.
+    /// Compensations run in the order of the steps, not in reverse.
     UndoneInForwardOrder,
-    /// A cancelled order keeps the money.
+    /// A cancelled order is not refunded.
     CancelledWithoutRefund,
     /// A cart can be checked out again while it is checking out.
     CartNotFrozen,
 }
 
 impl Mistake {
-    /// All of them.
+    /// All injectable bugs.
     pub const ALL: [Mistake; 17] = [
         Mistake::NoIdempotencyRecord,
         Mistake::AcknowledgeBeforeCommit,

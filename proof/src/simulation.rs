@@ -1,4 +1,4 @@
-//! One shop, many shoppers, and whatever a seed brings.
+//! Deterministic simulation: runs a shop with many shoppers and random actions, all derived from a seed.
 
 use orders::saga::{Input, State};
 use products_client::StockPolicy;
@@ -12,32 +12,32 @@ use crate::oracle::{Violation, violation, violation_at_the_end};
 use crate::setup::{Mistake, OrderPlan, Setup};
 use crate::world::{Budget, ChargeEntry, Replicas, World};
 
-/// More steps than any run needs.
+/// Step limit; higher than any correct run needs.
 const MOST_STEPS: usize = 20_000;
-/// So often deadlines pass for orders that wait when nothing moves any more.
+/// Maximum number of deadlines or retries used to finish the orders that are still waiting at the end of a run.
 const MOST_DEADLINES: usize = 40;
 
-/// A run that ended well.
+/// Statistics of a run that violated no invariant.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Report {
-    /// Sagas that began.
+    /// The number of sagas started.
     pub sagas: usize,
-    /// How many of them ended sold.
+    /// The number of sagas that ended confirmed, shipped or delivered.
     pub sold: usize,
-    /// Things that happened.
+    /// The number of actions taken.
     pub steps: usize,
-    /// Those that were trouble.
+    /// The number of actions that were faults.
     pub faults: usize,
 }
 
-/// A run that broke a promise.
+/// A run that violated an invariant.
 #[derive(Debug, Clone)]
 pub struct Broken {
-    /// Plays it again.
+    /// The seed that reproduces the run.
     pub seed: u64,
-    /// Which promise.
+    /// The violated invariant.
     pub violation: Violation,
-    /// Everything that happened.
+    /// All actions up to the violation.
     pub history: Vec<Action>,
 }
 
@@ -50,9 +50,10 @@ struct Run {
     report: Report,
 }
 
-/// Plays the shop of a seed to its end. The same seed gives the same run, mistake or not, until the mistake shows.
+/// Runs the simulation for a seed to its end. A seed gives the same run with or without a mistake, until the mistake
+/// takes effect.
 ///
-/// Errors: a promise was broken.
+/// Errors: an invariant was violated.
 pub fn simulate(seed: u64, mistake: Option<Mistake>) -> Result<Report, Box<Broken>> {
     let mut run = Run::new(seed, mistake);
     let played = run.play().and_then(|()| run.finish());
@@ -78,7 +79,7 @@ impl Run {
         Run { setup, scope, world, random, history: Vec::new(), report: Report::default() }
     }
 
-    /// Lets things happen until nothing moves.
+    /// Takes random actions until none is enabled.
     fn play(&mut self) -> Result<(), Violation> {
         let mut poison = self.random.random_range(0..=2_u8);
         while let Some(action) = self.choose() {
@@ -93,7 +94,8 @@ impl Run {
         Ok(())
     }
 
-    /// No more trouble: whatever is left must end by itself, with deadlines, and an operator for what is stuck.
+    /// Finishes the run without further faults. The remaining orders must end through deadlines, or an admin's retry if
+    /// they are stuck.
     fn finish(&mut self) -> Result<(), Violation> {
         self.world.left = Budget { faults: 0, deadlines: 0, wishes: 0 };
         for _ in 0..MOST_DEADLINES {
@@ -121,7 +123,7 @@ impl Run {
         violation(&self.world, &self.setup).map_or(Ok(()), Err)
     }
 
-    /// One of the things that may happen; the way forward is likelier than trouble.
+    /// Picks an enabled action at random. Progress is more likely than a fault.
     fn choose(&mut self) -> Option<Action> {
         let mut actions = Vec::new();
         self.world.actions(&self.setup, self.scope, &mut actions);
@@ -163,7 +165,7 @@ impl Run {
     }
 }
 
-/// A shop with little stock and many wishes for it, some lines in opposite order.
+/// Generates a shop with little stock and many competing orders, whose lines are in random order.
 fn shop(random: &mut SmallRng, mistake: Option<Mistake>) -> Setup {
     let products = random.random_range(1..=3_u8);
     let stock = (0..products).map(|_| random.random_range(0..=8)).collect();

@@ -1,5 +1,5 @@
-//! The whole shop as a value: every table that decides something, every message under way, and everybody who is in
-//! the middle of something. A crash forgets what is in a process's hands; a commit is one step.
+//! The state of the checkout model: the tables that affect decisions, the messages in flight, and the work in progress.
+//! A crash discards a process's work in progress, and a commit is one atomic step.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,172 +10,172 @@ use payments_client::{PaymentStatus, RefundStatus};
 use crate::message::{Kind, Message, Service};
 use crate::setup::Setup;
 
-/// The shop at one moment.
+/// The state of the whole shop at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct World {
-    /// By cart.
+    /// Cart rows, by cart number.
     pub carts: Vec<CartRow>,
-    /// What can be sold, by product.
+    /// Available stock, by product number.
     pub shelf: Vec<i16>,
-    /// By order.
+    /// Stock reservations, by order number.
     pub holds: Vec<Option<HoldRow>>,
-    /// By order.
+    /// Saga states, by order number.
     pub sagas: Vec<Option<State>>,
-    /// By order.
+    /// Payment rows, by order number.
     pub payments: Vec<Option<PaymentRow>>,
-    /// The payment provider's books, by order: what became of each key.
+    /// The payment provider's ledger, by order number: the outcome of each charge's idempotency key.
     pub charges: Vec<Vec<ChargeEntry>>,
-    /// What the provider gave back, by order and key.
+    /// The amounts that the provider refunded, by order number and idempotency key.
     pub reversals: BTreeMap<(u8, u8), u8>,
     /// Outbox and idempotency records, by service.
     pub tables: [Tables; 4],
-    /// Copies waiting, by service.
+    /// The number of queued copies of each message, by service.
     pub queues: [BTreeMap<Message, u8>; 4],
     /// Dead letters.
     pub parked: BTreeSet<(Service, Message)>,
-    /// What relays have claimed, by service and relay.
+    /// The messages that relays have claimed, by service and relay.
     pub relays: [Vec<Option<Carried>>; 4],
-    /// What workers of payments have claimed, by worker.
+    /// The tasks that payment workers have claimed, by worker.
     pub workers: Vec<Option<Task>>,
-    /// Orders whose shopper was told that they exist.
+    /// The orders that were acknowledged to their shoppers.
     pub told: BTreeSet<u8>,
-    /// Events that were ever committed.
+    /// All events that were ever committed.
     pub recorded: BTreeSet<Message>,
-    /// How often each consumer's effect of an event was committed; two stands for many.
+    /// How often each consumer committed the effect of each event, capped at 2.
     pub applied: BTreeMap<(Service, Message), u8>,
-    /// How much may still go wrong.
+    /// The remaining budget of faults, deadlines and user commands.
     pub left: Budget,
 }
 
-/// How often each kind of trouble may still strike.
+/// How many more times each kind of disruption can occur.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Budget {
-    /// Crashes, lost and repeated messages, leases that run out early.
+    /// Crashes, lost and duplicated messages, and leases that expire early.
     pub faults: u8,
-    /// Deadlines that pass although nobody is at fault.
+    /// Deadlines that pass without a fault.
     pub deadlines: u8,
-    /// Cancellations, shipments, refunds by people.
+    /// User commands: cancellations, shipments and refunds.
     pub wishes: u8,
 }
 
-/// `cart.carts`
+/// A row of `cart.carts`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct CartRow {
-    /// Its state.
+    /// The cart's status.
     pub status: CartStatus,
-    /// The order that it is becoming or became.
+    /// The order that the cart is being, or was, checked out as.
     pub order: Option<u8>,
 }
 
-/// `catalog.order_holds`
+/// A row of `catalog.order_holds`: an order's stock reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum HoldRow {
-    /// Its lines are held.
+    /// The order's lines are reserved.
     Held,
-    /// Its lines are sold.
+    /// The order's lines are sold.
     Committed,
-    /// Nothing was held.
+    /// The reservation was refused.
     Refused,
-    /// All is back.
+    /// The reservation was released.
     Released {
-        /// Or was there nothing?
+        /// False for a tombstone: nothing had been reserved.
         was_held: bool,
     },
 }
 
-/// `payments.payments`
+/// A row of `payments.payments`.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PaymentRow {
-    /// Its state.
+    /// The payment's status.
     pub status: PaymentStatus,
-    /// False for the trace of an order that was called off before it was to be paid.
+    /// False for a tombstone: the order was cancelled before its payment was requested.
     pub billed: bool,
-    /// The order wants its money back.
+    /// Whether the order has requested a refund.
     pub called_off: bool,
-    /// Taken.
+    /// The captured amount.
     pub captured: u8,
-    /// Refunds pending or succeeded.
+    /// The sum of the pending and succeeded refunds.
     pub promised: u8,
-    /// Refunds succeeded.
+    /// The sum of the succeeded refunds.
     pub refunded: u8,
-    /// `payments.refunds`
+    /// The payment's rows in `payments.refunds`.
     pub refunds: Vec<RefundRow>,
-    /// Which worker asks the provider.
+    /// The worker that holds the lease for calling the provider.
     pub lease: Option<u8>,
 }
 
-/// `payments.refunds`
+/// A row of `payments.refunds`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RefundRow {
-    /// How much.
+    /// The refund's amount.
     pub amount: u8,
-    /// Its state.
+    /// The refund's status.
     pub status: RefundStatus,
-    /// Which worker asks the provider.
+    /// The worker that holds the lease for calling the provider.
     pub lease: Option<u8>,
 }
 
-/// What the provider knows of one key.
+/// The provider's record for one idempotency key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ChargeEntry {
-    /// The money is taken.
+    /// The charge was captured.
     Captured,
-    /// Refused.
+    /// The charge was declined.
     Declined,
-    /// Forbidden before anything was taken.
+    /// The charge was voided before any capture.
     Voided,
 }
 
-/// What every service's schema has.
+/// The tables that every service's schema has.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Tables {
     /// Unsent events, and the relay that holds the lease of each.
     pub outbox: BTreeMap<Message, Option<u8>>,
     /// Idempotency records.
     pub handled: BTreeSet<Message>,
-    /// Events whose effect is committed and that are not in the outbox yet; only a mistake makes any.
+    /// Events whose effect is committed but that are not in the outbox yet. Empty unless a `Mistake` is enabled.
     pub owed: BTreeSet<Message>,
 }
 
-/// A relay's claim.
+/// A message that a relay has claimed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Carried {
-    /// What it carries.
+    /// The claimed message.
     pub message: Message,
-    /// What the broker said; none: not asked yet.
+    /// Whether the broker confirmed the message; `None` until it is published.
     pub confirmed: Option<bool>,
 }
 
-/// A worker's claim.
+/// A provider call that a payment worker has claimed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Task {
-    /// Of which order.
+    /// The order's number.
     pub order: u8,
-    /// What to ask.
+    /// The call to make.
     pub call: Call,
-    /// What the provider said.
+    /// The provider's response; `None` until the call is made.
     pub answer: Option<Answer>,
 }
 
 /// A call to the provider.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Call {
-    /// Take the money.
+    /// Charges the customer.
     Charge,
-    /// What became of the charge? If nothing, forbid it.
+    /// Looks up the charge's outcome, and voids the charge if it has none.
     Void,
-    /// Give money back: the so-manieth refund.
+    /// Carries out the refund with this index.
     Reverse(u8),
 }
 
-/// What a call brought.
+/// The result of a provider call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// The provider's books.
+    /// The provider's record of the charge.
     Charge(ChargeEntry),
-    /// The money is back.
+    /// The refund succeeded.
     Reversed,
-    /// Silence.
+    /// No response arrived.
     Unanswered,
 }
 
@@ -183,7 +183,7 @@ pub enum Answer {
 pub const PRICE: u8 = 10;
 
 impl World {
-    /// The shop before anything happened.
+    /// Returns the initial state.
     pub fn new(setup: &Setup, replicas: Replicas, left: Budget) -> World {
         let orders = setup.orders.len();
         World {
@@ -206,12 +206,12 @@ impl World {
         }
     }
 
-    /// A service's tables.
+    /// Returns a service's tables.
     pub fn tables_of(&mut self, service: Service) -> &mut Tables {
         &mut self.tables[service as usize]
     }
 
-    /// Names events about an order: each is a new one.
+    /// Creates new events for an order, each with the next sequence number of its kind.
     pub fn name(&self, order: u8, kinds: &[Kind]) -> Vec<Message> {
         let mut named: Vec<Message> = Vec::with_capacity(kinds.len());
         for kind in kinds {
@@ -222,7 +222,7 @@ impl World {
         named
     }
 
-    /// Writes events in the transaction of what caused them.
+    /// Writes events to the outbox, in the transaction that caused them.
     pub fn record(&mut self, service: Service, events: &[Message]) {
         for event in events {
             self.recorded.insert(*event);
@@ -230,7 +230,7 @@ impl World {
         }
     }
 
-    /// Puts a copy into every queue that is bound to it.
+    /// Adds a copy of the message to each consumer's queue.
     pub fn publish(&mut self, message: Message) {
         for service in message.kind.consumers() {
             let copies = self.queues[*service as usize].entry(message).or_default();
@@ -238,7 +238,7 @@ impl World {
         }
     }
 
-    /// Takes a copy out of a queue.
+    /// Removes one copy of a message from a queue.
     pub fn acknowledge(&mut self, service: Service, message: Message) {
         let queue = &mut self.queues[service as usize];
         match queue.get_mut(&message) {
@@ -249,7 +249,7 @@ impl World {
         }
     }
 
-    /// What the provider kept of an order's money.
+    /// Returns the net amount that the provider holds for an order: captured minus refunded.
     pub fn kept(&self, order: usize) -> i16 {
         let taken = self.charges[order].iter().filter(|entry| **entry == ChargeEntry::Captured).count();
         let back: i16 = self
@@ -261,7 +261,7 @@ impl World {
         i16::from(PRICE) * i16::try_from(taken).unwrap_or(i16::MAX) - back
     }
 
-    /// Nothing is under way, and nobody holds anything.
+    /// Whether all work has finished: no messages, claims, payments or refunds are pending.
     pub fn is_quiet(&self) -> bool {
         self.tables.iter().all(|tables| tables.outbox.is_empty() && tables.owed.is_empty())
             && self.queues.iter().all(BTreeMap::is_empty)
@@ -274,11 +274,11 @@ impl World {
     }
 }
 
-/// How many of each run at once.
+/// The number of concurrent replicas.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Replicas {
-    /// Relays of each service.
+    /// Outbox relays per service.
     pub relays: usize,
-    /// Workers of payments.
+    /// Payment workers.
     pub workers: usize,
 }

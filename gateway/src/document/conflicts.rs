@@ -1,8 +1,8 @@
-//! What is answered under one key has to be one field, with the same arguments.
+//! Field merging check: fields with the same response key must have the same name and arguments.
 //!
-//! async-graphql sees to that as well, but reports each argument that differs, once more for every selection around it:
-//! a small document makes millions of errors. Here the first ends the search. The schema has neither interfaces nor
-//! unions, so no type condition sets two fields apart:
+//! async-graphql checks this too, but reports every differing argument once per enclosing selection, so a small
+//! document can produce millions of errors. This check stops at the first conflict. The schema has no interfaces or
+//! unions, so type conditions never separate two fields:
 //! <https://spec.graphql.org/October2021/#sec-Field-Selection-Merging>.
 
 use std::collections::{HashMap, HashSet};
@@ -12,8 +12,8 @@ use async_graphql::{Name, ServerError};
 
 use super::{Fragments, beyond};
 
-/// Refuses selections that are answered as one object if two of their fields conflict, at any depth. No fragment may
-/// spread itself.
+/// Checks selections that merge into one object for conflicting fields, at any depth. The fragments must have no
+/// cycles.
 pub fn check<'a>(selections: &[&'a SelectionSet], fragments: &'a Fragments) -> Result<(), ServerError> {
     let mut merged = Merged { fragments, spread: HashSet::new(), fields: HashMap::new() };
     selections.iter().try_for_each(|selection| merged.add(selection))?;
@@ -23,7 +23,7 @@ pub fn check<'a>(selections: &[&'a SelectionSet], fragments: &'a Fragments) -> R
 struct Merged<'a> {
     fragments: &'a Fragments,
     spread: HashSet<&'a Name>,
-    /// By response key: the first field, and what all of them select.
+    /// By response key: the first field, and the selections of all fields with that key.
     fields: HashMap<&'a Name, (&'a Field, Vec<&'a SelectionSet>)>,
 }
 

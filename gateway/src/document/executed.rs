@@ -1,9 +1,9 @@
-//! What of a document is executed, so that async-graphql does as the specification says.
+//! Document rewriting that makes async-graphql execute operations as the specification requires.
 //!
-//! By itself it carries a field out as often as it is selected, and takes a variable that was not sent for null. So
-//! fields of the root that are answered under the same key become one here, and what such a variable would give is left
-//! out: <https://spec.graphql.org/October2021/#CollectFields()>, `#CoerceArgumentValues()`. Below the root fields may
-//! repeat: they change nothing, and what anybody may ask for there comes from loaders, once.
+//! async-graphql executes a field once per selection, and treats an omitted variable as null. This module merges root
+//! fields with the same response key, and removes arguments whose variable was omitted:
+//! <https://spec.graphql.org/October2021/#CollectFields()>, `#CoerceArgumentValues()`. Nested fields may still repeat:
+//! they have no side effects, and those open to every caller are loaded once, through the loaders.
 
 use std::collections::{HashMap, HashSet};
 use std::mem::take;
@@ -18,7 +18,7 @@ use async_graphql_value::Value as Argument;
 use super::uses::Uses;
 use super::{Fragments, operation};
 
-/// The document to execute for one of its operations. `variables` holds defaults, too.
+/// Returns the rewritten document for one operation. `variables` must include the default values.
 pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &Variables) -> ExecutableDocument {
     let mut executed = document.clone();
     let Some(original) = operation(document, name) else { return executed };
@@ -35,7 +35,7 @@ pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &V
     root.add(take(&mut operation.selection_set.node.items));
     operation.selection_set.node.items = root.items;
 
-    // Validation refuses what is not used. It is to find what the client did not use, and nothing else.
+    // Validation rejects unused variables and fragments. Drop those that only the rewrite made unused.
     let uses = Uses::of(operation, fragments);
     operation.variable_definitions.retain(|definition| {
         let name = &definition.node.name.node;
@@ -47,7 +47,7 @@ pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &V
     executed
 }
 
-/// Variables that have no value at all. One that has to have a value is left to validation.
+/// Returns the optional variables that have neither a value nor a default. Required ones are left to validation.
 fn unsent(operation: &OperationDefinition, variables: &Variables) -> HashSet<Name> {
     let definitions = operation.variable_definitions.iter().map(|definition| &definition.node);
     let unsent = definitions.filter(|definition| {
@@ -66,7 +66,7 @@ fn may_repeat(root: &SelectionSet) -> bool {
     })
 }
 
-/// Takes the other operations away: they may need what this one leaves out of their common fragments.
+/// Removes the other operations, because they may need what the rewrite removes from shared fragments.
 fn alone<'a>(operations: &'a mut DocumentOperations, name: Option<&str>) -> Option<&'a mut OperationDefinition> {
     match operations {
         DocumentOperations::Single(operation) => Some(&mut operation.node),
@@ -77,7 +77,7 @@ fn alone<'a>(operations: &'a mut DocumentOperations, name: Option<&str>) -> Opti
     }
 }
 
-/// Leaves out arguments, and fields of their objects, that a variable without a value would give.
+/// Removes arguments and input object fields whose value is an omitted variable.
 fn leave_out(selection: &mut SelectionSet, unsent: &HashSet<Name>) {
     for item in &mut selection.items {
         match &mut item.node {
@@ -92,7 +92,7 @@ fn leave_out(selection: &mut SelectionSet, unsent: &HashSet<Name>) {
     }
 }
 
-/// Of a list the others keep their places.
+/// In a list, an omitted variable becomes null, so that the other items keep their positions.
 fn leave_out_of(argument: &mut Argument, unsent: &HashSet<Name>) {
     match argument {
         Argument::Object(fields) => {
@@ -111,12 +111,12 @@ fn is_unsent(argument: &Argument, unsent: &HashSet<Name>) -> bool {
     matches!(argument, Argument::Variable(name) if unsent.contains(name))
 }
 
-/// The selection of the root, with each response key once.
+/// The root selection, with each response key once.
 struct Root<'a> {
     type_name: &'static str,
     fragments: &'a mut Fragments,
     variables: &'a Variables,
-    /// Where the first field of each response key is.
+    /// The index in `items` of the first field with each response key.
     places: HashMap<Name, usize>,
     items: Vec<Positioned<Selection>>,
 }
@@ -131,8 +131,8 @@ impl<'a> Root<'a> {
         Self { type_name, fragments, variables, places: HashMap::new(), items: Vec::new() }
     }
 
-    /// Adds fields, and those of fragments, which stay behind empty: validation looks at their directives, and another
-    /// spread adds nothing. What is not executed stays as it is.
+    /// Adds fields, including those of fragments. The emptied fragments stay, so that validation sees their directives
+    /// and a second spread adds nothing. Skipped selections are left unchanged.
     fn add(&mut self, items: Vec<Positioned<Selection>>) {
         for mut item in items {
             let is_executed = is_executed(item.node.directives(), self.variables);
@@ -147,7 +147,7 @@ impl<'a> Root<'a> {
         }
     }
 
-    /// What a fragment selects of the root.
+    /// Takes the root selections out of a fragment.
     fn take_from(&mut self, fragment: &mut Selection) -> Vec<Positioned<Selection>> {
         let (condition, selection) = match fragment {
             Selection::Field(_) => return Vec::new(),
@@ -165,7 +165,7 @@ impl<'a> Root<'a> {
         }
     }
 
-    /// Adds a field, or what it selects to the one that it repeats.
+    /// Adds a field, or merges its selections into an earlier field with the same response key.
     fn add_field(&mut self, field: Positioned<Field>) {
         let Positioned { pos, node: field } = field;
         let place = *self.places.entry(field.response_key().node.clone()).or_insert(self.items.len());
@@ -181,8 +181,8 @@ impl<'a> Root<'a> {
     }
 }
 
-/// Whether `@include` and `@skip` let a selection through, by async-graphql's reading: what is not true is false.
-/// Validation refuses other directives.
+/// Whether `@include` and `@skip` allow a selection. As in async-graphql, any value but `true` counts as false.
+/// Validation rejects other directives.
 fn is_executed(directives: &[Positioned<Directive>], variables: &Variables) -> bool {
     directives.iter().all(|directive| {
         let condition = directive.node.get_argument("if").map(|condition| condition.node.clone());

@@ -1,4 +1,4 @@
-//! What an operation makes use of, and how much its variables grow by that.
+//! Usage analysis of an operation's variables and fragments, and a limit on repeated use of large variables.
 
 use std::collections::{HashMap, HashSet};
 use std::convert::Infallible;
@@ -9,19 +9,19 @@ use async_graphql_value::Value as Argument;
 
 use super::{Fragments, beyond};
 
-/// What variables may take where they are named again. The first time is free: a picture is one large variable.
+/// Maximum total size of repeated variable uses. The first use is free, because an image upload is one large variable.
 const MAX_REPEATED_BYTES: usize = 1024 * 1024;
 
-/// The variables and fragments that an operation makes use of.
+/// The variables and fragments that an operation uses.
 #[derive(Default)]
 pub struct Uses {
-    /// How often each is named.
+    /// The number of uses of each variable.
     pub variables: HashMap<Name, usize>,
     pub fragments: HashSet<Name>,
 }
 
 impl Uses {
-    /// Looks into each fragment once.
+    /// Collects an operation's uses, visiting each fragment once.
     pub fn of(operation: &OperationDefinition, fragments: &Fragments) -> Uses {
         let mut uses = Uses::default();
         uses.add_directives(&operation.directives);
@@ -63,8 +63,8 @@ impl Uses {
     }
 }
 
-/// Refuses large variables that are named again and again: async-graphql copies a variable to wherever it is named,
-/// before it looks whether it belongs there, and in operations that are not asked for, too.
+/// Rejects documents that use large variables repeatedly. async-graphql copies a variable's value to every use before
+/// it checks the type, even in operations that are not executed.
 pub fn check_variables(document: &ExecutableDocument, variables: &Variables) -> Result<(), ServerError> {
     let sent: HashMap<_, _> = variables.iter().map(|(name, value)| (name, size(value))).collect();
     for (_, operation) in document.operations.iter() {
@@ -85,7 +85,7 @@ pub fn check_variables(document: &ExecutableDocument, variables: &Variables) -> 
     Ok(())
 }
 
-/// What a value takes in memory, roughly: of a list of numbers many times its text.
+/// Estimates a value's size in memory. For a list of numbers, that is many times the size of its text.
 fn size(value: &Value) -> usize {
     let inner = match value {
         Value::String(text) => text.len(),

@@ -15,9 +15,9 @@ use crate::scope::Scope;
 pub struct CreateProductImportInput {
     /// The name to show, up to 255 characters. The format is detected from the contents.
     file_name: String,
-    /// The file's size; 200 MB at most.
+    /// The file's size in bytes; 200 MB at most.
     size_bytes: u64,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -37,7 +37,7 @@ pub struct PreviewProductImportInput {
     decimal_separator: Option<DecimalSeparator>,
     /// Sets the stock of existing variants to the file's, even if units have been sold since the last import.
     reset_stock: Option<bool>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -55,7 +55,7 @@ pub struct HeadingMappingInput {
 pub struct StartProductImportInput {
     /// The import's id.
     id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -64,7 +64,7 @@ pub struct StartProductImportInput {
 pub struct CancelProductImportInput {
     /// The import's id.
     id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 

@@ -9,13 +9,13 @@ use crate::scalars::{DateTime, Money};
 /// An import of a product file, from its upload to its report.
 #[derive(Debug, SimpleObject)]
 pub struct ProductImport {
-    /// Its id.
+    /// The import's id.
     id: ID,
     /// The name of its file.
     file_name: String,
-    /// The size of every uploaded chunk except the last.
+    /// The size in bytes of every uploaded chunk except the last.
     chunk_bytes: usize,
-    /// Its state.
+    /// The import's status.
     status: ProductImportStatus,
     /// The currency that was chosen for the last preview; null for the default.
     currency_code: Option<String>,

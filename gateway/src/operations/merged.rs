@@ -1,4 +1,5 @@
-//! Pages over all services at once: each gives its own first rows behind the cursor, which means the same to all.
+//! Pagination across services. A cursor means the same to every service, so each returns its first rows after the
+//! cursor and the gateway merges them.
 
 use async_graphql::ID;
 use events::topology::QUEUES;
@@ -12,13 +13,13 @@ use super::types::{DeadLetter, DeadLetterList, OperatorAct, UnsentEvent, UnsentE
 use super::{Operated, each, unless_away};
 use crate::scope::Scope;
 
-/// What one service has of a page.
+/// One service's part of a page.
 struct Share<T> {
     items: Vec<T>,
     has_more: bool,
 }
 
-/// A page over the services that answered.
+/// A page merged from the services that responded.
 struct Merged<T> {
     items: Vec<T>,
     next_cursor: Option<String>,
@@ -26,9 +27,9 @@ struct Merged<T> {
 }
 
 impl<T> Merged<T> {
-    /// The first of all by their place, which is also their cursor.
+    /// Merges the parts and keeps the first rows by sort key (`place`), which is also the cursor.
     ///
-    /// Errors: those that are not a service's being away.
+    /// Errors: any error other than a 5xx.
     fn of<P: Ord + Serialize>(
         answers: impl IntoIterator<Item = (&'static str, Result<Share<T>, Error>)>,
         page: &PageQuery,
@@ -46,7 +47,7 @@ impl<T> Merged<T> {
     }
 }
 
-/// Dead letters of the services that are wanted, oldest first.
+/// Lists the dead letters of one service or of all, oldest first.
 pub(super) async fn letters(
     scope: &Scope,
     service: Option<&str>,
@@ -72,7 +73,7 @@ pub(super) async fn letters(
     Ok(DeadLetterList { items: items.into_iter().map(DeadLetter::from).collect(), next_cursor, total, unreachable })
 }
 
-/// Unsent events of the services that are wanted, oldest first.
+/// Lists the unpublished events of one service or of all, oldest first.
 pub(super) async fn unsent(
     scope: &Scope,
     service: Option<&str>,
@@ -91,8 +92,8 @@ pub(super) async fn unsent(
     Ok(UnsentEventList { items: items.into_iter().map(UnsentEvent::from).collect(), next_cursor, unreachable })
 }
 
-/// The ids of acts are in the order of acts, whichever service they were done in: the last one's is the place of a page
-/// in all trails. Of services that are away nothing is told: the trail is for reading up.
+/// Lists audit entries of all services, newest first. Entry ids are time-ordered across services, so the last id is a
+/// cursor into every audit log. Unavailable services are not reported to the caller: the log is for later review.
 pub(super) async fn acts(
     scope: &Scope,
     filter: ActFilter,
@@ -119,12 +120,12 @@ fn act_cursor(id: &ID) -> Result<String, Error> {
     pagination::encode(&place)
 }
 
-/// The service of this name, or all of them.
+/// Returns the service with this name, or all services for `None`.
 fn named<'a>(scope: &'a Scope, service: Option<&str>) -> impl Iterator<Item = &'a Operated> {
     scope.clients.operations.iter().filter(move |one| service.is_none_or(|wanted| wanted == one.service))
 }
 
-/// The service that reads a queue.
+/// Returns the service that consumes a queue.
 fn owner_of(queue: &str) -> Option<&'static str> {
     QUEUES.iter().find(|known| known.name() == queue).map(|known| known.service)
 }

@@ -1,4 +1,4 @@
-//! What operators do.
+//! Admin mutations: replay or discard dead letters, retry or discard outbox events, and retry sagas.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::{DiscardDeadLetters, DiscardEvent, Selection};
@@ -11,24 +11,25 @@ use crate::errors::payload;
 use crate::scalars::{DateTime, id_of};
 use crate::scope::Scope;
 
-/// Which dead letters of a service an act is on: those named, or all.
+/// Selects dead letters of one service, by id or all of them.
 #[derive(Debug, InputObject)]
 pub struct Letters {
-    /// The service whose queues they are of.
+    /// The service that owns the dead letters.
     service: String,
-    /// Only those of this queue.
+    /// Limits the selection to this queue.
     queue: Option<String>,
-    /// Ids of dead letters or of their events; 500 at most.
+    /// Dead letter ids or event ids, up to 500.
     ids: Option<Vec<ID>>,
-    /// All there are. One mutation handles a few hundred; `more` says whether to ask again.
+    /// Selects all dead letters. One call handles a few hundred; repeat it while the result's `more` is true.
     #[graphql(default)]
     all: bool,
-    /// With `all`: those parked until then. Give back the payload's `until` when asking again.
+    /// With `all`: selects only messages dead-lettered up to this time. When repeating the call, pass the `until` of
+    /// the previous result.
     until: Option<DateTime>,
-    /// Only says what would be done.
+    /// Reports what would be done without changing anything.
     #[graphql(default)]
     dry_run: bool,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -40,65 +41,65 @@ impl Letters {
     }
 }
 
-/// Dead letters of a service that are to be tried again: those named, or all.
+/// Input for `replayDeadLetters`. Selects dead letters of one service, by id or all of them.
 #[derive(Debug, InputObject)]
 pub struct ReplayDeadLettersInput {
     #[graphql(flatten)]
     letters: Letters,
 }
 
-/// Dead letters of a service that are thrown away, and why.
+/// Input for `discardDeadLetters`. Selects dead letters of one service, by id or all of them.
 #[derive(Debug, InputObject)]
 pub struct DiscardDeadLettersInput {
     #[graphql(flatten)]
     letters: Letters,
-    /// Why, for the audit trail; 1 to 500 characters.
+    /// The reason, for the audit log; 1 to 500 characters.
     reason: String,
 }
 
-/// A failed event that is to be sent again.
+/// Input for `retryOutboxEvent`.
 #[derive(Debug, InputObject)]
 pub struct RetryOutboxEventInput {
-    /// The service that recorded it.
+    /// The service that recorded the event.
     service: String,
-    /// The event.
+    /// The id of the failed event.
     event_id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// A failed event that is given up.
+/// Input for `discardOutboxEvent`.
 #[derive(Debug, InputObject)]
 pub struct DiscardOutboxEventInput {
-    /// The service that recorded it.
+    /// The service that recorded the event.
     service: String,
-    /// The event.
+    /// The id of the failed event.
     event_id: ID,
-    /// Why, for the audit trail; 1 to 500 characters.
+    /// The reason, for the audit log; 1 to 500 characters.
     reason: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// A stuck saga that is to move again.
+/// Input for `retrySaga`.
 #[derive(Debug, InputObject)]
 pub struct RetrySagaInput {
-    /// The order's id, the saga's, or its correlation id.
+    /// The order id, saga id or correlation id.
     id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// What became of an act on dead letters.
+/// The outcome of replaying or discarding dead letters.
 #[derive(Debug, SimpleObject)]
 pub struct HandledDeadLetters {
-    /// The letters that were handled; of a dry run, that would be.
+    /// The dead letters that were handled, or that would be in a dry run.
     items: Vec<DeadLetter>,
-    /// Letters that somebody else handled first, and ids that name none.
+    /// Ids of dead letters that do not exist or that someone else handled first.
     missing: Vec<ID>,
-    /// There are more.
+    /// Whether more dead letters remain to be handled.
     more: bool,
-    /// When the act on all began.
+    /// When the operation on `all` began. Pass it as `until` when repeating the call.
     until: DateTime,
 }
 
@@ -114,56 +115,57 @@ impl From<operations::Handled> for HandledDeadLetters {
 }
 
 payload! {
-    /// What became of `replayDeadLetters`.
+    /// The result of `replayDeadLetters`.
     ReplayDeadLettersPayload {
-        /// What was handled; null if there are userErrors.
+        /// The replayed dead letters; null if there are userErrors.
         handled: HandledDeadLetters
     }
 }
 
 payload! {
-    /// What became of `discardDeadLetters`.
+    /// The result of `discardDeadLetters`.
     DiscardDeadLettersPayload {
-        /// What was handled; null if there are userErrors.
+        /// The discarded dead letters; null if there are userErrors.
         handled: HandledDeadLetters
     }
 }
 
 payload! {
-    /// What became of `retryOutboxEvent`.
+    /// The result of `retryOutboxEvent`.
     RetryOutboxEventPayload {
-        /// The event, waiting to be sent; null if there are userErrors.
+        /// The event, now pending again; null if there are userErrors.
         event: UnsentEvent
     }
 }
 
 payload! {
-    /// What became of `discardOutboxEvent`.
+    /// The result of `discardOutboxEvent`.
     DiscardOutboxEventPayload {
-        /// The event as it was; null if there are userErrors.
+        /// The discarded event; null if there are userErrors.
         event: UnsentEvent
     }
 }
 
 payload! {
-    /// What became of `retrySaga`.
+    /// The result of `retrySaga`.
     RetrySagaPayload {
-        /// The saga, moving again; null if there are userErrors.
+        /// The resumed saga; null if there are userErrors.
         saga: Saga
     }
 }
 
-/// Acts of operators.
+/// Admin mutations.
 #[derive(Default)]
 pub struct OperationMutations;
 
 #[Object]
 impl OperationMutations {
-    /// Puts dead letters back into their queues, under their own event ids (admin). Mend code or data first.
+    /// Returns dead letters to their queues with their original event ids (admin). Fix the code or data that made them
+    /// fail first.
     async fn replay_dead_letters(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which.")] input: ReplayDeadLettersInput,
+        #[graphql(desc = "The dead letters to replay.")] input: ReplayDeadLettersInput,
     ) -> Result<ReplayDeadLettersPayload> {
         let letters = input.letters;
         let scope = Scope::of_mutation(ctx);
@@ -174,11 +176,11 @@ impl OperationMutations {
         ReplayDeadLettersPayload::new(replay.await.map(HandledDeadLetters::from))
     }
 
-    /// Throws dead letters away, with a reason (admin).
+    /// Discards dead letters and records the reason (admin).
     async fn discard_dead_letters(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which, and why.")] input: DiscardDeadLettersInput,
+        #[graphql(desc = "The dead letters to discard, and the reason.")] input: DiscardDeadLettersInput,
     ) -> Result<DiscardDeadLettersPayload> {
         let DiscardDeadLettersInput { letters, reason } = input;
         let scope = Scope::of_mutation(ctx);
@@ -191,11 +193,11 @@ impl OperationMutations {
         DiscardDeadLettersPayload::new(discard.await.map(HandledDeadLetters::from))
     }
 
-    /// Lets a failed event be sent again (admin).
+    /// Queues a failed outbox event for publishing again (admin).
     async fn retry_outbox_event(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which.")] input: RetryOutboxEventInput,
+        #[graphql(desc = "The event to retry.")] input: RetryOutboxEventInput,
     ) -> Result<RetryOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let retry = async {
@@ -205,11 +207,12 @@ impl OperationMutations {
         RetryOutboxEventPayload::new(retry.await.map(UnsentEvent::from))
     }
 
-    /// Gives up sending a failed event, with a reason; it stays in the record of events (admin).
+    /// Discards a failed outbox event and records the reason (admin). The event is not published, but stays in the
+    /// event log.
     async fn discard_outbox_event(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which, and why.")] input: DiscardOutboxEventInput,
+        #[graphql(desc = "The event to discard, and the reason.")] input: DiscardOutboxEventInput,
     ) -> Result<DiscardOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let discard = async {
@@ -221,11 +224,11 @@ impl OperationMutations {
         DiscardOutboxEventPayload::new(discard.await.map(UnsentEvent::from))
     }
 
-    /// Sets a stuck saga going again (admin).
+    /// Resumes a stuck saga (admin).
     async fn retry_saga(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which.")] input: RetrySagaInput,
+        #[graphql(desc = "The saga to resume.")] input: RetrySagaInput,
     ) -> Result<RetrySagaPayload> {
         let scope = Scope::of_mutation(ctx);
         let retry = async {

@@ -1,4 +1,4 @@
-//! One search for whatever an operator has in hand: an id of anything, an order's number, or an e-mail address.
+//! Admin search across all services, by any id, an order number, an email address or a username.
 
 use async_graphql::SimpleObject;
 use events::UserId;
@@ -15,31 +15,32 @@ use crate::orders::Order;
 use crate::scope::Scope;
 use crate::users::User;
 
-/// Accounts that a beginning of an address finds; the orders and sagas of each are looked up.
+/// Maximum number of accounts that a prefix search returns. The orders and sagas of each are loaded.
 const MOST_USERS: u16 = 5;
-/// Orders and sagas of each of them.
+/// Maximum number of orders, and of sagas, per account.
 const MOST_ORDERS: u16 = 20;
 
-/// Everything that has to do with one id or text.
+/// The results of an admin search.
 #[derive(SimpleObject)]
 pub struct Findings {
-    /// The saga with this order, saga or correlation id, or that the event or dead letter with this id belongs to.
+    /// The saga with this order id, saga id or correlation id, or the saga of the event or dead letter with this id.
     pub(super) saga: Option<Saga>,
-    /// That saga; of an e-mail address, those of the account's orders.
+    /// The matching saga or, in a search by email address or username, the sagas of the accounts' orders.
     pub(super) sagas: Vec<Saga>,
-    /// The saga's order; of an e-mail address, the account's latest orders.
+    /// The saga's order or, in a search by email address or username, the accounts' latest orders.
     pub(super) orders: Vec<Order>,
-    /// Accounts with this id or this e-mail address or username, or whose order it is.
+    /// Accounts that match the id, email address or username, or the customer of the matching order.
     pub(super) users: Vec<User>,
-    /// Dead letters that hold the text or have this id, 100 at most.
+    /// Up to 100 dead letters that contain the text or have this id.
     pub(super) dead_letters: DeadLetterList,
-    /// Unsent events of this event, saga or thing, 100 at most.
+    /// Up to 100 unpublished events with this event id, or that belong to this saga or aggregate.
     pub(super) unsent_events: Vec<UnsentEvent>,
-    /// Acts on this dead letter, event, order, payment or account, or on anything of the order's saga, newest first, 100 at most.
+    /// Up to 100 audit entries, newest first, about this dead letter, event, order, payment or account, or about
+    /// anything in the order's saga.
     pub(super) acts: Vec<OperatorAct>,
 }
 
-/// Looks everywhere. The caller is an admin.
+/// Searches all services. The caller must be an admin.
 pub(super) async fn search(scope: &Scope, text: &str) -> Result<Findings, Error> {
     let dead_letters =
         letters(scope, None, DeadLetterFilter { queue: None, about: Some(text.to_owned()) }, PageQuery::first(100))
@@ -54,7 +55,8 @@ pub(super) async fn search(scope: &Scope, text: &str) -> Result<Findings, Error>
     }
 }
 
-/// The order with this number. `None` for whatever else the text is, perhaps a username that looks like one.
+/// Finds the id of the order with this number. `None` if there is none; the text may be a username that looks like an
+/// order number.
 async fn numbered(scope: &Scope, text: &str) -> Result<Option<Uuid>, Error> {
     let Ok(number) = text.parse() else { return Ok(None) };
     let filter = OrderFilter { number: Some(number), ..OrderFilter::default() };
@@ -64,7 +66,7 @@ async fn numbered(scope: &Scope, text: &str) -> Result<Option<Uuid>, Error> {
 
 async fn by_id(scope: &Scope, id: Uuid, dead_letters: DeadLetterList) -> Result<Findings, Error> {
     let mut saga = scope.clients.orders.saga(&scope.caller, id).await.found()?;
-    // Whatever a saga is found by, all that belongs to it bears its correlation id.
+    // Whichever id found the saga, everything that belongs to it carries its correlation id.
     let about = Some(saga.as_ref().map_or(id, |detail| detail.saga.correlation_id.uuid()));
     if saga.is_none()
         && let Some(correlation_id) = correlation_of(scope, id, &dead_letters).await?
@@ -89,7 +91,7 @@ async fn by_id(scope: &Scope, id: Uuid, dead_letters: DeadLetterList) -> Result<
     })
 }
 
-/// The saga that an event or a dead letter belongs to.
+/// Finds the correlation id of an event or a dead letter.
 async fn correlation_of(scope: &Scope, id: Uuid, dead_letters: &DeadLetterList) -> Result<Option<Uuid>, Error> {
     let wanted = id.to_string();
     let letter = dead_letters.items.iter().find(|letter| letter.id.as_str() == wanted);
@@ -103,7 +105,7 @@ async fn correlation_of(scope: &Scope, id: Uuid, dead_letters: &DeadLetterList) 
     Ok(found.map(|event| event.correlation_id))
 }
 
-/// By e-mail address or username, or how it begins.
+/// Searches by email address or username, or a prefix of either.
 async fn by_name(scope: &Scope, text: &str, dead_letters: DeadLetterList) -> Result<Findings, Error> {
     let filter = UserFilter { q: Some(text.to_owned()), ..UserFilter::default() };
     let found = scope.clients.users.users(&scope.caller, filter, PageQuery::first(MOST_USERS)).await?.items;

@@ -1,4 +1,4 @@
-//! An order, followed through all services: its saga, the saga's events, and what became of each.
+//! GraphQL types that trace an order across services: its saga, the saga's events, and their deliveries.
 
 use async_graphql::{ComplexObject, Context, ID, Result, SimpleObject};
 use events::UserId;
@@ -13,31 +13,31 @@ use crate::orders::TimelineEntry;
 use crate::scalars::DateTime;
 use crate::scope::Scope;
 
-/// What carries an order from checkout to its end.
+/// The process that takes an order from checkout to a final status, and compensates if a step fails.
 #[derive(Debug, SimpleObject)]
 #[graphql(complex)]
 pub struct Saga {
     /// The saga's id.
     pub(super) id: ID,
-    /// The order it carries.
+    /// The id of the saga's order.
     pub(super) order_id: ID,
-    /// Its id in events and logs.
+    /// The id that the saga's events and log lines share.
     pub(super) correlation_id: ID,
-    /// An order's status, or STUCK.
+    /// The saga's status: an OrderStatus value, or STUCK.
     pub(super) status: String,
-    /// Undos still owed, the next one first.
+    /// Pending compensations, in the order in which they will run.
     pub(super) owed: Vec<String>,
-    /// How often the next undo was asked for.
+    /// The number of times the next compensation has been requested.
     pub(super) asked: i32,
-    /// When it began.
+    /// When the saga started.
     pub(super) created_at: DateTime,
-    /// When it last moved.
+    /// When the saga last changed.
     pub(super) updated_at: DateTime,
-    /// When the watchdog looks at it; null at rest.
+    /// When the current step times out and the watchdog checks the saga; null if the saga is not waiting.
     pub(super) expires_at: Option<DateTime>,
-    /// What happened, oldest first, across services; null in lists.
+    /// The order's history across services, oldest first; null in lists.
     pub(super) timeline: Option<Vec<TimelineEntry>>,
-    /// Each undo's run, oldest first; null in lists.
+    /// The compensations that were requested, oldest first; null in lists.
     pub(super) compensations: Option<Vec<Compensation>>,
     #[graphql(skip)]
     correlation: Uuid,
@@ -47,8 +47,8 @@ pub struct Saga {
 
 #[ComplexObject]
 impl Saga {
-    /// Every event of every service that belongs to it, oldest first, and what became of each where it is wanted; null
-    /// in lists. What services recorded and handled that do not answer is missing.
+    /// The saga's events from all services with their deliveries, oldest first; null in lists. Events and deliveries of
+    /// unreachable services are omitted.
     #[graphql(complexity = "100 + 40 * child_complexity")]
     async fn events(&self, ctx: &Context<'_>) -> Result<Option<Vec<SagaEvent>>> {
         if self.timeline.is_none() {
@@ -61,13 +61,13 @@ impl Saga {
         Ok(Some(events.map_err(fault)?))
     }
 
-    /// What operators did to it, its order, events, dead letters and payments, newest first, 100 at most.
+    /// Up to 100 audit entries about the saga, its order, events, dead letters and payments, newest first.
     #[graphql(complexity = "100 * child_complexity")]
     async fn acts(&self, ctx: &Context<'_>) -> Result<Vec<OperatorAct>> {
         acts(Scope::of(ctx), ActFilter { about: Some(self.correlation) }, Some(100), None).await.map_err(fault)
     }
 
-    /// Whose order it is; null if the account is gone.
+    /// The customer's email address; null if the account no longer exists.
     #[graphql(complexity = 5)]
     async fn customer_email(&self, ctx: &Context<'_>) -> Result<Option<String>> {
         let scope = Scope::of(ctx);
@@ -112,56 +112,56 @@ impl From<orders_client::SagaDetail> for Saga {
     }
 }
 
-/// The run of one undo.
+/// A compensation: a step that reverses part of a failed or cancelled order.
 #[derive(Debug, SimpleObject)]
 pub struct Compensation {
-    /// The request, e.g. RefundRequested.
+    /// The event that requests the compensation, e.g. RefundRequested.
     pub(super) event: String,
-    /// requested or completed.
+    /// The compensation's status: `requested` or `completed`.
     pub(super) status: String,
-    /// When it was first asked for.
+    /// When the compensation was first requested.
     pub(super) created_at: DateTime,
-    /// When it was answered.
+    /// When the compensation completed; null until then.
     pub(super) completed_at: Option<DateTime>,
 }
 
-/// Sagas, oldest first.
+/// A page of sagas, oldest first.
 #[derive(Debug, SimpleObject)]
 pub struct SagaList {
-    /// The sagas.
+    /// The sagas on this page.
     pub(super) items: Vec<Saga>,
-    /// Where the next page begins; null on the last one.
+    /// The cursor to pass as `after` for the next page; null on the last page.
     pub(super) next_cursor: Option<String>,
 }
 
-/// An event of a saga, and what became of it.
+/// An event of a saga, with its deliveries.
 #[derive(Debug, SimpleObject)]
 pub struct SagaEvent {
-    /// The event.
+    /// The event's id.
     event_id: ID,
-    /// Its name, e.g. OrderPlaced.
+    /// The event's type, e.g. OrderPlaced.
     event_type: String,
-    /// The service that recorded it.
+    /// The service that recorded the event.
     service: String,
-    /// Kind of thing it is about, e.g. order.
+    /// The type of entity that the event is about, e.g. order.
     aggregate_type: String,
-    /// That thing.
+    /// The id of the entity that the event is about.
     aggregate_id: ID,
-    /// When it was recorded, together with the change that it tells of.
+    /// When the event was recorded, in the same transaction as the change that it describes.
     recorded_at: DateTime,
-    /// Whether it has left the outbox.
+    /// Whether the event has been published from the outbox.
     published: bool,
-    /// When it had left for certain, because the first of its consumers had it; null until then.
+    /// When the first consumer had the event, which is the latest time it can have been published; null until then.
     published_at: Option<DateTime>,
-    /// What the broker said last, while the event waits in the outbox.
+    /// The broker's last error, while the event is still in the outbox.
     last_error: Option<String>,
-    /// The event that caused it; null for the first.
+    /// The id of the event that caused this one; null for the saga's first event.
     causation_id: Option<ID>,
-    /// What it says, as JSON.
+    /// The event's payload as JSON.
     payload: String,
-    /// The trace (W3C) that the first request came with; null if it came with none.
+    /// The W3C trace id of the original request; null if it had none.
     trace_id: Option<String>,
-    /// What became of it in each queue that wants it, in the order of time.
+    /// The event's delivery to each subscribed queue, in chronological order.
     deliveries: Vec<Delivery>,
 }
 
@@ -186,27 +186,27 @@ impl SagaEvent {
     }
 }
 
-/// What became of an event in one queue.
+/// The delivery of an event to one queue.
 #[derive(Debug, SimpleObject)]
 pub struct Delivery {
-    /// The service that reads the queue.
+    /// The service that consumes the queue.
     service: String,
-    /// The queue.
+    /// The queue's name.
     queue: String,
-    /// What handled it; null unless it was applied.
+    /// The handler that processed the event; null unless the outcome is `applied`.
     handler: Option<String>,
-    /// applied; waiting: nobody tried it yet; retrying: it failed and is tried again; dead: it is parked; skipped: an
-    /// operator threw it away.
+    /// One of `applied`, `waiting` (not attempted yet), `retrying` (failed and will be retried), `dead` (dead-lettered)
+    /// or `skipped` (discarded by an admin).
     outcome: String,
-    /// How often it was tried, in all.
+    /// The total number of attempts.
     attempts: i32,
-    /// When it was applied, or parked.
+    /// When the event was applied or dead-lettered.
     handled_at: Option<DateTime>,
-    /// From its recording to that, in milliseconds.
+    /// Milliseconds from recording the event to handledAt.
     delay_ms: Option<i64>,
-    /// Why the last attempt failed that did; also of one that was applied later.
+    /// The error of the last failed attempt, even if a later attempt succeeded.
     last_error: Option<String>,
-    /// The dead letter of this service and queue, if it is parked.
+    /// The dead letter's id in this service and queue; null unless the event is dead-lettered.
     dead_letter_id: Option<ID>,
 }
 

@@ -1,35 +1,35 @@
-//! What operators see.
+//! GraphQL types for dead letters, outboxes, queues and audit entries.
 
 use async_graphql::{Enum, ID, SimpleObject};
 
 use crate::scalars::DateTime;
 
-/// A message that a service could not handle and set aside.
+/// A message that a service failed to process and moved to a dead-letter queue.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct DeadLetter {
-    /// The dead letter's own id.
+    /// The dead letter's id, which differs from the event's id.
     pub(super) id: ID,
-    /// The service whose queue it is.
+    /// The service that owns the queue.
     pub(super) service: String,
-    /// The queue it was parked of, and where a replay puts it.
+    /// The queue that the message came from, and to which a replay returns it.
     pub(super) queue: String,
-    /// The event, if the message names one.
+    /// The event's id; null if the message has none.
     pub(super) event_id: Option<ID>,
-    /// Its name, if the message says so.
+    /// The event's type; null if the message has none.
     pub(super) event_type: Option<String>,
-    /// Its saga, if the message names one.
+    /// The correlation id of the event's saga; null if the message has none.
     pub(super) correlation_id: Option<ID>,
-    /// Where it was published.
+    /// The exchange to which the message was published.
     pub(super) exchange: String,
-    /// With which key.
+    /// The routing key with which the message was published.
     pub(super) routing_key: String,
-    /// Why it was parked.
+    /// Why the message was dead-lettered.
     pub(super) reason: String,
-    /// How often it was tried.
+    /// The number of delivery attempts.
     pub(super) attempts: u32,
-    /// When it was parked.
+    /// When the message was dead-lettered.
     pub(super) dead_at: DateTime,
-    /// The message as it was published; null in lists.
+    /// The message body as published; null in lists.
     pub(super) body: Option<String>,
 }
 
@@ -52,45 +52,45 @@ impl From<operations::DeadLetter> for DeadLetter {
     }
 }
 
-/// Dead letters of all services, oldest first.
+/// A page of dead letters from all services, oldest first.
 #[derive(Debug, SimpleObject)]
 pub struct DeadLetterList {
-    /// The letters.
+    /// The dead letters on this page.
     pub(super) items: Vec<DeadLetter>,
-    /// Where the next page begins; null on the last one.
+    /// The cursor to pass as `after` for the next page; null on the last page.
     pub(super) next_cursor: Option<String>,
-    /// How many the queue has that was asked for, or the service, or all of them; whatever text was looked for.
+    /// The number of dead letters in the selected queue or service, or in all services. Ignores the `about` filter.
     pub(super) total: i64,
-    /// Services that did not answer.
+    /// Services that did not respond, and whose dead letters are missing.
     pub(super) unreachable: Vec<&'static str>,
 }
 
-/// An event that is recorded and not published yet.
+/// An event in a service's outbox that is not yet published.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct UnsentEvent {
-    /// The event.
+    /// The event's id.
     pub(super) event_id: ID,
-    /// The service that recorded it.
+    /// The service that recorded the event.
     pub(super) service: String,
-    /// Its name.
+    /// The event's type, e.g. OrderPlaced.
     pub(super) event_type: String,
-    /// Where it goes.
+    /// The exchange to which the event will be published.
     pub(super) exchange: String,
-    /// With which key.
+    /// The routing key with which the event will be published.
     pub(super) routing_key: String,
-    /// Its saga.
+    /// The correlation id of the event's saga.
     pub(super) correlation_id: ID,
-    /// Whether it was given up, until somebody retries it.
+    /// Whether publishing has failed and stopped until an admin retries the event.
     pub(super) failed: bool,
-    /// How often the broker refused it.
+    /// The number of times the broker has rejected the event.
     pub(super) attempts: i32,
-    /// When it was recorded.
+    /// When the event was recorded.
     pub(super) recorded_at: DateTime,
-    /// When it is tried next; null if it was given up.
+    /// When the next attempt is due; null if the event has failed.
     pub(super) next_attempt_at: Option<DateTime>,
-    /// What was said last.
+    /// The error of the last attempt.
     pub(super) last_error: Option<String>,
-    /// The message as it will be published; null in lists.
+    /// The message body as it will be published; null in lists.
     pub(super) body: Option<String>,
 }
 
@@ -119,56 +119,56 @@ impl From<operations::UnsentEvent> for UnsentEvent {
     }
 }
 
-/// Unsent events of all services, oldest first.
+/// A page of unpublished events from all services, oldest first.
 #[derive(Debug, SimpleObject)]
 pub struct UnsentEventList {
-    /// The events.
+    /// The events on this page.
     pub(super) items: Vec<UnsentEvent>,
-    /// Where the next page begins; null on the last one.
+    /// The cursor to pass as `after` for the next page; null on the last page.
     pub(super) next_cursor: Option<String>,
-    /// Services that did not answer.
+    /// Services that did not respond, and whose events are missing.
     pub(super) unreachable: Vec<&'static str>,
 }
 
-/// Whether an unsent event is still tried.
+/// The status of an unpublished outbox event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "operations::UnsentStatus")]
 pub enum UnsentStatus {
-    /// It is.
+    /// Waiting for the next attempt to publish it.
     Pending,
-    /// It was given up, until an operator retries it.
+    /// Not attempted again until an admin retries it.
     Failed,
 }
 
-/// How a service's outbox stands.
+/// The status of a service's outbox.
 #[derive(Debug, SimpleObject)]
 pub struct Outbox {
-    /// Whose.
+    /// The service's name.
     pub(super) service: &'static str,
-    /// Events waiting to be sent; null if the service did not answer.
+    /// The number of events waiting to be published; null if the service did not respond.
     pub(super) pending: Option<i64>,
-    /// Age of the oldest of them, in seconds.
+    /// The age of the oldest pending event, in seconds.
     pub(super) oldest_age_s: Option<i64>,
-    /// Events given up; null if the service did not answer.
+    /// The number of failed events; null if the service did not respond.
     pub(super) failed: Option<i64>,
-    /// The latest error.
+    /// The latest publishing error, or why the service did not respond.
     pub(super) last_error: Option<String>,
 }
 
-/// How much waits in a queue.
+/// The message counts of a queue.
 #[derive(Debug, SimpleObject)]
 pub struct Queue {
-    /// The service that reads it.
+    /// The service that consumes the queue.
     pub(super) service: String,
-    /// Its name.
+    /// The queue's name.
     pub(super) name: String,
-    /// Waiting for a consumer.
+    /// The number of messages waiting for a consumer.
     pub(super) ready: Option<i64>,
-    /// Handed to a consumer and not settled; null where the broker does not tell (RabbitMQ).
+    /// The number of messages delivered and not yet acknowledged; null with RabbitMQ, which does not report it.
     pub(super) in_flight: Option<i64>,
-    /// Waiting for their next try; null over RabbitMQ, where all queues share those.
+    /// The number of messages waiting for a retry; null with RabbitMQ, where all queues share the retry queues.
     pub(super) delayed: Option<i64>,
-    /// Parked in its dead-letter queue.
+    /// The number of messages in the queue's dead-letter queue.
     pub(super) dead_letters: i64,
 }
 
@@ -185,30 +185,31 @@ impl From<operations::Queue> for Queue {
     }
 }
 
-/// What an operator did.
+/// An entry in the audit log of admin actions.
 #[derive(Debug, SimpleObject)]
 pub struct OperatorAct {
-    /// Its id, in the order of acts.
+    /// The entry's id. Ids sort chronologically.
     pub(super) id: ID,
-    /// The service where it was done.
+    /// The service in which the action was performed.
     pub(super) service: String,
-    /// When.
+    /// When the action was performed.
     pub(super) acted_at: DateTime,
-    /// Who: user: and an id, or shell: and a login.
+    /// Who performed the action: `user:` followed by a user id, or `shell:` followed by a login name.
     pub(super) actor: String,
-    /// What, e.g. dead_letter.replay.
+    /// The action, e.g. dead_letter.replay.
     pub(super) action: String,
-    /// To which dead letter, event, saga, order, payment or account.
+    /// The id of the affected dead letter, event, saga, order, payment or account.
     pub(super) subject_id: ID,
-    /// Of which queue, if it was a dead letter.
+    /// The queue, if the subject is a dead letter.
     pub(super) queue: Option<String>,
-    /// Which event, if there was one.
+    /// The id of the affected event, if any.
     pub(super) event_id: Option<ID>,
-    /// The saga that it is part of, if it is part of one.
+    /// The correlation id of the affected saga, if any.
     pub(super) correlation_id: Option<ID>,
-    /// Why.
+    /// The reason that the admin gave.
     pub(super) reason: Option<String>,
-    /// done; missing if somebody else was faster; begun if it was interrupted and may have happened.
+    /// One of `done`, `missing` (someone else handled the subject first) or `begun` (interrupted; it may have taken
+    /// effect).
     pub(super) outcome: String,
 }
 

@@ -1,4 +1,5 @@
-//! Everybody's orders under one e-mail address: one account has it, and any number of guests.
+//! Order search by email address. One account and any number of guests can share an address, so their orders are
+//! merged.
 
 use std::cmp::Reverse;
 
@@ -9,14 +10,14 @@ use users_client::UserFilter;
 
 use crate::scope::Scope;
 
-/// Customers that are looked at: the latest.
+/// Maximum number of customers whose orders are searched; the newest are used.
 const MOST_CUSTOMERS: u16 = 100;
 
-/// A page of them, newest first (admin).
+/// Returns a page of the orders of all customers with this email address, newest first (admin).
 pub async fn orders(scope: &Scope, filter: &OrderFilter, address: &str, page: PageQuery) -> Result<Page<Order>, Error> {
     let wanted = UserFilter { q: Some(address.to_owned()), role: None };
     let found = scope.clients.users.users(&scope.caller, wanted, PageQuery::first(MOST_CUSTOMERS)).await?;
-    // Others begin like it.
+    // The user search matches prefixes, so keep only exact matches.
     let customers = found.items.into_iter().filter(|user| user.email.eq_ignore_ascii_case(address));
     let limit = usize::from(page.limit()?);
     let page = PageQuery { with_cursors: Some(true), ..page };
@@ -27,7 +28,7 @@ pub async fn orders(scope: &Scope, filter: &OrderFilter, address: &str, page: Pa
     Ok(merged(try_join_all(pages).await?, limit, |order| order.id))
 }
 
-/// One page of many that begin behind the same place of the list; `key` falls along each.
+/// Merges pages that start after the same cursor. Each page must be sorted by `key`, descending.
 fn merged<T, K: Ord>(pages: Vec<Page<T>>, limit: usize, key: impl Fn(&T) -> K) -> Page<T> {
     let is_cut = pages.iter().any(|page| page.next_cursor.is_some());
     let mut rows: Vec<_> = pages.into_iter().flat_map(|page| page.items.into_iter().zip(page.cursors)).collect();

@@ -1,4 +1,4 @@
-//! Changes of orders.
+//! Mutations for checkout, cancellation, fulfilment and refunds.
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::OrderId;
@@ -11,120 +11,121 @@ use crate::scope::Scope;
 
 use super::{Address, Order, Payment, Tracking};
 
-/// Places an order from a cart.
+/// Input for `checkout`.
 #[derive(Debug, InputObject)]
 pub struct CheckoutInput {
-    /// The cart.
+    /// The id of the cart to check out.
     cart_id: ID,
-    /// With what to pay, e.g. pm_card_visa.
+    /// The payment method, e.g. pm_card_visa.
     payment_method: String,
-    /// Where it goes.
+    /// The shipping address.
     shipping_address: Address,
-    /// What the shopper was shown to pay: `Charges.total`. If it is another sum by now, no order is placed, and the userError is
-    /// CART_CHANGED: so nobody pays a price that was not shown.
+    /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
+    /// the userError is CART_CHANGED. This prevents charging a price that was not shown.
     expected_total: Option<MoneyInput>,
-    /// In which language the shop writes to the shopper about this order, e.g. de or de-AT; English where it does not speak
-    /// that. By default the one that the request's Accept-Language likes best of those it speaks.
+    /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
+    /// Defaults to the best supported match for the request's Accept-Language header.
     language: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Cancels an order that is not shipped.
+/// Input for `cancelOrder`.
 #[derive(Debug, InputObject)]
 pub struct CancelOrderInput {
-    /// The order.
+    /// The order's id.
     id: ID,
-    /// Why, for the record; 500 characters at most.
+    /// The reason for cancelling, up to 500 characters.
     reason: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Corrects the address of an order that is not shipped.
+/// Input for `correctOrderAddress`.
 #[derive(Debug, InputObject)]
 pub struct CorrectOrderAddressInput {
-    /// The order.
+    /// The order's id.
     id: ID,
-    /// Where it goes instead.
+    /// The new shipping address.
     shipping_address: Address,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Sends an order on its way.
+/// Input for `shipOrder`.
 #[derive(Debug, InputObject)]
 pub struct ShipOrderInput {
-    /// The order.
+    /// The order's id.
     id: ID,
-    /// How the shopper finds the parcel. Of an order that is SHIPPED already, this is corrected, and nothing else.
+    /// The shipment's tracking details. If the order is already SHIPPED, only these are updated.
     tracking: Option<Tracking>,
-    /// The addressStamp of what was printed on the label. If the order goes elsewhere by now, it is not shipped, and the
-    /// userError is ADDRESS_CHANGED.
+    /// The `Order.addressStamp` of the address on the shipping label. If the address has changed since, the order is
+    /// not shipped and the userError is ADDRESS_CHANGED.
     expected_address_stamp: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Moves an order on.
+/// Input for `deliverOrder`.
 #[derive(Debug, InputObject)]
 pub struct DeliverOrderInput {
-    /// The order.
+    /// The order's id.
     id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Gives money back.
+/// Input for `refundPayment`.
 #[derive(Debug, InputObject)]
 pub struct RefundPaymentInput {
-    /// The payment.
+    /// The payment's id.
     payment_id: ID,
-    /// How much; whatever is left of it unless told.
+    /// The amount to refund. Defaults to the whole remaining amount.
     amount: Option<MoneyInput>,
-    /// Why, 1 to 500 characters.
+    /// The reason for the refund, 1 to 500 characters.
     reason: String,
-    /// The money is back already in another way, from the provider's dashboard or by bank transfer: only the books
-    /// change. Refused while a refund is open at the provider, which may still carry it out.
+    /// true only records a refund that was already made another way, such as in the provider's dashboard or by bank
+    /// transfer. Rejected while a refund is pending at the provider, which may still complete it.
     returned_elsewhere: Option<bool>,
-    /// What was shown of it as given back or on its way: the sum of its refunds that have not FAILED. If it is another one
-    /// by now, nothing is given back, and the userError is REFUNDS_CHANGED: so two do not give back the same.
+    /// The refunded amount that the admin was shown: the sum of the payment's refunds that have not FAILED. If it has
+    /// changed since, nothing is refunded and the userError is REFUNDS_CHANGED. This prevents duplicate refunds by two
+    /// admins.
     expected_refunded: Option<MoneyInput>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Takes back that a refund was returned elsewhere.
+/// Input for `takeBackRefund`.
 #[derive(Debug, InputObject)]
 pub struct TakeBackRefundInput {
-    /// The payment.
+    /// The payment's id.
     payment_id: ID,
-    /// The refund that was booked.
+    /// The id of a refund that was recorded with `returnedElsewhere`.
     refund_id: ID,
-    /// Why, 1 to 500 characters.
+    /// The reason for reversing the refund, 1 to 500 characters.
     reason: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
 payload! {
-    /// What became of `checkout`.
+    /// The result of `checkout`.
     CheckoutPayload {
-        /// The order, already to be found with `order`; null if there are userErrors.
+        /// The new order, which the `order` query can return immediately; null if there are userErrors.
         order: Order
     }
 }
 
 payload! {
-    /// What became of `cancelOrder`.
+    /// The result of `cancelOrder`.
     CancelOrderPayload {
-        /// The order, being undone; null if there are userErrors.
+        /// The order being cancelled; null if there are userErrors.
         order: Order
     }
 }
 
 payload! {
-    /// What became of `correctOrderAddress`.
+    /// The result of `correctOrderAddress`.
     CorrectOrderAddressPayload {
         /// The order with its new address; null if there are userErrors.
         order: Order
@@ -132,49 +133,49 @@ payload! {
 }
 
 payload! {
-    /// What became of `shipOrder`.
+    /// The result of `shipOrder`.
     ShipOrderPayload {
-        /// The order, on its way; null if there are userErrors.
+        /// The shipped order; null if there are userErrors.
         order: Order
     }
 }
 
 payload! {
-    /// What became of `deliverOrder`.
+    /// The result of `deliverOrder`.
     DeliverOrderPayload {
-        /// The order, which has arrived; null if there are userErrors.
+        /// The delivered order; null if there are userErrors.
         order: Order
     }
 }
 
 payload! {
-    /// What became of `refundPayment`.
+    /// The result of `refundPayment`.
     RefundPaymentPayload {
-        /// The payment with its new refund, which is certain; null if there are userErrors.
+        /// The payment with its new refund, which is durably recorded; null if there are userErrors.
         payment: Payment
     }
 }
 
 payload! {
-    /// What became of `takeBackRefund`.
+    /// The result of `takeBackRefund`.
     TakeBackRefundPayload {
-        /// The payment, whose money is with the shop again; null if there are userErrors.
+        /// The payment after the refund was reversed; null if there are userErrors.
         payment: Payment
     }
 }
 
-/// Changes of orders.
+/// Order mutations.
 #[derive(Default)]
 pub struct OrderMutations;
 
 #[Object]
 impl OrderMutations {
-    /// Places an order from a cart, once per cart, and begins to fulfil it. Needs a login. Whether there is stock
-    /// and the payment goes through is decided after the answer: follow `orderStatus`.
+    /// Places an order from a cart and starts processing it. Requires a login; a cart can be ordered only once. Stock
+    /// is reserved and payment is taken after this returns: subscribe to `orderStatus` for the outcome.
     async fn checkout(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which cart, and how it is paid and sent.")] input: CheckoutInput,
+        #[graphql(desc = "The cart, payment method and shipping address.")] input: CheckoutInput,
     ) -> Result<CheckoutPayload> {
         let scope = Scope::of_mutation(ctx);
         let place = async {
@@ -192,11 +193,12 @@ impl OrderMutations {
         CheckoutPayload::new(place.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Cancels an order that is not shipped. The order is CANCELLING until all is undone, then CANCELLED.
+    /// Cancels an order that has not shipped. The order is CANCELLING until all completed steps are reversed, then
+    /// CANCELLED.
     async fn cancel_order(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which order, and why.")] input: CancelOrderInput,
+        #[graphql(desc = "The order to cancel, and the reason.")] input: CancelOrderInput,
     ) -> Result<CancelOrderPayload> {
         let scope = Scope::of_mutation(ctx);
         let cancel = async {
@@ -208,11 +210,12 @@ impl OrderMutations {
         CancelOrderPayload::new(cancel.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Sends an order elsewhere, as long as it can be cancelled. Its timeline tells that the address was corrected.
+    /// Changes the shipping address of an order that can still be cancelled. The change appears in the order's
+    /// timeline.
     async fn correct_order_address(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which order, and where it goes.")] input: CorrectOrderAddressInput,
+        #[graphql(desc = "The order and its new shipping address.")] input: CorrectOrderAddressInput,
     ) -> Result<CorrectOrderAddressPayload> {
         let scope = Scope::of_mutation(ctx);
         let correct = async {
@@ -224,12 +227,12 @@ impl OrderMutations {
         CorrectOrderAddressPayload::new(correct.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Sends a confirmed order on its way (admin). It cannot be cancelled any more. Once more, with other tracking data, it
-    /// corrects these.
+    /// Marks a confirmed order as shipped (admin), after which it cannot be cancelled. Call it again to correct the
+    /// tracking details.
     async fn ship_order(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which order, and how to find its parcel.")] input: ShipOrderInput,
+        #[graphql(desc = "The order and its tracking details.")] input: ShipOrderInput,
     ) -> Result<ShipOrderPayload> {
         let scope = Scope::of_mutation(ctx);
         let ship = async {
@@ -243,11 +246,11 @@ impl OrderMutations {
         ShipOrderPayload::new(ship.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Notes that a shipped order has arrived (admin).
+    /// Marks a shipped order as delivered (admin).
     async fn deliver_order(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which order.")] input: DeliverOrderInput,
+        #[graphql(desc = "The delivered order.")] input: DeliverOrderInput,
     ) -> Result<DeliverOrderPayload> {
         let scope = Scope::of_mutation(ctx);
         let deliver = async {
@@ -257,12 +260,12 @@ impl OrderMutations {
         DeliverOrderPayload::new(deliver.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Gives back what was paid, or part of it, never more than was captured (admin). The refund is certain when this
-    /// answers, and SUCCEEDED once the provider has done it.
+    /// Refunds a payment in full or in part, up to the captured amount (admin). The refund is durably recorded when
+    /// this returns, and becomes SUCCEEDED once the provider has completed it.
     async fn refund_payment(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which payment, how much, and why.")] input: RefundPaymentInput,
+        #[graphql(desc = "The payment, amount and reason.")] input: RefundPaymentInput,
     ) -> Result<RefundPaymentPayload> {
         let scope = Scope::of_mutation(ctx);
         let refund = async {
@@ -279,12 +282,12 @@ impl OrderMutations {
         RefundPaymentPayload::new(refund.await.map(Payment))
     }
 
-    /// Takes back that a refund was returned elsewhere, where that was a mistake (admin). What the provider gave back is
-    /// refused: REFUND_NOT_BOOKED.
+    /// Reverses a refund that was recorded with `returnedElsewhere` by mistake (admin). A refund made through the
+    /// provider cannot be reversed: the userError is REFUND_NOT_BOOKED.
     async fn take_back_refund(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which refund of which payment, and why.")] input: TakeBackRefundInput,
+        #[graphql(desc = "The payment, refund and reason.")] input: TakeBackRefundInput,
     ) -> Result<TakeBackRefundPayload> {
         let scope = Scope::of_mutation(ctx);
         let take_back = async {

@@ -1,26 +1,26 @@
-//! What was paid for an order, and given back.
+//! GraphQL types for payments and refunds.
 
 use async_graphql::{Enum, ID, Object};
 
 use crate::scalars::{DateTime, Money};
 
-/// What became of a payment.
+/// The status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "payments_client::PaymentStatus")]
 pub enum PaymentStatus {
-    /// Wanted; the provider's answer is not known yet.
+    /// Requested; the provider's response is not known yet.
     Pending,
-    /// The provider holds the money ready; not captured yet.
+    /// Authorised by the provider and not yet captured.
     Authorized,
-    /// The money is ours.
+    /// Captured: the customer has been charged.
     Captured,
-    /// The provider refused it, for certain.
+    /// Definitively declined by the provider.
     Declined,
-    /// Ended without a charge for another reason.
+    /// Ended without a charge, for a reason other than a decline.
     Failed,
-    /// All of it is given back.
+    /// Refunded in full.
     Refunded,
-    /// Some of it is given back.
+    /// Refunded in part.
     PartiallyRefunded,
 }
 
@@ -36,56 +36,56 @@ impl Payment {
         self.0.id.to_string().into()
     }
 
-    /// What became of it.
+    /// The payment's status.
     async fn status(&self) -> PaymentStatus {
         self.0.status.into()
     }
 
-    /// What was to be paid.
+    /// The amount requested.
     async fn amount(&self) -> Money {
         Money(self.0.amount)
     }
 
-    /// What of it was captured.
+    /// The amount captured.
     async fn captured(&self) -> Money {
         Money(self.0.captured)
     }
 
-    /// What of that was given back.
+    /// The amount refunded.
     async fn refunded(&self) -> Money {
         Money(self.0.refunded)
     }
 
-    /// With what, e.g. pm_card_visa.
+    /// The payment method, e.g. pm_card_visa.
     async fn method(&self) -> &str {
         &self.0.payment_method
     }
 
-    /// Why it was refused, for machines: PAYMENT_DECLINED and others.
+    /// Machine-readable reason why the payment failed, e.g. PAYMENT_DECLINED.
     async fn failure_code(&self) -> Option<&str> {
         self.0.failure_code.as_deref()
     }
 
-    /// Why it was refused, for the shopper.
+    /// Why the payment failed, in words for the shopper.
     async fn failure_reason(&self) -> Option<&str> {
         self.0.failure_reason.as_deref()
     }
 
-    /// What was given back or is about to be, oldest first.
+    /// The payment's refunds, including pending ones, oldest first.
     async fn refunds(&self) -> Vec<Refund<'_>> {
         self.0.refunds.iter().map(Refund).collect()
     }
 
-    /// When it was wanted.
+    /// When the payment was requested.
     async fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 }
 
-/// Money on its way back.
+/// A refund of a payment.
 pub struct Refund<'a>(&'a payments_client::Refund);
 
-/// Money on its way back.
+/// A refund of a payment.
 #[Object]
 impl Refund<'_> {
     /// The refund's id.
@@ -93,32 +93,32 @@ impl Refund<'_> {
         self.0.id.to_string().into()
     }
 
-    /// How much.
+    /// The refund's amount.
     async fn amount(&self) -> Money {
         Money(self.0.amount)
     }
 
-    /// PENDING until the provider has done it, then SUCCEEDED; FAILED if nothing was given back.
+    /// PENDING until the provider has completed the refund, then SUCCEEDED; FAILED if nothing was refunded.
     async fn status(&self) -> String {
         self.0.status.as_str().to_uppercase()
     }
 
-    /// Why.
+    /// The reason for the refund.
     async fn reason(&self) -> Option<&str> {
         Some(self.0.reason.as_str())
     }
 
-    /// Why nothing was given back.
+    /// Why the refund failed.
     async fn failure_reason(&self) -> Option<&str> {
         self.0.failure_reason.as_deref()
     }
 
-    /// The money went back without the provider, as an operator booked it: `takeBackRefund` can undo that.
+    /// Whether an admin recorded this refund as made outside the shop. `takeBackRefund` can reverse such a refund.
     async fn returned_elsewhere(&self) -> bool {
         self.0.returned_elsewhere
     }
 
-    /// When it was asked for.
+    /// When the refund was requested.
     async fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }

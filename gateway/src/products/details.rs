@@ -50,7 +50,7 @@ pub struct ProductOption {
     pub value: String,
 }
 
-/// The options as the service takes them.
+/// Converts options to the products service's type.
 pub fn service_options(options: &[ProductOption]) -> Vec<products_client::ProductOption> {
     options.iter().map(|option| products_client::ProductOption::new(&option.name, &option.value)).collect()
 }
@@ -121,7 +121,7 @@ pub struct DetailsInput {
 }
 
 impl DetailsInput {
-    /// These fields as a change.
+    /// Converts these fields to a product update.
     pub fn change(&self) -> Result<UpdateProduct, Error> {
         Ok(UpdateProduct {
             options: self.options.as_deref().map(service_options),

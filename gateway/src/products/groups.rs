@@ -24,8 +24,8 @@ impl From<products_client::ProductGroup> for ProductGroup {
     }
 }
 
-/// A product with all its variants. A simple product has one variant and no options. Only admins get drafts, here and in
-/// the figures.
+/// A product with all its variants. A simple product has one variant and no options. Drafts are listed and counted only
+/// for admins.
 #[Object]
 impl ProductGroup {
     /// The group's id.

@@ -1,4 +1,4 @@
-//! What changes of the catalogue are asked for.
+//! Input types of the catalogue mutations.
 
 use async_graphql::{ID, InputObject, MaybeUndefined};
 use base64::Engine;
@@ -11,68 +11,70 @@ use service::Error;
 use super::details::{DetailsInput, converted};
 use crate::scalars::{MoneyInput, id_of};
 
-/// A new product.
+/// Input for `createProduct`.
 #[derive(Debug, InputObject)]
 pub struct CreateProductInput {
-    /// Name as shown, 1 to 200 characters.
+    /// The display name, 1 to 200 characters.
     name: String,
-    /// Stock keeping unit, unique and kept as written; 1 to 255 characters.
+    /// Stock keeping unit, 1 to 255 characters. Must be unique, and is stored as written.
     sku: String,
-    /// Price of one; not negative.
+    /// The price per unit; must not be negative.
     price: MoneyInput,
-    /// What there is to say about it.
+    /// The description as plain text.
     description: Option<String>,
-    /// Units on hand.
+    /// The initial number of units in stock.
     #[graphql(default = 0)]
     stock_quantity: Option<i32>,
-    /// Its category.
+    /// The id of the product's category.
     category_id: Option<ID>,
-    /// Where its picture lies: a path on this server, or an https URL.
+    /// The main image: a path on this server, or an https URL.
     image_url: Option<String>,
-    /// Further pictures, in the order of the gallery; 250 at most.
+    /// Up to 250 additional images, in gallery order.
     images: Option<Vec<String>>,
     /// Adds a variant to this group, up to 2,048. It inherits description, brand, tags, categories and images unless they
     /// are given, and is a draft by default if all other variants are.
     group_id: Option<ID>,
     #[graphql(flatten)]
     details: DetailsInput,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
-/// What to change of a product; what is left out stays, null takes a description, category or picture away.
+/// Input for `updateProduct`. Omitted fields keep their value; null clears the description, category or image.
 #[derive(Debug, InputObject)]
 pub struct UpdateProductInput {
-    /// The product.
+    /// The product's id.
     pub id: ID,
-    /// Name as shown, 1 to 200 characters.
+    /// The display name, 1 to 200 characters.
     name: Option<String>,
-    /// Stock keeping unit, unique and kept as written; 1 to 255 characters.
+    /// Stock keeping unit, 1 to 255 characters. Must be unique, and is stored as written.
     sku: Option<String>,
-    /// Price of one; not negative.
+    /// The price per unit; must not be negative.
     price: Option<MoneyInput>,
-    /// What there is to say about it.
+    /// The description as plain text.
     description: MaybeUndefined<String>,
-    /// Units that can be sold from now on; what is on hold is not touched.
+    /// The new number of units available for sale. Reserved units are not affected.
     stock_quantity: Option<i32>,
-    /// Its category.
+    /// The id of the product's category.
     category_id: MaybeUndefined<ID>,
-    /// Where its picture lies: a path on this server, or an https URL.
+    /// The main image: a path on this server, or an https URL.
     image_url: MaybeUndefined<String>,
-    /// Further pictures, in the order of the gallery, all of them anew; 250 at most.
+    /// Up to 250 additional images, in gallery order. Replaces the existing list.
     images: Option<Vec<String>>,
     #[graphql(flatten)]
     details: DetailsInput,
-    /// The version that was read: if it is another by now, nothing is changed, and the userError is PRODUCT_CHANGED.
+    /// The `Product.version` that the client last read. If it has changed since, nothing is updated and the userError
+    /// is PRODUCT_CHANGED.
     expected_version: Option<i32>,
-    /// With expectedVersion: the stock that was read. If it is another by now, it is not replaced, and nothing else is.
+    /// Used with expectedVersion: the stock quantity that the client last read. If it has changed since, nothing is
+    /// updated.
     expected_stock: Option<i32>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
 impl CreateProductInput {
-    /// The same for the service.
+    /// Converts the input to the products service's request.
     pub fn product(self) -> Result<CreateProduct, Error> {
         let details = self.details.change()?;
         Ok(CreateProduct {
@@ -103,7 +105,7 @@ impl CreateProductInput {
 }
 
 impl UpdateProductInput {
-    /// What must not have changed meanwhile.
+    /// Returns the precondition given by `expectedVersion` and `expectedStock`.
     pub fn seen(&self) -> Precondition {
         match (self.expected_version, self.expected_stock) {
             (Some(version), Some(stock)) => Precondition::Representation(version.into(), stock),
@@ -112,7 +114,7 @@ impl UpdateProductInput {
         }
     }
 
-    /// The same for the service.
+    /// Converts the input to the products service's request.
     pub fn change(&self) -> Result<UpdateProduct, Error> {
         Ok(UpdateProduct {
             name: self.name.clone(),
@@ -128,34 +130,35 @@ impl UpdateProductInput {
     }
 }
 
-/// Which product leaves the catalogue.
+/// Input for `deleteProduct`.
 #[derive(Debug, InputObject)]
 pub struct DeleteProductInput {
-    /// The product.
+    /// The product's id.
     pub id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
-/// A change of what can be sold: exactly one of change and setTo.
+/// Input for `adjustStock`. Give exactly one of change and setTo.
 #[derive(Debug, InputObject)]
 pub struct AdjustStockInput {
-    /// The product.
+    /// The product's id.
     pub product_id: ID,
-    /// So many more; fewer if negative.
+    /// The number of units to add; negative to remove units.
     change: Option<i32>,
-    /// What can be sold from now on, e.g. after a stock-take.
+    /// The new number of units available for sale, e.g. after a stock count.
     set_to: Option<i32>,
-    /// The stock that was read. If it is another by now, nothing is changed, and the userError is STOCK_CHANGED.
+    /// The stock quantity that the client last read. If it has changed since, nothing is updated and the userError is
+    /// STOCK_CHANGED.
     expected_stock: Option<i32>,
-    /// Why, for the history; 1 to 500 characters.
+    /// The reason, for the stock history; 1 to 500 characters.
     reason: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
 impl AdjustStockInput {
-    /// The same for the service.
+    /// Converts the input to the products service's request.
     pub fn adjustment(self) -> StockAdjustment {
         StockAdjustment {
             set: self.set_to,
@@ -166,72 +169,72 @@ impl AdjustStockInput {
     }
 }
 
-/// A new category.
+/// Input for `createCategory`.
 #[derive(Debug, InputObject)]
 pub struct CreateCategoryInput {
-    /// Unique among its siblings, ignoring case; 1 to 100 characters.
+    /// The category's name, 1 to 100 characters. Must be unique among its siblings, ignoring case.
     name: String,
-    /// A sentence or two.
+    /// A short description of the category.
     description: Option<String>,
-    /// The category that contains it; categories nest up to 10 levels deep.
+    /// The id of the parent category. Categories nest up to 10 levels deep.
     parent_id: Option<ID>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
 impl CreateCategoryInput {
-    /// The same for the service.
+    /// Converts the input to the products service's request.
     pub fn category(self) -> Result<CreateCategory, Error> {
         let parent_id = self.parent_id.map(|id| id_of(&id, "parent_id")).transpose()?;
         Ok(CreateCategory { name: self.name, description: self.description, parent_id })
     }
 }
 
-/// What to change of a category; what is left out stays, null takes the description away.
+/// Input for `updateCategory`. Omitted fields keep their value; null clears the description.
 #[derive(Debug, InputObject)]
 pub struct UpdateCategoryInput {
-    /// The category.
+    /// The category's id.
     pub id: ID,
-    /// Unique among its siblings, ignoring case; 1 to 100 characters.
+    /// The category's name, 1 to 100 characters. Must be unique among its siblings, ignoring case.
     name: Option<String>,
-    /// A sentence or two.
+    /// A short description of the category.
     description: MaybeUndefined<String>,
-    /// The category that contains it; null moves it to the top.
+    /// The id of the parent category; null moves the category to the top level.
     parent_id: MaybeUndefined<ID>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
 impl UpdateCategoryInput {
-    /// The same for the service.
+    /// Converts the input to the products service's request.
     pub fn change(self) -> Result<UpdateCategory, Error> {
         let parent_id = converted(&self.parent_id, |id| id_of(id, "parent_id"))?;
         Ok(UpdateCategory { name: self.name, description: self.description.into(), parent_id })
     }
 }
 
-/// Which category to delete.
+/// Input for `deleteCategory`.
 #[derive(Debug, InputObject)]
 pub struct DeleteCategoryInput {
-    /// The category.
+    /// The category's id.
     pub id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
-/// A picture for products to show.
+/// Input for `uploadPicture`: a product image.
 #[derive(Debug, InputObject)]
 pub struct UploadPictureInput {
-    /// The file in Base64, at most 700 kB before it was encoded.
+    /// The image file in Base64; up to 700 kB before encoding.
     content_base64: String,
-    /// What it is: image/png, image/jpeg, image/webp or image/avif.
+    /// The media type: image/png, image/jpeg, image/webp or image/avif.
     content_type: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
 
 impl UploadPictureInput {
-    /// The same for the service.
+    /// Decodes the input into the products service's request.
     pub fn picture(self) -> Result<NewPicture, Error> {
         let not_base64 = |_| Error::invalid("content_base64", "invalid", "this is not Base64");
         let bytes = STANDARD.decode(self.content_base64.as_bytes()).map_err(not_base64)?;

@@ -1,4 +1,4 @@
-//! Lists of products: which, in what order, and what is told of them as a whole.
+//! Product lists: filters, sort orders, counts and facets.
 
 use std::sync::Arc;
 
@@ -14,23 +14,23 @@ use crate::errors::fault;
 use crate::scalars::{Decimal, Money};
 use crate::scope::Scope;
 
-/// Which products are wanted; all that is given must hold.
+/// Filters for a product list. A product must match all given filters.
 #[derive(Debug, Default, InputObject)]
 pub struct ProductFilter {
     /// Only products in this category or its subcategories.
     category_id: Option<ID>,
     /// Only products in any of these categories or their subcategories; 100 at most.
     category_ids: Option<Vec<ID>>,
-    /// Search in name, description, SKU, barcode, brand and tags, the last word perhaps not typed out; understands "quoted phrases", or, and
-    /// -without. Where next to nothing is found, words that look alike count, too.
+    /// Searches name, description, SKU, barcode, brand and tags. The last word may be a prefix. Supports "quoted
+    /// phrases", `or` and `-excluded` words. If there are very few results, similarly spelled words match too.
     q: Option<String>,
-    /// Only at this price or above.
+    /// Only products at this price or above.
     min_price: Option<Decimal>,
-    /// Only at this price or below.
+    /// Only products at this price or below.
     max_price: Option<Decimal>,
-    /// Currency of both prices; the shop's unless told.
+    /// ISO 4217 currency code of minPrice and maxPrice. Defaults to the shop's currency.
     currency_code: Option<String>,
-    /// true: only what can be sold now; false: only what is sold out.
+    /// true: only products that can be bought now; false: only sold-out products.
     in_stock: Option<bool>,
     /// true: one row per product group, its cheapest matching variant. Counts and facets are of groups, too.
     grouped: Option<bool>,
@@ -49,9 +49,9 @@ pub struct ProductFilter {
 }
 
 impl ProductFilter {
-    /// The same for the service.
+    /// Converts the filter to the products service's type.
     pub(super) fn service_filter(self, sort: Option<ProductSort>) -> Result<products_client::ProductFilter, Error> {
-        // What is no id is no category either.
+        // A malformed id matches no category.
         let known = |ids: Vec<ID>| ids.iter().filter_map(|id| id.parse().ok()).collect();
         let (category, categories) = match self.category_id.map(|id| id.parse()) {
             None => (None, self.category_ids.map(known)),
@@ -81,43 +81,43 @@ impl ProductFilter {
     }
 }
 
-/// The order of a list of products.
+/// The sort order of a product list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "products_client::ProductSort")]
 pub enum ProductSort {
-    /// What came last into the catalogue first. The default without a search.
+    /// Newest first. The default without a search.
     Newest,
-    /// By name.
+    /// Alphabetically by name.
     Name,
-    /// Cheapest first.
+    /// Price: low to high.
     PriceAsc,
-    /// Dearest first.
+    /// Price: high to low.
     PriceDesc,
-    /// Best match of the search first. The default of a search.
+    /// Best match first. The default with a search.
     Relevance,
 }
 
-/// One page of a list of products, and the list as a whole.
+/// One page of a product list, with the counts and facets of the whole list.
 pub struct ProductConnection {
     page: Connection<Product>,
     whole: Whole,
 }
 
-/// Which products a page is of.
+/// The product list that a page belongs to.
 pub enum Whole {
-    /// What passes a filter.
+    /// The products that match a filter.
     Filter(Box<products_client::ProductFilter>),
-    /// A category's.
+    /// The products of a category.
     Category(CategoryId),
 }
 
 impl ProductConnection {
-    /// A page of the whole.
+    /// Creates a connection for one page of a list.
     pub fn new(page: Connection<Product>, whole: Whole) -> Self {
         Self { page, whole }
     }
 
-    /// Asked for once, whichever fields need it.
+    /// Loads the list's counts and facets, once for all fields that need them.
     async fn told(&self, ctx: &Context<'_>) -> Result<Arc<products_client::ProductFacets>> {
         let scope = Scope::of(ctx);
         let told = match &self.whole {
@@ -128,30 +128,30 @@ impl ProductConnection {
     }
 }
 
-/// One page of a list of products.
+/// One page of a product list, with the counts and facets of the whole list.
 #[Object]
 impl ProductConnection {
-    /// The items of the page, in the order of the list.
+    /// The products on this page, in list order.
     async fn edges(&self) -> &[Edge<Product>] {
         &self.page.edges
     }
 
-    /// Where the page lies in the list.
+    /// Pagination details for this page.
     async fn page_info(&self) -> &PageInfo {
         &self.page.page_info
     }
 
-    /// Products on all pages; counted to 10,000.
+    /// The number of products on all pages. Counting stops at 10,000.
     async fn total_count(&self, ctx: &Context<'_>) -> Result<i32> {
         Ok(self.told(ctx).await?.total_count)
     }
 
-    /// false if there are more than totalCount says.
+    /// false if there are more products than totalCount.
     async fn total_count_is_exact(&self, ctx: &Context<'_>) -> Result<bool> {
         Ok(self.told(ctx).await?.total_count_is_exact)
     }
 
-    /// What another choice of a filter would show.
+    /// Counts and price range for building filter controls.
     async fn facets(&self, ctx: &Context<'_>) -> Result<ProductFacets> {
         let filter = match &self.whole {
             Whole::Filter(filter) => products_client::ProductFilter::clone(filter),
@@ -161,7 +161,7 @@ impl ProductConnection {
     }
 }
 
-/// What is told of all products of a list.
+/// The facets of a product list, with the list's filter.
 pub struct ProductFacets(Arc<products_client::ProductFacets>, products_client::ProductFilter);
 
 impl ProductFacets {
@@ -171,8 +171,8 @@ impl ProductFacets {
     }
 }
 
-/// What is told of all products of a list. Each facet counts with all filters but its own. Of more than 10,000 matches
-/// the newest are counted; prices are of all.
+/// The facets of a product list. Each facet applies all filters except its own. If more than 10,000 products match,
+/// only the newest are counted; the price range covers all of them.
 #[Object]
 impl ProductFacets {
     /// The 50 most frequent brands.
@@ -194,7 +194,8 @@ impl ProductFacets {
             .collect())
     }
 
-    /// Categories that have products, most first. A product counts in all its categories and their ancestors.
+    /// Categories with matching products, highest count first. A product counts in all its categories and their
+    /// ancestors.
     #[graphql(complexity = "1 + 20 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<CategoryFacet>> {
         let scope = Scope::of(ctx);
@@ -206,48 +207,49 @@ impl ProductFacets {
         Ok(facets.into_iter().flatten().collect())
     }
 
-    /// false if there may be more products than were counted by category: one that is not named may have some, too.
+    /// false if the category counts may be too low. Categories that are not listed may then have matching products too.
     async fn categories_are_exact(&self) -> bool {
         self.0.categories_are_exact
     }
 
-    /// Products that can be sold now.
+    /// The number of products that can be bought now.
     async fn in_stock(&self) -> i32 {
         self.0.in_stock
     }
 
-    /// Products that are sold out.
+    /// The number of sold-out products.
     async fn sold_out(&self) -> i32 {
         self.0.sold_out
     }
 
-    /// false if there may be more products than were counted by stock.
+    /// false if the inStock and soldOut counts may be too low.
     async fn stock_is_exact(&self) -> bool {
         self.0.stock_is_exact
     }
 
-    /// ISO 4217 code of the prices' currency: the filter's, or else the shop's, also where nothing is sold yet.
+    /// ISO 4217 currency code of the price range: the filter's currency, or else the shop's, even if the catalogue is
+    /// empty.
     async fn currency_code(&self) -> &str {
         self.0.currency.code()
     }
 
-    /// The cheapest; null if there is none.
+    /// The lowest price; null if no product matches.
     async fn min_price(&self) -> Option<Money> {
         self.0.min_price.map(Money)
     }
 
-    /// The dearest.
+    /// The highest price; null if no product matches.
     async fn max_price(&self) -> Option<Money> {
         self.0.max_price.map(Money)
     }
 }
 
-/// A category and how many products of the list it has.
+/// A category with its number of matching products.
 #[derive(async_graphql::SimpleObject)]
 pub struct CategoryFacet {
     /// The category.
     category: Category,
-    /// Its products.
+    /// The number of matching products in the category.
     count: i32,
 }
 

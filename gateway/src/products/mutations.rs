@@ -1,4 +1,4 @@
-//! Changes of the catalogue.
+//! Mutations for products, stock, categories and images.
 
 use async_graphql::{Context, Object, Result};
 use events::ProductId;
@@ -15,7 +15,7 @@ use crate::scalars::id_of;
 use crate::scope::Scope;
 
 payload! {
-    /// What became of `createProduct`.
+    /// The result of `createProduct`.
     CreateProductPayload {
         /// The new product; null if there are userErrors.
         product: Product
@@ -23,7 +23,7 @@ payload! {
 }
 
 payload! {
-    /// What became of `updateProduct`.
+    /// The result of `updateProduct`.
     UpdateProductPayload {
         /// The product after the change; null if there are userErrors.
         product: Product
@@ -31,15 +31,15 @@ payload! {
 }
 
 payload! {
-    /// What became of `deleteProduct`.
+    /// The result of `deleteProduct`.
     DeleteProductPayload {
-        /// The product as it was last; null if there are userErrors.
+        /// The deleted product; null if there are userErrors.
         product: Product
     }
 }
 
 payload! {
-    /// What became of `adjustStock`.
+    /// The result of `adjustStock`.
     AdjustStockPayload {
         /// The product after the change; null if there are userErrors.
         product: Product
@@ -47,7 +47,7 @@ payload! {
 }
 
 payload! {
-    /// What became of `createCategory`.
+    /// The result of `createCategory`.
     CreateCategoryPayload {
         /// The new category; null if there are userErrors.
         category: Category
@@ -55,7 +55,7 @@ payload! {
 }
 
 payload! {
-    /// What became of `updateCategory`.
+    /// The result of `updateCategory`.
     UpdateCategoryPayload {
         /// The category after the change; null if there are userErrors.
         category: Category
@@ -63,32 +63,32 @@ payload! {
 }
 
 payload! {
-    /// What became of `deleteCategory`.
+    /// The result of `deleteCategory`.
     DeleteCategoryPayload {
-        /// The category as it was last; null if there are userErrors.
+        /// The deleted category; null if there are userErrors.
         category: Category
     }
 }
 
 payload! {
-    /// What became of `uploadPicture`.
+    /// The result of `uploadPicture`.
     UploadPicturePayload {
-        /// Its path on this server, for a product's imageUrl or images; null if there are userErrors.
+        /// The image's path on this server, for use in a product's imageUrl or images; null if there are userErrors.
         url: String
     }
 }
 
-/// Changes of the catalogue.
+/// Catalogue mutations.
 #[derive(Default)]
 pub struct ProductMutations;
 
 #[Object]
 impl ProductMutations {
-    /// Brings a product into the catalogue (admin).
+    /// Creates a product (admin).
     async fn create_product(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The product.")] input: CreateProductInput,
+        #[graphql(desc = "The new product.")] input: CreateProductInput,
     ) -> Result<CreateProductPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
@@ -98,21 +98,21 @@ impl ProductMutations {
         CreateProductPayload::new(create.await.map(Product::from))
     }
 
-    /// Changes a product (admin), all that is named or nothing. Without expectedVersion the last writer wins.
+    /// Updates a product atomically (admin). Without expectedVersion, the last write wins.
     async fn update_product(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What to change.")] input: UpdateProductInput,
+        #[graphql(desc = "The product and the fields to change.")] input: UpdateProductInput,
     ) -> Result<UpdateProductPayload> {
         let scope = Scope::of_mutation(ctx);
         UpdateProductPayload::new(update(scope, input).await.map(Product::from))
     }
 
-    /// Takes a product out of the catalogue (admin). Orders keep their copy; its SKU is free again.
+    /// Deletes a product (admin). Existing orders keep their line items, and the SKU can be reused.
     async fn delete_product(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which product.")] input: DeleteProductInput,
+        #[graphql(desc = "The product to delete.")] input: DeleteProductInput,
     ) -> Result<DeleteProductPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
@@ -122,11 +122,11 @@ impl ProductMutations {
         DeleteProductPayload::new(delete.await.map(Product::from))
     }
 
-    /// Sets or adjusts what can be sold (admin). What is on hold is not touched.
+    /// Sets or adjusts the stock that is available for sale (admin). Reserved units are not affected.
     async fn adjust_stock(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The change.")] input: AdjustStockInput,
+        #[graphql(desc = "The stock adjustment.")] input: AdjustStockInput,
     ) -> Result<AdjustStockPayload> {
         let scope = Scope::of_mutation(ctx);
         let adjust = async {
@@ -139,11 +139,11 @@ impl ProductMutations {
         AdjustStockPayload::new(adjust.await.map(Product::from))
     }
 
-    /// Makes a category (admin).
+    /// Creates a category (admin).
     async fn create_category(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The category.")] input: CreateCategoryInput,
+        #[graphql(desc = "The new category.")] input: CreateCategoryInput,
     ) -> Result<CreateCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
@@ -153,11 +153,11 @@ impl ProductMutations {
         CreateCategoryPayload::new(create.await.map(Category::from))
     }
 
-    /// Renames a category or describes it anew (admin).
+    /// Changes a category's name, description or parent (admin).
     async fn update_category(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What to change.")] input: UpdateCategoryInput,
+        #[graphql(desc = "The category and the fields to change.")] input: UpdateCategoryInput,
     ) -> Result<UpdateCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
@@ -167,11 +167,11 @@ impl ProductMutations {
         UpdateCategoryPayload::new(update.await.map(Category::from))
     }
 
-    /// Takes a category out of the catalogue (admin). While it has products or subcategories, the userError is CATEGORY_NOT_EMPTY.
+    /// Deletes a category (admin). If it has products or subcategories, the userError is CATEGORY_NOT_EMPTY.
     async fn delete_category(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Which category.")] input: DeleteCategoryInput,
+        #[graphql(desc = "The category to delete.")] input: DeleteCategoryInput,
     ) -> Result<DeleteCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
@@ -181,12 +181,12 @@ impl ProductMutations {
         DeleteCategoryPayload::new(delete.await.map(Category::from))
     }
 
-    /// Stores a picture for products to show (admin): PNG, JPEG, WebP or AVIF. One that no product shows is taken away
-    /// again after a day.
+    /// Uploads a product image in PNG, JPEG, WebP or AVIF format (admin). An image that no product uses is deleted
+    /// after a day.
     async fn upload_picture(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The picture.")] input: UploadPictureInput,
+        #[graphql(desc = "The image file.")] input: UploadPictureInput,
     ) -> Result<UploadPicturePayload> {
         let scope = Scope::of_mutation(ctx);
         let upload = async {
@@ -209,7 +209,8 @@ async fn update(scope: &Scope, input: UpdateProductInput) -> Result<products_cli
     products.update_product(&caller, id, input.seen(), change).await
 }
 
-/// REST says `set`, `adjust` and `content`; the inputs say `setTo`, `change` and `contentBase64`.
+/// Translates REST field names in an error (`set`, `adjust`, `content`) to those of the GraphQL inputs (`setTo`,
+/// `change`, `contentBase64`).
 fn in_words_of_the_input(mut error: Error) -> Error {
     for field in &mut error.fields {
         match field.field.as_str() {

@@ -1,4 +1,4 @@
-//! Questions about the catalogue.
+//! Queries for products, search suggestions, currencies and categories.
 
 use async_graphql::{Context, ID, Object, Result};
 use events::{CategoryId, Currency, ProductId};
@@ -10,21 +10,21 @@ use crate::connections::{PageArguments, cost};
 use crate::errors::{fault, found};
 use crate::scope::Scope;
 
-/// Queries about the catalogue.
+/// Catalogue queries.
 #[derive(Default)]
 pub struct ProductQueries;
 
 #[Object]
 impl ProductQueries {
-    /// The catalogue, in pages.
+    /// Lists, filters and searches the products in the catalogue.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn products(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
-        #[graphql(desc = "Which products; all unless told.")] filter: Option<ProductFilter>,
-        #[graphql(desc = "In which order; newest first unless told, a search by relevance.")] sort: Option<ProductSort>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Filters and search text. No filter by default.")] filter: Option<ProductFilter>,
+        #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise NEWEST.")] sort: Option<ProductSort>,
     ) -> Result<ProductConnection> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
@@ -33,20 +33,20 @@ impl ProductQueries {
         Ok(ProductConnection::new(page.connection(products, Product::from), Whole::Filter(Box::new(filter))))
     }
 
-    /// A product; null if it is not in the catalogue. Only admins get drafts.
+    /// A product by id; null if it is not in the catalogue. Only admins get drafts.
     async fn product(&self, ctx: &Context<'_>, #[graphql(desc = "The product's id.")] id: ID) -> Option<Product> {
         let Ok(id) = id.parse::<ProductId>() else { return None };
         let scope = Scope::of(ctx);
         found(ctx, scope.clients.products.product(&scope.caller, id).await).map(Product::from)
     }
 
-    /// What somebody may mean who has typed this so far, best first; small spelling mistakes are forgiven.
+    /// Search-as-you-type product suggestions, best match first. Tolerates small spelling mistakes.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn suggestions(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The text so far.")] q: String,
-        #[graphql(default = 8, desc = "How many at most, 1 to 20.")] first: Option<i32>,
+        #[graphql(desc = "The search text typed so far.")] q: String,
+        #[graphql(default = 8, desc = "Maximum number of suggestions, 1 to 20.")] first: Option<i32>,
         #[graphql(desc = "true: only the best variant of each product group.")] grouped: Option<bool>,
     ) -> Result<Vec<Product>> {
         let scope = Scope::of(ctx);
@@ -55,14 +55,14 @@ impl ProductQueries {
         Ok(found.into_iter().map(Product::from).collect())
     }
 
-    /// ISO 4217 codes of the currencies that prices can be in. `ProductFacets.currencyCode` tells the shop's own.
+    /// ISO 4217 codes of the supported currencies. The shop's own currency is `ProductFacets.currencyCode`.
     async fn currencies(&self) -> Vec<&'static str> {
         let mut codes: Vec<_> = Currency::current().map(Currency::code).collect();
         codes.sort_unstable();
         codes
     }
 
-    /// Every category of every level, by name.
+    /// All categories at all levels, sorted by name.
     #[graphql(complexity = "1 + 8 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
         let scope = Scope::of(ctx);
@@ -70,7 +70,7 @@ impl ProductQueries {
         Ok(categories.into_iter().map(Category::from).collect())
     }
 
-    /// A category; null if there is none with that id.
+    /// A category by id; null if it does not exist.
     async fn category(&self, ctx: &Context<'_>, #[graphql(desc = "The category's id.")] id: ID) -> Option<Category> {
         let Ok(id) = id.parse::<CategoryId>() else { return None };
         let scope = Scope::of(ctx);

@@ -1,24 +1,24 @@
-//! How a product's stock came to be what it is.
+//! GraphQL type for the entries of a product's stock history.
 
 use async_graphql::{ID, SimpleObject};
 use products_client::StockEntry;
 
 use crate::scalars::DateTime;
 
-/// A change of the stock by hand. What orders hold and buy is not among them.
+/// A manual stock adjustment. Reservations and sales are not included.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct StockChange {
-    /// The change's id.
+    /// The adjustment's id.
     id: ID,
-    /// So many more; fewer if negative.
+    /// The number of units added; negative if units were removed.
     change: i32,
-    /// What could be sold after it.
+    /// The number of units available for sale after the adjustment.
     stock_quantity: i32,
-    /// Why.
+    /// The reason for the adjustment.
     reason: String,
-    /// Who: a user's id, or `seed`.
+    /// Who made the adjustment: a user's id, or `seed`.
     actor: Option<String>,
-    /// When.
+    /// When the adjustment was made.
     at: DateTime,
 }
 

@@ -1,4 +1,4 @@
-//! Products and categories.
+//! GraphQL types for products and categories.
 
 use std::sync::Arc;
 
@@ -47,7 +47,7 @@ impl Product {
         &self.0.sku
     }
 
-    /// Price of one.
+    /// The price per unit.
     async fn price(&self) -> Money {
         Money(self.0.price)
     }
@@ -57,22 +57,23 @@ impl Product {
         self.0.stock_quantity
     }
 
-    /// Can at least one be sold now?
+    /// Whether at least one unit can be bought now.
     async fn in_stock(&self) -> bool {
         self.0.in_stock
     }
 
-    /// Where its picture lies: a path on this server, or an https URL.
+    /// The main image: a path on this server, or an https URL.
     async fn image_url(&self) -> Option<&str> {
         self.0.image_url.as_deref()
     }
 
-    /// All its pictures: imageUrl first, then further views.
+    /// All images of the product, starting with imageUrl.
     async fn images(&self) -> &[String] {
         &self.0.images
     }
 
-    /// Counted up by every change of the entry, stock moves aside; for `updateProduct(expectedVersion)`.
+    /// Increases with every change to the product except stock movements. Pass it to `updateProduct` as
+    /// `expectedVersion`.
     async fn version(&self) -> Result<i32> {
         Ok(i32::try_from(self.0.version)?)
     }
@@ -94,7 +95,7 @@ impl Product {
         options.map(|option| ProductOption { name: option.name, value: option.value }).collect()
     }
 
-    /// Shoppers cannot list, find or buy a draft.
+    /// Whether the product is a draft. Shoppers cannot list, find or buy a draft.
     async fn draft(&self) -> bool {
         self.0.draft
     }
@@ -185,19 +186,19 @@ impl Product {
     async fn related(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 4, desc = "How many at most, 1 to 24.")] first: Option<i32>,
+        #[graphql(default = 4, desc = "Maximum number of products, 1 to 24.")] first: Option<i32>,
     ) -> Result<Vec<Product>> {
         let scope = Scope::of(ctx);
         scope.loaders.related(&scope.caller, self.0.id, first.map(i64::from)).await.map_err(fault)
     }
 
-    /// What was received, taken out and corrected, newest first (admin).
+    /// The product's manual stock adjustments, newest first (admin).
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn stock_history(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<Option<Connection<StockChange>>> {
         let scope = Scope::of(ctx);
         let history = async {
@@ -208,12 +209,12 @@ impl Product {
         Ok(or_null(ctx, history.await))
     }
 
-    /// When it came into the catalogue.
+    /// When the product was created.
     async fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 
-    /// When it was last changed.
+    /// When the product was last changed.
     async fn updated_at(&self) -> DateTime {
         DateTime(self.0.updated_at)
     }
@@ -237,34 +238,34 @@ impl Category {
         self.0.id.to_string().into()
     }
 
-    /// The id of the category that contains it; null at the top.
+    /// The id of the parent category; null at the top level.
     async fn parent_id(&self) -> Option<ID> {
         self.0.parent_id.map(|id| id.to_string().into())
     }
 
-    /// The category that contains it; null at the top.
+    /// The parent category; null at the top level.
     async fn parent(&self, ctx: &Context<'_>) -> Option<Category> {
         let scope = Scope::of(ctx);
         or_null(ctx, scope.loaders.category(&scope.caller, self.0.parent_id?).await).flatten()
     }
 
-    /// Unique among its siblings, ignoring case.
+    /// The category's name, unique among its siblings, ignoring case.
     async fn name(&self) -> &str {
         &self.0.name
     }
 
-    /// A sentence or two about it.
+    /// A short description of the category.
     async fn description(&self) -> Option<&str> {
         self.0.description.as_deref()
     }
 
-    /// Its products and those of its subcategories, by name.
+    /// The products in this category and its subcategories, sorted by name.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn products(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 20, desc = "How many, 0 to 100.")] first: Option<i32>,
-        #[graphql(desc = "Continue behind this cursor.")] after: Option<String>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<ProductConnection> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;

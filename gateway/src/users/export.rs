@@ -1,4 +1,4 @@
-//! What the shop keeps about a person, from all services, for that person.
+//! Personal data export: collects a user's own data from all services.
 
 use events::OrderId;
 use orders_client::{Order, OrderFilter};
@@ -8,7 +8,7 @@ use service::{Error, PageQuery, pagination};
 
 use crate::scope::Scope;
 
-/// Nobody has more; whoever had would read in its place why the rest is missing.
+/// Maximum number of orders in an export. No real customer has more; one who did would get an error that says so.
 const MAX_ORDERS: usize = 10_000;
 
 #[derive(Serialize)]
@@ -19,7 +19,7 @@ struct OwnData {
     cart: Option<cart_client::Cart>,
 }
 
-/// The caller's own data as JSON.
+/// Returns the caller's own data as JSON.
 ///
 /// Errors: 401 for anonymous callers.
 pub async fn own_data(scope: &Scope) -> Result<String, Error> {

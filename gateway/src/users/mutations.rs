@@ -1,4 +1,4 @@
-//! Changes of accounts.
+//! Mutations for registration, login, profiles, passwords and roles.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::CartId;
@@ -14,127 +14,134 @@ use crate::scope::Scope;
 
 use super::{Role, User};
 
-/// Opens an account.
+/// Input for `registerUser`.
 #[derive(Debug, InputObject)]
 pub struct RegisterUserInput {
-    /// Unique, whatever its case.
+    /// The email address. Must be unique, ignoring case.
     email: String,
-    /// Unique; shown to others.
+    /// The display name. Must be unique.
     username: String,
-    /// 8 characters to 72 bytes.
+    /// The password: at least 8 characters, at most 72 bytes.
     password: String,
-    /// A cart without an owner that becomes the new user's.
+    /// The id of an anonymous cart to assign to the new user.
     cart_id: Option<ID>,
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
-/// Lets somebody order without an account.
+/// Input for `continueAsGuest`.
 #[derive(Debug, InputObject)]
 pub struct ContinueAsGuestInput {
-    /// Where the shop writes to.
+    /// The email address for messages about the guest's orders.
     email: String,
-    /// A cart without an owner that becomes the guest's.
+    /// The id of an anonymous cart to assign to the guest.
     cart_id: Option<ID>,
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
-/// Makes an account of the calling guest.
+/// Input for `keepAccount`.
 #[derive(Debug, InputObject)]
 pub struct KeepAccountInput {
-    /// Unique; shown to others.
+    /// The display name. Must be unique.
     username: String,
-    /// 8 characters to 72 bytes.
+    /// The password: at least 8 characters, at most 72 bytes.
     password: String,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Logs in.
+/// Input for `loginUser`.
 #[derive(Debug, InputObject)]
 pub struct LoginUserInput {
-    /// E-mail address, in any case.
+    /// The account's email address; case-insensitive.
     email: String,
-    /// The password.
+    /// The account's password.
     password: String,
-    /// A cart without an owner that becomes the user's: merged into the latest active one, if there is one.
+    /// The id of an anonymous cart to assign to the user. It is merged into their latest active cart, if they have one.
     cart_id: Option<ID>,
 }
 
-/// Changes an account; what is left out stays.
+/// Input for `updateProfile`. Omitted fields keep their value.
 #[derive(Debug, InputObject)]
 pub struct UpdateProfileInput {
-    /// Whose account; the caller's own if left out. Others' only for admins.
+    /// The account's id; defaults to the caller's. Only admins can update other accounts.
     id: Option<ID>,
-    /// A new e-mail address.
+    /// The new email address.
     email: Option<String>,
-    /// A new username.
+    /// The new username.
     username: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Changes the caller's password.
+/// Input for `changePassword`.
 #[derive(Debug, InputObject)]
 pub struct ChangePasswordInput {
-    /// The one that is valid now.
+    /// The current password.
     current_password: String,
-    /// 8 characters to 72 bytes.
+    /// The new password: at least 8 characters, at most 72 bytes.
     new_password: String,
-    /// Of the letter that tells of it, e.g. de or de-AT; by default as at the checkout.
+    /// Language of the notification email, e.g. de or de-AT. Defaults to the best supported match for the request's
+    /// Accept-Language header.
     language: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Asks for a letter with a link to a new password.
+/// Input for `requestPasswordReset`.
 #[derive(Debug, InputObject)]
 pub struct RequestPasswordResetInput {
-    /// The account's address, in any case.
+    /// The account's email address; case-insensitive.
     email: String,
-    /// Of the letter, e.g. de or de-AT; by default as at the checkout.
+    /// Language of the password reset email, e.g. de or de-AT. Defaults to the best supported match for the request's
+    /// Accept-Language header.
     language: Option<String>,
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
-/// Changes a forgotten password.
+/// Input for `resetPassword`.
 #[derive(Debug, InputObject)]
 pub struct ResetPasswordInput {
-    /// From the link in the letter.
+    /// The token from the link in the password reset email.
     token: String,
-    /// 8 characters to 72 bytes.
+    /// The new password: at least 8 characters, at most 72 bytes.
     new_password: String,
-    /// Of the letter that tells of it, e.g. de or de-AT; by default as at the checkout.
+    /// Language of the notification email, e.g. de or de-AT. Defaults to the best supported match for the request's
+    /// Accept-Language header.
     language: Option<String>,
-    /// A cart without an owner that becomes the user's.
+    /// The id of an anonymous cart to assign to the user.
     cart_id: Option<ID>,
-    /// Repeating the mutation with the same key has no second effect. Without a login it has to be a random UUID.
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
     idempotency_key: Option<String>,
 }
 
-/// Closes the caller's account.
+/// Input for `deleteAccount`.
 #[derive(Debug, InputObject)]
 pub struct DeleteAccountInput {
-    /// The password, once more; left out by guests, who have none.
+    /// The account's password, as confirmation. Guests have none and omit it.
     password: Option<String>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Gives an account another role.
+/// Input for `setUserRole`.
 #[derive(Debug, InputObject)]
 pub struct SetUserRoleInput {
-    /// Whose.
+    /// The user's id.
     user_id: ID,
-    /// What they may do from their next token on.
+    /// The new role. It takes effect with the user's next token.
     role: Role,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
-/// Declares the payload of a mutation that logs in: the account, its token, and why there are none.
+/// Declares the payload of a mutation that logs a user in: the account, its token and the user errors.
 macro_rules! session_payload {
     ($(#[$doc:meta])* $name:ident, $nothing:literal) => {
         $(#[$doc])*
@@ -145,7 +152,8 @@ macro_rules! session_payload {
             #[doc = concat!("Bearer token, valid for 24 hours; null ", $nothing, ". Keep it in memory: the browser's \
                 session, a cookie, gets the next one.")]
             pub token: Option<String>,
-            /// Why it did not happen; empty if it did. With an account: why the cart could not be taken over.
+            /// Why the mutation failed; empty on success. If `user` is set, these errors explain why the cart could not
+            /// be assigned.
             pub user_errors: Vec<$crate::errors::UserError>,
         }
     };
@@ -153,44 +161,44 @@ macro_rules! session_payload {
 pub(crate) use session_payload;
 
 session_payload! {
-    /// What became of `registerUser`.
+    /// The result of `registerUser`.
     RegisterUserPayload, "if the account was not opened"
 }
 
 session_payload! {
-    /// What became of `continueAsGuest`.
+    /// The result of `continueAsGuest`.
     ContinueAsGuestPayload, "if the address is none"
 }
 
 session_payload! {
-    /// What became of `keepAccount`.
+    /// The result of `keepAccount`.
     KeepAccountPayload, "if the guest has no account now"
 }
 
 session_payload! {
-    /// What became of `loginUser`.
+    /// The result of `loginUser`.
     LoginUserPayload, "if the login was refused"
 }
 
 session_payload! {
-    /// What became of `changePassword`.
+    /// The result of `changePassword`.
     ChangePasswordPayload, "if the password was not changed"
 }
 
 session_payload! {
-    /// What became of `resetPassword`.
+    /// The result of `resetPassword`.
     ResetPasswordPayload, "if the password was not changed"
 }
 
-/// What became of `requestPasswordReset`.
+/// The result of `requestPasswordReset`.
 #[derive(SimpleObject)]
 pub struct RequestPasswordResetPayload {
-    /// Why it did not happen; empty if it did. Whether the address has an account is no reason.
+    /// Why the mutation failed; empty on success. An email address without an account is not an error.
     pub user_errors: Vec<UserError>,
 }
 
 payload! {
-    /// What became of `updateProfile`.
+    /// The result of `updateProfile`.
     UpdateProfilePayload {
         /// The account after the change; null if there are userErrors.
         user: User
@@ -198,32 +206,32 @@ payload! {
 }
 
 payload! {
-    /// What became of `deleteAccount`.
+    /// The result of `deleteAccount`.
     DeleteAccountPayload {
-        /// True; null if there are userErrors.
+        /// true if the account was closed; null if there are userErrors.
         done: bool
     }
 }
 
 payload! {
-    /// What became of `setUserRole`.
+    /// The result of `setUserRole`.
     SetUserRolePayload {
         /// The account after the change; null if there are userErrors.
         user: User
     }
 }
 
-/// Changes of accounts.
+/// Account mutations.
 #[derive(Default)]
 pub struct UserMutations;
 
 #[Object]
 impl UserMutations {
-    /// Opens an account and logs in.
+    /// Creates an account and logs the user in.
     async fn register_user(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The account.")] input: RegisterUserInput,
+        #[graphql(desc = "The new account.")] input: RegisterUserInput,
     ) -> Result<RegisterUserPayload> {
         let scope = Scope::of_mutation(ctx);
         let register = async {
@@ -236,12 +244,12 @@ impl UserMutations {
         Ok(RegisterUserPayload { user, token, user_errors })
     }
 
-    /// Lets somebody order without an account: logged in as anybody, until the session ends, and never again. Others may
-    /// have the same address, and it may have an account.
+    /// Starts a guest session, for ordering without an account. The guest is logged in until the session ends, and
+    /// cannot log in again. The email address may also belong to other guests or to an account.
     async fn continue_as_guest(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Who orders.")] input: ContinueAsGuestInput,
+        #[graphql(desc = "The guest's email address and cart.")] input: ContinueAsGuestInput,
     ) -> Result<ContinueAsGuestPayload> {
         let scope = Scope::of_mutation(ctx);
         let begin = async {
@@ -253,11 +261,11 @@ impl UserMutations {
         Ok(ContinueAsGuestPayload { user, token, user_errors })
     }
 
-    /// Makes an account of the calling guest, who keeps the address and all orders.
+    /// Converts the calling guest to a registered account, which keeps the guest's email address and orders.
     async fn keep_account(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What the account lacks.")] input: KeepAccountInput,
+        #[graphql(desc = "The username and password for the account.")] input: KeepAccountInput,
     ) -> Result<KeepAccountPayload> {
         let scope = Scope::of_mutation(ctx);
         let keep = async {
@@ -274,13 +282,13 @@ impl UserMutations {
         Ok(KeepAccountPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Trades e-mail address and password for a token. The session that `refreshSession` goes on with begins only for
-    /// pages of the origin that serves `/graphql`. Over a WebSocket, the token goes into the payload of
+    /// Logs in with email address and password, and returns a bearer token. A session for `refreshSession` starts only
+    /// for pages on the same origin as `/graphql`. Over a WebSocket, send the token in the payload of
     /// `connection_init`: `{"Authorization": "Bearer …"}`.
     async fn login_user(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Who logs in.")] input: LoginUserInput,
+        #[graphql(desc = "The credentials.")] input: LoginUserInput,
     ) -> Result<LoginUserPayload> {
         let scope = Scope::of_mutation(ctx);
         let login = Login { email: input.email, password: Secret::new(input.password) };
@@ -299,11 +307,11 @@ impl UserMutations {
         Ok(LoginUserPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Changes e-mail address or username.
+    /// Changes an account's email address or username.
     async fn update_profile(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "What to change.")] input: UpdateProfileInput,
+        #[graphql(desc = "The fields to change.")] input: UpdateProfileInput,
     ) -> Result<UpdateProfilePayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
@@ -316,11 +324,11 @@ impl UserMutations {
         UpdateProfilePayload::new(update.await.map(|user| User::new(user, scope.caller.clone())))
     }
 
-    /// Changes the caller's password and ends all of their sessions; this browser gets a new one.
+    /// Changes the caller's password and ends all their sessions. The calling browser gets a new session.
     async fn change_password(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The old password and the new one.")] input: ChangePasswordInput,
+        #[graphql(desc = "The current and the new password.")] input: ChangePasswordInput,
     ) -> Result<ChangePasswordPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
@@ -331,7 +339,7 @@ impl UserMutations {
             let change = ChangePassword { current_password, new_password: new.clone(), language };
             scope.clients.users.change_password(&caller, change).await?;
             let caller = caller.with_idempotency_key(None);
-            // The address in the token may be an old one.
+            // The email address in the token may be out of date.
             let email = scope.clients.users.profile(&caller, own).await?.email;
             scope.clients.users.login(&caller, Login { email, password: new }).await
         };
@@ -343,12 +351,12 @@ impl UserMutations {
         Ok(ChangePasswordPayload { user: Some(user), token: Some(token), user_errors: Vec::new() })
     }
 
-    /// Sends a letter with a link to a new password, if the address has an account; the answer is the same if not. Where the
-    /// shop sends no letters (`passwordResetByMail`), it says so.
+    /// Sends a password reset email if the address has an account. The response is the same if it has none. Returns an
+    /// error if the shop sends no such emails (see `passwordResetByMail`).
     async fn request_password_reset(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Whose password.")] input: RequestPasswordResetInput,
+        #[graphql(desc = "The account's email address.")] input: RequestPasswordResetInput,
     ) -> Result<RequestPasswordResetPayload> {
         let scope = Scope::of_mutation(ctx);
         let request = async {
@@ -361,12 +369,12 @@ impl UserMutations {
         Ok(RequestPasswordResetPayload { user_errors })
     }
 
-    /// Changes a forgotten password by the link of a letter, which works once and for an hour, ends all sessions of the
-    /// account, and logs in.
+    /// Sets a new password with the token from a password reset email, ends all sessions of the account, and logs the
+    /// user in. A token is valid for one use, within one hour.
     async fn reset_password(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The link's token, and the new password.")] input: ResetPasswordInput,
+        #[graphql(desc = "The reset token and the new password.")] input: ResetPasswordInput,
     ) -> Result<ResetPasswordPayload> {
         let scope = Scope::of_mutation(ctx);
         let reset = async {
@@ -384,11 +392,11 @@ impl UserMutations {
         Ok(ResetPasswordPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Closes the caller's account for good: personal data is masked, sessions end, orders stay.
+    /// Permanently closes the caller's account. Personal data is masked and all sessions end; orders are kept.
     async fn delete_account(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The password, once more.")] input: DeleteAccountInput,
+        #[graphql(desc = "The password, as confirmation.")] input: DeleteAccountInput,
     ) -> Result<DeleteAccountPayload> {
         let scope = Scope::of_mutation(ctx);
         let close = async {
@@ -402,12 +410,12 @@ impl UserMutations {
         DeleteAccountPayload::new(close.await)
     }
 
-    /// Gives an account another role (admin), which counts from its next token on: at the latest when the present one
-    /// has run out, after 24 hours. The last admin stays one. The trail of operators' acts tells who did it.
+    /// Changes a user's role (admin) and records this in the audit log. The role takes effect with the user's next
+    /// token, within 24 hours. The last admin cannot be demoted.
     async fn set_user_role(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Whose role, and which.")] input: SetUserRoleInput,
+        #[graphql(desc = "The user and the new role.")] input: SetUserRoleInput,
     ) -> Result<SetUserRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
@@ -419,7 +427,7 @@ impl UserMutations {
     }
 }
 
-/// Lets the browser keep the session of a new account, and its owner take a cart along.
+/// Sets the session cookie of a new account, and assigns the cart to it.
 async fn registered(
     ctx: &Context<'_>,
     scope: &Scope,
@@ -436,7 +444,7 @@ async fn registered(
     Ok((Some(User::new(user, caller)), Some(token), user_errors))
 }
 
-/// Lets the browser keep the session, and the user take a cart along; the account is shown to whoever just logged in.
+/// Completes a login: sets the session cookie, assigns the cart, and returns the account as seen by its owner.
 pub async fn logged_in(
     ctx: &Context<'_>,
     scope: &Scope,
@@ -449,8 +457,8 @@ pub async fn logged_in(
     Ok((User::new(answer.user, caller), answer.token, user_errors))
 }
 
-/// Gives a cart to the user who has just logged in. The login stands whatever becomes of it: a refusal is a
-/// user error beside the account, a fault a top-level error beside it.
+/// Assigns a cart to the user who has just logged in. The login succeeds regardless: a domain error becomes a user
+/// error, and any other error a top-level error, next to the account.
 async fn adopt(ctx: &Context<'_>, scope: &Scope, caller: &Caller, cart: Option<ID>) -> Vec<UserError> {
     let Some(cart) = cart else { return Vec::new() };
     let adopted = match id_of::<CartId>(&cart, "cart_id") {

@@ -1,4 +1,4 @@
-//! Whole answers about the catalogue are kept for as long as it stays as it is, and nothing else is.
+//! Tests of the response cache: it serves only catalogue queries, and only while the catalogue is unchanged.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -17,7 +17,7 @@ use crate::support::{Running, post};
 const JSON: &str = "application/json";
 const LIST: &str = "{ products(first: 2) { edges { node { id sku stockQuantity } } } }";
 
-/// A gateway over a catalogue of this version.
+/// Starts a gateway whose catalogue has this version.
 fn at(version: u128) -> Running {
     let running = Running::with(|config| config.max_answer_age = Duration::from_secs(3600));
     set(&running, Some(version));
@@ -32,7 +32,7 @@ async fn ask(running: &Running, body: &Value) -> String {
     running.send(post(body.clone(), JSON, None)).await.2
 }
 
-/// What the services are asked when a body is posted twice.
+/// Returns the service calls made when a body is posted twice.
 async fn asked_twice(running: &Running, body: Value, token: Option<&str>) -> Vec<&'static str> {
     running.shop.take_calls();
     let mut answers = Vec::new();
@@ -232,8 +232,8 @@ async fn headers_of_the_request_change_those_of_the_answer_only() {
     }
 }
 
-/// All types that the kept fields lead to. Whoever adds one sees to it that its content cannot change without the
-/// catalogue's version, and that everybody who is not logged in is told the same.
+/// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
+/// change without the catalogue's version changing, and that it is the same for all anonymous callers.
 const TYPES: [&str; 19] = [
     "Category",
     "CategoryFacet",

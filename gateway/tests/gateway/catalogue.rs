@@ -1,4 +1,4 @@
-//! The catalogue: what lists tell of themselves, what admins change, and how few calls it takes.
+//! Tests of the catalogue API: list counts and facets, admin mutations, and the number of service calls.
 
 use serde_json::{Value, json};
 use service::{Error, Role};

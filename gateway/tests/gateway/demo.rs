@@ -1,4 +1,4 @@
-//! What only a demo shop has.
+//! Tests of the demo shop's features.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};

@@ -1,4 +1,4 @@
-//! Where the shop sends to, and what carts cost there.
+//! Tests of shipping zones and cart charges.
 
 use serde_json::{Value, json};
 use service::Role;

@@ -1,4 +1,4 @@
-//! What of a document is carried out: fields once for each response key, and nothing for variables that were not sent.
+//! Tests of document rewriting: each response key is executed once, and omitted variables do not become null.
 
 use serde_json::{Value, json};
 use service::{Error, Role};

@@ -1,4 +1,4 @@
-//! GraphQL over HTTP: media types, statuses, methods, limits; pictures; GraphiQL; the shop's pages.
+//! Tests of GraphQL over HTTP (media types, statuses, methods, limits), images, GraphiQL and the shop's pages.
 
 use std::path::Path;
 

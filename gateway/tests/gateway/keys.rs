@@ -1,4 +1,4 @@
-//! Idempotency keys: each mutation hands its own to the calls that it is about, and to no others that change something.
+//! Tests of idempotency keys: each mutation passes its key to its own service calls, and to no other write.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use service::Role;
 use crate::shop::REFRESH_TOKEN;
 use crate::support::{Running, post};
 
-/// What keeps its key to itself: `one_key_is_one_poison`.
+/// Mutations that do not forward their key; see `one_key_is_one_poison`.
 const NOT_HANDED_ON: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
@@ -25,7 +25,7 @@ const OF_REAL_SERVICES: [&str; 7] = [
     "cancelProductImport",
 ];
 
-/// Each mutation, its input, and the calls that have to bear its key.
+/// Each mutation, its input, and the service calls that must carry its key.
 fn mutations(running: &Running) -> Vec<(&'static str, String, &'static [&'static str])> {
     let shop = &running.shop;
     let (product, cart, payment) = (shop.products[0].id, shop.cart_id, shop.payment_id);

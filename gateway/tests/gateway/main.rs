@@ -1,5 +1,5 @@
-//! The gateway as a client sees it, over services that live in this test: what goes in, what comes out, and
-//! how often a service is asked. Against the real services it is tested end to end, elsewhere.
+//! Integration tests of the gateway against in-memory fake services: requests, responses and the number of service
+//! calls. The end-to-end tests cover the gateway with the real services.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 

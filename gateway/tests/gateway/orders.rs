@@ -1,4 +1,4 @@
-//! Orders as operators and shoppers see them: payments, customers, search, what is done with them.
+//! Tests of orders for admins and shoppers: payments, customers, search and mutations.
 
 use events::RefundId;
 use serde_json::{Value, json};

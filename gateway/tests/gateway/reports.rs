@@ -1,4 +1,4 @@
-//! Reports as the console asks for them.
+//! Tests of the report queries that the console uses.
 
 use serde_json::{Value, json};
 use service::Role;

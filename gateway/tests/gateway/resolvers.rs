@@ -1,4 +1,4 @@
-//! What resolvers answer, what they ask for, and as whom.
+//! Tests of resolvers: their results, their service calls, and the caller that they forward.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! The schema is the one that is committed, and every part of it says what it is.
+//! Tests of the schema: it matches the committed file, and every part has a description.
 
 use serde_json::Value;
 
@@ -62,8 +62,8 @@ async fn what_the_events_look_like_is_served() {
     assert_eq!(body, asyncapi::DOCUMENT);
 }
 
-/// Every mutation is `x(input: XInput!): XPayload!`, with an idempotency key in the input; `!` may be missing where
-/// nothing has to be said. Whoever logs in or refreshes does so anew each time.
+/// Every mutation is `x(input: XInput!): XPayload!`, with an idempotency key in the input. The input is optional if it
+/// has no required field. Login and refresh have no key: each call issues new tokens.
 #[tokio::test]
 async fn mutations_are_of_one_shape() {
     const ANEW: [&str; 2] = ["loginUser", "refreshSession"];

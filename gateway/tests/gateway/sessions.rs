@@ -1,4 +1,4 @@
-//! Sessions of browsers: their cookie, and who may make use of it.
+//! Tests of browser sessions: the refresh cookie and which origins can use it.
 
 use axum::body::Body;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE, COOKIE, HOST, ORIGIN, SET_COOKIE};

@@ -1,4 +1,4 @@
-//! Services that answer from memory and remember what they were asked.
+//! Fake services that respond from memory and record their calls.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
@@ -32,36 +32,36 @@ pub fn time() -> DateTime<Utc> {
     "2026-03-01T09:30:00Z".parse().unwrap()
 }
 
-/// What a login and a registration give.
+/// The refresh token that login and registration return.
 pub const REFRESH_TOKEN: &str = "fedcba9876543210";
 
 fn nobody() -> Login {
     Login { email: String::new(), password: Secret::new("") }
 }
 
-/// A shop with three categories, a product in each twice, one buyer and one order of all products.
+/// A fake shop with three categories of two products each, one customer, and one order of all products.
 pub struct Shop {
     pub categories: Vec<Category>,
     pub products: Vec<Product>,
-    /// The catalogue's version, if it tells one.
+    /// The catalogue's version, if it reports one.
     pub version: Mutex<Option<CatalogueVersion>>,
-    /// What it becomes while products are listed the next time.
+    /// The version that the catalogue changes to during the next product listing.
     pub next_version: Mutex<Option<CatalogueVersion>>,
     pub buyer: User,
     pub order: Mutex<Order>,
     pub cart_id: CartId,
     pub payment_id: PaymentId,
-    /// The last refund that was asked for, or taken back.
+    /// The last refund that was requested or reversed.
     pub refunded: Mutex<Option<CreateRefund>>,
-    /// Which orders were asked for last.
+    /// The filter of the last order listing.
     pub order_filter: Mutex<Option<OrderFilter>>,
     /// Every call, in order.
     pub calls: Mutex<Vec<&'static str>>,
-    /// Calls that bore an idempotency key, and the key.
+    /// The calls that carried an idempotency key, with the key.
     pub keys: Mutex<Vec<(&'static str, String)>>,
-    /// Who made the last call.
+    /// The caller of the last call.
     pub last_caller: Mutex<Option<Caller>>,
-    /// What `login`, `register`, `adopt` and `create_product` answer, if not success.
+    /// The error that `login`, `register`, `adopt` and `create_product` return, if any.
     pub refusal: Mutex<HashMap<&'static str, Error>>,
 }
 
@@ -168,7 +168,7 @@ impl Shop {
         keys().sign(&claims).unwrap().reveal().to_owned()
     }
 
-    /// Moves the order on, as the service would, and answers the event that tells of it.
+    /// Advances the order as the service would, and returns the resulting event.
     pub fn move_order(&self, statuses: &[OrderStatus]) -> Tapped {
         let mut order = self.order.lock().unwrap();
         order.version += 1;

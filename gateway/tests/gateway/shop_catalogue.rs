@@ -1,4 +1,4 @@
-//! The catalogue of the shop of the tests.
+//! Fake products service.
 
 use async_trait::async_trait;
 use events::*;

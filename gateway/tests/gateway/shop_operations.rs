@@ -1,4 +1,4 @@
-//! The operations of the shop of the tests: each act is refused, since only who asked for it is looked at.
+//! Fake admin operations API. It rejects every action, because the tests check only the caller.
 
 use async_trait::async_trait;
 use operations::{

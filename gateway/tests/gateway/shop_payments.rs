@@ -1,4 +1,4 @@
-//! The payments of the shop of the tests.
+//! Fake payments service.
 
 use async_trait::async_trait;
 use axum::body::Bytes;

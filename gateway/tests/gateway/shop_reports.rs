@@ -1,4 +1,4 @@
-//! The reports of the shop of the tests.
+//! Fake analytics service.
 
 use analytics_client::{
     AbandonedDay, AnalyticsApi, FunnelDay, Outcome, OutcomeDay, ProductSales, Rebuild, Report, ReportInfo, ReportName,

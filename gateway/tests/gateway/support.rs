@@ -1,4 +1,4 @@
-//! A gateway over the shop of the tests, and how to talk to it.
+//! Test harness: a gateway over the fake services, and helpers for sending requests to it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,9 +29,9 @@ pub struct Running {
     pub shop: Arc<Shop>,
     pub router: Router,
     pub shutdown: Shutdown,
-    /// What the tap yields.
+    /// Feeds events to the tap.
     pub events: mpsc::UnboundedSender<Tapped>,
-    /// What the gateway does with the tap.
+    /// Reports the gateway's use of the tap.
     pub tap: mpsc::UnboundedReceiver<TapIs>,
 }
 

@@ -1,4 +1,4 @@
-//! `graphql-transport-ws` as a client speaks it, over a real connection; live status of orders.
+//! Tests of `graphql-transport-ws` over a real connection, including the `orderStatus` subscription.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What can go wrong, and what comes of it.
+//! Faults that the model can inject, and their effects.
 
 use super::Arrival;
 use crate::message::{Message, Service};
@@ -6,40 +6,40 @@ use crate::rules;
 use crate::setup::{Mistake, Setup};
 use crate::world::{Answer, Call, ChargeEntry, World};
 
-/// Numbers of events that were published and never committed begin here.
+/// Offset for the sequence numbers of events that were published but never committed.
 const PHANTOM: u8 = 100;
 
-/// What goes wrong.
+/// An injected fault.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Fault {
-    /// The consumer dies, or its database fails, before the commit.
+    /// The consumer crashes, or its database fails, before the commit.
     BeforeCommit(Service, Message),
-    /// It dies, or loses its connection, after the commit and before the acknowledgement.
+    /// The consumer crashes or disconnects after the commit and before the acknowledgement.
     BeforeAcknowledgement(Service, Message),
-    /// The broker delivers one copy more.
+    /// The broker delivers a duplicate.
     Copy(Service, Message),
-    /// The relay's message does not arrive.
+    /// The relay's message does not reach the broker.
     NotPublished(Service, Message),
-    /// It arrives, and the confirmation does not: the row stays.
+    /// The message reaches the broker but the confirmation is lost, so the outbox row stays.
     NotConfirmed(Service, Message),
-    /// A relay dies.
+    /// A relay crashes.
     RelayDies(Service, u8),
     /// A relay pauses for longer than its lease.
     RelayPauses(Service, Message),
-    /// The provider is not reached.
+    /// A worker's call does not reach the provider.
     NotAsked(u8),
-    /// The provider acts, and its answer is lost.
+    /// The provider processes the call, but its response is lost.
     NotAnswered(u8, ChargeEntry),
-    /// A worker dies.
+    /// A worker crashes.
     WorkerDies(u8),
     /// A worker pauses for longer than its lease.
     WorkerPauses(u8, Call),
-    /// A process dies between an effect and its events, which only a mistake separates.
+    /// A process crashes between committing an effect and its events. Only a `Mistake` separates the two.
     OwedForgotten(Service, Message),
 }
 
 impl World {
-    /// What comes of it.
+    /// Applies a fault to this state.
     pub(super) fn suffer(&mut self, setup: &Setup, fault: &Fault) {
         if self.is_at_fault(fault) {
             self.left.faults = self.left.faults.saturating_sub(1);
@@ -81,7 +81,7 @@ impl World {
         }
     }
 
-    /// A lease whose holder is dead runs out without anything going wrong.
+    /// Whether a fault counts against the budget. The expiry of a dead holder's lease does not.
     fn is_at_fault(&self, fault: &Fault) -> bool {
         match fault {
             Fault::RelayPauses(service, message) => {
@@ -102,7 +102,7 @@ impl World {
         }
     }
 
-    /// Nothing comes of it but with a mistake.
+    /// Fails a delivery before its commit. This has no effect unless a `Mistake` is enabled.
     fn fail_before_commit(&mut self, setup: &Setup, service: Service, message: Message) {
         match setup.mistake {
             Some(Mistake::AcknowledgeBeforeCommit) => self.acknowledge(service, message),
@@ -116,7 +116,7 @@ impl World {
                     return;
                 }
                 if let Ok(kinds) = rules::apply(&mut undone, setup, service, message) {
-                    // What follows the second try has ids of its own.
+                    // The retry's events get different ids.
                     let phantom = |event: Message| Message { nth: event.nth + PHANTOM, ..event };
                     self.name(message.order, &kinds).into_iter().map(phantom).for_each(|event| self.publish(event));
                 }

@@ -1,4 +1,4 @@
-//! Cart: `StoredCart::checkout` and `Standing`.
+//! Adapter for the cart service's logic: `StoredCart::checkout` and `Standing`.
 
 use cart::model::{Checkout, Standing, StoredCart};
 use cart_client::{CartItem, CartStatus};
@@ -9,7 +9,7 @@ use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
 use crate::world::{CartRow, World};
 
-/// Checks a cart out, for the order `next` if it begins now: which order it is, and what is told.
+/// Checks out a cart, as order `next` if this starts a new checkout. Returns the order and the events to publish.
 pub(crate) fn check_out(world: &mut World, setup: &Setup, cart: u8, next: Option<u8>) -> Option<(u8, Vec<Kind>)> {
     let row = world.carts[usize::from(cart)];
     if setup.has(Mistake::CartNotFrozen) && row.status == CartStatus::CheckingOut {
@@ -27,11 +27,11 @@ fn begin(world: &mut World, cart: u8, order: u8) -> Option<(u8, Vec<Kind>)> {
     Some((order, vec![Kind::CheckoutInitiated]))
 }
 
-/// An event of orders.
+/// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn hear(world: &mut World, message: Message) -> Vec<Kind> {
     let order_id = OrderId(id(message.order));
     let Some(cart) = world.carts.iter_mut().find(|cart| cart.order == Some(message.order)) else {
-        // It is becoming another order by now.
+        // The cart already belongs to another order.
         return if message.kind == Kind::ReopenRequested { vec![Kind::CartReopened] } else { Vec::new() };
     };
     let mut standing = Standing {
@@ -56,7 +56,7 @@ fn stored(number: u8, row: CartRow) -> StoredCart {
     let mut stored = StoredCart::new(CartId(id(number)), Some(UserId(id(number))), EUR);
     stored.cart.status = row.status;
     stored.order_id = row.order.map(|order| OrderId(id(order)));
-    // Only that there is something in it counts here.
+    // The model only needs the cart to be non-empty.
     stored.cart.items.push(CartItem {
         id: CartItemId(id(0)),
         product_id: ProductId(id(0)),

@@ -1,5 +1,5 @@
-//! Each service's part: from the rows as they are here to the types of the product, through the product's own
-//! decision, and back.
+//! Adapters between the model and each service's production logic. They convert model rows to production types, call
+//! the production function, and convert the result back.
 
 pub(crate) mod cart;
 pub(crate) mod orders;
@@ -16,16 +16,16 @@ use crate::world::World;
 /// Why a message was not applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Refusal {
-    /// Later, perhaps.
+    /// A temporary failure: the message is retried.
     Retry,
-    /// Never.
+    /// A permanent failure: the message is dead-lettered.
     Reject,
 }
 
-/// The one currency here.
+/// The only currency in the model.
 const EUR: Currency = Currency::EUR;
 
-/// The effect of a message in one transaction, and the events that it causes.
+/// Applies a message in one transaction, and returns the events that it causes.
 pub(crate) fn apply(
     world: &mut World,
     setup: &Setup,
@@ -43,7 +43,7 @@ pub(crate) fn apply(
     }
 }
 
-/// The id of the so-manieth thing; kinds of things have types of their own.
+/// Returns the UUID for an entity's number. Different kinds of entity are distinguished by their id types.
 fn id(number: u8) -> Uuid {
     Uuid::from_u128(u128::from(number) + 1)
 }

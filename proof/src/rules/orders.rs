@@ -1,4 +1,4 @@
-//! Orders: `orders::saga::next`.
+//! Adapter for the orders service's logic: `orders::saga::next`.
 
 use orders::saga::{self, Command, Ending, Illegal, Input, State, Transition, Undo, Undoing};
 
@@ -7,7 +7,7 @@ use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
 use crate::world::World;
 
-/// An event of another service.
+/// Handles an event from another service, and returns the events to publish.
 pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
     let input = match message.kind {
         Kind::CheckoutInitiated => Input::CheckoutInitiated,
@@ -27,7 +27,7 @@ pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result
         | Kind::ReopenRequested
         | Kind::Poison => return Err(Refusal::Reject),
     };
-    // Usually there already, from POST /orders; if orders died in between, the event creates the order.
+    // `POST /orders` usually created the order already. If the service crashed before that, the event creates it.
     if input == Input::CheckoutInitiated {
         world.sagas[usize::from(message.order)].get_or_insert(State::Pending);
     }
@@ -35,7 +35,7 @@ pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result
     feed(world, setup, message.order, input).map_or(Err(Refusal::Retry), |kinds| Ok(kinds.unwrap_or_default()))
 }
 
-/// What an input brings: none if there is no such order.
+/// Feeds an input to an order's saga and returns the events to publish; `None` if the order does not exist.
 pub(crate) fn feed(world: &mut World, setup: &Setup, order: u8, input: Input) -> Option<Result<Vec<Kind>, Illegal>> {
     let state = world.sagas[usize::from(order)].as_mut()?;
     Some(next(setup, state, input).map(|transition| {
@@ -56,7 +56,7 @@ fn said_by(command: Command) -> Option<Kind> {
     }
 }
 
-/// The product's function, and what the mistakes make of it.
+/// Calls the production transition function, and applies the injected bug, if any.
 fn next(setup: &Setup, state: &State, input: Input) -> Result<Transition, Illegal> {
     let undone = matches!(state, State::Undoing(..) | State::Stuck(..) | State::Compensated | State::Cancelled);
     let transition = saga::next(state, input)?;
@@ -70,7 +70,7 @@ fn next(setup: &Setup, state: &State, input: Input) -> Result<Transition, Illega
     }
 }
 
-/// A beginning of undos with another list of them.
+/// Changes the list of compensations in a transition that starts compensating.
 fn with_owed(transition: Transition, change: fn(&mut Vec<Undo>)) -> Transition {
     let State::Undoing(ending, Undoing { mut owed, asked }) = transition.to else { return transition };
     change(&mut owed);

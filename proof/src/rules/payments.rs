@@ -1,4 +1,4 @@
-//! Payments: `Payment`, `settle` and `settle_refund`, and the provider behind them.
+//! Adapter for the payments service's logic (`Payment`, `settle` and `settle_refund`), and a model of the provider.
 
 use events::{CorrelationId, EventId, Money, OrderId, PaymentId, RefundId, UserId};
 use payments::model::{
@@ -12,7 +12,7 @@ use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
 use crate::world::{Answer, Call, ChargeEntry, PRICE, PaymentRow, RefundRow, Task, World};
 
-/// An event of orders.
+/// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Vec<Kind> {
     let row = &mut world.payments[usize::from(message.order)];
     if message.kind == Kind::PaymentRequested {
@@ -52,7 +52,7 @@ impl PaymentRow {
         }
     }
 
-    /// Is there something to ask the provider about that nobody has a lease of?
+    /// Returns the next provider call that is needed and not leased, if any.
     pub(crate) fn due(&self) -> Option<Call> {
         let open = matches!(self.status, PaymentStatus::Pending | PaymentStatus::Authorized);
         if open && self.lease.is_none() {
@@ -62,7 +62,7 @@ impl PaymentRow {
         self.refunds.iter().position(pending).map(|number| Call::Reverse(u8::try_from(number).unwrap_or(u8::MAX)))
     }
 
-    /// The lease that a call runs under.
+    /// Returns the lease that a call runs under.
     pub(crate) fn lease_of(&mut self, call: Call) -> &mut Option<u8> {
         match call {
             Call::Charge | Call::Void => &mut self.lease,
@@ -71,7 +71,7 @@ impl PaymentRow {
     }
 }
 
-/// An operator gives a part back, if there is so much.
+/// Starts an admin's partial refund. Returns false if the amount cannot be refunded.
 pub(crate) fn refund_part(row: &mut PaymentRow, order: u8, amount: u8) -> bool {
     let mut payment = payment(row, order);
     let granted = payment.refund_some(Some(money(amount))).is_ok();
@@ -97,7 +97,7 @@ fn begin_refund(row: &mut PaymentRow, order: u8) -> Vec<Kind> {
     }
 }
 
-/// The provider does what it is asked, or says what it did before; `outcome` where it has the choice.
+/// Models an idempotent provider call: a repeated call returns the earlier result. `outcome` decides a new charge.
 pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome: ChargeEntry) -> Answer {
     let order = usize::from(task.order);
     let books = &mut world.charges[order];
@@ -123,7 +123,7 @@ pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome
     }
 }
 
-/// Writes down what the provider said, and what is told then.
+/// Records the provider's response, and returns the events to publish.
 pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, answer: Answer) -> Vec<Kind> {
     let mut payment = payment(row, task.order);
     match task.call {

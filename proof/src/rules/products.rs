@@ -1,4 +1,4 @@
-//! Products: `Ledger`.
+//! Adapter for the products service's stock logic: `Ledger`.
 
 use std::collections::BTreeMap;
 
@@ -12,13 +12,13 @@ use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
 use crate::world::{HoldRow, World};
 
-/// An event of orders.
+/// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
     let units = world.shelf.clone();
     decide(world, setup, message, &units)
 }
 
-/// Decides about a message as somebody does who read the stock as `units`.
+/// Handles a message as a replica that read the stock levels as `units`, which may be stale.
 pub(crate) fn decide(world: &mut World, setup: &Setup, message: Message, units: &[i16]) -> Result<Vec<Kind>, Refusal> {
     let order = usize::from(message.order);
     let known = world.holds[order].map(|row| (OrderId(id(message.order)), order_stock(setup, message.order, row)));
@@ -100,7 +100,7 @@ fn order_stock(setup: &Setup, order: u8, row: HoldRow) -> OrderStock {
     OrderStock { cart_id: CartId(id(setup.orders[usize::from(order)].cart)), standing }
 }
 
-/// The reservation of an order: one line per product whose stock is counted.
+/// Returns an order's stock reservation: one line per product whose stock is counted.
 pub(crate) fn stock_lines(setup: &Setup, order: u8) -> Vec<StockLine> {
     let mut wanted: BTreeMap<u8, u32> = BTreeMap::new();
     for (product, quantity) in &setup.orders[usize::from(order)].lines {
@@ -119,7 +119,7 @@ fn row(standing: &Standing) -> HoldRow {
     }
 }
 
-/// The number behind a product's id here.
+/// Returns the product number that an id encodes.
 pub(crate) fn product_number(product: ProductId) -> usize {
     usize::try_from(product.0.as_u128()).unwrap_or(usize::MAX) - 1
 }

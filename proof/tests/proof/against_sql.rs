@@ -1,5 +1,5 @@
-//! The model's outboxes, leases and idempotency records beside PostgreSQL's: the same things happen to both, in random
-//! order, and after each step both hold the same.
+//! Differential test of the model's outboxes, leases and idempotency records against PostgreSQL. Both get the same
+//! random actions, and must have the same contents after each step.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

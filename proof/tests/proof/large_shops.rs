@@ -1,12 +1,12 @@
-//! Thousands of shops with random events, and every mistake that must be noticed in them.
+//! Simulation tests: thousands of random shops keep the invariants, and every injected bug is detected.
 
 use proof::setup::Mistake;
 use proof::simulation::simulate;
 
-/// A mistake that shows in none of so many shops is not noticed.
+/// A mistake counts as undetected if this many shops pass with it.
 const MOST_SEEDS: u64 = 2_000;
 
-/// Seeds that once broke a promise, here or in the product: they are played for ever.
+/// Regression seeds, which exposed a bug in the model or in production code.
 const ONCE_BROKEN: &[u64] = &[];
 
 #[test]

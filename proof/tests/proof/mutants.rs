@@ -1,4 +1,4 @@
-//! The list of mutants fits the code as it is; `./prost proof mutants` builds each in and runs its test.
+//! Checks that the mutant patches match the current code. `./prost proof mutants` applies each and runs its test.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

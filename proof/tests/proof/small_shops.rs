@@ -1,4 +1,4 @@
-//! Every order of events in small shops, as far as there is time for it here; `prost-sim explore` goes to the end.
+//! Model checking of small shops, limited to fit in the test suite. `prost-sim explore` explores all states.
 
 use std::collections::{HashMap, VecDeque};
 

@@ -1,16 +1,16 @@
-//! The tests of the repository, as they stand in its sources.
+//! Lookup of the repository's tests by searching its source files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Where a package has its tests.
+/// Returns a package's `tests` directory.
 fn folder_of(package: &str) -> Option<PathBuf> {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
     let folders = ["crates/", "services/", ""].map(|part| PathBuf::from(format!("{root}/{part}{package}/tests")));
     folders.into_iter().find(|folder| folder.is_dir())
 }
 
-/// All sources below.
+/// Reads all Rust files in a directory, recursively.
 fn sources_of(folder: &Path) -> Vec<(PathBuf, String)> {
     let paths = fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
     let of_path = |path: PathBuf| match path.extension() {
@@ -21,8 +21,8 @@ fn sources_of(folder: &Path) -> Vec<(PathBuf, String)> {
     paths.flat_map(of_path).collect()
 }
 
-/// Whether a package has a test of that name, in the module that stands before it, if one does. A module is a file or a
-/// folder; or one of those that a list of tests is made into, once for each.
+/// Whether a package has a test with this path. Its module, if given, is a file, a directory, or one of the inline
+/// modules that a list of tests is expanded into.
 pub fn exists(package: &str, path: &str) -> bool {
     let (module, test) = path.rsplit_once("::").map_or((None, path), |(module, test)| (Some(module), test));
     let sources = sources_of(&folder_of(package).expect("it has tests"));

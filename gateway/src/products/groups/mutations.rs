@@ -13,7 +13,7 @@ use crate::scope::Scope;
 /// Changes to a group and all its variants. Fields that are left out keep their value; null clears it.
 #[derive(Debug, InputObject)]
 pub struct UpdateProductGroupInput {
-    /// The group.
+    /// The group's id.
     id: ID,
     /// The product's name without options, 1 to 255 characters.
     name: Option<String>,
@@ -38,16 +38,16 @@ pub struct UpdateProductGroupInput {
     options: Option<Vec<GroupOptionInput>>,
     /// The version that was read. If it has changed since, nothing is written and the userError is PRODUCT_CHANGED.
     expected_version: Option<i32>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
 /// An option that a product group keeps, renames or gains.
 #[derive(Debug, InputObject)]
 pub struct GroupOptionInput {
-    /// Its name from now on.
+    /// The option's new name.
     name: String,
-    /// Its name so far, if it is renamed.
+    /// The option's current name, if it is being renamed.
     previous_name: Option<String>,
     /// For a new option: the value of the existing variants.
     value: Option<String>,
@@ -87,7 +87,7 @@ pub struct UpdateProductsInput {
     add_category_id: Option<ID>,
     /// A category to remove.
     remove_category_id: Option<ID>,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -107,9 +107,9 @@ impl UpdateProductsInput {
 /// The product group to delete.
 #[derive(Debug, InputObject)]
 pub struct DeleteProductGroupInput {
-    /// The group.
+    /// The group's id.
     id: ID,
-    /// Repeating the mutation with the same key has no second effect.
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
