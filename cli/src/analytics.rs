@@ -24,7 +24,7 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// Build the reports again from all events that ever were; the shop may run meanwhile
+    /// Rebuild the reports from the full event archive; the shop can keep running
     Rebuild,
 }
 
@@ -50,10 +50,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
             Rebuilt::Shown if json => Ok(()),
             Rebuilt::Shown => {
                 let read = counted(usize::try_from(events).unwrap_or(usize::MAX), "event");
-                terminal::print(&format!("The reports are built again from {read}.\n"))
+                terminal::print(&format!("Rebuilt the reports from {read}.\n"))
             }
             Rebuilt::GivenUp => {
-                Err(Error::failed("stopped; the reports are as they were", "Begin again: ./prost analytics rebuild"))
+                Err(Error::failed("rebuild interrupted; the reports are unchanged", "Start again with ./prost analytics rebuild"))
             }
         }
     })

@@ -12,15 +12,15 @@ use crate::{
 
 /// What the script `./prost` does without the binary.
 const IN_THE_REPOSITORY: &str = "\
-In the repository, with sources and Rust:
-  test       Run every test there is, on real servers (--quick: those that need none)
-  generate   Rewrite the generated files: API schemas and the web app's types
-  chaos      Hurt a shop under load, and ask whether every promise was kept
-  proof      Check and simulate the model of the checkout
+Development commands (need the repository and Rust):
+  test       Run all tests against real servers (--quick: unit tests only)
+  generate   Regenerate the API schemas and the web app's types
+  chaos      Inject faults into a shop under load and check its invariants
+  proof      Model-check and simulate the checkout
 
-Begin with ./prost up, end with ./prost down or Ctrl-C. ./prost COMMAND --help tells more.";
+Start with ./prost up, stop with ./prost down or Ctrl-C. See ./prost COMMAND --help for details.";
 
-/// A shop backend that never loses, doubles or oversells an order
+/// A commerce backend that never loses or duplicates an order, and never oversells
 #[derive(Debug, Parser)]
 #[command(
     name = "prost",
@@ -28,10 +28,10 @@ Begin with ./prost up, end with ./prost down or Ctrl-C. ./prost COMMAND --help t
     after_help = IN_THE_REPOSITORY
 )]
 pub struct Arguments {
-    /// Where the shop keeps its state [default: PROST_DATA_DIR, else .prost]
+    /// Data folder of the shop [default: PROST_DATA_DIR, else .prost]
     #[arg(long, global = true, value_name = "D")]
     data_dir: Option<PathBuf>,
-    /// What to do
+    /// Command to run
     #[command(subcommand)]
     pub command: Command,
 }
@@ -39,50 +39,50 @@ pub struct Arguments {
 /// What can be done.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Open the whole shop, with all it needs, in one process
+    /// Start all services in one process, with their own database server
     Up(up::Options),
-    /// Stop what `up` started
+    /// Stop the shop and the servers that `up` started
     Down,
-    /// Show what runs, where, on which database
+    /// Show the state and addresses of the shop, its services and its servers
     Status(status::Options),
     /// Stop the shop and delete its data folder
     Reset(reset::Options),
     /// Run services in this process, configured by the environment
     Serve(serve::Options),
-    /// Migrate the databases
+    /// Apply, roll back or list database migrations
     Migrate(migrate::Options),
-    /// Fill an empty shop with the demo catalogue
+    /// Load the demo catalogue into an empty shop
     Seed,
     /// Import products from a Shopify, WooCommerce, Vendure, Medusa or Prost export
     Import(import::Options),
     /// Export all products as CSV
     Export(export::Options),
-    /// Manage users
+    /// Promote a user to admin, or reset a password
     Users(users::Options),
     /// Inspect, replay or discard dead letters: messages that a service could not handle
     Dlq(dlq::Options),
-    /// Follow the sagas that carry orders, and set a stuck one going
+    /// Inspect order sagas, and retry stuck ones
     Saga(saga::Options),
-    /// Inspect, retry or discard events that are not sent yet
+    /// Inspect, retry or discard unpublished events
     Outbox(outbox::Options),
-    /// See which e-mails were sent, and send again what was given up
+    /// List emails, and retry failed ones
     Mail(mail::Options),
-    /// Build the reports again
+    /// Rebuild the analytics reports
     Analytics(analytics::Options),
-    /// Open a shell in the database
+    /// Open psql on the shop's database
     Psql(psql::Options),
-    /// Measure the shop under load, on a shop of its own
+    /// Run load benchmarks against a temporary shop
     Bench(bench::Options),
-    /// Check this machine and the shop, and say what to do
+    /// Diagnose this machine and the shop, and suggest fixes
     Doctor(doctor::Options),
-    /// Prepare a RabbitMQ of your own
+    /// Generate the configuration for your own RabbitMQ broker
     Broker(broker::Options),
-    /// Print what the events look like and where they are published, as AsyncAPI 3
+    /// Print the event schemas and their channels as an AsyncAPI 3 document
     Asyncapi,
-    /// Exit with 0 if a service of this machine, configured as here, is ready: the health check of containers
+    /// Container health check: exit with 0 if a local service is ready
     #[command(hide = true)]
     Probe(probe::Options),
-    /// Manage the programs of the private servers
+    /// Install or remove the managed PostgreSQL, RabbitMQ and Redis servers
     #[command(hide = true)]
     Servers(install::Options),
 }

@@ -27,9 +27,9 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum What {
-    /// Print the virtual host, the users and their rights, of AMQP_URL and each <SERVICE>_AMQP_URL
+    /// Print RabbitMQ definitions (virtual host, users, permissions) for AMQP_URL and each <SERVICE>_AMQP_URL
     Definitions {
-        /// Write them into this file instead
+        /// File to write [default: standard output]
         #[arg(long, value_name = "FILE")]
         output: Option<PathBuf>,
     },
@@ -50,7 +50,7 @@ pub fn run(options: Options) -> Result<()> {
 
 /// The administrator may do everything; a service with a login of its own may do what it does.
 fn definitions(settings: &Settings) -> Result<Value> {
-    let missing = || Error::failed("AMQP_URL is not set", "Set it to the login of the broker's administrator");
+    let missing = || Error::failed("AMQP_URL is not set", "Set it to the URL of the broker's administrator account");
     let administrator = login(&settings.broker().ok_or_else(missing)?)?;
     let everything = || ".*".to_owned();
     let all = Rights { configure: everything(), write: everything(), read: everything() };
@@ -64,8 +64,8 @@ fn definitions(settings: &Settings) -> Result<Value> {
         }
         if own.vhost != administrator.vhost {
             let cause =
-                format!("{service} would use the virtual host {}, all others {}", own.vhost, administrator.vhost);
-            return Err(Error::failed(cause, "Let all services meet in one virtual host"));
+                format!("{service} uses the virtual host {}, but AMQP_URL uses {}", own.vhost, administrator.vhost);
+            return Err(Error::failed(cause, "Use the same virtual host for all services"));
         }
         users.push(user(&own, &[]));
         permissions.push(permission(&own, &messaging::rights(service.as_str())));
@@ -74,7 +74,7 @@ fn definitions(settings: &Settings) -> Result<Value> {
 }
 
 fn login(config: &RabbitConfig) -> Result<RabbitLogin> {
-    config.login().map_err(|cause| Error::failed(cause, "Correct AMQP_URL, or the service's own"))
+    config.login().map_err(|cause| Error::failed(cause, "Correct AMQP_URL or <SERVICE>_AMQP_URL"))
 }
 
 fn user(login: &RabbitLogin, tags: &[&str]) -> Value {

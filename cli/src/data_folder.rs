@@ -32,16 +32,16 @@ const MARKER_TEXT: &str = "The state of a Prost shop: databases, secrets, logs. 
 const SHOP: &str = "shop.json";
 const CLOSED_SHOP: &str = "closed-shop.json";
 const WITHOUT_DEMO: &str = "without-demo";
-const WITHOUT_DEMO_TEXT: &str = "This shop is no demo: `prost up` adds no demo data and no demo logins.\n";
+const WITHOUT_DEMO_TEXT: &str = "This shop is not a demo: `prost up` adds no demo data and no demo logins.\n";
 const START_LIMIT: Duration = Duration::from_secs(900);
 
 /// How messages travel between the services.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Transport {
-    /// Through the database: no second server.
+    /// Queues in PostgreSQL; needs no other server.
     Postgres,
-    /// Through a private RabbitMQ node.
+    /// A RabbitMQ node that Prost manages.
     Rabbitmq,
 }
 
@@ -133,7 +133,7 @@ impl DataFolder {
             // Another start may have made it in between: the marker comes first.
             if entries.next().is_some() && !marker.exists() {
                 return Err(Error::failed(
-                    format!("{} holds other files, none of a shop", self.path.display()),
+                    format!("{} is not empty and is not a Prost data folder", self.path.display()),
                     "Choose an empty or a new folder with --data-dir",
                 ));
             }
@@ -209,7 +209,7 @@ impl DataFolder {
         if let Some(lock) = FolderLock::try_acquire(&file)? {
             return Ok(lock);
         }
-        progress.step("another prost is at work on this shop: waiting for it");
+        progress.step("waiting for another prost command that is using this shop");
         Ok(FolderLock::acquire(&file, START_LIMIT).await?)
     }
 
@@ -267,7 +267,7 @@ impl DataFolder {
     pub fn remember_shop(&self, shop: &Shop) -> Result<()> {
         self.forget_announcement()?;
         let text = serde_json::to_string_pretty(shop)
-            .map_err(|error| Error::failed(format!("cannot write JSON: {error}"), "Report this: it is a defect"))?;
+            .map_err(|error| Error::failed(format!("cannot write JSON: {error}"), "Please report this bug"))?;
         Ok(servers::write_secret(&self.file(SHOP), &text)?)
     }
 

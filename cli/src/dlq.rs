@@ -35,43 +35,43 @@ pub struct Options {
 enum Action {
     /// List dead letters, oldest first
     List {
-        /// Only those of this queue, e.g. orders.cart.events.queue
+        /// Filter by queue, e.g. orders.cart.events.queue
         #[arg(long, value_name = "QUEUE")]
         queue: Option<String>,
-        /// Only those that hold this text: an event's id, a correlation id, an order's id, an e-mail address
+        /// Filter by text in the message, e.g. an event id, correlation id, order id or email address
         #[arg(long, value_name = "TEXT")]
         about: Option<String>,
-        /// At most so many
+        /// Maximum number of dead letters to list
         #[arg(long, value_name = "N", default_value_t = 100)]
         limit: usize,
-        /// How much waits in each queue, instead
+        /// Show the message counts of each queue instead
         #[arg(long, conflicts_with_all = ["queue", "about"])]
         queues: bool,
     },
-    /// Show one, with the whole message
+    /// Show a dead letter with its full message
     Show {
-        /// Its id, or its event's
+        /// Dead letter id or event id
         #[arg(value_parser = arguments::id)]
         id: Uuid,
     },
-    /// Put dead letters back into their queues, under their own event ids; fix code or data first
+    /// Requeue dead letters with their original event ids; fix the code or data first
     Replay {
         #[command(flatten)]
         which: Letters,
     },
-    /// Throw dead letters away
+    /// Delete dead letters
     Discard {
         #[command(flatten)]
         which: Letters,
         #[command(flatten)]
         why: Reason,
     },
-    /// Tell who did what to dead letters, unsent events and sagas, newest first
+    /// Show the audit log of actions on dead letters, unpublished events and sagas, newest first
     Audit {
-        /// Only acts on this dead letter, event or saga
+        /// Filter by dead letter, event or saga id
         #[arg(long, value_name = "ID", value_parser = arguments::id)]
         about: Option<Uuid>,
-        /// At most so many
+        /// Maximum number of audit entries to list
         #[arg(long, value_name = "N", default_value_t = 100)]
         limit: usize,
     },
@@ -82,10 +82,10 @@ enum Action {
 struct Letters {
     #[command(flatten)]
     those: operator::Which,
-    /// Only those of this queue
+    /// Filter by queue
     #[arg(long, value_name = "QUEUE")]
     queue: Option<String>,
-    /// Only say what would be done
+    /// Show what would be done without changing anything
     #[arg(long)]
     dry_run: bool,
 }
@@ -139,7 +139,7 @@ fn owner_of(queue: Option<&str>, service: Option<ServiceName>) -> Result<Option<
     let owner = found.and_then(|queue| ServiceName::ALL.into_iter().find(|known| known.as_str() == queue.service));
     match owner {
         Some(owner) if service.is_none_or(|service| service == owner) => Ok(Some(owner)),
-        Some(owner) => Err(Error::Usage(format!("{name} is a queue of {owner}"))),
+        Some(owner) => Err(Error::Usage(format!("queue {name} belongs to the {owner} service"))),
         None => {
             let names: Vec<String> = QUEUES.iter().map(|queue| queue.name()).collect();
             Err(Error::Usage(format!("there is no queue {name}; choose from {}", names.join(", "))))
@@ -160,9 +160,9 @@ async fn queues(all: &[Arc<Operations>], json: bool) -> Result<()> {
         let (ready, dead) = (queue.ready.to_string(), queue.dead_letters.to_string());
         [queue.name.clone(), ready, told(queue.in_flight), told(queue.delayed), dead]
     };
-    let table = terminal::headed(["QUEUE", "READY", "IN FLIGHT", "RETRIED LATER", "DEAD"], queues.iter().map(row));
+    let table = terminal::headed(["QUEUE", "READY", "IN FLIGHT", "DELAYED", "DEAD"], queues.iter().map(row));
     let untold = queues.iter().any(|queue| queue.in_flight.is_none() || queue.delayed.is_none());
-    let legend = if untold { "?: RabbitMQ does not tell.\n" } else { "" };
+    let legend = if untold { "?: not reported by RabbitMQ.\n" } else { "" };
     terminal::print(&format!("{table}{legend}"))
 }
 
@@ -184,10 +184,10 @@ async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, 
     if shown == 0 {
         text = "No dead letters.\n".to_owned();
         if total > 0 {
-            text = format!("None of the {} fits.\n", counted(usize::try_from(total).unwrap_or(0), "dead letter"));
+            text = format!("No match among {}.\n", counted(usize::try_from(total).unwrap_or(0), "dead letter"));
         }
     } else if i64::try_from(shown).is_ok_and(|shown| shown < total) {
-        text.push_str(&format!("{shown} of {total} dead letters; narrow them with --queue, --about or --service.\n"));
+        text.push_str(&format!("Showing {shown} of {total} dead letters. Filter with --queue, --about or --service.\n"));
     }
     terminal::print(&text)
 }
@@ -220,7 +220,7 @@ fn table(items: &[DeadLetter]) -> String {
             shortened(&letter.reason, 60),
         ]
     };
-    terminal::headed(["DEAD SINCE (UTC)", "ID", "QUEUE", "EVENT", "TRIES", "REASON"], items.iter().map(row))
+    terminal::headed(["DEAD SINCE (UTC)", "ID", "QUEUE", "EVENT", "ATTEMPTS", "REASON"], items.iter().map(row))
 }
 
 async fn show(all: &[Arc<Operations>], id: Uuid, json: bool) -> Result<()> {
@@ -236,7 +236,7 @@ async fn show(all: &[Arc<Operations>], id: Uuid, json: bool) -> Result<()> {
             ("dead letter", letter.id.to_string()),
             ("queue", letter.queue.clone()),
             ("reason", letter.reason.clone()),
-            ("tries", letter.attempts.to_string()),
+            ("attempts", letter.attempts.to_string()),
             ("dead since", format!("{} UTC", time(letter.dead_at))),
             ("event", id_or_none(letter.event_id)),
             ("type", letter.event_type.clone().unwrap_or_else(|| "unknown".to_owned())),
@@ -255,7 +255,7 @@ async fn show(all: &[Arc<Operations>], id: Uuid, json: bool) -> Result<()> {
 
 fn unknown(ids: &[Uuid]) -> Error {
     let names: Vec<String> = ids.iter().map(Uuid::to_string).collect();
-    Error::failed(format!("no dead letter has the id {}", names.join(", ")), "See what there is with ./prost dlq list")
+    Error::failed(format!("no dead letter has the id {}", names.join(", ")), "List dead letters with ./prost dlq list")
 }
 
 async fn act(all: &[Arc<Operations>], which: &Letters, deed: Deed, progress: &Progress, json: bool) -> Result<()> {
@@ -280,7 +280,7 @@ async fn act(all: &[Arc<Operations>], which: &Letters, deed: Deed, progress: &Pr
         }
     }
     if tally.stopped {
-        let so_far = format!("stopped after {}; about {} are left", tally.items.len(), tally.left);
+        let so_far = format!("interrupted after {}; about {} remain", tally.items.len(), tally.left);
         return Err(Error::failed(so_far, "Run it again for the rest"));
     }
     if missing.is_empty() { Ok(()) } else { Err(unknown(&missing)) }
@@ -372,7 +372,7 @@ async fn audit(all: &[Arc<Operations>], about: Option<Uuid>, limit: usize, json:
         return terminal::print_json(&json!({ "items": acts }));
     }
     if acts.is_empty() {
-        return terminal::print("No operator has done anything yet.\n");
+        return terminal::print("No audit entries.\n");
     }
     let row = |act: &Act| {
         [
@@ -386,6 +386,6 @@ async fn audit(all: &[Arc<Operations>], about: Option<Uuid>, limit: usize, json:
             shortened(act.reason.as_deref().unwrap_or_default(), 60),
         ]
     };
-    let head = ["WHEN (UTC)", "WHO", "WHAT", "OUTCOME", "SUBJECT", "WHERE", "EVENT", "WHY"];
+    let head = ["TIME (UTC)", "ACTOR", "ACTION", "OUTCOME", "SUBJECT", "LOCATION", "EVENT", "REASON"];
     terminal::print(&terminal::headed(head, acts.iter().map(row)))
 }

@@ -135,7 +135,7 @@ fn memory() -> Option<Finding> {
     let megabytes = line.split_whitespace().nth(1)?.parse::<u64>().ok()? / 1024;
     let found = format!("{megabytes} MB available");
     Some(match megabytes < LEAST_MEMORY_MB {
-        true => Finding::warning("memory", found, format!("Leave at least {LEAST_MEMORY_MB} MB to the shop")),
+        true => Finding::warning("memory", found, format!("Keep at least {LEAST_MEMORY_MB} MB available for the shop")),
         false => Finding::good("memory", found),
     })
 }
@@ -161,7 +161,7 @@ fn open_files() -> Result<Finding> {
         true => Finding::warning(
             "open files",
             format!("at most {most} per process"),
-            format!("With many clients at a time it needs {needed}: raise the hard limit (ulimit -Hn, LimitNOFILE)"),
+            format!("High client counts need {needed}: raise the hard limit (ulimit -Hn, LimitNOFILE)"),
         ),
         false => Finding::good("open files", format!("{needed} per process, enough for many clients")),
     })
@@ -170,25 +170,25 @@ fn open_files() -> Result<Finding> {
 /// The private shop, or the ports where it would be.
 async fn shop(folder: &DataFolder) -> Result<Finding> {
     if let Some(shop) = folder.running_shop()? {
-        let found = format!("runs at {} (process {})", shop.url(), shop.pid);
+        let found = format!("running at {} (process {})", shop.url(), shop.pid);
         return Ok(match up::readiness(&shop.url()).await? {
             Readiness::Ready => Finding::good("shop", found),
             Readiness::NotYet(why) => {
-                let log = format!("Its log says more: {}", folder.log().display());
-                Finding::bad("shop", format!("{found}, and is not well: {why}"), log)
+                let log = format!("See its log: {}", folder.log().display());
+                Finding::bad("shop", format!("{found}, but unhealthy: {why}"), log)
             }
             Readiness::Silent => Finding::bad(
                 "shop",
-                format!("{found}, and does not answer"),
-                "./prost down ends it, ./prost up --detach opens it again",
+                format!("{found}, but not responding"),
+                "Stop it with ./prost down, then start it with ./prost up --detach",
             ),
         });
     }
     if let Some(crashed) = folder.last_shop()? {
         return Ok(Finding::bad(
             "shop",
-            format!("was not stopped in order (it was process {})", crashed.pid),
-            "./prost up --detach continues it, ./prost down cleans up",
+            format!("did not shut down cleanly (process {})", crashed.pid),
+            "Restart it with ./prost up --detach, or clean up with ./prost down",
         ));
     }
     let (first, last) = (DEFAULT_PORT, DEFAULT_PORT + up::SERVICE_PORTS - 1);
@@ -199,7 +199,7 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
         Some(port) => Finding::warning(
             what,
             format!("{port} is in use by {}", up::holder(port)),
-            "End that program, or choose other ports with --port",
+            "Stop that program, or choose other ports with --port",
         ),
     })
 }
@@ -208,11 +208,11 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
 async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
     if !folder.gives_way_to_environment() {
         let postgres = folder.postgres();
-        let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "does not run")]) };
+        let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
         // Nobody could look into one that hangs: the others would wait for it.
         if timeout(ANSWER_LIMIT, ask_server(&postgres.url(DATABASE)?)).await.is_err() {
-            let found = format!("runs (process {pid}), and does not answer");
-            let advice = format!("Its log may say why: {}. ./prost down ends it", postgres.log().display());
+            let found = format!("running (process {pid}), but not responding");
+            let advice = format!("See its log: {}. Stop it with ./prost down", postgres.log().display());
             return Ok(vec![Finding::bad("database", found, advice)]);
         }
     }
@@ -246,11 +246,11 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
 async fn broker(settings: &Settings) -> Option<Finding> {
     let config = settings.broker()?;
     Some(match Transport::rabbit(config).check().await {
-        Ok(()) => Finding::good("broker", "RabbitMQ answers"),
+        Ok(()) => Finding::good("broker", "RabbitMQ is reachable"),
         Err(error) => Finding::bad(
             "broker",
             error.to_string(),
-            "Is AMQP_URL right, and does RabbitMQ run? Orders are accepted meanwhile; their events wait",
+            "Check AMQP_URL and that RabbitMQ is running. Meanwhile orders are accepted and their events wait in the outbox",
         ),
     })
 }
@@ -259,11 +259,11 @@ async fn broker(settings: &Settings) -> Option<Finding> {
 async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
     let Some(config) = settings.stripe()? else { return Ok(None) };
     Ok(Some(match config.check().await {
-        Ok(()) => Finding::good("payments", format!("Stripe answers, in {}", config.mode)),
+        Ok(()) => Finding::good("payments", format!("Stripe is reachable, in {}", config.mode)),
         Err(unanswered) => Finding::bad(
             "payments",
             unanswered.to_string(),
-            "Is STRIPE_SECRET_KEY right, and may this machine reach Stripe? Orders are accepted meanwhile, and wait",
+            "Check STRIPE_SECRET_KEY and that this machine can reach Stripe. Meanwhile orders are accepted and wait for payment",
         ),
     }))
 }
@@ -272,9 +272,9 @@ async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
 async fn mail(settings: &Settings) -> Result<Option<Finding>> {
     let Some(config) = settings.mail()? else { return Ok(None) };
     Ok(Some(match Mailer::new(config).check().await {
-        Ok(()) => Finding::good("mail", "the mail server answers"),
+        Ok(()) => Finding::good("mail", "the mail server is reachable"),
         Err(error) => {
-            Finding::bad("mail", error, "Is SMTP_URL right, and may this machine reach it? Letters wait meanwhile")
+            Finding::bad("mail", error, "Check SMTP_URL and that this machine can reach the mail server. Meanwhile emails stay queued")
         }
     }))
 }

@@ -23,14 +23,14 @@ const FORCED_LIMIT: Duration = Duration::from_secs(10);
 pub async fn run(folder: DataFolder) -> Result<()> {
     let progress = terminal::progress();
     if !folder.exists() {
-        return terminal::print(&format!("Nothing runs: there is no shop in {}.\n", folder.path().display()));
+        return terminal::print(&format!("Nothing is running: there is no shop in {}.\n", folder.path().display()));
     }
     let _starting = folder.start_lock(&progress).await?;
     let stopped = stop_everything(&folder, &progress).await;
     terminal::finish(&progress);
     let (up, reset) = (folder.command("up"), folder.command("reset"));
     terminal::print(&match stopped? {
-        Stopped::Something => format!("Stopped. The data stays: {up} continues, {reset} deletes it.\n"),
+        Stopped::Something => format!("Stopped. The data is kept: {up} restarts the shop, {reset} deletes it.\n"),
         Stopped::Nothing => "Nothing was running.\n".to_owned(),
     })
 }
@@ -68,14 +68,14 @@ async fn stop_shop(shop: &Shop, progress: &Progress) -> Result<()> {
     if servers::wait_until_gone(shop.pid, DRAIN_LIMIT).await {
         return Ok(());
     }
-    progress.step("the shop does not stop in order: forcing it");
+    progress.step("graceful shutdown timed out: killing the shop");
     signal(shop.pid, Signal::SIGKILL)?;
     if servers::wait_until_gone(shop.pid, FORCED_LIMIT).await {
         return Ok(());
     }
     Err(Error::failed(
-        format!("process {} does not end", shop.pid),
-        "Look at it with ps; it may hang on a disk that does not answer",
+        format!("process {} did not exit", shop.pid),
+        "Inspect it with ps; it may be blocked on an unresponsive disk",
     ))
 }
 

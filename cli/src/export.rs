@@ -20,7 +20,7 @@ use crate::{
 pub struct Options {
     /// The file to write [default: standard output]
     file: Option<PathBuf>,
-    /// With a comma, cells are separated by semicolons [default: point]
+    /// Decimal separator for numbers; with a comma, cells are separated by semicolons [default: point]
     #[arg(long, value_enum, value_name = "SIGN")]
     decimal_separator: Option<Separator>,
 }

@@ -23,7 +23,7 @@ use job::{Job, Upload};
 pub struct Options {
     /// A product export of Shopify, WooCommerce, Vendure, Medusa or Prost, as CSV or xlsx (200 MB at most)
     file: PathBuf,
-    /// Currency of prices for which the file names none [default: the shop's; existing variants keep theirs]
+    /// Currency for prices that have none in the file [default: the shop's; existing variants keep theirs]
     #[arg(long, value_name = "CODE", value_parser = currency)]
     currency: Option<Currency>,
     /// Show the preview and change nothing
@@ -41,7 +41,7 @@ pub struct Options {
     /// Encoding of a CSV file, such as windows-1250 or macintosh [default: detected]
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
-    /// The sign before the fraction of a number [default: detected]
+    /// Decimal separator of the numbers in the file [default: detected]
     #[arg(long, value_enum, value_name = "SIGN")]
     decimal_separator: Option<Separator>,
     /// List every line of the preview, not only the first of each kind

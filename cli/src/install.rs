@@ -15,11 +15,11 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// Install the programs of PostgreSQL, RabbitMQ and Redis where they are missing
+    /// Install PostgreSQL, RabbitMQ and Redis if they are missing
     Install,
-    /// Stop the servers of a folder and delete them
+    /// Stop and delete the servers in a folder
     Remove {
-        /// The folder around `postgres`, `rabbitmq` and `redis`
+        /// Folder that contains `postgres`, `rabbitmq` and `redis`
         folder: PathBuf,
     },
 }

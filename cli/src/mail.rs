@@ -26,19 +26,19 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// List letters of the last 30 days, newest first
+    /// List emails of the last 30 days, newest first
     List {
-        /// Only those in this state
+        /// Filter by status
         #[arg(long, value_enum)]
         status: Option<State>,
-        /// Only those to this user, or about this order
+        /// Filter by the recipient's user id, or by order id
         #[arg(long, value_name = "ID", value_parser = arguments::id)]
         about: Option<Uuid>,
-        /// At most so many
+        /// Maximum number of emails to list
         #[arg(long, value_name = "N", default_value_t = 100)]
         limit: u16,
     },
-    /// Let letters that were given up be sent again
+    /// Queue failed emails for sending again
     Retry {
         #[command(flatten)]
         which: Which,
@@ -47,11 +47,11 @@ enum Action {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum State {
-    /// Still tried
+    /// Waiting to be sent or retried
     Pending,
-    /// Given up
+    /// No longer retried
     Failed,
-    /// Taken by the mail server
+    /// Accepted by the mail server
     Sent,
 }
 
@@ -90,7 +90,7 @@ async fn list(all: &[Database], filter: &LetterFilter, limit: u16, json: bool) -
         return terminal::print_json(&json!({ "items": letters }));
     }
     if letters.is_empty() {
-        return terminal::print("There is no such letter.\n");
+        return terminal::print("No matching emails.\n");
     }
     let row = |letter: &Letter| {
         [
@@ -103,7 +103,7 @@ async fn list(all: &[Database], filter: &LetterFilter, limit: u16, json: bool) -
             shortened(letter.last_error.as_deref().unwrap_or_default(), 60),
         ]
     };
-    let head = ["RECORDED (UTC)", "LETTER", "TEXT", "TO USER", "STATUS", "TRIES", "LAST ERROR"];
+    let head = ["RECORDED (UTC)", "EMAIL", "TEMPLATE", "TO USER", "STATUS", "ATTEMPTS", "LAST ERROR"];
     terminal::print(&terminal::headed(head, letters.iter().map(row)))
 }
 
@@ -122,14 +122,14 @@ async fn retry(all: &[Database], which: Which, json: bool) -> Result<()> {
     if json {
         terminal::print_json(&json!({ "letters": done, "missing": missing }))?;
     } else if !done.is_empty() || which.all {
-        terminal::print(&format!("{} will be sent again.\n", counted(done.len(), "letter")))?;
+        terminal::print(&format!("{} will be sent again.\n", counted(done.len(), "email")))?;
     }
     if missing.is_empty() {
         return Ok(());
     }
     let names: Vec<String> = missing.iter().map(Uuid::to_string).collect();
     Err(Error::failed(
-        format!("no letter {} was given up", names.join(", ")),
-        "See what there is with ./prost mail list --status failed; what is pending is sent by itself",
+        format!("no failed email has the id {}", names.join(", ")),
+        "List failed emails with ./prost mail list --status failed. Pending emails are retried automatically",
     ))
 }

@@ -57,7 +57,7 @@ fn main() -> ExitCode {
 async fn run(arguments: Arguments) -> Result<()> {
     // One TLS provider for every client in this process.
     if rustls::crypto::ring::default_provider().install_default().is_err() {
-        return Err(Error::failed("a TLS provider was installed before", "Report this: it is a defect"));
+        return Err(Error::failed("a TLS provider is already installed", "Please report this bug"));
     }
     let mut folder = DataFolder::new(&arguments.data_dir())?;
     folder.is_named = arguments.names_data_dir();

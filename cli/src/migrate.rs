@@ -19,7 +19,7 @@ use crate::{
 pub struct Options {
     #[command(subcommand)]
     direction: Direction,
-    /// Only this service's schema
+    /// Limit the command to this service's schema [default: all services]
     #[arg(long, global = true, value_enum)]
     service: Option<ServiceName>,
     /// Print JSON
@@ -29,18 +29,18 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Direction {
-    /// Apply what is missing; if one fails, what this run applied is undone
+    /// Apply pending migrations; if one fails, all that this run applied are rolled back
     Up,
-    /// Undo a service's newest migration, or all above a version; with `--to 0` those of every service
+    /// Roll back a service's latest migration, or all above --to; `--to 0` without --service rolls back all services
     Down {
-        /// The version to arrive at (0: nothing is left)
+        /// Version to roll back to; 0 rolls back everything [default: the previous version]
         #[arg(long, value_name = "VERSION")]
         to: Option<i32>,
-        /// Also undo what deletes data
+        /// Allow rollbacks that delete data
         #[arg(long)]
         allow_data_loss: bool,
     },
-    /// List every migration, applied or not
+    /// List applied and pending migrations
     Status,
 }
 
@@ -50,8 +50,8 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         && *to != Some(0)
     {
         return Err(Error::failed(
-            "every service counts its own versions, so one has to be named",
-            "Look at ./prost migrate status, then: ./prost migrate down --service NAME",
+            "--service is required: each service has its own migration versions",
+            "Check ./prost migrate status, then run ./prost migrate down --service NAME",
         ));
     }
     let steps =
@@ -62,7 +62,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     }
     let told = match options.direction {
         Direction::Up => format!("{} applied.\n", counted(steps.len())),
-        Direction::Down { .. } => format!("{} undone.\n", counted(steps.len())),
+        Direction::Down { .. } => format!("{} rolled back.\n", counted(steps.len())),
         Direction::Status => String::new(),
     };
     if steps.is_empty() {

@@ -18,13 +18,13 @@ pub fn needed(websockets: usize) -> u64 {
 pub fn allow(websockets: usize) {
     let needed = needed(websockets);
     match raise(needed) {
-        Ok(limit) if limit >= needed => tracing::debug!(limit, "enough files may be open at a time"),
+        Ok(limit) if limit >= needed => tracing::debug!(limit, "the open file limit is sufficient"),
         Ok(limit) => tracing::warn!(
             limit,
             needed,
-            "too few files may be open: many clients at a time would leave none for others, nor for the database. Raise the hard limit (ulimit -Hn, LimitNOFILE)"
+            "the open file limit is too low: many concurrent clients could use up the descriptors needed for other clients and the database. Raise the hard limit (ulimit -Hn, LimitNOFILE)"
         ),
-        Err(error) => tracing::warn!(%error, needed, "cannot raise the limit of open files"),
+        Err(error) => tracing::warn!(%error, needed, "cannot raise the open file limit"),
     }
 }
 

@@ -17,7 +17,7 @@ use crate::{
 /// Whose, and how it is told.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Scope {
-    /// Only what belongs to this service
+    /// Limit the command to this service [default: all services]
     #[arg(long, global = true, value_enum)]
     pub service: Option<ServiceName>,
     /// Print JSON
@@ -28,10 +28,10 @@ pub struct Scope {
 /// Which dead letters or events an act is on.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Which {
-    /// Their ids; dead letters also go by those of their events
+    /// Ids to select; a dead letter can also be selected by its event id
     #[arg(value_name = "ID", required_unless_present = "all", conflicts_with = "all", value_parser = arguments::id)]
     pub ids: Vec<Uuid>,
-    /// All there are
+    /// Select all instead of listing ids
     #[arg(long)]
     pub all: bool,
 }
@@ -39,7 +39,7 @@ pub struct Which {
 /// Why something is thrown away.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Reason {
-    /// Why, for the audit trail
+    /// Reason to record in the audit log
     #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
     pub reason: String,
 }
@@ -75,7 +75,7 @@ pub async fn up_to<T>(
 
 /// Whoever runs this command, as the audit trail names them.
 pub fn caller() -> Result<Caller> {
-    let login = User::from_uid(Uid::current()).map_err(|error| Error::system("asking who you are")(error.into()))?;
+    let login = User::from_uid(Uid::current()).map_err(|error| Error::system("looking up the current user")(error.into()))?;
     Ok(Caller::at_the_shell(&login.map_or_else(|| Uid::current().to_string(), |user| user.name)))
 }
 

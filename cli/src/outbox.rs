@@ -29,26 +29,26 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// How many events wait, for how long, and how many were given up
+    /// Show each service's pending and failed event counts, and the age of its oldest event in seconds
     Status,
-    /// List unsent events, oldest first
+    /// List unpublished events, oldest first
     List {
-        /// Only those that are still tried, or only those given up
+        /// Filter by status
         #[arg(long, value_enum)]
         status: Option<State>,
-        /// Only those of this event, saga, or thing it is about
+        /// Filter by event id, correlation id or aggregate id (e.g. an order id)
         #[arg(long, value_name = "ID", value_parser = arguments::id)]
         about: Option<Uuid>,
-        /// At most so many
+        /// Maximum number of events to list
         #[arg(long, value_name = "N", default_value_t = 100)]
         limit: usize,
     },
-    /// Let failed events be sent again
+    /// Queue failed events for publishing again
     Retry {
         #[command(flatten)]
         which: Which,
     },
-    /// Give up sending failed events; they stay in the record of events
+    /// Remove failed events from the outbox; they stay in the event log
     Discard {
         #[command(flatten)]
         which: Which,
@@ -59,9 +59,9 @@ enum Action {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum State {
-    /// Still tried
+    /// Waiting to be published or retried
     Pending,
-    /// Given up
+    /// No longer retried
     Failed,
 }
 
@@ -137,7 +137,7 @@ async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json:
     }
     if items.is_empty() {
         let all_sent = filter.status.is_none() && filter.about.is_none();
-        return terminal::print(if all_sent { "Every event is sent.\n" } else { "No such event is unsent.\n" });
+        return terminal::print(if all_sent { "All events are published.\n" } else { "No matching unpublished events.\n" });
     }
     let row = |event: &UnsentEvent| {
         let status = match event.status {
@@ -154,7 +154,7 @@ async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json:
             shortened(event.last_error.as_deref().unwrap_or_default(), 60),
         ]
     };
-    let head = ["RECORDED (UTC)", "EVENT", "SERVICE", "TYPE", "STATUS", "TRIES", "LAST ERROR"];
+    let head = ["RECORDED (UTC)", "EVENT", "SERVICE", "TYPE", "STATUS", "ATTEMPTS", "LAST ERROR"];
     terminal::print(&terminal::headed(head, items.iter().map(row)))
 }
 
@@ -201,7 +201,7 @@ async fn act(all: &[Arc<Operations>], which: Which, deed: Deed, progress: &Progr
     }
     if stopped {
         return Err(Error::failed(
-            format!("stopped after {}", counted(done.len(), "event")),
+            format!("interrupted after {}", counted(done.len(), "event")),
             "Run it again for the rest",
         ));
     }
@@ -210,7 +210,7 @@ async fn act(all: &[Arc<Operations>], which: Which, deed: Deed, progress: &Progr
     }
     let names: Vec<String> = missing.iter().map(Uuid::to_string).collect();
     Err(Error::failed(
-        format!("no outbox holds a failed event {}", names.join(", ")),
-        "See what there is with ./prost outbox list --status failed; what is pending is sent by itself",
+        format!("no failed outbox event has the id {}", names.join(", ")),
+        "List failed events with ./prost outbox list --status failed. Pending events are retried automatically",
     ))
 }

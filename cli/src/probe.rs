@@ -15,7 +15,7 @@ const PATIENCE: Duration = Duration::from_secs(4);
 /// Options of `probe`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// The service, on the port that the environment gives it
+    /// Service to check; its port is read from the environment
     #[arg(value_enum)]
     service: ServiceName,
 }
@@ -27,12 +27,12 @@ pub async fn run(options: Options) -> Result<()> {
     let failed = |cause: String| {
         Error::failed(
             format!("{url}: {cause}"),
-            format!("Does {} run? Its log says why it is not ready", options.service),
+            format!("Check that {} is running, and see its log for why it is not ready", options.service),
         )
     };
     let answer = servers::local_http_client(PATIENCE)?.get(&url).send().await;
     let answer = answer.map_err(|error| {
-        let silent = if error.is_timeout() { "no answer in time" } else { "nobody answers there" };
+        let silent = if error.is_timeout() { "request timed out" } else { "connection failed" };
         failed(silent.to_owned())
     })?;
     match answer.status() {

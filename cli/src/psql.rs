@@ -17,10 +17,10 @@ use crate::{
 /// Options of `psql`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// Log in with the rights of this service, in its schema
+    /// Connect with this service's role and schema [default: the database owner]
     #[arg(long, value_enum)]
     service: Option<ServiceName>,
-    /// Arguments for psql itself, e.g. `-- -c 'select 1'`
+    /// Arguments passed to psql, e.g. `-- -c 'select 1'`
     #[arg(last = true)]
     arguments: Vec<String>,
 }
@@ -36,7 +36,7 @@ pub fn run(folder: &DataFolder, options: Options) -> Result<()> {
         }
     };
     let config: tokio_postgres::Config = url.parse().map_err(|error| {
-        Error::failed(format!("the database's URL makes no sense: {error}"), "Correct DATABASE_URL")
+        Error::failed(format!("invalid database URL: {error}"), "Correct DATABASE_URL")
     })?;
     let mut command = Command::new(program()?);
     // Not on the command line, where every user of the machine could read the password.
@@ -53,8 +53,8 @@ fn environment(folder: &DataFolder) -> Result<Env> {
     }
     if folder.postgres().pid().is_none() {
         return Err(Error::failed(
-            format!("no database runs in {}", folder.path().display()),
-            "Start the shop with ./prost up --detach, name its folder with --data-dir, or leave that out and set DATABASE_URL",
+            format!("no database is running in {}", folder.path().display()),
+            "Start the shop with ./prost up --detach, pass its folder with --data-dir, or omit --data-dir and set DATABASE_URL",
         ));
     }
     Ok(Env::map(session::private_environment(folder, folder.last_shop()?.as_ref())?))

@@ -10,7 +10,7 @@ use crate::{
 /// Options of `reset`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// Do not ask
+    /// Delete without asking for confirmation
     #[arg(long)]
     yes: bool,
 }
@@ -21,8 +21,8 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     if !folder.exists() {
         if folder.path().exists() {
             return Err(Error::failed(
-                format!("{place} is no shop's data folder"),
-                "Name the right one with --data-dir; this one stays as it is",
+                format!("{place} is not a Prost data folder"),
+                "Nothing was deleted. Pass the right folder with --data-dir",
             ));
         }
         return terminal::print(&format!("There is nothing to delete: {place} does not exist.\n"));
@@ -33,7 +33,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
             Some(false) => return terminal::print("Nothing was deleted.\n"),
             None => {
                 return Err(Error::Usage(format!(
-                    "deleting {place} needs a yes, and there is nobody to ask: add --yes"
+                    "deleting {place} needs confirmation, but there is no terminal: add --yes"
                 )));
             }
         }

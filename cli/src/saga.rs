@@ -36,25 +36,25 @@ pub struct Options {
 enum Action {
     /// List sagas, oldest first
     List {
-        /// Only those in this state: an order's status, or STUCK
+        /// Filter by status: an order status, or STUCK
         #[arg(long, value_name = "STATUS", value_parser = status)]
         status: Option<String>,
-        /// Only those of the orders of whoever has this e-mail address
+        /// Filter by the email address of the customer's account
         #[arg(long, value_name = "EMAIL")]
         email: Option<String>,
-        /// At most so many
+        /// Maximum number of sagas to list
         #[arg(long, value_name = "N", default_value_t = 100)]
         limit: usize,
     },
-    /// Show one with its timeline, its events and what became of each, by order, saga or correlation id
+    /// Show a saga with its timeline, its events and their deliveries
     Show {
-        /// The order's number or id, the saga's id, or its correlation id
+        /// Order number, order id, saga id or correlation id
         #[arg(value_parser = wanted)]
         id: Wanted,
     },
-    /// Set one going again that is STUCK
+    /// Retry a saga that is STUCK
     Retry {
-        /// The order's number or id, the saga's id, or its correlation id
+        /// Order number, order id, saga id or correlation id
         #[arg(value_parser = wanted)]
         id: Wanted,
     },
@@ -77,7 +77,7 @@ fn status(text: &str) -> Result<String, String> {
     if text == "STUCK" || text.parse::<OrderStatus>().is_ok() {
         return Ok(text);
     }
-    Err("no saga is ever in that state; try STUCK, PENDING, FAILED, CONFIRMED or another status of orders".to_owned())
+    Err("unknown saga status; use STUCK or an order status such as PENDING, FAILED or CONFIRMED".to_owned())
 }
 
 /// Runs the command.
@@ -118,7 +118,7 @@ async fn id_of(orders: &Arc<dyn OrdersApi>, caller: &Caller, wanted: Wanted) -> 
     let filter = OrderFilter { number: Some(number.clone()), ..OrderFilter::default() };
     let found = orders.orders(caller, filter, PageQuery::first(1)).await?;
     found.items.first().map(|order| order.id.uuid()).ok_or_else(|| {
-        let fix = "See what there is with ./prost saga list";
+        let fix = "List sagas with ./prost saga list";
         Error::failed(format!("no order has the number {}", number.as_str().to_uppercase()), fix)
     })
 }
@@ -130,8 +130,8 @@ async fn account(settings: &Settings, caller: &Caller, email: &str) -> Result<Us
     let found = accounts.users(caller, filter, PageQuery::first(20)).await?;
     let is_theirs = |user: &&users_client::User| user.email.eq_ignore_ascii_case(email.trim());
     found.items.iter().find(is_theirs).map(|user| user.id).ok_or_else(|| {
-        let fix = "Look at the order instead: ./prost saga show takes its id";
-        Error::failed(format!("nobody has the e-mail address {email}"), fix)
+        let fix = "Look up the order by its id with ./prost saga show";
+        Error::failed(format!("no account has the email address {email}"), fix)
     })
 }
 
@@ -142,7 +142,7 @@ async fn follow(settings: &Settings, caller: &Caller, detail: &SagaDetail) -> Re
         match wire::operators(settings, Some(service)).await {
             Ok(operations) => all.extend(operations),
             Err(error) => {
-                tracing::warn!(%service, %error, "a service cannot be asked");
+                tracing::warn!(%service, %error, "a service is unreachable");
                 away.push(service.as_str());
             }
         }
@@ -159,11 +159,11 @@ fn unknown(error: service::Error, id: Uuid) -> Error {
     match error.code.as_ref() {
         "saga_not_found" => Error::failed(
             format!("no saga has the order, saga or correlation id {id}"),
-            "See what there is with ./prost saga list",
+            "List sagas with ./prost saga list",
         ),
         "saga_not_stuck" => Error::failed(
-            format!("the saga of {id} is not stuck: it has ended, or moves by itself"),
-            "Look where it stands with ./prost saga show, and what waits with ./prost outbox status and ./prost dlq list",
+            format!("the saga of {id} is not stuck: it has finished or is still in progress"),
+            "Check its state with ./prost saga show, and its messages with ./prost outbox status and ./prost dlq list",
         ),
         _ => Error::Shop(error.into()),
     }
@@ -186,7 +186,7 @@ async fn list(
         return terminal::print_json(&json!({ "items": items }));
     }
     if items.is_empty() {
-        let none = if everything { "No sagas yet: each begins with a checkout.\n" } else { "No such saga.\n" };
+        let none = if everything { "No sagas yet: each checkout starts one.\n" } else { "No matching sagas.\n" };
         return terminal::print(none);
     }
     let row = |saga: &Saga| {
@@ -199,10 +199,10 @@ async fn list(
             saga.correlation_id.to_string(),
         ]
     };
-    let head = ["BEGUN (UTC)", "ORDER", "STATUS", "OWES", "MOVED (UTC)", "CORRELATION"];
+    let head = ["STARTED (UTC)", "ORDER", "STATUS", "PENDING COMPENSATIONS", "UPDATED (UTC)", "CORRELATION"];
     let mut text = terminal::headed(head, items.iter().map(row));
     if items.len() == limit {
-        text.push_str(&format!("The oldest {limit}; see others with --status, --email or a higher --limit.\n"));
+        text.push_str(&format!("Showing the oldest {limit}. Use --status, --email or a higher --limit to see others.\n"));
     }
     terminal::print(&text)
 }
@@ -219,10 +219,10 @@ fn tell(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
         saga.order_id, saga.status, saga.id, saga.correlation_id
     );
     if !saga.owed.is_empty() {
-        text.push_str(&format!("  owes {}; asked for the first {} times\n", saga.owed.join(", then "), saga.asked));
+        text.push_str(&format!("  pending compensations: {}; attempts for the first: {}\n", saga.owed.join(", then "), saga.asked));
     }
     if let Some(at) = saga.expires_at {
-        text.push_str(&format!("  the watchdog looks at it at {} UTC\n", time(at)));
+        text.push_str(&format!("  next watchdog check: {} UTC\n", time(at)));
     }
     let mut before: Option<chrono::DateTime<chrono::Utc>> = None;
     let timeline = detail.timeline.iter().map(|entry| {
@@ -237,7 +237,7 @@ fn tell(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
             let ended = undo.completed_at.map_or_else(|| "open".to_owned(), time);
             vec![time(undo.created_at), undo.event.clone(), undo.status.clone(), ended]
         });
-        text.push_str(&format!("\nUndone:\n{}", terminal::table(&undos.collect::<Vec<_>>())));
+        text.push_str(&format!("\nCompensations:\n{}", terminal::table(&undos.collect::<Vec<_>>())));
     }
     text.push_str(&trace::text(trace, Paint::for_stdout()));
     terminal::print(&text)

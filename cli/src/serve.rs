@@ -32,7 +32,7 @@ pub async fn run(options: Options) -> Result<()> {
     let asked = shutdown.clone();
     signals::listen(&[SignalKind::interrupt(), SignalKind::terminate()], move |nth| match nth {
         1 => {
-            tracing::info!("draining; a second signal ends at once");
+            tracing::info!("draining; a second signal exits immediately");
             asked.cancel();
         }
         _ => std::process::exit(130),

@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, ValueEnum, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ServiceName {
-    /// Web and GraphQL.
+    /// Web pages and GraphQL.
     Gateway,
     /// Catalogue and stock.
     Products,
@@ -83,7 +83,7 @@ impl FromStr for Selection {
         }
         let service = <ServiceName as ValueEnum>::from_str(text, false).map_err(|_| {
             let names: Vec<&str> = ServiceName::ALL.iter().map(|name| name.as_str()).collect();
-            format!("there is no such service; choose from all, {}", names.join(", "))
+            format!("unknown service; choose from all, {}", names.join(", "))
         })?;
         Ok(Selection(vec![service]))
     }

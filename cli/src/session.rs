@@ -56,7 +56,7 @@ impl StartedServers {
         if !folder.exists() {
             return Err(Error::failed(
                 format!("there is no shop in {}", folder.path().display()),
-                "Start one with ./prost up, name its folder with --data-dir, or leave that out and set DATABASE_URL",
+                "Start one with ./prost up, pass its folder with --data-dir, or omit --data-dir and set DATABASE_URL",
             ));
         }
         if folder.running_shop()?.is_none() {

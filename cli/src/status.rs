@@ -131,16 +131,16 @@ fn text(status: &Status, paint: Paint) -> String {
     let mut text = match &status.shop {
         Some(ShopStatus { shop, url, resident_bytes }) => format!(
             "{} at {url} (process {}, since {}{})\n",
-            if status.ready { paint.green("The shop is open") } else { paint.yellow("The shop runs but is not ready") },
+            if status.ready { paint.green("The shop is running") } else { paint.yellow("The shop is running but not ready") },
             shop.pid,
             shop.started_at.format("%Y-%m-%d %H:%M:%S UTC"),
             resident_bytes.map(|bytes| format!(", {} MB", bytes >> 20)).unwrap_or_default(),
         ),
-        None => format!("{}. Open it with {}\n", paint.bold("The shop is closed"), status.up),
+        None => format!("{}. Start it with {}\n", paint.bold("The shop is stopped"), status.up),
     };
     text.push_str(&match status.has_data {
-        true => format!("Its data lies in {}\n", status.data_dir),
-        false => format!("{} holds no shop yet\n", status.data_dir),
+        true => format!("Data folder: {}\n", status.data_dir),
+        false => format!("{} contains no shop yet\n", status.data_dir),
     });
     let mut rows = Vec::new();
     for service in &status.services {
@@ -148,8 +148,8 @@ fn text(status: &Status, paint: Paint) -> String {
     }
     for server in &status.servers {
         let state = match server.pid {
-            Some(pid) => format!("runs (process {pid})"),
-            None => "does not run".to_owned(),
+            Some(pid) => format!("running (process {pid})"),
+            None => "not running".to_owned(),
         };
         let port = server.port.map(|port| format!("127.0.0.1:{port}")).unwrap_or_default();
         rows.push(vec![format!("  {}", server.name), port, state, server.folder.clone()]);

@@ -32,7 +32,7 @@ pub fn tell(line: &str) {
 /// Writes one JSON document to stdout.
 pub fn print_json(data: &impl Serialize) -> Result<()> {
     let text = serde_json::to_string_pretty(data)
-        .map_err(|error| Error::failed(format!("cannot write JSON: {error}"), "Report this: it is a defect"))?;
+        .map_err(|error| Error::failed(format!("cannot write JSON: {error}"), "Please report this bug"))?;
     print(&format!("{text}\n"))
 }
 

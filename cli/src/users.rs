@@ -16,14 +16,14 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// Give a user the admin role; it holds from the next login
+    /// Give a user the admin role, effective from their next login
     Promote {
-        /// The user's e-mail address
+        /// The user's email address
         email: String,
     },
-    /// Give a user who forgot it a new password: it is shown once, and every session of theirs ends
+    /// Reset a user's password: prints the new one once, and ends all their sessions
     NewPassword {
-        /// The user's e-mail address
+        /// The user's email address
         email: String,
     },
 }
@@ -40,13 +40,13 @@ async fn act(settings: &wire::Settings, action: &Action) -> Result<String> {
     match action {
         Action::Promote { email } => {
             wire::promote(settings, email).await.map_err(|error| without_account(error, email))?;
-            Ok(format!("{email} is an admin from the next login on.\n"))
+            Ok(format!("{email} will be an admin from their next login.\n"))
         }
         Action::NewPassword { email } => {
             let password =
                 wire::renew_password(settings, email).await.map_err(|error| without_account(error, email))?;
             Ok(format!(
-                "{email} logs in with this password from now on, and can change it in the shop: {}\n",
+                "New password for {email} (can be changed in the storefront): {}\n",
                 password.reveal()
             ))
         }
@@ -56,8 +56,8 @@ async fn act(settings: &wire::Settings, action: &Action) -> Result<String> {
 fn without_account(error: wire::Error, email: &str) -> Error {
     match error {
         wire::Error::Service(error) if error.code == "user_not_found" => Error::failed(
-            format!("there is no account with the e-mail address {email}"),
-            "Is it spelt right? Who has none yet registers in the shop first",
+            format!("no account has the email address {email}"),
+            "Check the spelling, or register the account in the storefront first",
         ),
         other => other.into(),
     }

@@ -12,13 +12,13 @@ quick_filter='kind(lib) | kind(bin) | package(asyncapi)
 
 test_usage() {
     cat <<'TEXT'
-Every test there is, on real servers that are started for it and stopped again. The quick checks run first; if one
-of them fails, the slow tests are not run.
+Runs all tests against real servers, which it starts and stops. The quick checks run first; if one
+of them fails, the slow tests are skipped.
 
 Usage: ./prost test [--quick]
 
 Options:
-  --quick  Only the unit tests, which need no server
+  --quick  Run only the unit tests, which need no server
 TEXT
 }
 
@@ -174,9 +174,9 @@ quick_steps() {
 
 slow_steps() {
     step "slow Rust tests" slow_rust_tests
-    step "examples in the documentation" doc_tests
+    step "documentation tests" doc_tests
     browser_steps
-    step "a short load" bench_smoke
+    step "benchmark smoke test" bench_smoke
 }
 
 every_test() {
@@ -213,24 +213,24 @@ run_test() {
 
 chaos_usage() {
     cat <<'TEXT'
-Runs a shop under load, hurts it again and again, and then asks the databases whether every promise was kept.
+Injects faults into a shop under load, then checks the databases against the shop's invariants.
 
 Usage: ./prost chaos [storm|duplicates|soak] [OPTIONS]
 
-  storm       Processes, servers, wires, disk and clocks fail while orders are placed [default]
-  duplicates  Many orders, and some of their events again
-  soak        Many events through an outbox and a queue: what each look at them takes, and what is left behind
+  storm       Process, server, network, disk and clock faults while orders are placed [default]
+  duplicates  Many orders, with some of their events delivered again
+  soak        Many events through an outbox and a queue; checks poll times and leftover rows
 
 Options:
-  --transport T  On one transport only, postgres or rabbitmq; on both unless told
-  --faults N     How much goes wrong in a storm [default: 200]
-  --orders N     How many orders are placed meanwhile [default: 20000; 10000 with duplicates]
-  --copies N     How many events come again with duplicates [default: 600]
-  --events N     How many events a soak has [default: 1000000]
-  --seed N       What goes wrong in which order [default: 1]
-  --release      With the optimised build, the one that `up` runs
+  --transport T  Message transport to test, postgres or rabbitmq [default: both]
+  --faults N     Number of faults in a storm [default: 200]
+  --orders N     Number of orders to place [default: 20000; 10000 with duplicates]
+  --copies N     Number of events to deliver again with duplicates [default: 600]
+  --events N     Number of events in a soak [default: 1000000]
+  --seed N       Random seed that selects the faults and their order [default: 1]
+  --release      Use the optimised build, as `up` does
 
-What goes on is told on stderr, the result on stdout; the exit code is 1 if a promise was broken.
+Progress goes to stderr and the result to stdout. The exit code is 1 if an invariant is violated.
 TEXT
 }
 
@@ -256,7 +256,7 @@ mount_disk() {
 clean_up_chaos() {
     if [ -n "${CHAOS_DISK:-}" ]; then
         umount "$CHAOS_DISK" || umount -l "$CHAOS_DISK"
-        rmdir "$CHAOS_DISK" || say "$CHAOS_DISK stays behind, empty"
+        rmdir "$CHAOS_DISK" || say "could not remove the empty folder $CHAOS_DISK"
     fi
     clean_up
 }
@@ -280,7 +280,7 @@ run_chaos() {
         esac
         case $1=$2 in
         --transport=postgres | --transport=rabbitmq) transports=("$2") ;;
-        --transport=* | --*=*[!0-9]* | --*=) usage_error "$1 cannot be '$2'" chaos_usage ;;
+        --transport=* | --*=*[!0-9]* | --*=) usage_error "invalid value '$2' for $1" chaos_usage ;;
         --faults=*) CHAOS_FAULTS=$2 ;;
         --orders=*) CHAOS_ORDERS=$2 ;;
         --copies=*) CHAOS_COPIES=$2 ;;

@@ -65,7 +65,7 @@ impl Market {
         let password = uuid::Uuid::new_v4().to_string();
         let accounts = wire::bulk_register(&shop.settings, USERS, Secret::new(password.clone())).await?;
         let buyers = accounts.into_iter().map(|account| Buyer { email: account.email, token: account.token }).collect();
-        progress.step(format!("making {PRODUCTS} products"));
+        progress.step(format!("creating {PRODUCTS} products"));
         let wares = make_products(shop).await?;
         Ok(Arc::new(Market { buyers, password, wares, next: AtomicUsize::new(0) }))
     }

@@ -34,7 +34,7 @@ pub async fn grow(shop: &Shop, size: u32, progress: &Progress) -> Result<Arc<Mar
     for statement in INDEXES.lines() {
         session.batch_execute(statement).await?;
     }
-    progress.step("gathering statistics of the loaded tables");
+    progress.step("analyzing the loaded tables");
     shop.execute("VACUUM ANALYZE").await?;
     Market::of_grown(shop, size).await
 }

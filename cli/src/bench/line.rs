@@ -34,7 +34,7 @@ impl Line {
         let (requests, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(failed)?;
         tokio::spawn(async move {
             if let Err(error) = connection.await {
-                tracing::debug!(%error, "a connection of the load ended");
+                tracing::debug!(%error, "load generator connection closed");
             }
         });
         let authorization = token.map(|token| format!("Bearer {token}").parse()).transpose().map_err(failed)?;
@@ -43,7 +43,7 @@ impl Line {
 
     /// Posts a body to `/graphql`; the body of the answer, which is 200.
     pub async fn post(&mut self, body: Bytes) -> Result<Bytes, Failure> {
-        tokio::time::timeout(PATIENCE, self.exchange(body)).await.map_err(|_| format!("no answer in {PATIENCE:?}"))?
+        tokio::time::timeout(PATIENCE, self.exchange(body)).await.map_err(|_| format!("no response within {PATIENCE:?}"))?
     }
 
     async fn exchange(&mut self, body: Bytes) -> Result<Bytes, Failure> {

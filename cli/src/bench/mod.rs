@@ -37,25 +37,25 @@ use crate::{operator, terminal};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
-    /// Whole journeys, closed loop: cart, item, checkout, until CONFIRMED
+    /// Full purchases in a closed loop: add to a new cart, check out, wait for CONFIRMED
     Checkout,
-    /// Checkouts at a fixed rate, open loop: the time from checkout to CONFIRMED
+    /// Checkouts at a fixed rate (open loop); measures the time from checkout to CONFIRMED
     Latency,
-    /// The first 20 products through GraphQL, beside a static answer of the same size
+    /// GraphQL query for the first 20 products, compared with a static response of the same size
     Catalog,
-    /// The same for customers who are logged in: each answer is put together anew
+    /// `catalog` for signed-in customers, who bypass the response cache
     CatalogSignedIn,
-    /// A product's page through GraphQL
+    /// GraphQL query for one product page
     Product,
-    /// A product into a new cart
+    /// Add a product to a new cart
     Cart,
-    /// One product, one unit for five carts, all carts checked out at once: decisions per second
+    /// All carts check out one product at once, five carts per unit; measures stock decisions per second
     FlashSale,
-    /// Logins, each with its bcrypt
+    /// Logins, including bcrypt verification
     Login,
-    /// `checkout` in a shop with a million products, users and orders (10 GB of disk), beside a new one
+    /// `checkout` with a million products, users and orders (10 GB of disk), compared with a new shop
     Growth,
-    /// From the commit of an event to its handler, at low load
+    /// Latency from an event's commit to its handler, at low load
     Outbox,
 }
 
@@ -78,10 +78,10 @@ impl Scenario {
 /// Options of `bench`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// What to run; everything if nothing is named
+    /// Scenarios to run [default: all]
     #[arg(value_enum)]
     scenarios: Vec<Scenario>,
-    /// Clients at the same time in closed loops [default: 256 and 32 in checkout, 256 in growth, 8 in login, else 32]
+    /// Concurrent clients in closed loops [default: 256 and 32 in checkout, 256 in growth, 8 in login, else 32]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=2_000))]
     clients: Option<u32>,
     /// Checkouts per second in `latency`
@@ -90,22 +90,22 @@ pub struct Options {
     /// Checkouts per second in `outbox`
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     outbox_rate: u32,
-    /// Carts in `flash-sale`
+    /// Number of carts in `flash-sale`
     #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(5..=100_000))]
     carts: u32,
-    /// Orders that are there before `growth` begins, and as many products and users, a million of each at most
+    /// Number of orders to preload for `growth`, with as many products and users (up to a million of each)
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=10_000_000))]
     grown: u32,
-    /// Length of a run in seconds, after a warm-up of a quarter of it
+    /// Duration of each run in seconds; a warm-up of a quarter of that comes first
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3_600))]
     seconds: u64,
-    /// Runs of each scenario; their median is told, with the spread
+    /// Number of runs per scenario; the report shows their median and range
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     runs: u32,
-    /// How the shop's messages travel
+    /// Message transport between the services
     #[arg(long, value_enum, default_value_t = Transport::Postgres)]
     transport: Transport,
-    /// Also tell which SQL statements took the time (needs PostgreSQL's contrib modules)
+    /// Also report the most expensive SQL statements (needs PostgreSQL's contrib modules)
     #[arg(long)]
     profile: bool,
     /// Print JSON
@@ -124,9 +124,9 @@ pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
     let bench = Bench { folder, options: &options, progress: &progress };
     let outcome = tokio::select! {
         outcome = Box::pin(bench.measure()) => outcome,
-        () = stop.cancelled() => Err(Error::failed("interrupted, so there are no figures", "Nothing is left of its shops")),
+        () = stop.cancelled() => Err(Error::failed("benchmark interrupted; there are no results", "Its temporary shops were deleted")),
     };
-    progress.step("deleting the shop for the load");
+    progress.step("deleting the benchmark shop");
     let deleted = Shop::delete(folder, NEW).await.and(Shop::delete(folder, GROWN).await);
     terminal::finish(&progress);
     let report = outcome?;
@@ -186,9 +186,9 @@ impl Bench<'_> {
 
     /// In turn with its reference: a shared machine changes its speed from one minute to the next.
     async fn beside_pgbench(&self, shop: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
-        self.progress.step("preparing pgbench, the reference");
+        self.progress.step("preparing the pgbench baseline");
         let Some(pgbench) = Pgbench::prepare(&shop.postgres()).await? else {
-            self.progress.step("there is no reference: pgbench is not installed");
+            self.progress.step("skipping the baseline: pgbench is not installed");
             return self.repeat(shop, market, load).await;
         };
         // Or what has filled its tables is written in the middle of a run.
@@ -246,7 +246,7 @@ impl std::fmt::Display for Load {
             Scenario::Checkout => write!(f, "checkout, {size} clients"),
             Scenario::Latency => write!(f, "latency at {size}/s"),
             Scenario::Catalog => write!(f, "catalog, {size} clients"),
-            Scenario::CatalogSignedIn => write!(f, "catalog, {size} clients who are logged in"),
+            Scenario::CatalogSignedIn => write!(f, "catalog, {size} signed-in clients"),
             Scenario::Product => write!(f, "product, {size} clients"),
             Scenario::Cart => write!(f, "cart, {size} clients"),
             Scenario::FlashSale => write!(f, "flash-sale, {size} carts"),

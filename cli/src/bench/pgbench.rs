@@ -48,5 +48,5 @@ impl Pgbench {
 }
 
 fn failed(said: &str) -> Error {
-    Error::failed(format!("pgbench, which checkout is held against, failed: {said}"), "Run this again")
+    Error::failed(format!("the pgbench baseline failed: {said}"), "Run this again")
 }

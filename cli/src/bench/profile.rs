@@ -66,7 +66,7 @@ pub async fn end(shop: &Shop) -> Result<Vec<Statement>> {
 
 fn unavailable(error: &tokio_postgres::Error) -> Error {
     Error::failed(
-        format!("PostgreSQL does not count statements: {error}"),
-        "Install its contrib modules, or leave out --profile",
+        format!("pg_stat_statements is unavailable: {error}"),
+        "Install PostgreSQL's contrib modules, or omit --profile",
     )
 }

@@ -41,7 +41,7 @@ impl StaticAnswer {
         runtime.spawn(async move {
             let served = async { axum::serve(tokio::net::TcpListener::from_std(listener)?, service).await };
             if let Err(error) = served.await {
-                tracing::error!(%error, "the static answer is not served");
+                tracing::error!(%error, "the static baseline server failed");
             }
         });
         Ok(StaticAnswer { url, runtime })
@@ -64,7 +64,7 @@ async fn answer(
 ) -> impl IntoResponse {
     // The generator sends nothing else.
     let request: Request = serde_json::from_slice(&body).expect("a GraphQL request");
-    let answer = serde_json::to_vec(&schema.execute(request).await).expect("an answer is JSON");
+    let answer = serde_json::to_vec(&schema.execute(request).await).expect("the response serializes to JSON");
     ([(CONTENT_TYPE, "application/json; charset=utf-8")], answer)
 }
 

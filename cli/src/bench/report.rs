@@ -61,14 +61,14 @@ impl Report {
             .runs
             .iter()
             .filter(|run| run.measured.errors > 0 || run.measured.turns == 0)
-            .map(|run| format!("{} ({} were right, {} were not)", run.load, run.measured.turns, run.measured.errors))
+            .map(|run| format!("{} ({} succeeded, {} failed)", run.load, run.measured.turns, run.measured.errors))
             .collect();
         if wrong.is_empty() {
             return Ok(());
         }
         Err(Error::failed(
-            format!("not everything ended as it should: {}", wrong.join("; ")),
-            "The first failure of each run stands above; with fewer --clients the machine may keep up",
+            format!("the benchmark had failures: {}", wrong.join("; ")),
+            "The first failure of each run is shown above. If the machine is overloaded, use fewer --clients",
         ))
     }
 
@@ -76,9 +76,9 @@ impl Report {
     pub fn print_table(&self) -> Result<()> {
         let mut text = format!("\n{} cores, transport {:?}, full durability", self.cores, self.transport);
         if let Some(tps) = self.pgbench_tps {
-            text += &format!(", pgbench -N in turn with checkout {tps:.0} tps");
+            text += &format!(", pgbench -N baseline {tps:.0} tps");
         }
-        text += "\n\n| scenario | goal | per second | of its reference | p50 ms | p99 ms | errors | CPU ms each: shop / database / \
+        text += "\n\n| scenario | goal | per second | ratio to baseline | p50 ms | p99 ms | errors | CPU ms each: shop / database / \
                  broker / load | MB: shop / database / broker / load |\n|---|---|---|---|---|---|---|---|---|\n";
         let mut told: Vec<Load> = Vec::new();
         for load in self.runs.iter().map(|run| run.load) {
@@ -141,8 +141,8 @@ impl Report {
             Scenario::Latency if load.size != 100 => "–",
             Scenario::Latency if embedded => "p50 10, p99 50 ms",
             Scenario::Latency => "p50 15, p99 75 ms",
-            Scenario::Catalog => "20,000/s; 0.5 of a static answer",
-            Scenario::CatalogSignedIn => "0.5 of a static answer",
+            Scenario::Catalog => "20,000/s; 0.5 of a static response",
+            Scenario::CatalogSignedIn => "0.5 of a static response",
             Scenario::Product => "25,000/s",
             Scenario::Cart => "4,000/s",
             Scenario::FlashSale if embedded => "2,000/s",

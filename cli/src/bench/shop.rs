@@ -66,7 +66,7 @@ impl Shop {
     ) -> Result<Shop> {
         Shop::delete(beside, ending).await?;
         let folder = folder(beside, ending)?;
-        progress.step("starting a shop for the load");
+        progress.step("starting the benchmark shop");
         let port = servers::free_ports(PORTS)?;
         let transport = match transport {
             Transport::Postgres => "postgres",
@@ -169,7 +169,7 @@ fn folder(beside: &DataFolder, ending: &str) -> Result<DataFolder> {
 fn running(folder: &DataFolder) -> Result<crate::data_folder::Shop> {
     folder
         .running_shop()?
-        .ok_or_else(|| Error::failed("the shop for the load ended", format!("Look at {}", folder.log().display())))
+        .ok_or_else(|| Error::failed("the benchmark shop exited", format!("See {}", folder.log().display())))
 }
 
 /// Runs another command of this program on the bench's folder.

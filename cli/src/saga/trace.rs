@@ -15,7 +15,7 @@ pub fn text(trace: &Trace, paint: Paint) -> String {
     }
     if !trace.unreachable.is_empty() {
         let away = trace.unreachable.join(", ");
-        text.push_str(&paint.yellow(&format!("Nothing is known of {away}, which could not be asked.\n")));
+        text.push_str(&paint.yellow(&format!("The trace is incomplete: could not reach {away}.\n")));
     }
     text
 }
@@ -26,7 +26,7 @@ fn block(traced: &TracedEvent, since: DateTime<Utc>, paint: Paint) -> String {
     let mut head = format!("{after:>10}  {} {}  {}", event.service, paint.bold(&event.event_type), event.event_id);
     if !event.published {
         let error = event.last_error.as_deref().map_or_else(String::new, |error| format!(": {}", shortened(error, 80)));
-        let waits = format!("waits in the outbox after {} attempts{error}", event.attempts);
+        let waits = format!("still in the outbox after {} attempts{error}", event.attempts);
         head.push_str(&format!("  {}", paint.yellow(&waits)));
     }
     let rows: Vec<Vec<String>> = traced.deliveries.iter().map(|delivery| row(delivery, paint)).collect();
@@ -112,8 +112,8 @@ mod tests {
             "→ analytics  applied  after 11042 ms  3 attempts; the stock is locked\n",
             "→ payments   waiting\n",
             "    +12 ms  orders OrderConfirmed",
-            "waits in the outbox after 2 attempts: unroutable\n",
-            "Nothing is known of users",
+            "still in the outbox after 2 attempts: unroutable\n",
+            "could not reach users",
         ] {
             assert!(told.contains(expected), "{expected}:\n{told}");
         }

@@ -25,7 +25,7 @@ const READY_LIMIT: Duration = Duration::from_secs(1200);
 /// A running shop restarts its own servers; more than this is a fault.
 const HEAL_LIMIT: Duration = Duration::from_secs(90);
 /// The shop has left the terminal's session: Ctrl-C does not reach it.
-const GOES_ON: &str = "It goes on opening in the background: ./prost status tells how far it is, ./prost down stops it";
+const GOES_ON: &str = "It is still starting in the background: check it with ./prost status, or stop it with ./prost down";
 
 pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progress) -> Result<()> {
     let _starting = folder.start_lock(progress).await?;
@@ -35,7 +35,7 @@ pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progre
             terminal::finish(progress);
             return announce(&folder);
         }
-        progress.step("the shop just died: opening it again");
+        progress.step("the shop just exited: restarting it");
     }
     let plan = options.plan(folder.clone(), progress)?;
     super::ports::check(plan.shop.host, plan.shop.port)?;
@@ -46,7 +46,7 @@ pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progre
     let news = News { log: folder.log(), begin, offset: begin };
     let ready = tokio::select! {
         ready = wait_ready(child, &plan, news, progress) => ready,
-        Ok(()) = tokio::signal::ctrl_c() => Err(Error::failed("did not wait until the shop is ready", GOES_ON)),
+        Ok(()) = tokio::signal::ctrl_c() => Err(Error::failed("interrupted while waiting for the shop to become ready", GOES_ON)),
     };
     terminal::finish(progress);
     ready?;
@@ -56,7 +56,7 @@ pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progre
 fn announce(folder: &DataFolder) -> Result<()> {
     let text = folder.announcement()?.unwrap_or_default();
     terminal::print(&format!(
-        "\n{text}\n\nIt runs in the background: {} tells how it is, {} stops it. Its log is {}\n",
+        "\n{text}\n\nRunning in the background. Check it with {}, stop it with {}. Log: {}\n",
         folder.command("status"),
         folder.command("down"),
         folder.log().display()
@@ -86,13 +86,13 @@ async fn wait_healed(folder: &DataFolder, running: &Shop, progress: &Progress) -
         }
         if Instant::now() > end {
             return Err(Error::failed(
-                format!("the shop runs (process {}) but is not ready: {state:?}", running.pid),
-                format!("Look at {}, then: ./prost down and ./prost up --detach", folder.log().display()),
+                format!("the shop is running (process {}) but not ready: {state:?}", running.pid),
+                format!("See {}, then run ./prost down and ./prost up --detach", folder.log().display()),
             ));
         }
         if !announced {
             announced = true;
-            progress.step("the shop runs and is not ready yet: it restarts what is missing");
+            progress.step("the shop is running but not ready: waiting for it to restart its servers");
         }
         sleep(POLL).await;
     }
@@ -132,7 +132,7 @@ async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Pr
             let log = &news.log;
             return Err(Error::failed(
                 format!("the shop did not start ({status}):\n{}", news.complaint()?),
-                format!("The whole log is {}", log.display()),
+                format!("Full log: {}", log.display()),
             ));
         }
         if plan.folder.announcement()?.is_some() && readiness(&plan.shop.url()).await? == Readiness::Ready {
@@ -141,7 +141,7 @@ async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Pr
         if Instant::now() > end {
             return Err(Error::failed(
                 format!("the shop is not ready after {} minutes", READY_LIMIT.as_secs() / 60),
-                format!("Look at {}; ./prost down ends it", news.log.display()),
+                format!("See {}. Stop the shop with ./prost down", news.log.display()),
             ));
         }
         sleep(POLL).await;

@@ -40,7 +40,7 @@ pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progre
     let private = private_servers(&plan);
     let outcome = tokio::select! {
         outcome = open(&plan, &private, &signals, starting, audience, progress) => outcome,
-        () = signals.forced.cancelled() => Err(Error::failed("forced to stop before everything was drained", "Nothing that was acknowledged is lost: ./prost up continues")),
+        () = signals.forced.cancelled() => Err(Error::failed("forced to stop before draining finished", "No acknowledged work is lost. Restart with ./prost up")),
     };
     let stopped = stop_all(&private, progress).await;
     if plan.folder.announcement()?.is_none() {
@@ -69,7 +69,7 @@ fn already_running(folder: &DataFolder) -> Error {
         _ => String::new(),
     };
     Error::failed(
-        format!("the shop of {} already runs{place}", folder.path().display()),
+        format!("the shop in {} is already running{place}", folder.path().display()),
         format!("Stop it with {}, or start a second shop: --data-dir OTHER --port OTHER", folder.command("down")),
     )
 }
@@ -97,15 +97,15 @@ async fn open(
     let prepared = signals.stop.run_until_cancelled(prepare(plan, private, progress)).await;
     let Some(prepared) = prepared else {
         return Err(Error::failed(
-            "the shop was told to stop before it was open",
-            format!("What is installed already stays: {} goes on from there", plan.folder.command("up")),
+            "the shop was stopped during startup",
+            format!("Anything already installed is kept. Continue with {}", plan.folder.command("up")),
         ));
     };
     let (settings, logins) = prepared?;
     let watching = CancellationToken::new();
     let watches: Vec<JoinHandle<()>> =
         private.iter().map(|server| watch(Arc::clone(server), Progress::to_log(), watching.clone())).collect();
-    progress.step("opening the shop");
+    progress.step("starting the services");
     let serving = wire::serve(settings, &ServiceName::ALL, signals.stop.clone());
     tokio::pin!(serving);
     let url = plan.shop.url();
@@ -125,7 +125,7 @@ async fn open(
     for watch in watches {
         watch
             .await
-            .map_err(|error| Error::failed(format!("a watch failed: {error}"), "Report this: it is a defect"))?;
+            .map_err(|error| Error::failed(format!("a server supervisor failed: {error}"), "Please report this bug"))?;
     }
     outcome
 }
@@ -135,7 +135,7 @@ fn ended(served: Result<(), wire::Error>, signals: &Signals) -> Result<()> {
     if signals.stop.is_cancelled() {
         return Ok(());
     }
-    Err(Error::failed("the services ended by themselves", "The log says why"))
+    Err(Error::failed("the services exited unexpectedly", "See the log for the cause"))
 }
 
 fn announce(plan: &Plan, logins: &[DemoLogin], audience: Audience) -> Result<()> {
@@ -144,7 +144,7 @@ fn announce(plan: &Plan, logins: &[DemoLogin], audience: Audience) -> Result<()>
     if audience == Audience::Parent {
         return Ok(());
     }
-    terminal::print(&format!("\n{}\nCtrl-C stops it in order.\n", text(Paint::for_stdout())))
+    terminal::print(&format!("\n{}\nPress Ctrl-C to shut down gracefully.\n", text(Paint::for_stdout())))
 }
 
 /// Servers, databases, secrets, tables, demo data.
@@ -164,7 +164,7 @@ async fn prepare(
     }
     let ignored = session::ignored_variables();
     if !ignored.is_empty() {
-        progress.step(format!("a private shop does not follow {}", ignored.join(", ")));
+        progress.step(format!("prost up ignores these environment variables: {}", ignored.join(", ")));
     }
     let mut settings = private_settings(plan)?;
     if let Some(stripe) = settings.stripe()? {
@@ -176,18 +176,18 @@ async fn prepare(
         progress.step(format!("{} migrations applied", applied.len()));
     }
     if !plan.folder.is_without_demo() && wire::is_no_demo(&settings).await? {
-        progress.step("people have accounts here, and the demo has none: this shop stays without demo data");
+        progress.step("found user accounts but no demo accounts: this shop stays without demo data");
         plan.folder.stay_without_demo()?;
         settings = private_settings(plan)?;
     }
     if !plan.folder.is_without_demo() {
-        progress.step("filling the demo catalogue");
+        progress.step("loading the demo catalogue");
         let logins = wire::seed(&settings).await?;
         return Ok((settings, logins));
     }
     for email in wire::lock_demo_logins(&settings).await? {
         progress.step(format!(
-            "{email} had a password that everybody knows: {} gives it another",
+            "locked the demo login {email}, whose password is public. Set a new one with {}",
             plan.folder.command(&format!("users new-password {email}"))
         ));
     }
@@ -209,7 +209,7 @@ async fn start_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<(
         .collect();
     for start in starts {
         start.await.map_err(|error| {
-            Error::failed(format!("starting a server was cut off: {error}"), "Try again: ./prost up")
+            Error::failed(format!("a server's startup was aborted: {error}"), "Try again: ./prost up")
         })??;
     }
     Ok(())
@@ -240,7 +240,7 @@ impl Signals {
         signals::listen(&kinds, move |nth| match nth {
             1 => {
                 stop.cancel();
-                terminal::tell(&format!("{}stopping in order; once more to force", terminal::MARK));
+                terminal::tell(&format!("{}shutting down gracefully; press Ctrl-C again to force", terminal::MARK));
             }
             2 => {
                 forced.cancel();

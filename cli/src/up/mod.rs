@@ -27,25 +27,25 @@ const LARGEST_PORT: u16 = u16::MAX - (SERVICE_PORTS - 1);
 /// Options of `up`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// Port of the web shop and of GraphQL; the services listen on the six after it [default: 8080]
+    /// Port of the storefront and GraphQL; the services use the next six ports [default: 8080]
     #[arg(long, value_parser = port)]
     port: Option<u16>,
     /// Address to listen on [default: 127.0.0.1]
     #[arg(long, value_parser = address)]
     host: Option<IpAddr>,
-    /// Return as soon as the shop is ready, and leave it running
+    /// Run in the background, and return when the shop is ready
     #[arg(long)]
     detach: bool,
-    /// Start with an empty catalogue; the shop stays without demo data and demo logins from then on
+    /// Start with an empty catalogue; later starts also add no demo data or demo logins
     #[arg(long)]
     no_seed: bool,
-    /// How messages travel between the services [default: postgres]
+    /// Message transport between the services [default: postgres]
     #[arg(long, value_enum)]
     transport: Option<Transport>,
-    /// Cache in a private Redis instead of in the process
+    /// Use a Redis server that Prost manages instead of the in-process cache
     #[arg(long)]
     redis: bool,
-    /// This process is the one that `--detach` leaves running
+    /// Internal: marks the background process that `--detach` starts
     #[arg(long, hide = true)]
     detached_child: bool,
 }
@@ -67,7 +67,7 @@ struct Plan {
 
 fn port(text: &str) -> Result<u16, String> {
     let port = text.parse().ok().filter(|port| (1..=LARGEST_PORT).contains(port));
-    port.ok_or_else(|| format!("expected a number from 1 to {LARGEST_PORT}: the services take the six ports after it"))
+    port.ok_or_else(|| format!("expected a number from 1 to {LARGEST_PORT}: the services use the next six ports"))
 }
 
 fn address(text: &str) -> Result<IpAddr, String> {
@@ -107,7 +107,7 @@ impl Options {
             && self.port.is_none()
             && before.port != DEFAULT_PORT
         {
-            progress.step(format!("this shop was not stopped in order: it continues on port {}", before.port));
+            progress.step(format!("this shop did not shut down cleanly: restarting on its previous port, {}", before.port));
         }
         let before = crashed.as_ref();
         let cache_before = before.map_or(Cache::Process, |shop| shop.cache);
@@ -120,7 +120,7 @@ impl Options {
             started_at: Utc::now(),
         };
         if !self.detached_child && shop.transport == Transport::Postgres && folder.rabbit().port().is_some() {
-            progress.step("this shop has a RabbitMQ: what is still in its queues waits until --transport rabbitmq");
+            progress.step("this shop used RabbitMQ before: messages left in its queues are only delivered with --transport rabbitmq");
         }
         if self.no_seed {
             folder.stay_without_demo()?;
@@ -138,7 +138,7 @@ impl Options {
             return Ok(());
         }
         Err(Error::failed(
-            format!("this shop already runs at {} with other options (process {})", running.url(), running.pid),
+            format!("this shop is already running at {} with different options (process {})", running.url(), running.pid),
             "Stop it first: ./prost down (or use another folder: --data-dir)",
         ))
     }

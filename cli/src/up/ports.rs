@@ -27,16 +27,16 @@ pub(super) fn check(host: IpAddr, first: u16) -> Result<()> {
     let refused = std::net::TcpListener::bind((host, port)).err().map(|error| error.kind());
     if refused == Some(std::io::ErrorKind::PermissionDenied) {
         return Err(Error::failed(
-            format!("an ordinary user may not listen on port {port}"),
-            "Choose a port from 1024 on with --port, and let a reverse proxy listen on 80 and 443",
+            format!("no permission to listen on port {port}"),
+            "Choose port 1024 or higher with --port, and use a reverse proxy for ports 80 and 443",
         ));
     }
     let last = first + SERVICE_PORTS - 1;
     Err(Error::failed(
         format!("port {port} is in use by {} (the shop needs {first} to {last})", holder(port)),
         match suggestion(host, first) {
-            Some(free) => format!("End that program, or choose other ports: ./prost up --port {free}"),
-            None => "End that program, or choose other ports with --port".to_owned(),
+            Some(free) => format!("Stop that program, or choose other ports: ./prost up --port {free}"),
+            None => "Stop that program, or choose other ports with --port".to_owned(),
         },
     ))
 }

@@ -10,8 +10,8 @@ use crate::{
 pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint: Paint) -> String {
     let url = shop.url();
     let mut text = format!(
-        "{}\n\n  shop       {url}\n  console    {url}/console (for the admin)\n  GraphQL    {url}/graphql (to try it: {url}/graphiql)\n  REST       {}/docs and the five ports after it\n  data       {}\n",
-        paint.bold(&paint.green("The shop is open.")),
+        "{}\n\n  shop       {url}\n  console    {url}/console (for admins)\n  GraphQL    {url}/graphql (explorer: {url}/graphiql)\n  REST       {}/docs and the next five ports\n  data       {}\n",
+        paint.bold(&paint.green("The shop is running.")),
         crate::data_folder::url(shop.host, shop.port + 1),
         folder.path().display(),
     );
@@ -38,16 +38,16 @@ pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint
 }
 
 /// Each works as it stands, in a shop with demo data.
-const IN_THE_DEMO: &str = r#"  1. Buy something: URL, log in with one press, and watch the order happen
-  2. Break it: URL/break-it declines a payment, loses its answer, sells the last unit to two buyers, and shows what
-     becomes of it; URL/console shows an admin each step across the services
+const IN_THE_DEMO: &str = r#"  1. Buy something: open URL, pick a demo login, and watch the order's status update live
+  2. Break it: URL/break-it simulates a declined payment, a lost payment response and two buyers
+     racing for the last unit; URL/console shows admins each step across the services
 "#;
 
 /// The same in an empty shop.
-const IN_AN_EMPTY_SHOP: &str = r#"  1. Register at URL, then become its admin: PROMOTE EMAIL
-  2. Log in again, and fill the catalogue at URL/console: by hand, or from a CSV file
+const IN_AN_EMPTY_SHOP: &str = r#"  1. Register at URL, then make your account an admin: PROMOTE EMAIL
+  2. Log in again, and add products at URL/console, by hand or from a CSV file
 "#;
 
-const EVERYWHERE: &str = r#"  3. Pull the plug in the middle: the shop restarts its database, and no order is lost or doubled
+const EVERYWHERE: &str = r#"  3. Kill the database during a checkout: the shop restarts it, and no order is lost or duplicated
        kill -9 $(head -n 1 PID_FILE)
 "#;

@@ -26,24 +26,24 @@ use crate::service_name::ServiceName;
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// A variable is wrong.
-    #[error("{0}\n  docs/configuration.md has every variable; ./prost up sets them itself")]
+    #[error("{0}\n  See docs/configuration.md for all variables; ./prost up sets the required ones itself")]
     Config(#[from] ConfigError),
     /// The server cannot be reached.
     #[error("cannot connect to the database: {}. {}", describe(.0), remedy(.0))]
     Connect(tokio_postgres::Error),
     /// The server refused something.
-    #[error("the database refused: {}", describe(.0))]
+    #[error("database error: {}", describe(.0))]
     Database(#[from] tokio_postgres::Error),
     /// A deploy did not happen.
     #[error("{}{}", .0, advice(.0))]
     Migrate(#[from] MigrateError),
     /// The broker could not be prepared.
     #[error(
-        "the databases are migrated, but not the broker: {0}. Is it running, and may AMQP_URL's user declare queues? Then migrate up again"
+        "the databases are migrated, but declaring the broker's queues failed: {0}. Check that it is running and that the user in AMQP_URL may declare queues, then run migrate up again"
     )]
     Broker(messaging::TransportError),
     /// A service refuses to start.
-    #[error("{service} does not start: {error}")]
+    #[error("{service} cannot start: {error}")]
     Startup {
         /// Which.
         service: ServiceName,
@@ -51,7 +51,7 @@ pub enum Error {
         error: StartupError,
     },
     /// A port cannot be listened on.
-    #[error("cannot listen on {address} for {service}: {error}. Choose others with PORT or {}_PORT", service.as_str().to_uppercase())]
+    #[error("cannot listen on {address} for {service}: {error}. Choose another port with PORT or {}_PORT", service.as_str().to_uppercase())]
     Listen {
         /// Which.
         service: ServiceName,
@@ -64,7 +64,7 @@ pub enum Error {
     #[error(transparent)]
     Traces(#[from] traces::StartError),
     /// The reports could not be built again.
-    #[error("the reports are as they were: {0}")]
+    #[error("the rebuild failed and the reports are unchanged: {0}")]
     Reports(#[from] analytics::RebuildError),
     /// A service's own work failed. Faults of ours tell their causes: nobody but the operator reads them here.
     #[error("{}", if .0.status.is_server_error() { format!("{:?}", .0) } else { .0.message.to_string() })]
@@ -74,10 +74,10 @@ pub enum Error {
 fn advice(error: &MigrateError) -> &'static str {
     match error {
         MigrateError::Edited { .. } | MigrateError::OutOfOrder { .. } => {
-            "\n  If another build of Prost made this shop, go on with that build, or begin anew: ./prost reset"
+            "\n  If another build of Prost created this shop, keep using that build, or delete the shop with ./prost reset"
         }
         MigrateError::Database(error) if error.code() == Some(&SqlState::INSUFFICIENT_PRIVILEGE) => {
-            "\n  The login of DATABASE_URL has to own its database, and to be allowed to make others: CREATEROLE and CREATEDB"
+            "\n  The user in DATABASE_URL must own its database and have CREATEROLE and CREATEDB"
         }
         _ => "",
     }
@@ -87,11 +87,11 @@ fn advice(error: &MigrateError) -> &'static str {
 pub fn remedy(error: &tokio_postgres::Error) -> &'static str {
     let is_too_plain = error.as_db_error().is_some_and(|refusal| refusal.message().contains("no encryption"));
     if is_too_plain {
-        "The server wants encryption: end DATABASE_URL with ?sslmode=require"
+        "The server requires encryption: add ?sslmode=require to DATABASE_URL"
     } else if error.to_string().contains("TLS") {
-        "sslmode=require needs a server that speaks TLS and has a certificate that this machine trusts, or SSL_CERT_FILE names"
+        "sslmode=require needs a server with TLS and a certificate that is trusted by this machine or listed in SSL_CERT_FILE"
     } else {
-        "Is it running, and is DATABASE_URL right?"
+        "Check that it is running and that DATABASE_URL is correct"
     }
 }
 

@@ -254,7 +254,7 @@ pub async fn connect(url: &str) -> Result<Client, Error> {
     let (client, connection) = database::connect(url).await.map_err(Error::Connect)?;
     tokio::spawn(async move {
         if let Err(error) = connection.await {
-            tracing::debug!(%error, "the owner's connection ended");
+            tracing::debug!(%error, "the database owner's connection closed");
         }
     });
     Ok(client)

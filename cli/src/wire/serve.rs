@@ -55,15 +55,15 @@ pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: Cance
     tracing::info!(services = ?services, "serving");
     while let Some(ended) = servers.join_next().await {
         if let Ok(Err(error)) = ended {
-            tracing::error!(%error, "a server ended");
+            tracing::error!(%error, "an HTTP server failed");
         }
     }
     if !process.sockets.wait(server::DRAIN_TIMEOUT).await {
-        tracing::warn!("some live views did not close in time");
+        tracing::warn!("some WebSockets and subscriptions did not close in time");
     }
     // Requests are done; what they recorded still leaves through the relays.
     if !process.tasks.wait(FINISH).await {
-        tracing::warn!("some tasks did not finish in time; what they had in hand is delivered again at the next start");
+        tracing::warn!("some tasks did not finish in time; their messages are redelivered at the next start");
     }
     if let Some(exporter) = exporter {
         exporter.finish(LAST_SPANS).await;
@@ -219,7 +219,7 @@ impl Clients {
 }
 
 fn mounted<T: ?Sized>(client: &Option<Arc<T>>) -> Arc<T> {
-    client.clone().expect("services are mounted after those that they ask")
+    client.clone().expect("services are mounted after their dependencies")
 }
 
 /// What the services of this process share.
@@ -311,7 +311,7 @@ impl<'a> Process<'a> {
                 self.clients.users.get_or_insert_with(|| users.clone());
                 if let Some(mailer) = self.mailer.clone() {
                     let letters = mail::deliver(users::SERVICE, database, users.clone(), mailer, token.clone());
-                    self.tasks.spawn("letters of users", letters);
+                    self.tasks.spawn("email delivery of users", letters);
                 }
                 self.tasks.spawn("users", users::background(users.clone(), token));
                 (users::router(users.clone()), users::consumers(&users))
@@ -344,7 +344,7 @@ impl<'a> Process<'a> {
                 if let Some(mailer) = self.mailer.clone() {
                     let users = mounted(&self.clients.users);
                     let letters = orders::deliver_letters(orders.clone(), users, keys.clone(), mailer, token.clone());
-                    self.tasks.spawn("letters of orders", letters);
+                    self.tasks.spawn("email delivery of orders", letters);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));
                 self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, token));
@@ -374,7 +374,7 @@ impl Process<'_> {
         let Some(config) = self.settings.stripe()? else { return Ok(Providers::new(test)) };
         tracing::info!("payments go to Stripe in {}", config.mode);
         if config.webhook_secret.is_none() {
-            tracing::info!("STRIPE_WEBHOOK_SECRET is not set: what Stripe has not decided at once is only asked about");
+            tracing::info!("STRIPE_WEBHOOK_SECRET is not set: payments that Stripe does not decide immediately are resolved by polling only");
         }
         let stripe = Arc::new(payments::Stripe::new(&config, database.clone())?);
         Ok(Providers::new(stripe).and_earlier(test))
@@ -434,7 +434,7 @@ fn database_check(database: Database) -> Check {
 async fn maintain(database: Database, keep: Retention, shutdown: CancellationToken) {
     loop {
         if let Err(error) = maintenance::run_once(&database, &keep).await {
-            tracing::warn!(schema = database.schema(), %error, "maintenance failed; the next round tries again");
+            tracing::warn!(schema = database.schema(), %error, "maintenance failed; retrying in an hour");
         }
         tokio::select! {
             () = tokio::time::sleep(Duration::from_secs(3600)) => {}

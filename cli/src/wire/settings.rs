@@ -106,7 +106,7 @@ impl Settings {
             if let Messages::Postgres = self.messages(*service) {
                 if let Some(other) = services.iter().find(|other| matches!(self.messages(**other), Messages::Rabbit(_)))
                 {
-                    let expected = format!("a login to the broker that {other} uses");
+                    let expected = format!("a URL of the broker that {other} uses");
                     return Err(ConfigError::Missing { variable: variable(*service, "AMQP_URL"), expected }.into());
                 }
                 self.messages_login(*service)?;
@@ -149,7 +149,7 @@ impl Settings {
 
     /// A service's login to where the messages of the Postgres transport lie: its own, if that leads there.
     pub fn messages_login(&self, service: ServiceName) -> Result<Login, Error> {
-        let owner = self.owner_url_or(&format!("{OWNER_URL}, whose database carries the messages, or AMQP_URL"))?;
+        let owner = self.owner_url_or(&format!("{OWNER_URL} for the PostgreSQL message transport, or AMQP_URL"))?;
         let own = self.own_database_url(service).filter(|own| same_database(own, owner));
         Ok(Login::of_service(own.as_deref().unwrap_or(owner), service.as_str(), "messaging"))
     }

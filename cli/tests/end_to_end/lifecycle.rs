@@ -218,14 +218,14 @@ fn a_shop_opens_twice_survives_every_kill_9_and_closes() {
         let doctor = shop.run(&["doctor"]);
         kill(hung, Signal::SIGCONT).expect("go on");
         let found = String::from_utf8_lossy(&doctor.stdout).into_owned();
-        let is_fault = |line: &str| line.starts_with(&format!("bad   {what}: ")) && line.contains("does not answer");
+        let is_fault = |line: &str| line.starts_with(&format!("bad   {what}: ")) && line.contains("not responding");
         assert!(doctor.status.code() == Some(1) && found.lines().any(is_fault), "{what}: {found}");
     }
 
     let living = shop.database_pid();
     kill_9(shop.pid());
     let doctor = shop.run(&["doctor"]);
-    assert!(String::from_utf8_lossy(&doctor.stdout).contains("was not stopped in order"), "{doctor:?}");
+    assert!(String::from_utf8_lossy(&doctor.stdout).contains("did not shut down cleanly"), "{doctor:?}");
     shop.succeed(&["up", "--detach"]);
     assert_eq!(shop.status()["shop"]["port"], shop.port, "after a crash it continues where it was");
     assert_eq!(shop.database_pid(), living, "a living database of its own is adopted");

@@ -332,7 +332,7 @@ fn interrupted(shop: &Shop, arguments: &[&str], all: i64) -> (Value, i64) {
     let output = child.wait_with_output().expect("its end");
     let said = said.join().expect("its last words");
     assert_eq!(output.status.code(), Some(1), "{said}");
-    assert!(said.contains("stopped after") && said.contains("Run it again"), "{said}");
+    assert!(said.contains("interrupted after") && said.contains("Run it again"), "{said}");
     let handled: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let done = i64::try_from(handled["items"].as_array().expect("items").len()).expect("fits");
     assert!(done > 0 && done < all, "{done}");

@@ -50,7 +50,7 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, carts: u32) -> Result<Outcom
     let began = Instant::now();
     while count(&owner, OPEN, &orders).await? > 0 {
         if began.elapsed() > PATIENCE {
-            failures.push(format!("orders did not end within {PATIENCE:?}"));
+            failures.push(format!("orders did not finish within {PATIENCE:?}"));
             break;
         }
         tokio::time::sleep(LOOK_EVERY).await;
@@ -120,7 +120,7 @@ async fn wrong(owner: &Client, orders: &[Uuid], product: &str, units: u32, carts
     let wanted = json!({"confirmed": units, "refused": carts - units, "sold": units, "available": 0, "charged": units});
     let found: serde_json::Value = serde_json::from_str(books).unwrap_or_default();
     Ok((found != wanted)
-        .then(|| format!("of {units} units for {carts} carts the books say {books}, and should {wanted}")))
+        .then(|| format!("{units} units for {carts} carts: the database has {books}, expected {wanted}")))
 }
 
 async fn now(owner: &Client) -> Result<f64> {

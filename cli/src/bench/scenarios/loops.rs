@@ -82,7 +82,7 @@ pub async fn open<P: Patron>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Du
         running.spawn(async move {
             let mut part = Part::default();
             let Some(mut patron) = idle.lock().await.pop_front() else {
-                part.failures.push("nobody was free: the shop is far behind".to_owned());
+                part.failures.push("no idle client: the shop cannot keep up with the rate".to_owned());
                 return part;
             };
             match patron.serve(due).await {

@@ -56,7 +56,7 @@ impl Outcome {
     pub fn measured(mut self) -> Measured {
         self.latencies.sort_unstable();
         if let Some(first) = self.failures.first() {
-            eprintln!("{} failed, the first: {first}", self.failures.len());
+            eprintln!("{} failed; first failure: {first}", self.failures.len());
         }
         let completed = self.latencies.len();
         let each = |seconds: f64| if completed == 0 { 0.0 } else { seconds * 1e3 / completed as f64 };
@@ -76,5 +76,5 @@ impl Outcome {
 
 /// A load that cannot even begin.
 fn not_begun(failure: Failure) -> Error {
-    Error::failed(format!("the load could not begin: {failure}"), "Report this: the shop under load answers wrongly")
+    Error::failed(format!("the scenario could not start: {failure}"), "The benchmark shop returned an unexpected response. Please report this bug")
 }

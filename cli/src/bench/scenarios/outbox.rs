@@ -61,7 +61,7 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration)
         match deliveries.len().cmp(&wanted) {
             Ordering::Equal => break,
             Ordering::Less if started.elapsed() < PATIENCE => tokio::time::sleep(LOOK_EVERY).await,
-            _ => outcome.failures.push(format!("{wanted} deliveries are due, {} are there", deliveries.len())),
+            _ => outcome.failures.push(format!("expected {wanted} deliveries, found {}", deliveries.len())),
         }
     }
     let latency = |row: &Row| Duration::from_secs_f64(row.get::<_, f64>("ms").max(0.0) / 1e3);

@@ -39,7 +39,7 @@ impl Customer for Reader {
         self.next = (self.next + 1) % self.known.len();
         let Known { question, answer } = &self.known[self.next];
         let told = self.line.post(question.clone()).await?;
-        if told == *answer { Ok(()) } else { Err(format!("wrong: {}", String::from_utf8_lossy(&told))) }
+        if told == *answer { Ok(()) } else { Err(format!("unexpected response: {}", String::from_utf8_lossy(&told))) }
     }
 }
 
@@ -69,14 +69,14 @@ pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: 
     let fixed = StaticAnswer::serve(&page).await.map_err(not_begun)?;
     let told = Line::open(fixed.url(), None).await.map_err(not_begun)?.post(question).await.map_err(not_begun)?;
     if told != answer {
-        return Err(not_begun(format!("the static answer differs: {}", String::from_utf8_lossy(&told))));
+        return Err(not_begun(format!("the static response differs from the shop's: {}", String::from_utf8_lossy(&told))));
     }
     let compared = loops::closed(shop, readers(fixed.url(), reader, clients, &known).await?, length / 2).await;
     fixed.stop();
 
     let mut outcome = loops::closed(shop, readers(&shop.gateway, reader, clients, &known).await?, length).await;
     // Whoever asks the static answer and fails asks no more: the rest would look slower than it is.
-    outcome.failures.extend(compared.failures.iter().map(|failure| format!("the static answer: {failure}")));
+    outcome.failures.extend(compared.failures.iter().map(|failure| format!("static baseline: {failure}")));
     Ok(Outcome { reference_rate: Some(compared.measured().rate), ..outcome })
 }
 
@@ -108,7 +108,7 @@ pub async fn cart(shop: &Shop, market: &Arc<Market>, clients: u32, length: Durat
     let mut outcome = loops::closed(shop, collectors, length).await;
     let made = carts(shop).await? - before;
     if made != outcome.turns as i64 && outcome.failures.is_empty() {
-        outcome.failures.push(format!("{} carts were told of, {made} are there", outcome.turns));
+        outcome.failures.push(format!("the API confirmed {} carts, but the database has {made}", outcome.turns));
     }
     Ok(outcome)
 }

@@ -72,7 +72,7 @@ fn check_sampling(env: &Env) -> Result<(), ConfigError> {
         "traceidratio",
     ];
     let sampler = env.choice("OTEL_TRACES_SAMPLER", &samplers.map(|name| (name, ())));
-    let expected = "a share of all traces, 0 to 1";
+    let expected = "a sampling ratio from 0 to 1";
     let share: Option<f64> = env.parse("OTEL_TRACES_SAMPLER_ARG", expected)?;
     match share.filter(|share| !(0.0..=1.0).contains(share)) {
         Some(share) => Err(ConfigError::invalid("OTEL_TRACES_SAMPLER_ARG", share.to_string(), expected)),
@@ -82,17 +82,17 @@ fn check_sampling(env: &Env) -> Result<(), ConfigError> {
 
 /// The endpoint is that of all signals; traces have a path below it.
 fn url(endpoint: &str, protocol: Option<Protocol>) -> Result<Url, &'static str> {
-    const EXPECTED: &str = "the address of a collector that takes OTLP over HTTP, e.g. http://127.0.0.1:4318";
+    const EXPECTED: &str = "the URL of a collector that accepts OTLP over HTTP, e.g. http://127.0.0.1:4318";
     let mut url: Url = endpoint.parse().map_err(|_| EXPECTED)?;
     if !matches!(url.scheme(), "http" | "https") || !url.has_host() || url.query().is_some() {
         return Err(EXPECTED);
     }
     if !url.username().is_empty() || url.password().is_some() {
-        return Err("an address without a login, which goes into OTEL_EXPORTER_OTLP_HEADERS");
+        return Err("a URL without credentials; put those in OTEL_EXPORTER_OTLP_HEADERS");
     }
     if url.port() == Some(GRPC_PORT) && protocol.is_none() {
-        return Err("OTLP over HTTP, mostly on port 4318: 4317 is that of gRPC, which is not spoken here \
-                    (if yours speaks HTTP there, set OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf)");
+        return Err("OTLP over HTTP, usually on port 4318: 4317 is the gRPC port, and gRPC is not supported \
+                    (if your collector accepts HTTP there, set OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf)");
     }
     let path = format!("{}/v1/traces", url.path().trim_end_matches('/'));
     url.set_path(&path);

@@ -32,7 +32,7 @@ pub fn refuse_unknown(env: &Env) -> Result<(), ConfigError> {
     let known = |name: &str| asked.contains(name) || READ_ELSEWHERE.contains(&name);
     match names.into_iter().find(|name| is_ours(name) && !known(name)) {
         Some(name) => {
-            let expected = "no such variable; docs/configuration.md lists those there are";
+            let expected = "a known variable name; see docs/configuration.md";
             Err(ConfigError::secret(name, expected))
         }
         None => Ok(()),

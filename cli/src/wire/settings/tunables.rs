@@ -96,7 +96,7 @@ impl Tunables {
         }
         if self.retention.keys_hours > LONGEST_KEYS_H {
             let found = self.retention.keys_hours.to_string();
-            let expected = format!("at most {LONGEST_KEYS_H}: no answer is given again after that");
+            let expected = format!("at most {LONGEST_KEYS_H}: stored responses are not replayed after that");
             return Err(ConfigError::invalid("IDEMPOTENCY_KEYS_KEPT_H", found, expected));
         }
         if self.orders.undo_patience > self.orders.undo_patience_max {
@@ -132,7 +132,7 @@ fn cart(env: &Env) -> Result<CartConfig, ConfigError> {
 
 /// The shop has one: carts and the catalogue agree on it.
 fn currency(env: &Env, default: Currency) -> Result<Currency, ConfigError> {
-    env.parse_or("CART_CURRENCY", default, "a currency's code, e.g. EUR")
+    env.parse_or("CART_CURRENCY", default, "a currency code, e.g. EUR")
 }
 
 fn orders(env: &Env) -> Result<OrdersConfig, ConfigError> {
@@ -153,7 +153,7 @@ fn orders(env: &Env) -> Result<OrdersConfig, ConfigError> {
 
 fn orders_kept_days(env: &Env) -> Result<Option<i32>, ConfigError> {
     let (variable, least, most) = ("ORDERS_KEPT_DAYS", OrderDeleted::EARLIEST_DAYS, 36_500);
-    let expected = format!("a whole number from {least} to {most}, or nothing to keep orders for ever");
+    let expected = format!("a whole number from {least} to {most}, or unset to keep orders forever");
     match env.parse::<i32>(variable, &expected)? {
         Some(days) if !(least..=most).contains(&days) => {
             Err(ConfigError::invalid(variable, days.to_string(), expected))

@@ -129,7 +129,7 @@ fn whoever_stops_an_installation_stops_the_start_and_the_next_one_is_whole() {
     kill(Pid::from_raw(start.id().cast_signed()), Signal::SIGINT).expect("Ctrl-C");
     let stopped = start.wait_with_output().expect("wait");
     let told = String::from_utf8_lossy(&stopped.stderr);
-    assert!(stopped.status.code() == Some(1) && told.contains("before it was open"), "{told}");
+    assert!(stopped.status.code() == Some(1) && told.contains("stopped during startup"), "{told}");
     assert!(!system.programs.join("asked-pypi").exists(), "another installation was begun: {told}");
 
     fs::remove_file(slow).expect("delete a file");
