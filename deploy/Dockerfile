@@ -2,7 +2,7 @@
 # One image for every service: `prost serve SERVICE`. Build it from the repository's root:
 #   docker build -f deploy/Dockerfile -t prost .
 
-# What the browser gets, embedded into the binary below.
+# Builds the web assets, which are embedded in the binary below.
 FROM node:22-bookworm-slim AS web
 WORKDIR /src/web
 COPY web ./
@@ -13,7 +13,7 @@ RUN --mount=type=cache,target=/root/.npm \
 
 FROM rust:1.95-slim-bookworm AS build
 WORKDIR /src
-# The compiler's own list of what changes rarely comes first; what was compiled of it stays in the caches.
+# Files that rarely change come first; compiled artifacts stay in the build caches.
 COPY Cargo.toml Cargo.lock clippy.toml ./
 COPY crates crates
 COPY services services
@@ -28,12 +28,12 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
     && install -D --strip target/release/prost /image/usr/local/bin/prost \
     && install -d -m 0755 -o 65532 -g 65532 /image/definitions
 
-# glibc, libgcc, certificates and a user without rights; no shell, no package manager.
+# Contains glibc, libgcc, CA certificates and an unprivileged user; no shell or package manager.
 FROM gcr.io/distroless/cc-debian12:nonroot
 COPY --from=build /image /
 USER 65532:65532
 ENV HOST=0.0.0.0 LOG_FORMAT=json
-# prost is process 1 and handles SIGTERM itself: it drains, and ends.
+# prost runs as PID 1 and handles SIGTERM itself: it drains, then exits.
 STOPSIGNAL SIGTERM
 ENTRYPOINT ["/usr/local/bin/prost"]
 CMD ["help"]

@@ -1,12 +1,12 @@
-# The shop, each service in a container of its own, on PostgreSQL, RabbitMQ and Redis.
+# Runs each Prost service in its own container, with PostgreSQL, RabbitMQ and Redis.
 #
 #   sh deploy/make-env > deploy/.env
 #   docker compose -f deploy/compose.yaml up --build --detach
-#   docker compose -f deploy/compose.yaml up cart               one service, with what it needs
+#   docker compose -f deploy/compose.yaml up cart               one service and its dependencies
 #
-# Nothing but the gateway has a port on the host. Every service has its own login to the database and to the broker,
-# with the rights of that service; only `migrate` has the owner's. Whatever docs/configuration.md lists can be set in
-# deploy/.env. docs/operations.md says what to do when.
+# Only the gateway publishes a port on the host. Each service has its own database and broker login, limited to the
+# permissions it needs; only `migrate` has the owner's. Any setting from docs/configuration.md can be set in
+# deploy/.env. The runbook is docs/operations.md.
 
 name: prost
 
@@ -23,7 +23,7 @@ x-service: &service
   <<: *prost
   networks: [inside]
   restart: unless-stopped
-  # A service drains for at most 40 s: answers what was asked, handles what it has taken, sends what it recorded.
+  # A service drains for at most 40 s: it finishes requests and messages in flight, and empties its outbox.
   stop_grace_period: 50s
   pids_limit: 256
   deploy:
@@ -37,8 +37,8 @@ x-healthcheck: &healthcheck
   retries: 12
   start_period: 60s
 
-# How the shop behaves: names without a value have that of deploy/.env, or none. No secrets but the key
-# of a collector: every service has them all, because some have to be alike.
+# Shop settings: a name without a value takes it from deploy/.env, or stays unset. Every service gets all of them,
+# because some must match across services. The only secret among them is the trace collector's key.
 x-settings: &settings {
   DATABASE_POOL_MAX, DATABASE_POOL_WARM, DATABASE_POOL_LIFETIME_S, DATABASE_POOL_IDLE_S,
   USERS_DATABASE_POOL_MAX, USERS_DATABASE_POOL_WARM,
@@ -82,7 +82,7 @@ x-common: &common
   JWT_SECRET: ${JWT_SECRET:?is missing in deploy/.env, see deploy/.env.example}
   JWT_SECRET_PREVIOUS: ${JWT_SECRET_PREVIOUS:-}
 
-# Where services find each other.
+# Service addresses.
 x-urls:
   products: &products-url http://products:8081
   cart: &cart-url http://cart:8082
@@ -94,7 +94,7 @@ x-needs: &needs
   postgres: {condition: service_healthy}
   rabbitmq: {condition: service_healthy}
 
-# Whoever prepares the databases and the broker for all services, and looks after them.
+# Credentials for setting up and administering the databases and the broker of all services.
 x-administrator: &administrator
   DATABASE_URL: postgres://prost_admin:${POSTGRES_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@postgres:5432/prost
   USERS_DATABASE_URL: &users-database postgres://prost_users:${USERS_DB_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@postgres:5432/prost
@@ -116,7 +116,7 @@ services:
   postgres:
     image: postgres:18
     container_name: prost-postgres
-    # Errors are logged without the rows, slow statements without the values that they are about: customers' addresses.
+    # Keeps row contents and statement parameters out of the log, because they contain customers' addresses.
     command: [postgres, -c, max_connections=300, -c, shared_buffers=256MB, -c, log_min_duration_statement=1000,
               -c, log_error_verbosity=terse, -c, log_parameter_max_length=0]
     environment:
@@ -127,12 +127,12 @@ services:
     volumes: ["postgres:/var/lib/postgresql"]
     shm_size: 256M
     restart: unless-stopped
-    # Ends sessions, then writes what is in memory.
+    # Fast shutdown: closes sessions, then flushes buffers to disk.
     stop_signal: SIGINT
     stop_grace_period: 60s
     healthcheck:
       <<: *healthcheck
-      # Over TCP: while the cluster is made, a server without TCP runs.
+      # Checks over TCP, because a temporary server without TCP runs while the cluster is initialised.
       test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=prost_admin, --dbname=prost]
     pids_limit: 512
     deploy:
@@ -140,11 +140,11 @@ services:
         limits: {memory: 2G}
     logging: *logging
 
-  # Users, rights and the virtual host of RabbitMQ, out of the code and of the passwords in .env.
+  # Generates RabbitMQ's users, permissions and virtual host from the code and the passwords in .env.
   definitions:
     <<: *prost
-    # Here alone, because every service runs this image and waits for this one: built nine times at once it would be
-    # in its own way.
+    # The image is built only here: every service uses it and waits for this container, and nine concurrent builds
+    # would interfere with each other.
     build: {context: .., dockerfile: deploy/Dockerfile}
     command: [broker, definitions, --output, /definitions/definitions.json]
     environment: *administrator
@@ -153,9 +153,9 @@ services:
     restart: "no"
 
   rabbitmq:
-    # Not tried yet: the tests run on 3.10.
+    # Untested with this version: the tests run on 3.10.
     image: rabbitmq:4
-    hostname: rabbitmq # the node's data carry its name
+    hostname: rabbitmq # the node's data is tied to its hostname
     networks: [inside]
     volumes:
       - rabbitmq:/var/lib/rabbitmq
@@ -178,7 +178,7 @@ services:
 
   redis:
     image: redis:8
-    # The password comes in over stdin: in arguments, every process of the host could read it.
+    # The password is passed on stdin, because any process on the host can read command-line arguments.
     command:
       - sh
       - -c
@@ -203,12 +203,12 @@ services:
         limits: {memory: 256M}
     logging: *logging
 
-  # Tables, roles with their passwords, queues. Does nothing where nothing is missing. Also where operators' commands run.
+  # Creates missing tables, roles with their passwords, and queues. Admin commands also run in this container.
   migrate:
     <<: *prost
     command: [migrate, up]
     networks: [inside]
-    # The secret, because `seed` and whoever looks people up by e-mail act as the service users does.
+    # Needed because `seed` and lookups by email address run the code of the users service.
     environment:
       <<: [*administrator, *common]
     restart: "no"
@@ -224,7 +224,7 @@ services:
       <<: *common
       USERS_DATABASE_URL: *users-database
       USERS_AMQP_URL: *users-broker
-      # Set: shoppers get letters. This service and orders have to reach the mail server.
+      # Set this to send emails. This service and orders must be able to reach the mail server.
       SMTP_URL:
       SHOP_URL:
     networks: [inside, outside]
@@ -245,7 +245,7 @@ services:
       redis: {condition: service_healthy}
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, products]}
 
-  # Asks products about what its copy of the catalogue does not know yet.
+  # Calls products for items that are not yet in its read model of the catalogue.
   cart:
     <<: *service
     command: [serve, cart]
@@ -260,7 +260,7 @@ services:
       products: {condition: service_healthy}
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, cart]}
 
-  # Asks cart to check out, and compares its books with those of payments.
+  # Calls cart at checkout, and reconciles its orders with payments.
   orders:
     <<: *service
     command: [serve, orders]
@@ -288,7 +288,7 @@ services:
       <<: *common
       PAYMENTS_DATABASE_URL: *payments-database
       PAYMENTS_AMQP_URL: *payments-broker
-      # Set: payments go to Stripe, which this service alone has to reach.
+      # Set this to take payments with Stripe. Only this service needs to reach Stripe.
       STRIPE_SECRET_KEY:
       STRIPE_WEBHOOK_SECRET:
       STRIPE_API_BASE:
@@ -306,7 +306,7 @@ services:
     depends_on: *needs
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, analytics]}
 
-  # The shop's face: no database, and the only way in.
+  # The only public entry point. It has no database.
   gateway:
     <<: *service
     command: [serve, gateway]

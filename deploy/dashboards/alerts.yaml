@@ -1,9 +1,9 @@
-# Prometheus rules. What to do about each stands in docs/operations.md.
+# Prometheus alerting rules. docs/operations.md says how to respond to each.
 groups:
   - name: prost
     rules:
-      # A service that is gone takes its metrics with it, and with them every other alert about it. These each has from its
-      # start on, whether it has a process of its own or shares one.
+      # A service that is down exports no metrics, which silences every other alert about it. Each service exports
+      # these series from startup, whether it runs in its own process or shares one.
       - alert: ProstServiceGone
         expr: >-
           absent(outbox_pending_events{service="users"}) or absent(outbox_pending_events{service="products"})
@@ -13,88 +13,88 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "No process tells anything of {{ $labels.service }}"
-          action: "Does it run? Its last log line says why not; what others send it waits in its queues"
+          summary: "No metrics from {{ $labels.service }}"
+          action: "Check that it is running; its last log line gives the cause if not. Its messages wait in its queues"
       - alert: ProstSagaStuck
         expr: max(sagas_open{status="STUCK"}) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} orders are stuck: an undo stays unanswered"
-          action: "Find the cause with `prost saga list --status stuck` and `prost saga show`, mend it, then `prost saga retry`"
+          summary: "{{ $value }} orders are stuck: a compensation is not acknowledged"
+          action: "Find the cause with `prost saga list --status stuck` and `prost saga show`, fix it, then run `prost saga retry`"
       - alert: ProstSagasSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(saga_duration_seconds_bucket{outcome="CONFIRMED"}[10m]))) > 30
         for: 10m
         labels: {severity: warn}
         annotations:
-          summary: "One order in a hundred takes longer than {{ $value | humanizeDuration }}"
-          action: "See which queue is long: `prost dlq list --queues`; which provider is slow: payments_provider_seconds"
+          summary: "The p99 time to confirm an order is {{ $value | humanizeDuration }}"
+          action: "Check for a long queue with `prost dlq list --queues`, and for a slow provider in payments_provider_seconds"
       - alert: ProstOutboxOld
         expr: max by (service) (outbox_oldest_age_seconds) > 60
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "Events of {{ $labels.service }} wait for {{ $value | humanizeDuration }}"
-          action: "`prost outbox status` says why; usually the broker is away"
+          summary: "The oldest unpublished event of {{ $labels.service }} has waited {{ $value | humanizeDuration }}"
+          action: "`prost outbox status` shows the cause; usually the broker is unreachable"
       - alert: ProstOutboxFailed
         expr: max by (service) (outbox_failed_events) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} events of {{ $labels.service }} were given up"
+          summary: "{{ $value }} events of {{ $labels.service }} failed to publish"
           action: "`prost outbox list --status failed`, then retry or discard them"
       - alert: ProstDeadLetters
         expr: max by (queue) (queue_dead_letters) > 0
         labels: {severity: warn}
         annotations:
-          summary: "{{ $value }} messages of {{ $labels.queue }} are parked"
-          action: "`prost dlq list`, mend code or data, then `prost dlq replay`"
+          summary: "{{ $value }} dead letters in {{ $labels.queue }}"
+          action: "Run `prost dlq list`, fix the code or data, then run `prost dlq replay`"
       - alert: ProstQueueLong
         expr: max by (queue) (queue_ready_messages) > 10000
         for: 10m
         labels: {severity: warn}
         annotations:
-          summary: "{{ $value }} messages wait in {{ $labels.queue }}"
-          action: "Is its service up? Are its batches slow (consumer_batch_seconds)?"
+          summary: "{{ $value }} messages are waiting in {{ $labels.queue }}"
+          action: "Check that its service is running, and whether its batches are slow (consumer_batch_seconds)"
       - alert: ProstBooksDiffer
         expr: max by (kind) (reconciliation_differences) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} orders contradict their payments: {{ $labels.kind }}"
-          action: "The orders' ids stand in the log (ERROR, `contradict each other`); `prost saga show ID` tells what happened"
+          summary: "{{ $value }} orders do not match their payments: {{ $labels.kind }}"
+          action: "The order ids are in the log (ERROR, `contradict each other`); `prost saga show ID` shows what happened"
       - alert: ProstPaymentsOpen
         expr: max(payments_oldest_open_age_seconds) > 300
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "A payment is open for {{ $value | humanizeDuration }}"
-          action: "Does the provider answer? payments_open{state=\"unknown\"} counts lost answers"
+          summary: "A payment has been open for {{ $value | humanizeDuration }}"
+          action: "Check that the provider responds. payments_open{state=\"unknown\"} counts lost responses"
       - alert: ProstRefundFailed
         expr: increase(refunds_failed_total[1h]) > 0
         labels: {severity: warn}
         annotations:
-          summary: "A refund failed: its money is still with the shop"
-          action: "The log has the order (ERROR, `refused a refund`); pay it back in another way, then book that"
+          summary: "A refund failed: the customer has not been repaid"
+          action: "The order is in the log (ERROR, `refused a refund`); repay the customer another way, then record that refund"
       - alert: ProstRefundOpen
         expr: max(refunds_oldest_open_age_seconds) > 86400
         for: 5m
         labels: {severity: warn}
         annotations:
-          summary: "A refund is open for {{ $value | humanizeDuration }}"
-          action: "The log says what the provider answers; with Stripe it mostly waits for money on your account there"
+          summary: "A refund has been open for {{ $value | humanizeDuration }}"
+          action: "The provider's response is in the log; with Stripe, the usual cause is an insufficient account balance"
       - alert: ProstLettersWait
         expr: max by (service) (mails_oldest_age_seconds) > 1800
         for: 5m
         labels: {severity: warn}
         annotations:
-          summary: "Letters of {{ $labels.service }} wait for {{ $value | humanizeDuration }}"
-          action: "`prost mail list --status pending` says why; usually the mail server is away, or lets nobody in"
+          summary: "The oldest pending email of {{ $labels.service }} has waited {{ $value | humanizeDuration }}"
+          action: "`prost mail list --status pending` shows the cause; usually the mail server is unreachable or rejects the login"
       - alert: ProstLettersRefused
         expr: >-
           sum by (service) (increase(mails_total{outcome="refused"}[1h])) > 3
           unless sum by (service) (increase(mails_total{outcome="sent"}[1h])) >= sum by (service) (increase(mails_total{outcome="refused"}[1h]))
         labels: {severity: warn}
         annotations:
-          summary: "The mail server refuses most letters of {{ $labels.service }}"
-          action: "`prost mail list --status failed` says why; mend it, then `prost mail retry --all`"
+          summary: "The mail server rejects most emails of {{ $labels.service }}"
+          action: "`prost mail list --status failed` shows the cause; fix it, then run `prost mail retry --all`"
       - alert: ProstErrors
         expr: >-
           sum by (service) (rate(http_request_duration_seconds_count{status=~"5.."}[5m]))
@@ -103,11 +103,11 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.service }} fail"
-          action: "The log has each with its cause and correlation id (ERROR, `request failed`)"
+          action: "The log has each failure with its cause and correlation id (ERROR, `request failed`)"
       - alert: ProstPoolExhausted
         expr: max by (pool) (database_pool_waiting) > 0 and max by (pool) (database_pool_connections) >= max by (pool) (database_pool_max)
         for: 2m
         labels: {severity: warn}
         annotations:
-          summary: "{{ $value }} callers wait for a connection of {{ $labels.pool }}"
-          action: "A slow statement, or too small a pool: DATABASE_POOL_MAX, `prost doctor`"
+          summary: "{{ $value }} callers are waiting for a connection from pool {{ $labels.pool }}"
+          action: "Look for a slow statement or a pool that is too small: see DATABASE_POOL_MAX and `prost doctor`"
