@@ -1,70 +1,70 @@
-//! The one error of this crate: each variant names what failed, why, and what the reader can do about it.
+//! Error type of this crate. Each variant names what failed, why, and how to fix it.
 
 use std::path::{Path, PathBuf};
 
-/// Why a private server could not be installed, started, reached or stopped.
+/// Failure to install, start, reach or stop a private server.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// A file or folder could not be read or written.
     #[error("cannot {action} {}: {source}{}", .path.display(), hint(.source))]
     File {
-        /// What was tried, as a verb.
+        /// The attempted operation, as a verb.
         action: &'static str,
-        /// On which file or folder.
+        /// The file or folder.
         path: PathBuf,
-        /// What the system answered.
+        /// The underlying I/O error.
         source: std::io::Error,
     },
-    /// The disk keeps no Unix permissions, as those of Windows, and PostgreSQL refuses to work there.
+    /// The file system does not support Unix permissions (e.g. a Windows drive), which PostgreSQL requires.
     #[error(
         "{0} cannot be closed to others: its disk keeps no permissions (is it one of Windows, or of the network?). \
              Put the data elsewhere, e.g. ./prost --data-dir ~/prost-shop up"
     )]
     Permissions(PathBuf),
-    /// The server's programs are neither on this machine nor could they be installed.
+    /// The server's binaries are missing and could not be installed.
     #[error("{what} is not installed, and could not be:{}\n  {fix}", listed(.causes))]
     NotInstalled {
-        /// The server.
+        /// Name of the server.
         what: &'static str,
-        /// Why it could not be installed, for each way that was tried.
+        /// Why each installation method failed.
         causes: Vec<String>,
-        /// What the user can do.
+        /// Suggested fix.
         fix: String,
     },
-    /// The server's program ended or refused.
+    /// A server process or a setup step failed.
     #[error("{what} failed: {cause}. {fix}")]
     Failed {
-        /// The server or the step.
+        /// Name of the server or step.
         what: &'static str,
-        /// Its own words, as far as they are known.
+        /// The error output, if known.
         cause: String,
-        /// What the user can do.
+        /// Suggested fix.
         fix: String,
     },
-    /// The server did not come up, or did not go, in time.
+    /// The server did not start or stop in time.
     #[error("{what} took longer than {seconds} s. {fix}")]
     TooSlow {
-        /// What was waited for.
+        /// The operation that timed out.
         what: String,
-        /// How long, in seconds.
+        /// The timeout, in seconds.
         seconds: u64,
-        /// What the user can do.
+        /// Suggested fix.
         fix: String,
     },
-    /// A file that this crate wrote does not hold what it wrote.
+    /// A state file written by this crate is corrupt.
     #[error("{} is damaged: {cause}. Stop the server, delete the file and start again", .path.display())]
     Damaged {
-        /// The file.
+        /// The corrupt file.
         path: PathBuf,
         /// What is wrong with it.
         cause: String,
     },
-    /// The server runs, but a request to it failed.
+    /// The server is running, but a request to it failed.
     #[error("{what} answered with an error: {cause}")]
     Refused {
-        /// The request.
+        /// Description of the request.
         what: String,
-        /// The server's answer.
+        /// The server's error message.
         cause: String,
     },
 }

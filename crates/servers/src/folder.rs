@@ -1,4 +1,4 @@
-//! A server's folder: its lock, its remembered settings, its secrets, and who may enter it.
+//! Server folder helpers: lock file, saved settings, secrets and permissions.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -13,14 +13,14 @@ use tokio::time::Instant;
 
 use crate::{Error, Result, process::RunAs};
 
-/// Exclusive right to start or stop what lives in a folder; given up when dropped, or when the process dies.
+/// Exclusive lock for starting or stopping a folder's server. Released on drop or when the process dies.
 #[derive(Debug)]
 pub struct FolderLock {
     _file: File,
 }
 
 impl FolderLock {
-    /// Takes the lock file, waiting for whoever holds it.
+    /// Acquires the lock file, waiting until it is free.
     ///
     /// # Errors
     /// [`Error::TooSlow`] after `limit`.
@@ -41,7 +41,7 @@ impl FolderLock {
         }
     }
 
-    /// Takes the lock file if nobody holds it.
+    /// Acquires the lock file, or returns `None` if it is already locked.
     ///
     /// # Errors
     /// [`Error::File`] when the file cannot be opened.
@@ -60,13 +60,13 @@ impl FolderLock {
     }
 }
 
-/// A random password or key: 64 hexadecimal digits.
+/// Generates a random password or key of 64 hexadecimal digits.
 pub fn new_secret() -> String {
     let bytes: [u8; 32] = rand::random();
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Writes a file that only its owner may read, whole or not at all.
+/// Atomically writes a file that only its owner can read.
 ///
 /// # Errors
 /// [`Error::File`].
@@ -83,7 +83,7 @@ pub fn write_secret(path: &Path, text: &str) -> Result<()> {
     fs::rename(&new, path).map_err(Error::file("write", path))
 }
 
-/// Reads a secret, `None` when it was never written.
+/// Reads a secret; `None` if the file does not exist.
 ///
 /// # Errors
 /// [`Error::File`].
@@ -95,7 +95,7 @@ pub fn read_secret(path: &Path) -> Result<Option<String>> {
     }
 }
 
-/// The secret of this file, made at the first call.
+/// Reads the secret in this file, generating it on first use.
 pub(crate) fn secret(path: &Path) -> Result<String> {
     if let Some(known) = read_secret(path)? {
         return Ok(known);
@@ -105,7 +105,7 @@ pub(crate) fn secret(path: &Path) -> Result<String> {
     Ok(fresh)
 }
 
-/// What a server remembers between runs, `None` before its first.
+/// Loads a server's saved settings; `None` before its first run.
 pub(crate) fn remembered<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> {
     let Some(text) = read_secret(path)? else {
         return Ok(None);
@@ -115,19 +115,19 @@ pub(crate) fn remembered<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> 
         .map_err(|error| Error::Damaged { path: path.to_owned(), cause: error.to_string() })
 }
 
-/// Remembers settings for the next run.
+/// Saves settings for the next run.
 pub(crate) fn remember<T: Serialize>(path: &Path, settings: &T) -> Result<()> {
     let text = serde_json::to_string_pretty(settings)
         .map_err(|error| Error::Damaged { path: path.to_owned(), cause: error.to_string() })?;
     write_secret(path, &text)
 }
 
-/// Makes a folder and its parents; others may pass through it (the servers' own user must).
+/// Creates a folder and its parents with default permissions, so that the server's system user can traverse them.
 pub(crate) fn create(path: &Path) -> Result<()> {
     fs::create_dir_all(path).map_err(Error::file("create", path))
 }
 
-/// Removes a folder with all it holds; one that does not exist is no error.
+/// Removes a folder recursively. A missing folder is not an error.
 pub(crate) fn remove(path: &Path) -> Result<()> {
     match fs::remove_dir_all(path) {
         Ok(()) => Ok(()),
@@ -136,14 +136,14 @@ pub(crate) fn remove(path: &Path) -> Result<()> {
     }
 }
 
-/// Gives a folder to a user, closed to all others.
+/// Makes `user` the owner of a folder and restricts it to them.
 pub(crate) fn give_to(path: &Path, user: RunAs) -> Result<()> {
     nix::unistd::chown(path, Some(user.uid.into()), Some(user.gid.into()))
         .map_err(|errno| Error::file("change the owner of", path)(errno.into()))?;
     close(path)
 }
 
-/// Closes a folder to all but its owner.
+/// Restricts a folder to its owner (mode 0700).
 pub(crate) fn close(path: &Path) -> Result<()> {
     fs::set_permissions(path, fs::Permissions::from_mode(0o700))
         .map_err(Error::file("set the permissions of", path))?;
@@ -153,7 +153,7 @@ pub(crate) fn close(path: &Path) -> Result<()> {
     }
 }
 
-/// Whether the user may pass through `path` and each folder above it.
+/// Whether the user can traverse `path` and all its ancestors.
 pub(crate) fn enterable_by(path: &Path, user: RunAs) -> Result<bool> {
     let path = path.canonicalize().map_err(Error::file("find", path))?;
     for folder in path.ancestors() {

@@ -1,11 +1,11 @@
-//! Private PostgreSQL, RabbitMQ and Redis servers: found or installed, started, adopted, watched, stopped.
+//! Private PostgreSQL, RabbitMQ and Redis servers: finds or installs, starts, supervises and stops them.
 //!
-//! Each server lives in a folder of its own, listens on loopback ports of its own, and outlives the
-//! process that started it. Nothing here touches a server that somebody else runs on the machine: a
-//! process is signalled only when its command line or working directory proves that it belongs to the folder.
+//! Each server has its own folder and loopback ports, and outlives the process that started it; a later start adopts
+//! it. Other servers on the machine are never touched: a process is signalled only if its command line or working
+//! directory proves that it belongs to the folder.
 //!
-//! All state is in the folder, so any process may construct a server value and ask it about the same server.
-//! Starting and stopping happen under a lock in that folder.
+//! All state is in the folder, so any process can construct a handle to the same server. Starting and stopping take a
+//! lock in that folder.
 
 mod error;
 mod folder;
@@ -33,5 +33,5 @@ pub use rabbit::RabbitServer;
 pub use redis::RedisServer;
 pub use server::{Server, Started, watch};
 
-/// What every function of this crate returns.
+/// Result type of this crate.
 pub type Result<T, E = Error> = std::result::Result<T, E>;

@@ -1,4 +1,4 @@
-//! HTTP to servers on this machine.
+//! HTTP client for servers on this machine.
 
 use std::{sync::Arc, time::Duration};
 
@@ -6,10 +6,10 @@ use reqwest::Client;
 
 use crate::{Error, Result};
 
-/// A client for plain HTTP on this machine: no proxy, and no search for certificates, which costs time and memory.
+/// Builds a client for plain local HTTP. It uses no proxy and skips loading certificates, which costs time and memory.
 ///
 /// # Errors
-/// [`Error::Refused`] when no client can be made.
+/// [`Error::Refused`] if the client cannot be built.
 pub fn local_http_client(timeout: Duration) -> Result<Client> {
     let refused = |cause: String| Error::Refused { what: "preparing an HTTP client".to_owned(), cause };
     let provider = Arc::new(rustls::crypto::ring::default_provider());

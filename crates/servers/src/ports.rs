@@ -1,4 +1,4 @@
-//! Loopback ports: finding free ones, and naming who holds a taken one.
+//! Loopback ports: finds free ones, and identifies the process that uses a busy one.
 
 use std::{
     net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener},
@@ -9,8 +9,7 @@ use tokio::time::Instant;
 
 use crate::{Error, Result, process};
 
-/// Below the range from which systems take the ports of outgoing connections, so that a remembered
-/// port is not lost to a chance connection.
+/// Below the ephemeral port range, so that an outgoing connection cannot take a server's saved port.
 const OUR_RANGE: std::ops::Range<u16> = 20_000..32_000;
 
 /// Whether a listener on this address could be opened now.
@@ -31,7 +30,7 @@ pub(crate) async fn gets_free(port: u16) -> bool {
     true
 }
 
-/// A loopback port on which nobody listens.
+/// Finds a free loopback port.
 ///
 /// # Errors
 /// As [`free_ports`].
@@ -39,10 +38,10 @@ pub fn free_port() -> Result<u16> {
     free_ports(1)
 }
 
-/// The first of so many loopback ports in a row on which nobody listens.
+/// Finds `count` consecutive free loopback ports and returns the first.
 ///
 /// # Errors
-/// [`Error::Failed`] when a few hundred random places are all taken.
+/// [`Error::Failed`] if 500 random attempts all fail.
 pub fn free_ports(count: u16) -> Result<u16> {
     (0..500)
         .map(|_| rand::random_range(OUR_RANGE))
@@ -60,14 +59,13 @@ pub fn free_ports(count: u16) -> Result<u16> {
 /// A process that listens on a port.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PortHolder {
-    /// Its process id.
+    /// Process id.
     pub pid: i32,
-    /// Its command line.
+    /// Command line of the process.
     pub command: String,
 }
 
-/// Who listens on a TCP port of this machine, if the system tells (Linux: `/proc`; processes of other
-/// users stay unknown to an ordinary user).
+/// Finds the process that listens on a local TCP port. Needs Linux's `/proc`; only root sees other users' processes.
 pub fn holder_of(port: u16) -> Option<PortHolder> {
     let inodes: Vec<String> = ["/proc/net/tcp", "/proc/net/tcp6"]
         .iter()

@@ -1,4 +1,4 @@
-//! Processes of the system: looking at them, signalling them, starting ones that outlive us.
+//! Process helpers: inspect, signal and spawn detached processes.
 
 use std::{
     path::{Path, PathBuf},
@@ -15,10 +15,10 @@ use tokio::time::Instant;
 
 use crate::{Error, Result};
 
-/// How often a process that ought to come or go is looked at.
+/// Polling interval while waiting for a process to start or exit.
 pub(crate) const POLL: Duration = Duration::from_millis(10);
 
-/// Whether the process exists and is no zombie.
+/// Whether the process exists and is not a zombie.
 pub fn is_running(pid: i32) -> bool {
     if pid <= 0 {
         return false;
@@ -27,8 +27,8 @@ pub fn is_running(pid: i32) -> bool {
     exists && !is_zombie(pid)
 }
 
-/// Dead, and only not yet waited for by its parent. A killed process whose first thread is gone while
-/// others still hold its sockets is none.
+/// Whether the process has exited but is not yet reaped. False if its main thread is gone but other threads remain,
+/// since they still hold its sockets.
 fn is_zombie(pid: i32) -> bool {
     // The state follows the command's name, which stands in parentheses and may hold any character.
     let is_dead = std::fs::read_to_string(format!("/proc/{pid}/stat"))
@@ -39,7 +39,7 @@ fn is_zombie(pid: i32) -> bool {
     is_dead && !has_threads()
 }
 
-/// The process's command line with spaces between the arguments, if it may be seen.
+/// Returns the process's command line with spaces between the arguments, if it is readable.
 pub fn command_line(pid: i32) -> Option<String> {
     let raw = match std::fs::read(format!("/proc/{pid}/cmdline")) {
         Ok(raw) => raw,
@@ -78,7 +78,7 @@ fn is_executable(pid: i32, name: &str) -> bool {
     Path::new(path.trim_end_matches(" (deleted)")).file_name().is_some_and(|found| found == name)
 }
 
-/// Where a process works (Linux).
+/// Returns a process's working directory (Linux).
 fn working_folder(pid: i32) -> Option<PathBuf> {
     std::fs::read_link(format!("/proc/{pid}/cwd")).ok()
 }
@@ -96,8 +96,8 @@ pub(crate) fn working_in(folder: &Path, program: &str) -> Vec<i32> {
         .collect()
 }
 
-/// Remembers which process serves a folder, and recognises it: its command line holds `marker`, so that a process id
-/// taken over by a stranger is not mistaken for it, and it works in the folder, as the server of a copy does not.
+/// Pid file of a folder's server. A process matches only if its command line contains `marker`, which rules out a
+/// reused pid, and its working directory is the folder, which rules out the server of a copied folder.
 #[derive(Debug)]
 pub(crate) struct PidFile {
     pub path: PathBuf,
@@ -109,7 +109,7 @@ impl PidFile {
         crate::folder::write_secret(&self.path, &pid.to_string())
     }
 
-    /// The folder's process, if it runs; found in the process table when the file is missing.
+    /// Returns the pid of the folder's running server, searching the process table if the file is missing or stale.
     pub fn live(&self) -> Option<i32> {
         let folder = self.path.parent().and_then(|folder| folder.canonicalize().ok());
         let is_ours = |pid: &i32| {
@@ -122,7 +122,7 @@ impl PidFile {
     }
 }
 
-/// Asks a process to end, forces it after `limit`, and waits until it is gone.
+/// Sends SIGTERM, then SIGKILL after `limit`, and waits until the process has exited.
 pub(crate) async fn end(what: &'static str, pid: i32, limit: Duration) -> Result<()> {
     for polite_or_not in [Signal::SIGTERM, Signal::SIGKILL] {
         signal(pid, polite_or_not)?;
@@ -137,7 +137,7 @@ pub(crate) async fn end(what: &'static str, pid: i32, limit: Duration) -> Result
     })
 }
 
-/// Sends a signal; a process that is already gone is no error.
+/// Sends a signal. A process that has already exited is not an error.
 pub(crate) fn signal(pid: i32, signal: Signal) -> Result<()> {
     match kill(Pid::from_raw(pid), signal) {
         Ok(()) | Err(Errno::ESRCH) => Ok(()),
@@ -161,15 +161,14 @@ pub async fn wait_until_gone(pid: i32, limit: Duration) -> bool {
     true
 }
 
-/// A user whose rights a server runs with.
+/// The system user that a server runs as.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct RunAs {
     pub uid: u32,
     pub gid: u32,
 }
 
-/// A command that will run in a session of its own: no terminal signal meant for us reaches it, and it
-/// writes to `log` instead of to our output.
+/// Builds a command that runs in its own session, so that terminal signals do not reach it, and writes to `log`.
 pub(crate) fn detached(program: &Path, log: &Path, run_as: Option<RunAs>) -> Result<tokio::process::Command> {
     let log_file =
         std::fs::OpenOptions::new().create(true).append(true).open(log).map_err(Error::file("write", log))?;
@@ -193,13 +192,13 @@ pub(crate) fn detached(program: &Path, log: &Path, run_as: Option<RunAs>) -> Res
     Ok(command)
 }
 
-/// A program on the search path.
+/// Finds a program on `PATH`.
 pub fn find_program(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     std::env::split_paths(&path).map(|folder| folder.join(name)).find(|candidate| candidate.is_file())
 }
 
-/// The last lines of a log, for an error message.
+/// Returns the last lines of a log, for an error message.
 pub fn log_tail(log: &Path, lines: usize) -> String {
     let text = std::fs::read(log).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
@@ -207,7 +206,7 @@ pub fn log_tail(log: &Path, lines: usize) -> String {
     all[all.len().saturating_sub(lines)..].join("\n")
 }
 
-/// Moves a log that has grown large aside, so that one older file is kept.
+/// Rotates a log that exceeds 16 MiB, keeping one older file.
 pub fn rotate_log(log: &Path) -> Result<()> {
     const LIMIT_BYTES: u64 = 16 << 20;
     if std::fs::metadata(log).is_ok_and(|meta| meta.len() > LIMIT_BYTES) {

@@ -1,8 +1,8 @@
-//! How long steps tell the reader what they are doing.
+//! Progress reporting for slow steps.
 
 use std::{fmt, sync::Arc};
 
-/// Receives one short sentence per long step ("installing RabbitMQ").
+/// Progress callback; receives one short message per slow step ("installing RabbitMQ").
 #[derive(Clone)]
 pub struct Progress(Arc<dyn Fn(&str) + Send + Sync>);
 
@@ -17,12 +17,12 @@ impl Progress {
         Progress::new(|step| tracing::info!("{step}"))
     }
 
-    /// Tells nobody.
+    /// Discards all messages.
     pub fn silent() -> Progress {
         Progress::new(|_| {})
     }
 
-    /// Announces a step.
+    /// Reports a step.
     pub fn step(&self, what: impl AsRef<str>) {
         (self.0)(what.as_ref());
     }

@@ -1,4 +1,4 @@
-//! A private Redis: a cache, so it keeps nothing on disk.
+//! Private Redis server. It is only a cache, so persistence is off.
 
 use std::{
     path::{Path, PathBuf},
@@ -30,19 +30,19 @@ struct Remembered {
     port: u16,
 }
 
-/// A Redis server that lives in a folder.
+/// Handle to the private Redis server in a folder.
 #[derive(Debug, Clone)]
 pub struct RedisServer {
     folder: PathBuf,
 }
 
 impl RedisServer {
-    /// The server of this folder, whether it exists already or not.
+    /// Creates a handle to this folder's server, which need not exist yet.
     pub fn new(folder: impl Into<PathBuf>) -> RedisServer {
         RedisServer { folder: folder.into() }
     }
 
-    /// Where clients connect, password included.
+    /// Returns the connection URL, including the password.
     ///
     /// # Errors
     /// [`Error`] when the server was never started.
@@ -58,7 +58,7 @@ impl RedisServer {
         self.pid_file().ok()?.live()
     }
 
-    /// Where Redis' program lies, if it is installed.
+    /// Returns the path of `redis-server`, if it is installed.
     pub fn program() -> Option<PathBuf> {
         find_program("redis-server")
     }
@@ -69,7 +69,7 @@ impl RedisServer {
         Some(remembered?.port)
     }
 
-    /// Makes sure that Redis' program is on this machine.
+    /// Installs Redis if it is missing.
     ///
     /// # Errors
     /// [`Error::NotInstalled`].
@@ -144,7 +144,7 @@ impl RedisServer {
         let folder = self.folder.canonicalize().map_err(Error::file("find", &self.folder))?;
         let password = folder::secret(&self.file("password"))?;
         let conf = folder.join("redis.conf");
-        // The command line, which is how the process is recognised, must stay as it is.
+        // `set-proc-title no` preserves the command line, which identifies the process.
         folder::write_secret(
             &conf,
             &format!(

@@ -1,4 +1,4 @@
-//! What the three kinds of server have in common, and the watch that restarts a dead one.
+//! The [`Server`] trait, and the watchdog that restarts a dead server.
 
 use std::{sync::Arc, time::Duration};
 
@@ -8,33 +8,33 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{Progress, Result};
 
-/// How a start ended.
+/// Outcome of a successful start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Started {
-    /// The folder's own server was running already.
+    /// The folder's server was already running.
     Adopted,
-    /// It was started now.
+    /// A new process was started.
     Fresh,
 }
 
 /// A private server in a folder of its own.
 #[async_trait]
 pub trait Server: Send + Sync {
-    /// Its name for people.
+    /// Display name of the server.
     fn name(&self) -> &'static str;
 
-    /// Whether the folder's server process runs. Cheap: looks at a file and the process table.
+    /// Whether the folder's server process is running. Cheap: reads only a file and the process table.
     fn is_alive(&self) -> bool;
 
-    /// Installs the programs if they are missing, as [`Server::start`] does, which may not be dropped half-way: this may,
-    /// and then begins no other installation.
+    /// Installs the binaries if they are missing. [`Server::start`] does so too, but is not cancel-safe; this is, and
+    /// starts no further installation once dropped.
     ///
     /// # Errors
     /// [`crate::Error::NotInstalled`].
     async fn prepare(&self, progress: &Progress) -> Result<()>;
 
-    /// Installs the programs if they are missing, then adopts the running server or starts it, and
-    /// returns once it takes connections. A remembered port that another program took is replaced.
+    /// Installs the binaries if they are missing, adopts or starts the server, and waits until it accepts connections.
+    /// Picks a new port if another program has taken the saved one.
     ///
     /// # Errors
     /// [`crate::Error`], naming cause and fix.
@@ -46,14 +46,14 @@ pub trait Server: Send + Sync {
     /// [`crate::Error`], naming cause and fix.
     async fn revive(&self, progress: &Progress) -> Result<Started>;
 
-    /// Stops it in order and waits until its processes are gone. `false`: it did not run.
+    /// Stops the server gracefully and waits for its processes to exit. Returns `false` if it was not running.
     ///
     /// # Errors
     /// [`crate::Error`], naming cause and fix.
     async fn stop(&self, progress: &Progress) -> Result<bool>;
 }
 
-/// Restarts the server whenever it is found dead, until `shutdown`: at once, then with pauses that double up to 10 s.
+/// Spawns a watchdog that restarts a dead server until `shutdown`: at once, then with exponential backoff up to 10 s.
 pub fn watch(server: Arc<dyn Server>, progress: Progress, shutdown: CancellationToken) -> JoinHandle<()> {
     const LOOK_EVERY: Duration = Duration::from_millis(250);
     const SHORTEST_PAUSE: Duration = Duration::from_millis(250);

@@ -1,4 +1,4 @@
-//! A virtual host of one test's own.
+//! Per-test RabbitMQ virtual host.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use crate::{FaultProxy, shared};
 
-/// A virtual host on the shared RabbitMQ; deleted at the end of the test, also of a failed one.
+/// A virtual host on the shared RabbitMQ node. Deleted when the test ends, even if it fails.
 pub struct TestBroker {
     server: RabbitServer,
     vhost: String,
@@ -17,7 +17,7 @@ pub struct TestBroker {
 }
 
 impl TestBroker {
-    /// A fresh virtual host.
+    /// Creates an empty virtual host.
     pub async fn new() -> TestBroker {
         TestBroker::on(shared::rabbit().await).await
     }
@@ -29,12 +29,12 @@ impl TestBroker {
         TestBroker { server, vhost, url, has_outsider: AtomicBool::new(false) }
     }
 
-    /// Where clients connect.
+    /// Returns the AMQP URL.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// Makes a login with rights to configure, write and read what these expressions match; returns its URL.
+    /// Creates a user with these configure, write and read permission patterns, and returns its URL.
     pub(crate) async fn add_login(&self, rights: [&str; 3]) -> String {
         let (user, password) = (self.outsider(), Uuid::new_v4().simple().to_string());
         let [configure, write, read] = rights;
@@ -53,7 +53,7 @@ impl TestBroker {
         format!("partner_{}", self.vhost)
     }
 
-    /// A transport of its own connections.
+    /// Creates a transport with its own connections.
     pub fn transport(&self) -> Transport {
         Transport::rabbit(RabbitConfig { url: self.url.clone(), declares: Declares::Everything })
     }

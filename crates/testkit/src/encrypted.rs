@@ -1,4 +1,4 @@
-//! Servers that are reached encrypted.
+//! TLS for tests: self-signed certificates and a TLS-terminating proxy.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -10,15 +10,15 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-/// Who a server on loopback is: a certificate that vouches for itself, and its key, both as PEM.
+/// A self-signed certificate and its key, both as PEM, for a server on loopback.
 pub struct Identity {
-    /// For whoever is to trust it.
+    /// The certificate, for clients to trust.
     pub certificate: String,
     pub(crate) key: String,
 }
 
 impl Identity {
-    /// A new one for 127.0.0.1.
+    /// Generates a certificate for 127.0.0.1.
     #[expect(clippy::new_without_default, reason = "each is another")]
     pub fn new() -> Identity {
         let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("make a certificate");
@@ -35,15 +35,15 @@ impl Identity {
     }
 }
 
-/// Speaks TLS for a server on loopback that speaks none; gone when dropped.
+/// TLS-terminating proxy for a plaintext server on loopback. Stops when dropped.
 pub struct TlsFront {
     address: SocketAddr,
     _end: DropGuard,
 }
 
 impl TlsFront {
-    /// A front of the server that this URL names by address and port, and the URL that leads through it: `rediss://` for
-    /// `redis://`, `amqps://` for `amqp://`.
+    /// Starts a proxy for the server at `url` (with IP address and port). Also returns the URL through the proxy:
+    /// `rediss://` for `redis://`, `amqps://` for `amqp://`.
     pub async fn of_url(url: &str, identity: &Identity) -> (TlsFront, String) {
         let (scheme, rest) = url.split_once("://").expect("a URL");
         let (login, path) = rest.split_once('@').expect("a login");
@@ -67,12 +67,12 @@ async fn accept(listener: TcpListener, target: SocketAddr, acceptor: TlsAcceptor
     while let Ok((client, _)) = listener.accept().await {
         let acceptor = acceptor.clone();
         let serving = async move {
-            // Whoever speaks no TLS, or does not trust this server, is let go.
+            // Drop clients that do not use TLS or do not trust the certificate.
             let (Ok(mut client), Ok(mut server)) = (acceptor.accept(client).await, TcpStream::connect(target).await)
             else {
                 return;
             };
-            // Either end may break it off.
+            // Either side may reset the connection.
             tokio::io::copy_bidirectional(&mut client, &mut server).await.unwrap_or_default();
         };
         tokio::spawn(end.clone().run_until_cancelled_owned(serving));

@@ -1,10 +1,10 @@
-//! Callers that go away in the middle of what they asked for.
+//! Cancellation helper: simulates a caller that disconnects in the middle of a request.
 
 use std::future::poll_fn;
 use std::pin::pin;
 use std::task::Poll;
 
-/// Polls the future so many times, then drops it; `Some` if it was done before.
+/// Polls the future at most `times` times, then drops it. Returns `Some` if it completed.
 pub async fn polled<T>(times: usize, work: impl Future<Output = T>) -> Option<T> {
     let mut work = pin!(work);
     let mut left = times;

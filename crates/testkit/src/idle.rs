@@ -1,4 +1,4 @@
-//! Waiting for rest: by looking at states, never by sleeping long enough.
+//! Polling helpers that wait for a condition or an idle shop, instead of sleeping for a fixed time.
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +11,7 @@ use crate::TestDatabase;
 const MIN_POLL_INTERVAL: Duration = Duration::from_millis(10);
 const MAX_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Asks until the answer is `Ok`; panics with the last `Err` after `limit`.
+/// Polls `ask` until it returns `Ok`; panics with the last `Err` after `limit`.
 ///
 /// Polls less often the longer it waits, to leave the CPU to the code under test.
 pub async fn eventually<T, F>(limit: Duration, mut ask: impl FnMut() -> F) -> T
@@ -28,11 +28,11 @@ where
     }
 }
 
-/// Waits until the shop is at rest: outboxes empty, nothing ready or delayed in the queues of `consumers`,
-/// and each recorded event either applied by each of these services that wants it or in its dead letters.
+/// Waits until the shop is idle: the outboxes are empty, the queues of `consumers` have no ready or delayed messages,
+/// and each of these services has applied or dead-lettered every event that it subscribes to.
 ///
 /// # Panics
-/// After `limit`, with what is still open.
+/// After `limit`, listing the outstanding work.
 pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, consumers: &[&str], limit: Duration) {
     let owner = database.owner().await;
     eventually(limit, || async {
@@ -41,7 +41,7 @@ pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, co
             Ok(depths) => depths,
             Err(error) => return Err(format!("the queues cannot be asked: {error}")),
         };
-        // RabbitMQ's retry queues are shared by all services; they stand under `prost`.
+        // RabbitMQ's retry queues are shared by all services and listed under `prost`.
         let concerned = |service: &str| service == "prost" || consumers.contains(&service);
         for depth in depths.iter().filter(|depth| concerned(&depth.service)) {
             if depth.ready + depth.delayed > 0 {
@@ -84,7 +84,7 @@ async fn unsent(owner: &Client) -> Vec<String> {
     open
 }
 
-/// Per queue of these services, how many sent events it wants and its service has not applied.
+/// Counts, per queue of these services, the published events that its service has not applied.
 async fn unapplied(owner: &Client, consumers: &[&str]) -> Vec<(String, i64)> {
     let schemas = schemas_with(owner, "idempotency_records").await;
     assert!(!schemas.is_empty(), "no schema holds idempotency records: nobody consumes here");

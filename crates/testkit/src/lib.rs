@@ -1,16 +1,15 @@
-//! What integration tests need: real servers, a database and a virtual host per test, faults, and waiting
-//! for the shop to come to rest.
+//! Integration test support: real servers, a database and a virtual host per test, fault injection, and waiting until
+//! the shop is idle.
 //!
 //! cargo-nextest runs each test in a process of its own, so servers are shared between processes: the
 //! first test that needs one starts it in `TESTKIT_DIR` (default `target/testkit`), the next ones adopt
 //! it, and it stays up for the next run. `./prost test` stops them at the end; by hand:
 //! [`stop_shared_servers`].
 //!
-//! Environment: `TESTKIT_DATABASE_URL` (an owner's login to a maintenance database) and
-//! `TESTKIT_REDIS_URL` name servers to use instead. RabbitMQ is always the node of `TESTKIT_DIR`, because
-//! a virtual host per test needs its management.
+//! Set `TESTKIT_DATABASE_URL` (the owner's URL of a maintenance database) or `TESTKIT_REDIS_URL` to use other servers.
+//! RabbitMQ is always the node in `TESTKIT_DIR`, because per-test virtual hosts need its management API.
 //!
-//! Helpers here panic: in a test every fault of the surroundings is a failed test with its reason.
+//! The helpers panic on errors, so that a problem in the environment fails the test with its reason.
 
 mod broker;
 mod encrypted;

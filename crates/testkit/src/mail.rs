@@ -1,4 +1,4 @@
-//! A mail server for tests.
+//! SMTP server for tests, based on aiosmtpd.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -12,39 +12,39 @@ use crate::shared;
 
 const PROGRAM: &str = include_str!("mail.py");
 const PACKAGE: &str = "aiosmtpd==1.4.6";
-/// A letter that did not come by then is missing.
+/// Timeout for the next email.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// A test's own mail server, which takes letters to everybody but `nobody@…`. `later@…` is refused once, for now; and
-/// the first letter to `silence@…` is taken, but nobody is told so.
+/// A per-test SMTP server. It rejects `nobody@…` permanently and `later@…` temporarily, once. It accepts the first
+/// email to `silence@…` without replying. All other emails are accepted.
 pub struct MailServer {
     url: String,
     letters: Lines<BufReader<ChildStdout>>,
-    /// Killed when dropped; and it ends by itself once nobody holds its stdin.
+    /// Killed on drop; also exits by itself when its stdin closes.
     _process: Child,
 }
 
-/// A letter as it arrived.
+/// An email that the server received.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct ReceivedLetter {
-    /// To which addresses.
+    /// Recipient addresses.
     pub to: Vec<String>,
-    /// From whom, as its head says.
+    /// The `From` header.
     pub from: String,
-    /// Its subject.
+    /// The `Subject` header.
     pub subject: String,
-    /// Its id.
+    /// The `Message-ID` header.
     pub message_id: String,
-    /// Its text.
+    /// The plain-text body.
     pub text: String,
-    /// The same as HTML.
+    /// The HTML body.
     pub html: String,
-    /// Tells connections apart.
+    /// Identifies the SMTP connection that it arrived on.
     pub connection: u16,
 }
 
 impl MailServer {
-    /// Starts one; fetches it from PyPI before, if this machine has not got it.
+    /// Starts a server, installing aiosmtpd from PyPI if needed.
     pub async fn start() -> MailServer {
         let packages = python::package("aiosmtpd", PACKAGE, &shared::progress()).await;
         let packages = packages.unwrap_or_else(|error| panic!("testkit cannot get a mail server: {error}"));
@@ -61,12 +61,12 @@ impl MailServer {
         MailServer { url: format!("smtp://127.0.0.1:{port}"), letters, _process: process }
     }
 
-    /// Where it is: a value for `SMTP_URL`.
+    /// Returns the value for `SMTP_URL`.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// The next letter that it took.
+    /// Waits for the next accepted email.
     pub async fn letter(&mut self) -> ReceivedLetter {
         let line = tokio::time::timeout(PATIENCE, self.letters.next_line()).await.expect("no letter came");
         let line = line.expect("read a letter").expect("the mail server ended");

@@ -1,4 +1,4 @@
-//! Somebody outside the shop who listens to its events, as `docs/events.md` says.
+//! External event subscriber, set up as described in `docs/events.md`.
 
 use lapin::options::{BasicAckOptions, BasicGetOptions, QueueBindOptions, QueueDeclareOptions};
 use lapin::types::{AMQPValue, FieldTable, LongString, ShortString};
@@ -6,18 +6,18 @@ use lapin::{Channel, Connection, ConnectionProperties};
 
 use crate::TestBroker;
 
-/// A login that may make queues under its own name and read exchanges, with a queue of its own.
+/// An external subscriber with its own queue. Its user may only declare `partner.*` queues and read exchanges.
 pub struct Outsider {
     channel: Channel,
     queue: ShortString,
 }
 
-/// A message as it came.
+/// A received message.
 #[derive(Debug)]
 pub struct Heard {
-    /// From which exchange.
+    /// The exchange that it was published to.
     pub exchange: String,
-    /// With which routing key.
+    /// The routing key.
     pub routing_key: String,
     /// AMQP's `message_id`.
     pub message_id: String,
@@ -25,14 +25,14 @@ pub struct Heard {
     pub correlation_id: String,
     /// AMQP's `content_type`.
     pub content_type: String,
-    /// Its header `traceparent`, if it has one.
+    /// The `traceparent` header, if any.
     pub traceparent: Option<String>,
-    /// Its body.
+    /// The message body.
     pub body: Vec<u8>,
 }
 
 impl Outsider {
-    /// Logs in with rights to read these exchanges, and binds a queue to each with these keys.
+    /// Creates a user that may read these exchanges, and binds a queue with each (exchange, routing key) pair.
     pub async fn bound(broker: &TestBroker, bindings: &[(String, String)]) -> Outsider {
         let mut exchanges: Vec<String> = bindings.iter().map(|(exchange, _)| exchange.replace('.', r"\.")).collect();
         exchanges.sort_unstable();
@@ -55,7 +55,7 @@ impl Outsider {
         Outsider { channel, queue }
     }
 
-    /// Takes the next message, if one is there.
+    /// Receives and acknowledges the next message, if there is one.
     pub async fn hear(&self) -> Option<Heard> {
         let got =
             self.channel.basic_get(self.queue.clone(), BasicGetOptions::default()).await.expect("ask the queue")?;

@@ -1,4 +1,4 @@
-//! Lists in pages while others write: no row that is there all the time may be missed or come twice.
+//! Pagination test helper: checks that concurrent writes neither skip nor repeat existing rows.
 
 use std::collections::HashSet;
 use std::fmt::Display;
@@ -7,29 +7,29 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use tokio_postgres::Client;
 use uuid::Uuid;
 
-/// The ids of a page's rows, and where the next page begins.
+/// The row ids of a page, and the cursor of the next page.
 pub type PageOfIds = (Vec<Uuid>, Option<String>);
 
-/// Pages after which something is written: few enough for a list to come to its end.
+/// Number of pages that are followed by a write; limited so that the list ends.
 const ROUNDS: usize = 4;
 
-/// Ids that no row has yet, for rows that appear while a list is read.
+/// Unused ids, for rows inserted while a list is being read.
 #[derive(Debug, Clone, Copy)]
 pub struct NewIds {
-    /// Around the row that was read last, one on either side of it.
+    /// Ids just before and just after the last row read.
     pub beside: [Uuid; 2],
-    /// Before and behind all other rows, if their ids are UUIDv7.
+    /// Ids before and after all other rows, provided that those have UUIDv7 ids.
     pub at_the_ends: [Uuid; 2],
 }
 
-/// Reads a list to its end while `write` changes it after each of the first pages: told the last row that was read, it
-/// makes rows with these ids, around that one and at both ends of the list, and changes what is there.
+/// Reads a list to its end, calling `write` after each of the first pages. `write` gets the id of the last row read; it
+/// should insert rows with the new ids and update existing rows.
 ///
-/// `read` answers the page behind a cursor, of two rows or so. Before, the list has at least four.
+/// `read` returns the page after a cursor, with about two rows. The list must start with at least four rows.
 ///
 /// # Panics
-/// If a row that was there all the time is missed, comes twice or out of its order; and if nothing was written before,
-/// between and behind those rows, because that would prove nothing.
+/// If a row that was present throughout is skipped, repeated or out of order. Also unless rows were inserted before,
+/// between and after the existing ones, because the check would then prove nothing.
 pub async fn pages_survive_writes(read: impl AsyncFn(Option<String>) -> PageOfIds, write: impl AsyncFn(Uuid, NewIds)) {
     let before = read_to_the_end(&read).await;
     assert!(before.len() >= 4, "too short a list to be read in pages: {before:?}");
@@ -76,7 +76,7 @@ async fn read_to_the_end(read: &impl AsyncFn(Option<String>) -> PageOfIds) -> Ve
 }
 
 fn new_ids(row: Uuid) -> NewIds {
-    /// Later rows lie further out, and further than what is made beside them.
+    /// Counter that moves each new pair of outer ids further out, beyond any id generated beside the earlier ones.
     static MADE: AtomicU64 = AtomicU64::new(1);
     let made = u128::from(MADE.fetch_add(1, Ordering::Relaxed)) << 33;
     let distance = u128::from(Uuid::new_v4().as_fields().0) + 1;
@@ -86,7 +86,7 @@ fn new_ids(row: Uuid) -> NewIds {
     }
 }
 
-/// Copies the row whose `key` is `id`, with other values in some columns: a JSON object with the new key at least.
+/// Copies the row whose `key` is `id`. `other` is a JSON object of column overrides, and must include the new key.
 pub async fn copy_row(owner: &Client, table: &str, key: &str, id: Uuid, other: impl Display) {
     let own = "SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
         WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped

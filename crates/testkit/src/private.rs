@@ -1,4 +1,4 @@
-//! Servers of one test's own, to be killed.
+//! Per-test PostgreSQL and RabbitMQ servers, for tests that kill or pause them.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -19,7 +19,7 @@ fn name(kind: &str) -> String {
     format!("testkit-{kind}-{}", &servers::new_secret()[..12])
 }
 
-/// Ends the server and deletes its folder, from a `Drop`.
+/// Runs a server's async cleanup from a `Drop`.
 fn destroy(what: &'static str, work: impl Future<Output = servers::Result<()>> + Send + 'static) {
     let ending = std::thread::spawn(move || {
         let runtime =
@@ -33,17 +33,17 @@ fn destroy(what: &'static str, work: impl Future<Output = servers::Result<()>> +
     }
 }
 
-/// A server that stands still; it goes on when this is dropped.
+/// Guard of a server suspended with SIGSTOP. Dropping it resumes the server.
 pub struct Paused {
     pid: String,
-    /// Whether its children stand still, too.
+    /// Whether the child processes are suspended too.
     family: bool,
 }
 
 impl Paused {
     fn new(pid: Option<i32>, family: bool) -> Paused {
         let paused = Paused { pid: pid.expect("it runs").to_string(), family };
-        // The parent first, so that it makes no more children.
+        // Stop the parent first, so that it forks no more children.
         signal("kill", &["-STOP", &paused.pid]);
         if family {
             signal("pkill", &["-STOP", "-P", &paused.pid]);
@@ -68,18 +68,18 @@ fn signal(program: &str, arguments: &[&str]) {
     }
 }
 
-/// A PostgreSQL of the test's own; gone at its end.
+/// A PostgreSQL server for one test. Destroyed on drop.
 pub struct PrivatePostgres {
     server: PostgresServer,
 }
 
 impl PrivatePostgres {
-    /// Starts one, in about a second.
+    /// Starts a server, in about a second.
     pub async fn start() -> PrivatePostgres {
         PrivatePostgres::start_in(folder("postgres")).await
     }
 
-    /// Starts one whose data lie on this disk, e.g. on one that can be full.
+    /// Starts a server with its data under `disk`, e.g. a small file system that the test can fill.
     pub async fn start_on(disk: &Path) -> PrivatePostgres {
         PrivatePostgres::start_in(disk.join(name("postgres"))).await
     }
@@ -91,17 +91,17 @@ impl PrivatePostgres {
         private
     }
 
-    /// A database on it, as [`TestDatabase::new`] makes one. Drop it before the server.
+    /// Creates a database on this server, like [`TestDatabase::new`]. Drop it before the server.
     pub async fn database(&self, deploy: &[Migrations]) -> TestDatabase {
         TestDatabase::on(&self.server.url("postgres").expect("a started server has a URL"), deploy).await
     }
 
-    /// The owner's login to a database on it, made or not.
+    /// Returns the owner's URL for a database, which need not exist.
     pub fn url(&self, database: &str) -> String {
         self.server.url(database).expect("a started server has a URL")
     }
 
-    /// A login to a database on it, made or not, that the server takes encrypted only; it may do what the owner may.
+    /// Enables TLS and returns the URL of a superuser that may connect only over TLS. The database need not exist.
     pub async fn encrypted_url(&self, database: &str, identity: &Identity) -> String {
         let owner = connect(&self.url("postgres")).await;
         let rules = "hostnossl all careful all reject\nhostssl all careful all scram-sha-256";
@@ -110,7 +110,7 @@ impl PrivatePostgres {
             (&identity.key, "umask 077; cat > server.key"),
             (rules, "cat - pg_hba.conf > careful && mv careful pg_hba.conf"),
         ] {
-            // Written by the server's own user, who alone may read a key, into its folder. Each line is a row.
+            // The server writes the files into its data folder, since its user must own the key. One row per line.
             let sql = format!("COPY (SELECT unnest(string_to_array('{text}', E'\n'))) TO PROGRAM '{command}'");
             owner.batch_execute(&sql).await.expect("write a file of the server");
         }
@@ -122,27 +122,27 @@ impl PrivatePostgres {
         format!("postgres://careful:secret@{address}?sslmode=require")
     }
 
-    /// What it has logged.
+    /// Returns the contents of the server's log.
     pub fn log(&self) -> String {
         std::fs::read_to_string(self.server.log()).expect("read the log")
     }
 
-    /// SIGSTOP of all its processes: connections stay, and nothing is answered until [`Paused`] is dropped.
+    /// Sends SIGSTOP to all server processes. Connections stay open but unanswered until [`Paused`] is dropped.
     pub fn pause(&self) -> Paused {
         Paused::new(self.server.pid(), true)
     }
 
-    /// kill -9 of the postmaster.
+    /// Sends SIGKILL to the postmaster.
     pub fn kill(&self) {
         self.server.kill().unwrap_or_else(|error| panic!("kill PostgreSQL: {error}"));
     }
 
-    /// Starts it again on its port; returns when it takes connections.
+    /// Restarts the server on the same port, and waits until it accepts connections.
     pub async fn revive(&self) {
         self.server.revive(&shared::progress()).await.unwrap_or_else(|error| panic!("revive PostgreSQL: {error}"));
     }
 
-    /// Stops it in order.
+    /// Stops the server gracefully.
     pub async fn stop(&self) {
         self.server.stop(&shared::progress()).await.unwrap_or_else(|error| panic!("stop PostgreSQL: {error}"));
     }
@@ -155,51 +155,51 @@ impl Drop for PrivatePostgres {
     }
 }
 
-/// A RabbitMQ node of the test's own; gone at its end.
+/// A RabbitMQ node for one test. Destroyed on drop.
 pub struct PrivateRabbit {
     server: RabbitServer,
 }
 
 impl PrivateRabbit {
-    /// Starts one, in about five seconds.
+    /// Starts a node, in about five seconds.
     pub async fn start() -> PrivateRabbit {
         let private = PrivateRabbit { server: RabbitServer::new(folder("rabbitmq")) };
         private.server.start(&shared::progress()).await.unwrap_or_else(|error| panic!("start RabbitMQ: {error}"));
         private
     }
 
-    /// A virtual host on it. Drop it before the server.
+    /// Creates a virtual host on this node. Drop it before the node.
     pub async fn broker(&self) -> TestBroker {
         TestBroker::on(self.server.clone()).await
     }
 
-    /// Where clients of a virtual host connect, made or not; as the node's own administrator.
+    /// Returns the administrator's URL for a virtual host, which need not exist.
     pub fn url(&self, vhost: &str) -> String {
         self.server.url_of(vhost).expect("a started node has a URL")
     }
 
-    /// Loads virtual hosts, users and rights from a file, as a node does when it starts.
+    /// Imports virtual hosts, users and permissions from a definitions file, as a node does at startup.
     pub async fn import_definitions(&self, file: &Path) {
         let imported = self.server.control(&["import_definitions", &file.to_string_lossy()]).await;
         imported.unwrap_or_else(|error| panic!("import the definitions: {error}"));
     }
 
-    /// Raises the memory alarm: the node takes nothing from whoever publishes.
+    /// Raises the memory alarm, which blocks publishers.
     pub async fn raise_memory_alarm(&self) {
         self.set_watermark("0.00001").await;
     }
 
-    /// Ends the memory alarm.
+    /// Clears the memory alarm.
     pub async fn lift_memory_alarm(&self) {
         self.set_watermark("0.6").await;
     }
 
-    /// Makes the node believe that its disk is nearly full: it takes nothing more until [`PrivateRabbit::lift_disk_alarm`].
+    /// Raises the disk alarm, which blocks publishers until [`PrivateRabbit::lift_disk_alarm`].
     pub async fn raise_disk_alarm(&self) {
         self.set_free_limit("1000000000000000").await;
     }
 
-    /// Ends the disk alarm.
+    /// Clears the disk alarm.
     pub async fn lift_disk_alarm(&self) {
         self.set_free_limit("50000000").await;
     }
@@ -214,22 +214,22 @@ impl PrivateRabbit {
         set.unwrap_or_else(|error| panic!("set the watermark: {error}"));
     }
 
-    /// The node closes every connection, and takes new ones.
+    /// Closes all connections. The node keeps accepting new ones.
     pub async fn close_connections(&self) {
-        // It answers with an error if a connection ends by itself meanwhile, and leaves others open.
+        // Retry: if a connection closes by itself meanwhile, the call fails and leaves others open.
         let closed = || async { self.server.close_connections().await.map_err(|error| error.to_string()) };
         eventually(CLOSING_LIMIT, closed).await;
     }
 
-    /// SIGSTOP of the node: connections stay, and nothing is answered until [`Paused`] is dropped.
+    /// Sends SIGSTOP to the node. Connections stay open but unanswered until [`Paused`] is dropped.
     pub fn pause(&self) -> Paused {
         Paused::new(self.server.pid(), false)
     }
 
-    /// The node closes the channel of one consumer, as it does when a client breaks the protocol; the connection and its
-    /// other channels stay. `which`: of those there are, in turn.
+    /// Makes the node close one consumer's channel with a protocol error; the connection and its other channels stay
+    /// open. `which` is an index into the consuming channels, modulo their number.
     pub async fn close_a_consuming_channel(&self, which: usize) {
-        // To acknowledge what was never delivered is an error of the channel.
+        // Acknowledging an unknown delivery tag is a channel error.
         let acknowledge = format!(
             "Consuming = [C || C <- rabbit_channel:list_local(), \
                  [{{consumer_count, N}}] <- [catch rabbit_channel:info(C, [consumer_count])], N > 0], \
@@ -243,17 +243,17 @@ impl PrivateRabbit {
         closed.unwrap_or_else(|error| panic!("close a channel: {error}"));
     }
 
-    /// kill -9 of the node.
+    /// Sends SIGKILL to the node.
     pub fn kill(&self) {
         self.server.kill().unwrap_or_else(|error| panic!("kill RabbitMQ: {error}"));
     }
 
-    /// Starts it again on its port; returns when it takes connections.
+    /// Restarts the node on the same port, and waits until it accepts connections.
     pub async fn revive(&self) {
         self.server.revive(&shared::progress()).await.unwrap_or_else(|error| panic!("revive RabbitMQ: {error}"));
     }
 
-    /// Stops it in order.
+    /// Stops the node gracefully.
     pub async fn stop(&self) {
         self.server.stop(&shared::progress()).await.unwrap_or_else(|error| panic!("stop RabbitMQ: {error}"));
     }

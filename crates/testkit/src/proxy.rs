@@ -1,4 +1,4 @@
-//! A TCP proxy that misbehaves on command.
+//! Fault-injecting TCP proxy.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-/// What the proxy does with connections, old and new.
+/// How the proxy treats existing and new connections.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Mode {
     Pass,
@@ -21,7 +21,7 @@ enum Mode {
     Cut,
 }
 
-/// Stands between a client and a server on loopback; gone when dropped.
+/// Fault-injecting TCP proxy for a server on loopback. Stops when dropped.
 pub struct FaultProxy {
     address: SocketAddr,
     target: String,
@@ -31,7 +31,7 @@ pub struct FaultProxy {
 }
 
 impl FaultProxy {
-    /// A proxy in front of `target` that passes everything on until told otherwise.
+    /// Starts a proxy for `target`, initially forwarding all traffic.
     pub async fn new(target: SocketAddr) -> FaultProxy {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind the proxy");
         let address = listener.local_addr().expect("the proxy's address");
@@ -42,50 +42,50 @@ impl FaultProxy {
         FaultProxy { address, target: target.to_string(), mode, connections, _end: end.drop_guard() }
     }
 
-    /// A proxy in front of the server that this URL names by address and port.
+    /// Starts a proxy for the server at `url`, which must contain an IP address and port.
     pub async fn of_url(url: &str) -> FaultProxy {
         let authority = url.split("://").nth(1).and_then(|rest| rest.split(['/', '?']).next()).unwrap_or_default();
         let target = authority.rsplit('@').next().unwrap_or_default().parse();
         FaultProxy::new(target.unwrap_or_else(|error| panic!("{authority} is no address and port: {error}"))).await
     }
 
-    /// Where clients connect.
+    /// Returns the address that the proxy listens on.
     pub fn address(&self) -> SocketAddr {
         self.address
     }
 
-    /// How often somebody has connected, in vain or not.
+    /// Returns the number of incoming connections so far, including those that were cut.
     pub fn connections(&self) -> usize {
         self.connections.load(Ordering::Relaxed)
     }
 
-    /// The URL with the proxy in the server's place.
+    /// Returns `url` with the server's address replaced by the proxy's.
     pub fn rewrite(&self, url: &str) -> String {
         assert!(url.contains(&self.target), "the URL does not name {}", self.target);
         url.replacen(&self.target, &self.address.to_string(), 1)
     }
 
-    /// All is well (again). Connections that were stalled go on; those that were half open stay dead.
+    /// Forwards traffic normally. Stalled connections resume; half-open ones stay dead.
     pub fn pass(&self) {
         self.mode.send_replace(Mode::Pass);
     }
 
-    /// Each piece arrives so much later.
+    /// Delays each chunk of data by `by`.
     pub fn delay(&self, by: Duration) {
         self.mode.send_replace(Mode::Delay(by));
     }
 
-    /// Nothing moves; nothing is lost.
+    /// Stops forwarding without losing data.
     pub fn stall(&self) {
         self.mode.send_replace(Mode::Stall);
     }
 
-    /// The server loses its connections, and clients are not told: what they send vanishes.
+    /// Closes the server side of connections without notifying clients, and discards what they send.
     pub fn half_open(&self) {
         self.mode.send_replace(Mode::HalfOpen);
     }
 
-    /// Connections break, and new ones break at once.
+    /// Closes existing connections, and new ones immediately.
     pub fn cut(&self) {
         self.mode.send_replace(Mode::Cut);
     }
@@ -131,7 +131,7 @@ async fn serve(client: TcpStream, target: SocketAddr, mut orders: watch::Receive
     drop(client_write);
 }
 
-/// Moves bytes one way until an end closes or the proxy cuts.
+/// Forwards bytes in one direction until either side closes or the connection is cut.
 async fn pump(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, mut orders: watch::Receiver<Mode>) {
     let mut buffer = vec![0; 64 * 1024];
     loop {

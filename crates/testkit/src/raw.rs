@@ -1,4 +1,4 @@
-//! Messages that no service would send: for poison tests.
+//! Raw broker access, for tests of poison messages, lost messages and permissions.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use lapin::{BasicProperties, Channel, Confirmation, Connection, ConnectionProper
 use tokio_postgres::Client;
 use uuid::Uuid;
 
-/// Puts a body into every queue of the Postgres transport that is bound for this key; returns how many.
+/// Inserts a message into every queue of the Postgres transport that is bound to this key, and returns their number.
 pub async fn publish_to_postgres(owner: &Client, exchange: &str, routing_key: &str, body: &str) -> u64 {
     owner
         .execute(
@@ -22,13 +22,13 @@ pub async fn publish_to_postgres(owner: &Client, exchange: &str, routing_key: &s
         .expect("insert messages")
 }
 
-/// How often a message is offered, and how long a broker that is just coming back is given between two offers.
+/// Number of publish attempts and the delay between them, which gives a restarting broker time to recover.
 const OFFERS: (u32, Duration) = (120, Duration::from_millis(500));
 
-/// Publishes bodies to an exchange of RabbitMQ, which must be declared already; returns when all are confirmed.
+/// Publishes messages to an existing RabbitMQ exchange, and waits until all are confirmed.
 ///
 /// # Panics
-/// If a message is returned as unroutable, or refused for a minute: then the test would wait for nothing.
+/// If a message is unroutable, or is nacked for a minute.
 pub async fn publish_to_rabbit(url: &str, exchange: &str, messages: &[(&str, &[u8])]) {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
@@ -39,7 +39,7 @@ pub async fn publish_to_rabbit(url: &str, exchange: &str, messages: &[(&str, &[u
     connection.close(200, "done".into()).await.expect("close the connection");
 }
 
-/// A queue whose leader is not elected yet, or that is full, refuses what it is offered.
+/// Retries on a nack, which a queue sends while it is full or has no leader yet.
 #[expect(clippy::disallowed_methods, reason = "poison does not come from an outbox")]
 async fn publish_until_taken(channel: &Channel, exchange: &str, routing_key: &str, body: &[u8]) {
     let (offers, pause) = OFFERS;
@@ -57,8 +57,8 @@ async fn publish_until_taken(channel: &Channel, exchange: &str, routing_key: &st
     panic!("{exchange} {routing_key}: refused {offers} times");
 }
 
-/// Puts a letter among the dead of RabbitMQ, as a process of ours does when it parks a message: with an id, a reason, and
-/// the time of its death (RFC 3339). Returns when it is confirmed.
+/// Publishes directly to a RabbitMQ dead-letter queue, with the headers that Prost's consumers set: id, reason and
+/// `dead_at` (RFC 3339). Waits for the confirmation.
 #[expect(clippy::disallowed_methods, reason = "only the end of a message's way is made")]
 pub async fn park_in_rabbit(url: &str, dead_letter_queue: &str, id: Uuid, dead_at: &str, body: &str) {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
@@ -80,7 +80,7 @@ pub async fn park_in_rabbit(url: &str, dead_letter_queue: &str, id: Uuid, dead_a
     connection.close(200, "done".into()).await.expect("close the connection");
 }
 
-/// Throws away what waits in a queue, as a broker that lost its data does; returns how many messages that were.
+/// Purges a queue to simulate data loss in the broker, and returns the number of messages removed.
 pub async fn lose_messages(url: &str, queue: &str) -> u32 {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
@@ -89,7 +89,7 @@ pub async fn lose_messages(url: &str, queue: &str) -> u32 {
     lost
 }
 
-/// Takes away all that binds these queues to their topic exchanges.
+/// Removes all bindings of these queues to their topic exchanges.
 pub async fn unbind_in_rabbit(url: &str, queues: impl Iterator<Item = &Queue>) {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
@@ -102,9 +102,9 @@ pub async fn unbind_in_rabbit(url: &str, queues: impl Iterator<Item = &Queue>) {
     connection.close(200, "done".into()).await.expect("close the connection");
 }
 
-/// Whether this login may take messages from a queue; takes none.
+/// Checks whether this user may consume from a queue, without removing messages.
 ///
-/// Errors: the broker's refusal.
+/// Errors: the broker's error message.
 pub async fn may_consume(url: &str, queue: &str) -> Result<(), String> {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
@@ -114,9 +114,9 @@ pub async fn may_consume(url: &str, queue: &str) -> Result<(), String> {
     consumed.map(drop).map_err(|error| error.to_string())
 }
 
-/// Whether this login may publish to an exchange. What it publishes is routed nowhere.
+/// Checks whether this user may publish to an exchange, using a message that is routed nowhere.
 ///
-/// Errors: the broker's refusal.
+/// Errors: the broker's error message.
 #[expect(clippy::disallowed_methods, reason = "the question is whether it is refused")]
 pub async fn may_publish(url: &str, exchange: &str) -> Result<(), String> {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");

@@ -1,14 +1,14 @@
-//! Servers that all test processes share.
+//! Servers shared by all test processes.
 
 use std::path::PathBuf;
 
 use servers::{PostgresServer, Progress, RabbitServer, RedisServer, Server};
 use tokio_postgres::NoTls;
 
-/// The owner's name in test clusters.
+/// Name of the superuser in test clusters.
 pub(crate) const OWNER: &str = "owner";
 
-/// Where the shared servers live: `postgres/`, `rabbitmq/` and `redis/`, each as the crate `servers` lays it out.
+/// Returns the parent folder of the shared servers' `postgres/`, `rabbitmq/` and `redis/` folders.
 pub fn shared_folder() -> PathBuf {
     match std::env::var_os("TESTKIT_DIR") {
         Some(folder) => PathBuf::from(folder),
@@ -20,15 +20,15 @@ pub(crate) fn progress() -> Progress {
     Progress::new(|step| eprintln!("testkit: {step}"))
 }
 
-/// The owner's login to a maintenance database of the shared PostgreSQL.
+/// Returns the owner's URL for the maintenance database of the shared PostgreSQL server.
 ///
-/// `fsync` is off: a test kills processes, never the machine, and what a process wrote outlives it.
+/// `fsync` is off: tests kill processes but never the machine, so the page cache survives.
 pub(crate) async fn maintenance_url() -> String {
     if let Ok(url) = std::env::var("TESTKIT_DATABASE_URL") {
         return url;
     }
     let server = postgres();
-    // Cheaper than a start, which looks for programs and takes the folder's lock.
+    // Cheaper than `start`, which searches for binaries and takes the folder's lock.
     if server.is_alive()
         && let Ok(url) = server.url("postgres")
         && tokio_postgres::connect(&url, NoTls).await.is_ok()
@@ -46,7 +46,7 @@ pub(crate) async fn rabbit() -> RabbitServer {
     server
 }
 
-/// The shared Redis. Tests share its keys: prefix them with something random.
+/// Returns the URL of the shared Redis. All tests share its keyspace, so use a random key prefix.
 pub async fn redis_url() -> String {
     if let Ok(url) = std::env::var("TESTKIT_REDIS_URL") {
         return url;
@@ -71,8 +71,8 @@ fn postgres() -> PostgresServer {
         .setting("fsync", "off")
         .setting("full_page_writes", "off")
         .setting("max_connections", "500")
-        // Making and dropping a database waits for every backend, also for one whose client never logs in: of those
-        // there are some, behind the stalled proxies of other tests. A minute is the default.
+        // Creating or dropping a database waits for every backend, including those stuck in login behind other tests'
+        // stalled proxies. The default timeout is a minute.
         .setting("authentication_timeout", "5s")
 }
 

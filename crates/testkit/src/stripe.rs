@@ -1,4 +1,4 @@
-//! A Stripe for tests.
+//! Fake Stripe server for tests, based on localstripe.
 
 use std::process::Stdio;
 
@@ -11,21 +11,23 @@ use crate::shared;
 const PROGRAM: &str = include_str!("stripe.py");
 const PACKAGE: &str = "localstripe==1.15.10";
 
-/// A test's own Stripe, which keeps books of payment intents and refunds and signs its webhooks; gone at its end.
+/// A per-test fake Stripe that tracks payment intents and refunds and signs its webhooks. Stops when dropped.
 ///
-/// It knows the API under `/v1`, and besides: `POST /_config/webhooks/NAME` (`url`, `secret`) registers a webhook, and
-/// `POST /_config/faults` (`path`, `how`, `times`) spoils the next requests whose method and path (`POST /v1/refunds`) end so: `lose` carries them out and
-/// answers nothing, `fail` carries them out and answers 500, `refuse` answers 500 alone. A 500 is kept for its key, as
-/// everything is; after `POST /_config/forget` no key counts any more, as at Stripe after a day. After
-/// `POST /_config/return_refunds` every refund so far has failed, as when the shopper's bank sends the money back.
+/// Besides the API under `/v1`, it has these control routes:
+/// - `POST /_config/webhooks/NAME` (`url`, `secret`) registers a webhook.
+/// - `POST /_config/faults` (`path`, `how`, `times`) injects a fault into the next requests whose method and path (e.g.
+///   `POST /v1/refunds`) end with `path`. `lose` executes them without responding, `fail` executes them and returns
+///   500, and `refuse` only returns 500. Like any response, a 500 is stored under its idempotency key.
+/// - `POST /_config/forget` expires all idempotency keys, as Stripe does after a day.
+/// - `POST /_config/return_refunds` fails all refunds so far, as when the shopper's bank returns the money.
 pub struct StripePeer {
     url: String,
-    /// Killed when dropped; and it ends by itself once nobody holds its stdin.
+    /// Killed on drop; also exits by itself when its stdin closes.
     _process: Child,
 }
 
 impl StripePeer {
-    /// Starts one, in about a second; fetches it from PyPI before, if this machine has not got it.
+    /// Starts a server in about a second, installing localstripe from PyPI if needed.
     pub async fn start() -> StripePeer {
         let packages = python::package("localstripe", PACKAGE, &shared::progress()).await;
         let packages = packages.unwrap_or_else(|error| panic!("testkit cannot get a Stripe: {error}"));
@@ -42,7 +44,7 @@ impl StripePeer {
         StripePeer { url: format!("http://127.0.0.1:{port}"), _process: process }
     }
 
-    /// Where it is: a value for `STRIPE_API_BASE`.
+    /// Returns the value for `STRIPE_API_BASE`.
     pub fn url(&self) -> &str {
         &self.url
     }

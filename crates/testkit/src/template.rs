@@ -1,4 +1,4 @@
-//! Migrated template databases: one per distinct set of migrations, made once, copied for each test.
+//! Migrated template databases: one per distinct set of migrations, created once and cloned for each test.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -10,14 +10,14 @@ use uuid::{Timestamp, Uuid};
 
 use crate::test_database::{connect, with_database};
 
-/// Serialises the making of templates: an advisory lock in the maintenance database.
+/// Advisory lock in the maintenance database that serialises template creation.
 const LOCK: i64 = 0x7465_7374; // "test"
-/// What a test that was killed left behind goes after this.
+/// Age at which databases left by killed tests are dropped.
 const LEFTOVER_AGE: Duration = Duration::from_secs(60 * 60);
-/// A template of migrations that nobody has any more goes after this.
+/// Age at which templates are dropped.
 const TEMPLATE_AGE: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// The name of a template with these migrations, messaging and its queues; made now if it is missing.
+/// Returns the name of the template with these migrations and the declared queues, creating it if needed.
 pub(crate) async fn template(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations]) -> String {
     let print = fingerprint(deploy);
     if let Some(name) = find(maintenance, &print).await {
@@ -35,11 +35,10 @@ pub(crate) async fn template(maintenance: &Client, maintenance_url: &str, deploy
     name
 }
 
-/// How rights are granted: a template made otherwise is another.
+/// Source of the code that grants privileges; a change to it invalidates the templates.
 const RIGHTS: &str = include_str!("../../database/src/migrate/deploy.rs");
 
-/// What the template holds, as text: migrations by checksum, the rights, the declared topology, and the day, for which it
-/// has partitions.
+/// Hashes what determines a template: migration checksums, privileges, queue topology, and the date (for partitions).
 fn fingerprint(deploy: &[Migrations]) -> String {
     let mut hash = Sha256::new();
     for migrations in deploy {
@@ -64,7 +63,7 @@ async fn find(maintenance: &Client, print: &str) -> Option<String> {
     row.map(|row| row.get("name"))
 }
 
-/// Only a complete template carries the mark that `find` asks for.
+/// Builds a template. `IS_TEMPLATE`, which `find` requires, is set only once it is complete.
 async fn build(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations], print: &str) -> String {
     let name = format!("template_{}_{print}", Uuid::now_v7().simple());
     maintenance.batch_execute(&format!("CREATE DATABASE {name}")).await.expect("create a template");
@@ -86,7 +85,7 @@ async fn build(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations
     name
 }
 
-/// Drops test databases and templates whose time is over, by the age in their UUIDv7.
+/// Drops expired test databases and templates, by the UUIDv7 timestamp in their names.
 async fn sweep(maintenance: &Client) {
     let rows = maintenance
         .query("SELECT datname::text AS name, datistemplate AS template FROM pg_database", &[])

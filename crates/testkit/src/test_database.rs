@@ -1,4 +1,4 @@
-//! A database of one test's own.
+//! Per-test PostgreSQL database.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::{FaultProxy, shared, template};
 
-/// A database that lives as long as its test; of a failed test it stays for an hour, to be looked at.
+/// A database that is dropped when its test ends. After a failure it is kept for an hour, for inspection.
 pub struct TestDatabase {
     name: String,
     maintenance_url: String,
@@ -20,7 +20,7 @@ pub struct TestDatabase {
 }
 
 impl TestDatabase {
-    /// A database with these schemas, their roles, and the Postgres transport with its queues declared.
+    /// Creates a database with these schemas, their roles, and the Postgres transport with its queues declared.
     ///
     /// ```ignore
     /// let db = TestDatabase::new(&[products::migrations()?]).await;
@@ -30,7 +30,7 @@ impl TestDatabase {
         TestDatabase::on(&shared::maintenance_url().await, deploy).await
     }
 
-    /// A database without any schema, for tests of migrations.
+    /// Creates a database without any schema, for tests of migrations.
     pub async fn empty() -> TestDatabase {
         let maintenance_url = shared::maintenance_url().await;
         let maintenance = connect(&maintenance_url).await;
@@ -46,7 +46,7 @@ impl TestDatabase {
         TestDatabase::with_only(maintenance_url, &deploy).await
     }
 
-    /// A second database on the same server, with only these schemas and no queues.
+    /// Creates a second database on the same server, with only these schemas and no queues.
     pub async fn sibling(&self, deploy: &[Migrations]) -> TestDatabase {
         TestDatabase::with_only(&self.maintenance_url, deploy).await
     }
@@ -65,17 +65,17 @@ impl TestDatabase {
         TestDatabase { name, maintenance_url, url, wakes: Wakes::new() }
     }
 
-    /// The owner's login.
+    /// Returns the owner's connection URL.
     pub fn owner_url(&self) -> &str {
         &self.url
     }
 
-    /// A connection as the owner, for looking and for tampering.
+    /// Connects as the owner, to inspect or modify data directly.
     pub async fn owner(&self) -> Client {
         connect(&self.url).await
     }
 
-    /// A service's own pool: its role, its schema, at most 8 connections, none kept warm.
+    /// Creates a pool with a service's role and schema: at most 8 connections, none kept warm.
     pub fn database(&self, service: &str, schema: &str) -> Database {
         self.database_with(service, schema, &test_limits())
     }
@@ -91,8 +91,8 @@ impl TestDatabase {
         Database::connect(&login, &test_limits()).expect("a well-formed URL")
     }
 
-    /// The Postgres transport of the service that owns this pool. All transports of one `TestDatabase`
-    /// wake each other in memory, as in one process.
+    /// Creates the Postgres transport for the service that owns this pool. All transports of one `TestDatabase` notify
+    /// each other in memory, as they do within one process.
     pub fn transport(&self, database: &Database) -> Transport {
         Transport::postgres(database.clone(), self.wakes.clone())
     }
@@ -123,7 +123,7 @@ impl Drop for TestDatabase {
     }
 }
 
-/// What every schema has besides the foundation, brought by a migration of each service.
+/// Migrations that every service applies on top of the foundation schema.
 const EVERYWHERE: &str = concat!(
     include_str!("../../../services/orders/migrations/0003_operator_acts.up.sql"),
     include_str!("../../../services/orders/migrations/0005_traces.up.sql"),
@@ -135,7 +135,7 @@ const NOWHERE: &str = concat!(
     include_str!("../../../services/orders/migrations/0003_operator_acts.down.sql")
 );
 
-/// The migrations of a schema that has what every service's schema has, and these tables besides.
+/// Returns migrations for the tables common to all services, followed by the SQL in `tables`.
 pub fn foundation_with(service: &str, schema: &str, tables: &str) -> Migrations {
     let foundation =
         Migrations::of_service(service, schema, &Dir::new("", &[])).expect("the foundation is well-formed");
@@ -165,7 +165,7 @@ pub async fn connect(url: &str) -> Client {
     client
 }
 
-/// The same login to another database.
+/// Replaces the database name in a connection URL.
 pub(crate) fn with_database(url: &str, database: &str) -> String {
     let (base, query) = url.split_once('?').map_or((url, None), |(base, query)| (base, Some(query)));
     let host_end = base.find("://").map_or(0, |at| at + 3);
@@ -174,12 +174,11 @@ pub(crate) fn with_database(url: &str, database: &str) -> String {
     format!("{}/{database}{query}", &base[..path])
 }
 
-/// A column that every table has more while statements are prepared.
+/// Column added to every table before statements are prepared, to detect `SELECT *`.
 const ADDED: &str = "added_by_the_next_release";
 
-/// Prepares every statement against the real schema under the service's role; panics with all that fail, and with
-/// all that return whatever columns a table has: once a migration adds one, PostgreSQL refuses them to whoever
-/// prepared them before.
+/// Prepares every statement against the real schema with the service's role. Panics listing those that fail, and those
+/// that return all columns of a table: PostgreSQL rejects such prepared statements once a migration adds a column.
 ///
 /// ```ignore
 /// prepare_all(&db.database("products", "catalog"), &products::statements()).await;
@@ -201,13 +200,13 @@ pub async fn prepare_all(database: &Database, statements: &[(&str, &str)]) {
     assert!(failures.is_empty(), "statements that do not fit the schema:\n{}", failures.join("\n"));
 }
 
-/// One table at a time: a service that runs meanwhile locks them in an order of its own.
+/// Alters one table at a time, because a running service may lock them in a different order.
 async fn add_a_column_everywhere(db: &Connection) {
     let tables = "SELECT oid::regclass::text AS name FROM pg_class
         WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition";
     for table in db.query(tables, &[]).await.expect("list the tables") {
         let table: String = table.get("name");
-        // The login is the owner's; only the role is the service's.
+        // The session is logged in as the owner and has only assumed the service's role.
         let add = format!("SET ROLE NONE; ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {ADDED} integer; RESET ROLE");
         db.batch_execute(&add).await.expect("add a column");
     }

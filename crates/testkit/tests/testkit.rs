@@ -1,4 +1,4 @@
-//! The kit itself, on the real servers.
+//! Tests of testkit itself, on real servers.
 
 use std::time::Duration;
 
@@ -67,7 +67,7 @@ async fn a_private_server_comes_back_with_its_data() {
     assert_eq!(row.get::<_, i32>("id"), 1);
 }
 
-/// A server that answers every byte with itself, behind a proxy.
+/// Starts an echo server behind a proxy.
 async fn echo() -> FaultProxy {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind");
     let address = listener.local_addr().expect("address");

@@ -1,4 +1,4 @@
-//! Debian and Ubuntu packages.
+//! Installation of Debian and Ubuntu packages with apt.
 
 use std::process::Stdio;
 
@@ -8,10 +8,10 @@ use crate::{Error, Progress, Result, process::find_program};
 
 use super::last_words;
 
-/// Installs packages without starting any service: a temporary `policy-rc.d` forbids it, and
-/// PostgreSQL's packages are told not to make a cluster. An existing `policy-rc.d` is respected.
-/// Whoever called may be gone before it ends: it writes to no pipe but at its end, since one that nobody
-/// reads would stop `dpkg` in the middle of a package. Arguments: the packages.
+/// Script that installs the packages given as arguments without starting any service: a temporary `policy-rc.d` forbids
+/// that (an existing one is respected), and PostgreSQL's packages are told not to create a cluster. The caller may exit
+/// first, so the script writes to its pipes only at the end: a broken pipe would stop `dpkg` in the middle of a
+/// package.
 const SCRIPT: &str = r#"
 set -eu
 policy=/usr/sbin/policy-rc.d
@@ -51,7 +51,7 @@ fn is_root() -> bool {
     nix::unistd::geteuid().is_root()
 }
 
-/// Installs packages; as an ordinary user through sudo, which may ask for a password.
+/// Installs packages. A non-root user goes through sudo, which may ask for a password.
 ///
 /// # Errors
 /// [`Error::NotInstalled`] with the command that an administrator can run.
@@ -70,7 +70,7 @@ pub async fn install(what: &'static str, packages: &[&str], progress: &Progress)
         Command::new("sh")
     } else {
         progress.step(format!("{step}; sudo may ask for your password"));
-        // What moves on the terminal would wipe the question off.
+        // Clear the spinner, which would overwrite the password prompt.
         progress.step("");
         let mut sudo = Command::new("sudo");
         sudo.arg("sh");

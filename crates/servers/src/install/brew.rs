@@ -1,4 +1,4 @@
-//! Homebrew formulas, on macOS.
+//! Installation of Homebrew formulas on macOS.
 
 use tokio::process::Command;
 
@@ -6,7 +6,7 @@ use crate::{Error, Progress, Result, process::find_program};
 
 use super::{causes, run};
 
-/// Whether Homebrew is there.
+/// Whether Homebrew is installed.
 pub fn is_available() -> bool {
     cfg!(target_os = "macos") && find_program("brew").is_some()
 }

@@ -1,4 +1,4 @@
-//! Python packages, for the tests' stand-ins of services that live elsewhere.
+//! Installation of Python packages, for the tests' fakes of external services.
 
 use std::path::{Path, PathBuf};
 
@@ -8,8 +8,8 @@ use crate::{Error, Progress, Result, process::find_program};
 
 use super::{Unfinished, apt, run, tools_folder};
 
-/// The folder of a package from PyPI and all that it needs, for `PYTHONPATH`; fetched if it is not there.
-/// `requirement` names a version: `localstripe==1.15.10`.
+/// Installs a PyPI package with its dependencies if it is missing, and returns its folder for `PYTHONPATH`.
+/// `requirement` pins a version, e.g. `localstripe==1.15.10`.
 ///
 /// # Errors
 /// [`Error::NotInstalled`] with pip's message.
@@ -29,7 +29,7 @@ pub async fn package(what: &'static str, requirement: &str, progress: &Progress)
     Ok(folder)
 }
 
-/// Python with pip, which Debian's own comes without.
+/// Finds or installs a Python with pip, which Debian packages separately.
 async fn python(progress: &Progress) -> Result<PathBuf> {
     if let Some(python) = find_program("python3")
         && has_pip(&python).await

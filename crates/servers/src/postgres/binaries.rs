@@ -1,4 +1,4 @@
-//! Which PostgreSQL programs to use.
+//! Discovery and installation of PostgreSQL binaries.
 
 use std::{
     path::{Path, PathBuf},
@@ -15,17 +15,17 @@ use crate::{
 /// The oldest major version that is supported.
 const OLDEST: u32 = 15;
 
-/// A folder with `initdb` and `postgres`.
+/// A PostgreSQL installation: a folder with `initdb` and `postgres`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PostgresBinaries {
-    /// The folder.
+    /// The folder of the binaries.
     pub folder: PathBuf,
-    /// The major version of what lies in it.
+    /// Major version.
     pub version: u32,
 }
 
 impl PostgresBinaries {
-    /// All usable installations on this machine, the newest first.
+    /// Returns all supported installations on this machine, newest first.
     pub fn all() -> Vec<PostgresBinaries> {
         let mut found: Vec<PostgresBinaries> = candidate_folders()
             .into_iter()
@@ -37,7 +37,7 @@ impl PostgresBinaries {
     }
 
     fn at(folder: &Path) -> Option<PostgresBinaries> {
-        // A link on the search path may stand alone: what it points to has its share folder beside it.
+        // Resolve a symlink on PATH: only the real location has the other binaries and the share folder.
         let postgres = folder.join("postgres").canonicalize().ok()?;
         let folder = postgres.parent()?.to_owned();
         if !folder.join("initdb").exists() {
@@ -48,8 +48,7 @@ impl PostgresBinaries {
         Some(PostgresBinaries { folder, version })
     }
 
-    /// The programs for a data folder of major version `wanted` (any, if none is made yet), usable by
-    /// `user`; installed when they are missing.
+    /// Finds or installs binaries of major version `wanted` (any version if `None`) that `user` can run.
     pub(crate) async fn find_or_install(
         wanted: Option<u32>,
         user: Option<RunAs>,
@@ -90,7 +89,7 @@ impl PostgresBinaries {
         usable(wanted, user).ok_or_else(|| not_installed(wanted, causes))
     }
 
-    /// A program of this installation.
+    /// Returns the path of a binary in this installation.
     pub fn program(&self, name: &str) -> PathBuf {
         self.folder.join(name)
     }
@@ -138,7 +137,7 @@ fn candidate_folders() -> Vec<PathBuf> {
     folders.into_iter().filter(|folder| folder.join("postgres").exists()).collect()
 }
 
-/// The major version in the answer of `postgres --version`.
+/// Parses the major version from the output of `postgres --version`.
 fn major_version(answer: &str) -> Option<u32> {
     let number = answer.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))?;
     let digits: String = number.chars().take_while(char::is_ascii_digit).collect();

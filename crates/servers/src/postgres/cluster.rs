@@ -1,4 +1,4 @@
-//! Making the data folder.
+//! Creation of the PostgreSQL data folder (the cluster).
 
 use std::{
     path::{Path, PathBuf},
@@ -19,13 +19,13 @@ use crate::{
 
 use super::{PostgresBinaries, PostgresServer, Remembered};
 
-/// Begins the extension of a data folder that is being made.
+/// Extension prefix of a data folder that is still being initialised.
 const UNFINISHED: &str = "new";
-/// What a killed start called may go on for about a second.
+/// How long to wait for the `initdb` of a killed start, which may keep running for about a second.
 const ORPHAN_LIMIT: Duration = Duration::from_secs(10);
 const POLL: Duration = Duration::from_millis(20);
 
-/// Parent of data folders whose own place is closed to the server's user; only root needs it.
+/// Fallback parent for data folders when the server's system user cannot enter the usual one. Used only by root.
 const ELSEWHERE: &str = "/var/lib/prost";
 
 /// PostgreSQL refuses to run as root: then it runs as `postgres`, or `nobody` where that does not exist.
@@ -51,7 +51,7 @@ pub(super) fn run_as() -> Result<Option<RunAs>> {
 }
 
 impl PostgresServer {
-    /// The data folder and the port, made if they do not exist. The caller holds the lock.
+    /// Returns the saved settings and matching binaries, creating the cluster if needed. The caller holds the lock.
     pub(super) async fn cluster(
         &self,
         _lock: &FolderLock,
@@ -82,16 +82,17 @@ impl PostgresServer {
         Ok((remembered, binaries))
     }
 
-    /// Whether data lies in a folder of its own below [`ELSEWHERE`].
+    /// Whether the data is stored outside the server folder, under [`ELSEWHERE`].
     pub(super) fn is_elsewhere(&self, data: &Path) -> bool {
         let own = data.parent();
         own.and_then(Path::parent) == Some(Path::new(ELSEWHERE))
             && own.and_then(Path::file_name) != self.folder.file_name()
     }
 
-    /// Data that lies elsewhere belongs to one folder: a copy of that folder would work on the original's, and delete it.
+    /// Records this folder as the owner of externally stored data. Fails for a copy of the owning folder, which would
+    /// otherwise modify or delete the original's data.
     pub(super) fn claim(&self, data: &Path) -> Result<()> {
-        // Without the folder around it the data are gone, which is told by whoever looks for them.
+        // If the parent folder is missing, the data is gone; the code that needs it reports that.
         if !self.is_elsewhere(data) || data.parent().is_none_or(|own| !own.exists()) {
             return Ok(());
         }
@@ -111,7 +112,7 @@ impl PostgresServer {
         }
     }
 
-    /// The folder that this one is a copy of, if data elsewhere is that one's.
+    /// Returns the folder that owns the externally stored data, if this folder is only a copy of it.
     pub(super) fn original(&self, data: &Path) -> Result<Option<PathBuf>> {
         if !self.is_elsewhere(data) {
             return Ok(None);
@@ -140,7 +141,7 @@ impl PostgresServer {
         Ok(elsewhere.join("data"))
     }
 
-    /// Fills a new folder and renames it into place last, so that a folder by the final name is whole.
+    /// Runs `initdb` in a temporary folder and renames it last, so that a folder with the final name is complete.
     async fn make_data(
         &self,
         binaries: &PostgresBinaries,
@@ -149,7 +150,7 @@ impl PostgresServer {
         progress: &Progress,
     ) -> Result<()> {
         progress.step(format!("making a PostgreSQL {} database cluster", binaries.version));
-        // Whatever lies here was never in use: the settings file, written last, does not exist.
+        // Existing data was never used: the settings file, which is written last, does not exist.
         folder::remove(data)?;
         remove_unfinished(data).await?;
         let random = folder::new_secret();
@@ -218,8 +219,8 @@ impl PostgresServer {
     }
 }
 
-/// Removes what starts that were killed left beside `data`. The `initdb` of such a start may live on: it writes
-/// into its folder until that is gone, and clears it by name when it fails. So each start takes a name of its own.
+/// Removes the temporary folders that killed starts left beside `data`. Their `initdb` may still be running: it writes
+/// to its folder until that is gone, and deletes it by name on failure. So each start uses a unique name.
 async fn remove_unfinished(data: &Path) -> Result<()> {
     let (Some(parent), Some(name)) = (data.parent(), data.file_name()) else { return Ok(()) };
     let prefix = format!("{}.{UNFINISHED}", name.to_string_lossy());
@@ -239,7 +240,7 @@ async fn remove_unfinished(data: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The major version that a data folder was made with; `None` if there is none.
+/// Returns the major version of a data folder; `None` if it holds no cluster.
 pub(super) fn data_version(data: &Path) -> Option<u32> {
     let text = std::fs::read_to_string(data.join("PG_VERSION")).ok()?;
     text.trim().parse().ok()

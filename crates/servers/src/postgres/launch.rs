@@ -1,4 +1,4 @@
-//! Starting, adopting and stopping the server.
+//! Starting, adopting and stopping the PostgreSQL server.
 
 use std::{
     path::{Path, PathBuf},
@@ -19,34 +19,34 @@ use crate::{
 use super::{PostgresBinaries, PostgresServer, Remembered, cluster, describe};
 
 const LOCK_LIMIT: Duration = Duration::from_secs(300);
-/// Crash recovery of a large database takes its time.
+/// Startup timeout; long, because crash recovery of a large database is slow.
 const READY_LIMIT: Duration = Duration::from_secs(300);
 const STOP_LIMIT: Duration = Duration::from_secs(60);
-/// How long backends of a killed postmaster may take to notice by themselves.
+/// How long to wait for the backends of a killed postmaster to exit by themselves.
 const ORPHAN_LIMIT: Duration = Duration::from_secs(5);
 
-/// Has sessions log errors without their DETAIL, which quotes rows: a customer's e-mail address, for one. Not a setting of the
-/// whole server, because the HINTs that go with it say why a start fails.
+/// Makes sessions log errors without DETAIL, which quotes rows (e.g. a customer's email address). Not a server-wide
+/// setting, because that would also drop the HINTs that explain a failed start.
 const LOG_NO_ROWS: &str = "DO $$ BEGIN
     IF current_setting('log_error_verbosity') <> 'terse' THEN
         ALTER ROLE ALL SET log_error_verbosity = terse;
     END IF;
 END $$";
 
-/// Which port to listen on.
+/// Port selection at startup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Port {
-    /// The remembered one if it is free, else another.
+    /// The saved port if it is free, otherwise another.
     AnyFree,
-    /// The remembered one: clients know it.
+    /// Only the saved port, because clients already use it.
     Remembered,
 }
 
-/// Why a postmaster that was just started is not ready.
+/// Why a newly started postmaster did not become ready.
 enum NotReady {
-    /// It ended; backends of its predecessor still hold its shared memory.
+    /// It exited because the previous postmaster's backends still hold the shared memory.
     SharedMemoryInUse,
-    /// It ended; somebody was faster with the port.
+    /// It exited because another process took the port first.
     PortTaken,
     Failed(Error),
 }
@@ -170,7 +170,7 @@ impl PostgresServer {
         })
     }
 
-    /// Settings on the command line win over files, so that they hold for folders of any age.
+    /// Passes settings on the command line, which overrides config files, so that they also apply to older clusters.
     fn arguments(&self, remembered: &Remembered) -> Vec<String> {
         let socket = socket_folder(remembered).map(|folder| folder.to_string_lossy().into_owned()).unwrap_or_default();
         let shared_buffers = format!("{}MB", shared_buffers_megabytes());
@@ -186,7 +186,7 @@ impl PostgresServer {
             ("full_page_writes", "on"),
             ("max_wal_size", "2GB"),
             ("checkpoint_timeout", "15min"),
-            // A busy queue leaves thousands of dead entries a second, and a young shop's tables outgrow their statistics.
+            // A busy queue leaves thousands of dead rows a second, and a new shop's tables outgrow their statistics.
             ("autovacuum_naptime", "10s"),
             ("jit", "off"),
             ("timezone", "UTC"),
@@ -242,7 +242,7 @@ impl PostgresServer {
     }
 }
 
-/// Where the unix socket goes: the data folder, unless its path is too long for one (107 bytes).
+/// Returns the folder of the Unix socket: the data folder, or `None` if the path would exceed 107 bytes.
 pub(super) fn socket_folder(remembered: &Remembered) -> Option<PathBuf> {
     const LONGEST: usize = 107;
     let name = format!(".s.PGSQL.{}", remembered.port);
@@ -250,7 +250,7 @@ pub(super) fn socket_folder(remembered: &Remembered) -> Option<PathBuf> {
     (path.as_os_str().len() <= LONGEST).then(|| remembered.data.clone())
 }
 
-/// The folder's running postmaster: the process of `postmaster.pid`, if it really is one on this folder.
+/// Returns the pid in `postmaster.pid`, if that process is a running postmaster of this data folder.
 pub(super) fn live_postmaster(data: &Path) -> Option<i32> {
     let file = std::fs::read_to_string(data.join("postmaster.pid")).ok()?;
     let pid: i32 = file.lines().next()?.trim().parse().ok()?;
@@ -262,8 +262,8 @@ pub(super) fn live_postmaster(data: &Path) -> Option<i32> {
     (command.contains("postgres") && command.contains(&*data)).then_some(pid)
 }
 
-/// What a dead postmaster left behind would keep the next from starting if its process id now belongs to
-/// somebody else, or to a zombie.
+/// Removes a dead postmaster's pid and socket files. They block the next start if the pid now belongs to another
+/// process or a zombie.
 fn remove_stale_files(data: &Path) -> Result<()> {
     let entries = std::fs::read_dir(data).map_err(Error::file("read", data))?;
     for entry in entries {
@@ -276,14 +276,14 @@ fn remove_stale_files(data: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The lines of a log that say why a start failed.
+/// Extracts the log lines that explain a failed start.
 fn complaints(log: &str) -> String {
     let serious = ["FATAL", "PANIC", "ERROR", "HINT", "DETAIL"];
     let lines: Vec<&str> = log.lines().filter(|line| serious.iter().any(|word| line.contains(word))).collect();
     if lines.is_empty() { log.trim().to_owned() } else { lines.join("; ") }
 }
 
-/// Backends of a killed postmaster end by themselves, unless they are in the middle of something long.
+/// Waits for the backends of a killed postmaster to exit, and kills those stuck in long operations.
 async fn end_orphans(data: &Path, progress: &Progress) -> Result<()> {
     let mut orphans = process::working_in(data, "postgres");
     if orphans.is_empty() {
@@ -306,7 +306,7 @@ async fn end_orphans(data: &Path, progress: &Progress) -> Result<()> {
     Ok(())
 }
 
-/// A sixteenth of the memory, between 64 MB and 512 MB: enough for a shop, little enough for a laptop.
+/// Sizes `shared_buffers` at 1/16 of RAM, between 64 MB and 512 MB: enough for a shop, small enough for a laptop.
 fn shared_buffers_megabytes() -> u64 {
     let kilobytes = std::fs::read_to_string("/proc/meminfo")
         .ok()

@@ -1,4 +1,4 @@
-//! A private PostgreSQL.
+//! Private PostgreSQL server.
 //!
 //! Invariants: full durability (`fsync`, `synchronous_commit`, `full_page_writes` are on); loopback and a
 //! socket in the data folder only; password logins (SCRAM) with a random password that only the folder's
@@ -18,15 +18,15 @@ use crate::{Error, Progress, Result, Server, Started, folder, process};
 
 pub use binaries::PostgresBinaries;
 
-/// What is remembered between runs, in `server.json`.
+/// Settings saved between runs, in `server.json`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Remembered {
     port: u16,
-    /// Where the data lay at first: inside the folder, or elsewhere if the server's user cannot enter the folder.
+    /// Original location of the data: inside the folder, or elsewhere if the server's system user cannot enter it.
     data: PathBuf,
 }
 
-/// A PostgreSQL server that lives in a folder.
+/// Handle to the private PostgreSQL server in a folder.
 #[derive(Debug, Clone)]
 pub struct PostgresServer {
     folder: PathBuf,
@@ -35,25 +35,25 @@ pub struct PostgresServer {
 }
 
 impl PostgresServer {
-    /// The server of this folder, whether it exists already or not; its owner's login is `superuser`.
+    /// Creates a handle to this folder's server, which need not exist yet. `superuser` is the owner role's name.
     pub fn new(folder: impl Into<PathBuf>, superuser: impl Into<String>) -> PostgresServer {
         PostgresServer { folder: folder.into(), superuser: superuser.into(), settings: Vec::new() }
     }
 
-    /// Adds a server setting (as in `postgresql.conf`), in force from the next start.
+    /// Adds a server setting (as in `postgresql.conf`), effective from the next start.
     #[must_use]
     pub fn setting(mut self, name: impl Into<String>, value: impl Into<String>) -> PostgresServer {
         self.settings.push((name.into(), value.into()));
         self
     }
 
-    /// The server's log.
+    /// Returns the path of the server's log.
     pub fn log(&self) -> PathBuf {
         self.folder.join("postgres.log")
     }
 
-    /// Where the data lies, if it was made already. Outside the folder when the user that PostgreSQL
-    /// runs as cannot enter it.
+    /// Returns the data folder, if it has been created. It is outside the server folder if PostgreSQL's system user
+    /// cannot enter that.
     pub fn data_folder(&self) -> Option<PathBuf> {
         let remembered = self.remembered().ok().flatten()?;
         Some(remembered.data)
@@ -71,7 +71,7 @@ impl PostgresServer {
         is_ours.then(|| launch::live_postmaster(&data)).flatten()
     }
 
-    /// The owner's login to a database, over TCP.
+    /// Returns the superuser's TCP connection URL for a database.
     ///
     /// # Errors
     /// [`Error`] when the server was never started.
@@ -81,8 +81,8 @@ impl PostgresServer {
         Ok(format!("postgresql://{}:{password}@127.0.0.1:{}/{database}", self.superuser, remembered.port))
     }
 
-    /// The owner's login to a database over the unix socket, which costs less per statement than TCP;
-    /// `None` when the folder's path is too long for one.
+    /// Returns the superuser's Unix socket URL for a database, which is cheaper per statement than TCP; `None` if the
+    /// folder's path is too long for a socket.
     ///
     /// # Errors
     /// [`Error`] when the server was never started.
@@ -103,10 +103,10 @@ impl PostgresServer {
         Ok(Some(format!("postgresql://{}:{password}@{host}:{}/{database}", self.superuser, remembered.port)))
     }
 
-    /// Makes a database if it does not exist.
+    /// Creates a database if it does not exist.
     ///
     /// # Errors
-    /// [`Error::Refused`] with the server's answer.
+    /// [`Error::Refused`] with the server's error message.
     pub async fn create_database(&self, name: &str) -> Result<()> {
         let refused = |error: tokio_postgres::Error| Error::Refused {
             what: format!("creating the database {name}"),
@@ -130,7 +130,7 @@ impl PostgresServer {
         }
     }
 
-    /// Makes sure that PostgreSQL's programs are on this machine.
+    /// Installs PostgreSQL's binaries if they are missing.
     ///
     /// # Errors
     /// [`Error::NotInstalled`].
@@ -138,7 +138,7 @@ impl PostgresServer {
         PostgresBinaries::find_or_install(None, cluster::run_as()?, progress).await
     }
 
-    /// Kills the server as a power cut would, for fault tests: the postmaster gets SIGKILL.
+    /// Sends SIGKILL to the postmaster, for fault tests.
     ///
     /// # Errors
     /// [`Error::Failed`] when it belongs to another user.
@@ -157,7 +157,7 @@ impl PostgresServer {
         if let Some(data) = self.data_folder() {
             self.claim(&data)?;
             self.stop(progress).await?;
-            // The folder around data that lies elsewhere was made for it alone.
+            // The parent of externally stored data was created only for it.
             let doomed = match data.parent() {
                 Some(parent) if self.is_elsewhere(&data) => parent.to_owned(),
                 _ => data,
@@ -183,8 +183,8 @@ impl PostgresServer {
         self.folder.join("server.json")
     }
 
-    /// Data inside the folder goes where the folder goes: what was written down may be the place of a folder that was
-    /// moved since, or of which this one is a copy.
+    /// Loads the saved settings. The path of data inside the folder is recomputed, because the folder may have been
+    /// moved or copied since it was saved.
     fn remembered(&self) -> Result<Option<Remembered>> {
         let Some(known) = folder::remembered::<Remembered>(&self.settings_file())? else { return Ok(None) };
         let data = if self.is_elsewhere(&known.data) { known.data } else { self.absolute_folder()?.join("data") };
@@ -232,7 +232,7 @@ impl Server for PostgresServer {
     }
 }
 
-/// The server's own words instead of the driver's "db error".
+/// Returns the server's error message instead of the driver's "db error".
 pub(crate) fn describe(error: &tokio_postgres::Error) -> String {
     match error.as_db_error() {
         Some(answer) => format!("{} ({})", answer.message(), answer.code().code()),

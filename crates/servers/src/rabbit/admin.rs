@@ -1,4 +1,4 @@
-//! The node's management API: `rabbitmqctl` takes about a second per command, this a few dozen milliseconds.
+//! RabbitMQ management API client. A call takes a few dozen milliseconds; `rabbitmqctl` takes about a second.
 
 use std::time::Duration;
 
@@ -76,7 +76,7 @@ impl Admin {
     }
 }
 
-/// A name as one segment of a path.
+/// Percent-encodes a name as one URL path segment.
 pub(super) fn encoded(name: &str) -> String {
     name.bytes()
         .map(|byte| match byte {

@@ -1,4 +1,4 @@
-//! A private RabbitMQ node.
+//! Private RabbitMQ node.
 //!
 //! Invariants: every port (AMQP, Erlang distribution, epmd, management) is the node's own and on loopback;
 //! no file under `/etc` is read; the login has a random password that only the folder's owner may read.
@@ -17,35 +17,35 @@ use crate::{
     process::{self, PidFile},
 };
 
-/// The node's only login.
+/// The node's only user.
 const USER: &str = "prost";
 
-/// What is remembered between runs, in `server.json`.
+/// Settings saved between runs, in `server.json`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Remembered {
-    /// Erlang's name of the node; random, so that its process can be told from any other.
+    /// Erlang node name; random, so that it identifies the node's process.
     node: String,
     amqp_port: u16,
     distribution_port: u16,
     epmd_port: u16,
     management_port: u16,
-    /// Set once the node has been up: until then its files are half-made and are made anew.
+    /// Set after the first successful start. Until then the node's data is incomplete and is recreated.
     complete: bool,
 }
 
-/// A RabbitMQ node that lives in a folder.
+/// Handle to the private RabbitMQ node in a folder.
 #[derive(Debug, Clone)]
 pub struct RabbitServer {
     folder: PathBuf,
 }
 
 impl RabbitServer {
-    /// The node of this folder, whether it exists already or not.
+    /// Creates a handle to this folder's node, which need not exist yet.
     pub fn new(folder: impl Into<PathBuf>) -> RabbitServer {
         RabbitServer { folder: folder.into() }
     }
 
-    /// Where clients of the default virtual host connect.
+    /// Returns the AMQP URL of the default virtual host.
     ///
     /// # Errors
     /// [`Error`] when the node was never started.
@@ -53,7 +53,7 @@ impl RabbitServer {
         self.url_of("/")
     }
 
-    /// Where clients of a virtual host connect.
+    /// Returns the AMQP URL of a virtual host.
     ///
     /// # Errors
     /// [`Error`] when the node was never started.
@@ -74,17 +74,17 @@ impl RabbitServer {
         self.pid_file(&remembered).live()
     }
 
-    /// The node's log.
+    /// Returns the path of the node's log.
     pub fn log(&self) -> PathBuf {
         self.file("rabbitmq.log")
     }
 
-    /// Where RabbitMQ's program lies, if it is installed.
+    /// Returns the path of `rabbitmq-server`, if it is installed.
     pub fn program() -> Option<PathBuf> {
         node::find()
     }
 
-    /// Makes sure that RabbitMQ's programs are on this machine.
+    /// Installs RabbitMQ if it is missing.
     ///
     /// # Errors
     /// [`Error::NotInstalled`].
@@ -92,10 +92,10 @@ impl RabbitServer {
         node::find_or_install(progress).await
     }
 
-    /// Makes a virtual host in which the login may do everything (a few dozen milliseconds).
+    /// Creates a virtual host with full permissions for the node's user. Takes a few dozen milliseconds.
     ///
     /// # Errors
-    /// [`Error::Refused`] with the node's answer.
+    /// [`Error::Refused`] with the node's error message.
     pub async fn create_vhost(&self, vhost: &str) -> Result<()> {
         self.admin()?.create_vhost(vhost).await
     }
@@ -103,28 +103,28 @@ impl RabbitServer {
     /// Deletes a virtual host with all its queues; its connections are closed.
     ///
     /// # Errors
-    /// [`Error::Refused`] with the node's answer.
+    /// [`Error::Refused`] with the node's error message.
     pub async fn delete_vhost(&self, vhost: &str) -> Result<()> {
         self.admin()?.delete_vhost(vhost).await
     }
 
-    /// Closes every connection to the node, as a node does that stops in order; for fault tests.
+    /// Closes every connection to the node, as a graceful stop would; for fault tests.
     ///
     /// # Errors
-    /// [`Error::Refused`] with the node's answer.
+    /// [`Error::Refused`] with the node's error message.
     pub async fn close_connections(&self) -> Result<()> {
         self.admin()?.close_connections().await
     }
 
-    /// The names of all virtual hosts.
+    /// Lists the names of all virtual hosts.
     ///
     /// # Errors
-    /// [`Error::Refused`] with the node's answer.
+    /// [`Error::Refused`] with the node's error message.
     pub async fn vhosts(&self) -> Result<Vec<String>> {
         self.admin()?.vhosts().await
     }
 
-    /// Kills the node as a power cut would, for fault tests.
+    /// Sends SIGKILL to the node, for fault tests.
     ///
     /// # Errors
     /// [`Error::Failed`] when it belongs to another user.

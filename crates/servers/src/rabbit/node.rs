@@ -1,4 +1,4 @@
-//! Starting, adopting and stopping the node.
+//! Starting, adopting and stopping the RabbitMQ node.
 
 use std::{
     path::{Path, PathBuf},
@@ -24,16 +24,16 @@ pub(super) const LOCK_LIMIT: Duration = Duration::from_secs(300);
 const READY_LIMIT: Duration = Duration::from_secs(120);
 const STOP_LIMIT: Duration = Duration::from_secs(60);
 
-/// Which AMQP port to listen on.
+/// AMQP port selection at startup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Port {
-    /// The remembered one if it is free, else another.
+    /// The saved port if it is free, otherwise another.
     AnyFree,
-    /// The remembered one: clients know it.
+    /// Only the saved port, because clients already use it.
     Remembered,
 }
 
-/// `rabbitmq-server` itself; Debian's script of that name in `/usr/sbin` changes the user first.
+/// Finds the real `rabbitmq-server`, not Debian's wrapper in `/usr/sbin`, which switches user.
 pub(super) fn find() -> Option<PathBuf> {
     [
         "/usr/lib/rabbitmq/bin/rabbitmq-server",
@@ -133,7 +133,7 @@ impl RabbitServer {
         Err(refused(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()))
     }
 
-    /// The internal ports may change at any start; the AMQP port only if no client knows it.
+    /// Replaces ports that are in use: internal ports at any start, the AMQP port only with `Port::AnyFree`.
     async fn settle_ports(&self, remembered: &mut Remembered, port: Port, progress: &Progress) -> Result<()> {
         self.end_epmd(remembered).await?;
         for internal in [&mut remembered.distribution_port, &mut remembered.epmd_port, &mut remembered.management_port]
@@ -211,7 +211,7 @@ impl RabbitServer {
             .env("ERL_EPMD_PORT", remembered.epmd_port.to_string())
             .env("ERL_CRASH_DUMP_SECONDS", "0")
             .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", erlang)
-            // The script then becomes the node instead of waiting beside it: one process to watch.
+            // Makes the script exec the node instead of forking it, which leaves one process to watch.
             .env("RUNNING_UNDER_SYSTEMD", "true");
         for (variable, file) in [
             ("RABBITMQ_MNESIA_BASE", "data"),
@@ -255,7 +255,7 @@ impl RabbitServer {
         }
     }
 
-    /// Erlang's name server outlives its node; it refuses to go while any node is registered with it.
+    /// Stops epmd, Erlang's name server, which outlives its node. It refuses to stop while any node is registered.
     async fn end_epmd(&self, remembered: &Remembered) -> Result<()> {
         if is_port_free([127, 0, 0, 1].into(), remembered.epmd_port) {
             return Ok(());
@@ -273,7 +273,7 @@ impl RabbitServer {
     }
 }
 
-/// A flag that Erlang ignores: it makes the node's command line unlike any other.
+/// Returns a flag that Erlang ignores and that makes the node's command line unique.
 pub(super) fn marker(remembered: &Remembered) -> String {
     format!("-private_node {}", remembered.node)
 }
