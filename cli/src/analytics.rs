@@ -1,4 +1,4 @@
-//! `prost analytics rebuild`: the reports, from the archive of events.
+//! `prost analytics rebuild`: rebuilds the reports from the event archive.
 
 use analytics::{Next, Rebuilt};
 use analytics_client::Rebuild;
@@ -52,9 +52,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
                 let read = counted(usize::try_from(events).unwrap_or(usize::MAX), "event");
                 terminal::print(&format!("Rebuilt the reports from {read}.\n"))
             }
-            Rebuilt::GivenUp => {
-                Err(Error::failed("rebuild interrupted; the reports are unchanged", "Start again with ./prost analytics rebuild"))
-            }
+            Rebuilt::GivenUp => Err(Error::failed(
+                "rebuild interrupted; the reports are unchanged",
+                "Start again with ./prost analytics rebuild",
+            )),
         }
     })
     .await

@@ -1,4 +1,4 @@
-//! The command line.
+//! Command-line arguments and top-level help.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use crate::{
     serve, status, up, users,
 };
 
-/// What the script `./prost` does without the binary.
+/// Help for the commands that the `./prost` script handles without this binary.
 const IN_THE_REPOSITORY: &str = "\
 Development commands (need the repository and Rust):
   test       Run all tests against real servers (--quick: unit tests only)
@@ -36,7 +36,7 @@ pub struct Arguments {
     pub command: Command,
 }
 
-/// What can be done.
+/// The subcommands.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Start all services in one process, with their own database server
@@ -88,27 +88,28 @@ pub enum Command {
 }
 
 impl Arguments {
-    /// The data folder that is asked for: not by clap's `env`, which would call it an argument in every message.
+    /// Returns the data folder. Does not use clap's `env`, which would list the folder as an argument in every usage
+    /// error.
     pub fn data_dir(&self) -> PathBuf {
         self.data_dir.clone().unwrap_or_else(usual_data_dir)
     }
 
-    /// Whether the command line itself names it.
+    /// Whether `--data-dir` was given.
     pub fn names_data_dir(&self) -> bool {
         self.data_dir.is_some()
     }
 }
 
-/// The data folder of whoever names none.
+/// Returns the default data folder: `PROST_DATA_DIR`, else `.prost`.
 pub fn usual_data_dir() -> PathBuf {
     let from_environment = std::env::var_os("PROST_DATA_DIR").filter(|path| !path.is_empty()).map(PathBuf::from);
     from_environment.unwrap_or_else(|| ".prost".into())
 }
 
-/// Reads an id from the command line.
+/// Parses a UUID argument.
 ///
 /// # Errors
-/// What an id looks like.
+/// Returns a message with an example id.
 pub fn id(text: &str) -> Result<Uuid, String> {
     text.parse().map_err(|_| "expected an id such as 01989c4e-7f3a-7c21-b5d0-2f6a4e8c9b13".to_owned())
 }

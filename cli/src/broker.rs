@@ -1,7 +1,7 @@
-//! `prost broker definitions`: what a RabbitMQ has to know before the services log in.
+//! `prost broker definitions`: generates the RabbitMQ virtual host, users and permissions that the services need.
 //!
-//! The node loads it when it starts (`load_definitions`), or `rabbitmqctl import_definitions` does. Queues are not in
-//! it: `prost migrate up` makes them.
+//! Load them at node startup (`load_definitions`) or with `rabbitmqctl import_definitions`. Queues are not included:
+//! `prost migrate up` declares them.
 
 use std::path::PathBuf;
 
@@ -48,7 +48,7 @@ pub fn run(options: Options) -> Result<()> {
     }
 }
 
-/// The administrator may do everything; a service with a login of its own may do what it does.
+/// Gives the administrator full permissions, and each service with its own login only those it needs.
 fn definitions(settings: &Settings) -> Result<Value> {
     let missing = || Error::failed("AMQP_URL is not set", "Set it to the URL of the broker's administrator account");
     let administrator = login(&settings.broker().ok_or_else(missing)?)?;

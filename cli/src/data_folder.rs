@@ -1,8 +1,8 @@
-//! The data folder: everything a shop keeps, and who may touch it when.
+//! The data folder: holds a shop's databases, secrets, logs and locks.
 //!
-//! Two locks: `start.lock` is held while something starts, stops or deletes the shop; `shop.lock` is held by
-//! the process that is the shop, for as long as it lives. `shop.json` says how the shop was started; an orderly
-//! stop makes `closed-shop.json` of it, so one that lies there without a shop tells of a crash.
+//! `start.lock` is held while a command starts, stops or deletes the shop. `shop.lock` is held by the shop's process
+//! for its lifetime. `shop.json` records how the shop was started. A clean shutdown renames it to `closed-shop.json`,
+//! so a `shop.json` without a running shop indicates a crash.
 
 use std::{
     fs,
@@ -22,9 +22,9 @@ use crate::{
     error::{Error, Result},
 };
 
-/// The owner's login and main database.
+/// Name of the owner role and of the main database.
 pub const DATABASE: &str = "prost";
-/// The database of reports.
+/// Name of the analytics database.
 pub const ANALYTICS_DATABASE: &str = "analytics";
 
 const MARKER: &str = "README";
@@ -35,7 +35,7 @@ const WITHOUT_DEMO: &str = "without-demo";
 const WITHOUT_DEMO_TEXT: &str = "This shop is not a demo: `prost up` adds no demo data and no demo logins.\n";
 const START_LIMIT: Duration = Duration::from_secs(900);
 
-/// How messages travel between the services.
+/// Message transport between the services.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Transport {
@@ -45,35 +45,35 @@ pub enum Transport {
     Rabbitmq,
 }
 
-/// Whether a private Redis serves as cache.
+/// Cache backend.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Cache {
     /// In this process.
     Process,
-    /// A private Redis.
+    /// A Redis server that Prost manages.
     Redis,
 }
 
-/// How the shop of a folder was started.
+/// Startup record of a shop, stored in `shop.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shop {
-    /// The process.
+    /// Process id.
     pub pid: i32,
     /// The address it listens on.
     pub host: IpAddr,
-    /// The gateway's port; the services follow.
+    /// The gateway's port; the services use the following ones.
     pub port: u16,
-    /// How messages travel.
+    /// Message transport.
     pub transport: Transport,
-    /// Where the cache is.
+    /// Cache backend.
     pub cache: Cache,
     /// When it was started.
     pub started_at: DateTime<Utc>,
 }
 
 impl Shop {
-    /// Where a browser on this machine finds it.
+    /// Returns the gateway's URL for clients on this machine.
     pub fn url(&self) -> String {
         url(self.host, self.port)
     }
@@ -89,7 +89,7 @@ pub fn url(host: IpAddr, port: u16) -> String {
     }
 }
 
-/// A path as one types it in a shell.
+/// Quotes a path for a shell, if necessary.
 pub fn in_shell(path: &Path) -> String {
     let text = path.display().to_string();
     let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-+@%:,=".contains(c));
@@ -100,7 +100,7 @@ pub fn in_shell(path: &Path) -> String {
 #[derive(Debug, Clone)]
 pub struct DataFolder {
     path: PathBuf,
-    /// On the command line.
+    /// Whether the folder was given with `--data-dir`.
     pub is_named: bool,
 }
 
@@ -111,12 +111,12 @@ impl DataFolder {
         Ok(DataFolder { path, is_named: false })
     }
 
-    /// Whether a command works on the databases of `DATABASE_URL` instead. Not if the command line names this folder.
+    /// Whether commands use `DATABASE_URL` instead of this folder: it is set, and `--data-dir` was not given.
     pub fn gives_way_to_environment(&self) -> bool {
         !self.is_named && Env::process().get("DATABASE_URL").is_some()
     }
 
-    /// A command about this shop, as one types it: it names the folder unless that is taken anyway.
+    /// Formats a `./prost` command for this shop, with `--data-dir` unless this is the default folder.
     pub fn command(&self, command: &str) -> String {
         match std::path::absolute(arguments::usual_data_dir()) {
             Ok(usual) if usual == self.path => format!("./prost {command}"),
@@ -124,13 +124,13 @@ impl DataFolder {
         }
     }
 
-    /// Makes the folder, or checks that an existing one is ours to write to.
+    /// Creates the folder, or checks that an existing one is empty or a Prost data folder.
     pub fn create(&self) -> Result<()> {
         fs::create_dir_all(&self.path).map_err(|error| self.unusable(&error))?;
         let marker = self.file(MARKER);
         if !marker.exists() {
             let mut entries = fs::read_dir(&self.path).map_err(|error| self.unusable(&error))?;
-            // Another start may have made it in between: the marker comes first.
+            // A concurrent start may have created the folder meanwhile. It writes the marker first, so check again.
             if entries.next().is_some() && !marker.exists() {
                 return Err(Error::failed(
                     format!("{} is not empty and is not a Prost data folder", self.path.display()),
@@ -157,42 +157,42 @@ impl DataFolder {
         self.file(MARKER).is_file()
     }
 
-    /// The folder.
+    /// Returns the folder's absolute path.
     pub fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Output of a detached shop.
+    /// Returns the path of a detached shop's log.
     pub fn log(&self) -> PathBuf {
         self.file("shop.log")
     }
 
-    /// Its PostgreSQL.
+    /// Returns the shop's managed PostgreSQL server.
     pub fn postgres(&self) -> PostgresServer {
         PostgresServer::new(self.file("postgres"), DATABASE)
     }
 
-    /// Its RabbitMQ.
+    /// Returns the shop's managed RabbitMQ node.
     pub fn rabbit(&self) -> RabbitServer {
         RabbitServer::new(self.file("rabbitmq"))
     }
 
-    /// Its Redis.
+    /// Returns the shop's managed Redis server.
     pub fn redis(&self) -> RedisServer {
         RedisServer::new(self.file("redis"))
     }
 
-    /// From now on the shop is opened without demo data, and without logins that everybody knows.
+    /// Permanently disables demo data and demo logins for this shop.
     pub fn stay_without_demo(&self) -> Result<()> {
         Ok(servers::write_secret(&self.file(WITHOUT_DEMO), WITHOUT_DEMO_TEXT)?)
     }
 
-    /// Whether that was ever decided.
+    /// Whether demo data is disabled for this shop.
     pub fn is_without_demo(&self) -> bool {
         self.file(WITHOUT_DEMO).exists()
     }
 
-    /// The key that signs logins, made at the first call.
+    /// Returns the JWT signing secret, and generates it on the first call.
     pub fn jwt_secret(&self) -> Result<String> {
         let file = self.file("jwt-secret");
         if let Some(known) = servers::read_secret(&file)? {
@@ -203,7 +203,7 @@ impl DataFolder {
         Ok(fresh)
     }
 
-    /// The right to start, stop or delete the shop; waits for whoever has it.
+    /// Acquires the lock for starting, stopping or deleting the shop. Waits up to 15 minutes for its holder.
     pub async fn start_lock(&self, progress: &Progress) -> Result<FolderLock> {
         let file = self.file("start.lock");
         if let Some(lock) = FolderLock::try_acquire(&file)? {
@@ -213,7 +213,7 @@ impl DataFolder {
         Ok(FolderLock::acquire(&file, START_LIMIT).await?)
     }
 
-    /// The right to be the shop; `None` while another process is.
+    /// Tries to acquire the lock of the running shop. Returns `None` if another process holds it.
     pub fn shop_lock(&self) -> Result<Option<FolderLock>> {
         Ok(FolderLock::try_acquire(&self.file("shop.lock"))?)
     }
@@ -226,12 +226,12 @@ impl DataFolder {
         self.last_shop()
     }
 
-    /// How the shop was started that runs, or that crashed. `None` after an orderly stop.
+    /// Returns the startup record of the running or crashed shop, or `None` after a clean shutdown.
     pub fn last_shop(&self) -> Result<Option<Shop>> {
         self.shop_in(SHOP)
     }
 
-    /// How the shop was started that was stopped in order last: what it did not get done is where its messages are.
+    /// Returns the startup record from the last clean shutdown. Its transport may still hold unprocessed messages.
     pub fn closed_shop(&self) -> Result<Option<Shop>> {
         self.shop_in(CLOSED_SHOP)
     }
@@ -248,22 +248,22 @@ impl DataFolder {
         })
     }
 
-    /// What a shop that became ready told its user; `None` until then.
+    /// Returns the startup summary, or `None` until the shop has become ready.
     pub fn announcement(&self) -> Result<Option<String>> {
         Ok(servers::read_secret(&self.file("announcement"))?)
     }
 
-    /// Keeps what the shop told its user.
+    /// Stores the startup summary.
     pub fn announce(&self, text: &str) -> Result<()> {
         Ok(servers::write_secret(&self.file("announcement"), text)?)
     }
 
-    /// What a shop told its user is of another one.
+    /// Deletes the startup summary of an earlier run.
     pub fn forget_announcement(&self) -> Result<()> {
         self.delete("announcement")
     }
 
-    /// Remembers how the shop is being started.
+    /// Stores the startup record.
     pub fn remember_shop(&self, shop: &Shop) -> Result<()> {
         self.forget_announcement()?;
         let text = serde_json::to_string_pretty(shop)
@@ -271,7 +271,7 @@ impl DataFolder {
         Ok(servers::write_secret(&self.file(SHOP), &text)?)
     }
 
-    /// A start that never opened leaves no trace: what it was asked for may be what cannot work here.
+    /// Restores the previous startup record after a failed start, whose options may have caused the failure.
     pub fn restore_shop(&self, before: Option<&Shop>) -> Result<()> {
         match before {
             Some(shop) => self.remember_shop(shop),
@@ -279,7 +279,7 @@ impl DataFolder {
         }
     }
 
-    /// The shop was stopped in order.
+    /// Records a clean shutdown.
     pub fn forget_shop(&self) -> Result<()> {
         self.forget_announcement()?;
         match fs::rename(self.file(SHOP), self.file(CLOSED_SHOP)) {

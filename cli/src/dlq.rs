@@ -1,4 +1,4 @@
-//! `prost dlq list|show|replay|discard|audit`: dead letters of every queue.
+//! `prost dlq list|show|replay|discard|audit`: manages the dead letters of all queues.
 
 use std::sync::Arc;
 
@@ -77,7 +77,7 @@ enum Action {
     },
 }
 
-/// Which dead letters an act is on.
+/// Selects the dead letters to replay or discard.
 #[derive(Debug, Clone, clap::Args)]
 struct Letters {
     #[command(flatten)]
@@ -90,7 +90,7 @@ struct Letters {
     dry_run: bool,
 }
 
-/// Letters handled so far, over all services.
+/// Dead letters handled so far, across all services.
 #[derive(Default)]
 struct Tally {
     items: Vec<DeadLetter>,
@@ -122,7 +122,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
 }
 
 impl Action {
-    /// The queue that it is about, if it is about one.
+    /// Returns the queue filter, if any.
     fn queue(&self) -> Option<&str> {
         match self {
             Action::List { queue, .. } => queue.as_deref(),
@@ -187,12 +187,14 @@ async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, 
             text = format!("No match among {}.\n", counted(usize::try_from(total).unwrap_or(0), "dead letter"));
         }
     } else if i64::try_from(shown).is_ok_and(|shown| shown < total) {
-        text.push_str(&format!("Showing {shown} of {total} dead letters. Filter with --queue, --about or --service.\n"));
+        text.push_str(&format!(
+            "Showing {shown} of {total} dead letters. Filter with --queue, --about or --service.\n"
+        ));
     }
     terminal::print(&text)
 }
 
-/// Up to `limit` dead letters of a service, and how many it has at all.
+/// Returns up to `limit` dead letters of a service, and its total count.
 async fn letters(
     operations: &Operations,
     caller: &Caller,
@@ -286,7 +288,7 @@ async fn act(all: &[Arc<Operations>], which: &Letters, deed: Deed, progress: &Pr
     if missing.is_empty() { Ok(()) } else { Err(unknown(&missing)) }
 }
 
-/// Each id is looked for in every service.
+/// Handles the given ids, looking for each in every service.
 async fn handle_named(all: &[Arc<Operations>], which: &Letters, deed: &Deed) -> Result<(Tally, Vec<Uuid>)> {
     let caller = operator::caller()?;
     let mut tally = Tally::default();
@@ -301,7 +303,7 @@ async fn handle_named(all: &[Arc<Operations>], which: &Letters, deed: &Deed) -> 
     Ok((tally, missing))
 }
 
-/// Round by round, until there are no more or somebody stops it.
+/// Handles all dead letters in batches, until none remain or the command is interrupted.
 async fn handle_all(all: &[Arc<Operations>], which: &Letters, deed: &Deed, progress: &Progress) -> Result<Tally> {
     let caller = operator::caller()?;
     let mut tally = Tally::default();

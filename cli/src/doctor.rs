@@ -1,4 +1,4 @@
-//! `prost doctor`: looks at the machine and the shop, and says what to do.
+//! `prost doctor`: checks the machine and the shop, and suggests fixes.
 
 use std::{path::Path, time::Duration};
 
@@ -24,7 +24,7 @@ const DEFAULT_PORT: u16 = 8080;
 const LEAST_MEMORY_MB: u64 = 512;
 const LEAST_DISK_MB: u64 = 1024;
 const ANSWER_LIMIT: Duration = Duration::from_secs(5);
-/// As PostgreSQL counts: 15.0.
+/// PostgreSQL 15.0, in `server_version_num` format.
 const OLDEST_POSTGRES: i32 = 150_000;
 
 /// Options of `doctor`.
@@ -43,7 +43,7 @@ enum Verdict {
     Bad,
 }
 
-/// One thing that was looked at.
+/// Result of one check.
 #[derive(Debug, Serialize)]
 struct Finding {
     what: String,
@@ -66,7 +66,7 @@ impl Finding {
     }
 }
 
-/// Runs the command. Exit code 1 when something is bad.
+/// Runs the command. Exits with 1 if any check fails.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     let mut findings = vec![versions()];
     findings.extend(programs());
@@ -167,7 +167,7 @@ fn open_files() -> Result<Finding> {
     })
 }
 
-/// The private shop, or the ports where it would be.
+/// Checks the shop in the data folder, or the default ports if none is running.
 async fn shop(folder: &DataFolder) -> Result<Finding> {
     if let Some(shop) = folder.running_shop()? {
         let found = format!("running at {} (process {})", shop.url(), shop.pid);
@@ -204,12 +204,12 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
     })
 }
 
-/// What a running database tells. A private one that does not run is not started for this.
+/// Checks the database. Does not start a managed server that is stopped.
 async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
     if !folder.gives_way_to_environment() {
         let postgres = folder.postgres();
         let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
-        // Nobody could look into one that hangs: the others would wait for it.
+        // Detect a hung server first, because the other checks would block on it.
         if timeout(ANSWER_LIMIT, ask_server(&postgres.url(DATABASE)?)).await.is_err() {
             let found = format!("running (process {pid}), but not responding");
             let advice = format!("See its log: {}. Stop it with ./prost down", postgres.log().display());
@@ -242,7 +242,7 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
     Ok(findings)
 }
 
-/// RabbitMQ, where messages travel over it.
+/// Checks RabbitMQ, if it is configured.
 async fn broker(settings: &Settings) -> Option<Finding> {
     let config = settings.broker()?;
     Some(match Transport::rabbit(config).check().await {
@@ -255,7 +255,7 @@ async fn broker(settings: &Settings) -> Option<Finding> {
     })
 }
 
-/// Stripe, where it takes the payments.
+/// Checks Stripe, if it is configured.
 async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
     let Some(config) = settings.stripe()? else { return Ok(None) };
     Ok(Some(match config.check().await {
@@ -268,14 +268,16 @@ async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
     }))
 }
 
-/// The mail server, where letters are sent.
+/// Checks the mail server, if one is configured.
 async fn mail(settings: &Settings) -> Result<Option<Finding>> {
     let Some(config) = settings.mail()? else { return Ok(None) };
     Ok(Some(match Mailer::new(config).check().await {
         Ok(()) => Finding::good("mail", "the mail server is reachable"),
-        Err(error) => {
-            Finding::bad("mail", error, "Check SMTP_URL and that this machine can reach the mail server. Meanwhile emails stay queued")
-        }
+        Err(error) => Finding::bad(
+            "mail",
+            error,
+            "Check SMTP_URL and that this machine can reach the mail server. Meanwhile emails stay queued",
+        ),
     }))
 }
 
@@ -287,7 +289,7 @@ fn connections(most: i64, used: i64, pools: usize) -> Finding {
     }
 }
 
-/// What a server says of itself.
+/// Version and connection counts of a PostgreSQL server.
 struct DatabaseServer {
     version: String,
     version_number: i32,

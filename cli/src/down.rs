@@ -1,4 +1,4 @@
-//! `prost down`: stops what runs in a data folder.
+//! `prost down`: stops the shop and the servers of a data folder.
 
 use std::time::Duration;
 
@@ -35,16 +35,16 @@ pub async fn run(folder: DataFolder) -> Result<()> {
     })
 }
 
-/// What there was to stop.
+/// Whether anything was running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stopped {
-    /// The shop, or a server of it.
+    /// The shop or one of its servers was stopped.
     Something,
-    /// Nothing ran.
+    /// Nothing was running.
     Nothing,
 }
 
-/// Stops the shop in order, then whatever servers it left behind. The caller holds the start lock.
+/// Stops the shop gracefully, then any servers it left running. The caller must hold the start lock.
 pub async fn stop_everything(folder: &DataFolder, progress: &Progress) -> Result<Stopped> {
     let mut stopped = Stopped::Nothing;
     if let Some(shop) = folder.running_shop()? {

@@ -1,14 +1,14 @@
-//! What a command ends with when it fails. Every message names the cause and the fix.
+//! Error type of the commands. Every message names the cause and the fix.
 
 use std::process::ExitCode;
 
 /// A command's failure.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// The command was called in a way that makes no sense: exit code 2.
+    /// Invalid usage: exit code 2.
     #[error("{0}")]
     Usage(String),
-    /// It could not do its work: exit code 1.
+    /// The command failed: exit code 1.
     #[error("{cause}\n  {fix}")]
     Failed {
         /// What went wrong.
@@ -16,18 +16,18 @@ pub enum Error {
         /// What the user can do.
         fix: String,
     },
-    /// A private server.
+    /// A managed server failed.
     #[error(transparent)]
     Servers(#[from] servers::Error),
-    /// The shop itself.
+    /// A service, its configuration or its database failed.
     #[error(transparent)]
     Shop(#[from] crate::wire::Error),
-    /// The terminal, a file, a process.
+    /// An I/O error from the terminal, a file or a process.
     #[error("{what}: {source}")]
     System {
-        /// What was tried.
+        /// The operation that failed.
         what: String,
-        /// What the system answered.
+        /// The underlying error.
         source: std::io::Error,
     },
 }
@@ -38,7 +38,7 @@ impl Error {
         Error::Failed { cause: cause.into(), fix: fix.into() }
     }
 
-    /// For `map_err` on the system's errors.
+    /// Returns a `map_err` function that adds `what` as context to an I/O error.
     pub fn system(what: impl Into<String>) -> impl FnOnce(std::io::Error) -> Error {
         let what = what.into();
         move |source| Error::System { what, source }
@@ -65,5 +65,5 @@ impl From<tokio_postgres::Error> for Error {
     }
 }
 
-/// What every command returns.
+/// Result type of the commands.
 pub type Result<T, E = Error> = std::result::Result<T, E>;

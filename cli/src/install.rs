@@ -1,4 +1,4 @@
-//! `prost servers install|remove`: what the tests need on this machine, and what they leave behind.
+//! `prost servers install|remove`: installs the servers that the tests need, and removes those they leave behind.
 
 use std::path::PathBuf;
 

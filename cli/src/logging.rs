@@ -1,4 +1,4 @@
-//! Starts the log: `RUST_LOG` and `LOG_FORMAT` decide, else what suits the command.
+//! Logging setup. `RUST_LOG` and `LOG_FORMAT` override the command's defaults.
 
 use service::{
     Env,
@@ -7,20 +7,20 @@ use service::{
 
 use crate::error::{Error, Result};
 
-/// What is logged when `RUST_LOG` is not set.
+/// Log filter to use when `RUST_LOG` is not set.
 #[derive(Debug, Clone, Copy)]
 pub enum Default {
-    /// Warnings, and restarts of private servers: somebody watches the terminal.
+    /// Warnings and restarts of managed servers, for interactive use.
     Quiet,
-    /// What an operator wants to read later.
+    /// Info level, for production logs.
     Informative,
 }
 
-/// Starts the log of this process.
+/// Initialises logging for this process.
 pub fn start(default: Default) -> Result<()> {
     let env = Env::process();
-    // What the broker returned, the publisher sends again, and says so itself. So does whoever loses a connection to the
-    // database; the pool would add a line for each that it kept.
+    // Silences two noisy libraries. The publisher already logs and resends messages that the broker returns. Callers
+    // already log a lost database connection; the pool would add a line per pooled connection.
     let preferred = match default {
         Default::Quiet => "warn,servers=info,lapin::returned_messages=error,deadpool=error",
         Default::Informative => "info,lapin::returned_messages=error,deadpool=error",

@@ -1,4 +1,4 @@
-//! `prost mail list|retry`: letters that are owed, sent or given up.
+//! `prost mail list|retry`: lists pending, sent and failed emails, and retries failed ones.
 
 use database::Database;
 use database::audit::Operator;
@@ -103,7 +103,7 @@ async fn list(all: &[Database], filter: &LetterFilter, limit: u16, json: bool) -
             shortened(letter.last_error.as_deref().unwrap_or_default(), 60),
         ]
     };
-    let head = ["RECORDED (UTC)", "EMAIL", "TEMPLATE", "TO USER", "STATUS", "ATTEMPTS", "LAST ERROR"];
+    let head = ["RECORDED (UTC)", "ID", "TEMPLATE", "TO USER", "STATUS", "ATTEMPTS", "LAST ERROR"];
     terminal::print(&terminal::headed(head, letters.iter().map(row)))
 }
 

@@ -1,4 +1,4 @@
-//! The command `prost`.
+//! The `prost` command-line program.
 //!
 //! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
 

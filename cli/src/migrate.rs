@@ -1,4 +1,4 @@
-//! `prost migrate up|down|status`.
+//! `prost migrate up|down|status`: applies, rolls back and lists database migrations.
 
 use database::migrate::{DataLoss, Step};
 use serde_json::json;
@@ -96,7 +96,7 @@ fn counted(number: usize) -> String {
 }
 
 fn row(step: &Step) -> [String; 5] {
-    // The one schema that does not tell whose it is.
+    // The analytics schema is `public`, which does not identify its service.
     let schema = if step.schema == analytics::SCHEMA { "public (analytics)" } else { &step.schema };
     [
         schema.to_owned(),

@@ -1,20 +1,20 @@
-//! How many files a process may have open at a time; each connection is one.
+//! Open file limit (`RLIMIT_NOFILE`). Each connection uses one file descriptor.
 //!
-//! Many systems begin with a soft limit of 1024, which a process may raise by itself, up to the hard one.
+//! Many systems default to a soft limit of 1024, which a process may raise up to the hard limit.
 
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use service::server;
 
-/// Connections to databases, to the broker and between services; logs.
+/// Descriptors reserved for logs and for connections to databases, the broker and other services.
 const BESIDES_CLIENTS: usize = 1_000;
 
-/// What a process needs that serves so many WebSockets: with less, a flood of clients would leave none to reach the
-/// database with.
+/// Returns the limit needed to serve `websockets` WebSockets. With less, a flood of clients could leave no descriptors
+/// for the database.
 pub fn needed(websockets: usize) -> u64 {
     (server::MAX_CONNECTIONS + websockets + BESIDES_CLIENTS) as u64
 }
 
-/// Lets this process serve so many WebSockets, as far as the hard limit allows.
+/// Raises the limit enough for `websockets` WebSockets, and warns if the hard limit is too low.
 pub fn allow(websockets: usize) {
     let needed = needed(websockets);
     match raise(needed) {
@@ -28,8 +28,8 @@ pub fn allow(websockets: usize) {
     }
 }
 
-/// Raises the soft limit to what is needed, if the hard one allows, and returns what it is then. No further: servers that
-/// this process starts inherit it, and some begin with a look at every file that they may have.
+/// Raises the soft limit to `needed`, capped by the hard limit, and returns the result. It goes no higher because child
+/// servers inherit the limit, and some scan every possible descriptor at startup.
 fn raise(needed: u64) -> nix::Result<u64> {
     let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE)?;
     let limit = needed.min(hard);

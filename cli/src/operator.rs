@@ -1,4 +1,4 @@
-//! What the commands `dlq`, `outbox` and `saga` share.
+//! Arguments and helpers shared by the admin commands, such as `dlq`, `outbox` and `saga`.
 
 use clap::builder::NonEmptyStringValueParser;
 use nix::unistd::{Uid, User};
@@ -14,7 +14,7 @@ use crate::{
     signals,
 };
 
-/// Whose, and how it is told.
+/// Service filter and output format.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Scope {
     /// Limit the command to this service [default: all services]
@@ -25,7 +25,7 @@ pub struct Scope {
     pub json: bool,
 }
 
-/// Which dead letters or events an act is on.
+/// Selects the dead letters, events or emails that a command applies to.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Which {
     /// Ids to select; a dead letter can also be selected by its event id
@@ -36,7 +36,7 @@ pub struct Which {
     pub all: bool,
 }
 
-/// Why something is thrown away.
+/// Reason for a discard.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Reason {
     /// Reason to record in the audit log
@@ -44,18 +44,18 @@ pub struct Reason {
     pub reason: String,
 }
 
-/// What is done to dead letters or failed events.
+/// Action on dead letters or failed events.
 pub enum Deed {
-    /// Once more on their way.
+    /// Replay or retry.
     Again,
-    /// Thrown away, for this reason.
+    /// Discard, with a reason for the audit log.
     Discard(String),
 }
 
 /// Items per request.
 const PAGE: u16 = 100;
 
-/// Up to `limit` items, page by page; `ask` answers one, and where the next begins.
+/// Collects up to `limit` items. `ask` returns one page and the cursor of the next.
 pub async fn up_to<T>(
     limit: usize,
     mut ask: impl AsyncFnMut(PageQuery) -> Result<(Vec<T>, Option<String>)>,
@@ -73,13 +73,15 @@ pub async fn up_to<T>(
     Ok(items)
 }
 
-/// Whoever runs this command, as the audit trail names them.
+/// Returns the current OS user as a caller, for the audit log.
 pub fn caller() -> Result<Caller> {
-    let login = User::from_uid(Uid::current()).map_err(|error| Error::system("looking up the current user")(error.into()))?;
+    let login =
+        User::from_uid(Uid::current()).map_err(|error| Error::system("looking up the current user")(error.into()))?;
     Ok(Caller::at_the_shell(&login.map_or_else(|| Uid::current().to_string(), |user| user.name)))
 }
 
-/// Cancelled by the first Ctrl-C or SIGTERM: what is begun is finished, and nothing more begun. The second ends at once.
+/// Returns a token that the first Ctrl-C or SIGTERM cancels, so that work in progress can finish. A second signal exits
+/// immediately.
 pub fn stop_on_signal() -> Result<CancellationToken> {
     let stop = CancellationToken::new();
     let asked = stop.clone();
@@ -90,12 +92,12 @@ pub fn stop_on_signal() -> Result<CancellationToken> {
     Ok(stop)
 }
 
-/// `1 dead letter`, `2 dead letters`.
+/// Formats a count with its noun: `1 dead letter`, `2 dead letters`.
 pub fn counted(number: usize, what: &str) -> String {
     if number == 1 { format!("1 {what}") } else { format!("{number} {what}s") }
 }
 
-/// At most so many characters, on one line.
+/// Collapses text to one line and truncates it to `most` characters.
 pub fn shortened(text: &str, most: usize) -> String {
     let line: String = text.split_whitespace().collect::<Vec<_>>().join(" ");
     if line.chars().count() <= most {
@@ -105,7 +107,7 @@ pub fn shortened(text: &str, most: usize) -> String {
     format!("{cut}…")
 }
 
-/// A time as people read it in tables.
+/// Formats a UTC time for tables.
 pub fn time(at: chrono::DateTime<chrono::Utc>) -> String {
     at.format("%Y-%m-%d %H:%M:%S").to_string()
 }

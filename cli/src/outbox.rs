@@ -1,4 +1,4 @@
-//! `prost outbox status|list|retry|discard`: events that are recorded and not published.
+//! `prost outbox status|list|retry|discard`: manages events that are recorded but not published.
 
 use std::sync::Arc;
 
@@ -137,7 +137,11 @@ async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json:
     }
     if items.is_empty() {
         let all_sent = filter.status.is_none() && filter.about.is_none();
-        return terminal::print(if all_sent { "All events are published.\n" } else { "No matching unpublished events.\n" });
+        return terminal::print(if all_sent {
+            "All events are published.\n"
+        } else {
+            "No matching unpublished events.\n"
+        });
     }
     let row = |event: &UnsentEvent| {
         let status = match event.status {

@@ -1,4 +1,4 @@
-//! `prost probe SERVICE`: is it ready? Containers have no other program to ask with.
+//! `prost probe SERVICE`: readiness check for containers, whose image has no other HTTP client.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! `prost psql`: a shell in the database, as owner or as a service's role.
+//! `prost psql`: opens psql as the database owner or with a service's role.
 
 use std::{os::unix::process::CommandExt, path::PathBuf, process::Command};
 
@@ -25,7 +25,7 @@ pub struct Options {
     arguments: Vec<String>,
 }
 
-/// Runs the command: this process becomes psql.
+/// Runs the command by replacing this process with psql.
 pub fn run(folder: &DataFolder, options: Options) -> Result<()> {
     let settings = Settings::new(environment(folder)?)?;
     let (url, restrictions) = match options.service {
@@ -35,9 +35,8 @@ pub fn run(folder: &DataFolder, options: Options) -> Result<()> {
             (login.url, Some(format!("-c role={} -c search_path={}", login.role, login.schema)))
         }
     };
-    let config: tokio_postgres::Config = url.parse().map_err(|error| {
-        Error::failed(format!("invalid database URL: {error}"), "Correct DATABASE_URL")
-    })?;
+    let config: tokio_postgres::Config =
+        url.parse().map_err(|error| Error::failed(format!("invalid database URL: {error}"), "Correct DATABASE_URL"))?;
     let mut command = Command::new(program()?);
     // Not on the command line, where every user of the machine could read the password.
     command.args(options.arguments).envs(variables(&config)).env_remove("PGSERVICE");

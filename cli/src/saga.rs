@@ -1,4 +1,4 @@
-//! `prost saga list|show|retry`: what carries orders, and what keeps them.
+//! `prost saga list|show|retry`: inspects order sagas and retries stuck ones.
 
 mod trace;
 
@@ -60,11 +60,11 @@ enum Action {
     },
 }
 
-/// What a saga is looked for by.
+/// Identifier to look up a saga by.
 #[derive(Debug, Clone)]
 enum Wanted {
     Id(Uuid),
-    /// As the shop's pages call its order.
+    /// The order number that the storefront shows.
     Number(OrderNumber),
 }
 
@@ -123,7 +123,7 @@ async fn id_of(orders: &Arc<dyn OrdersApi>, caller: &Caller, wanted: Wanted) -> 
     })
 }
 
-/// Whose e-mail address it is, in whatever case.
+/// Finds a user by email address, ignoring case.
 async fn account(settings: &Settings, caller: &Caller, email: &str) -> Result<UserId> {
     let filter = UserFilter { q: Some(email.to_owned()), ..UserFilter::default() };
     let accounts = wire::accounts(settings).await?;
@@ -135,7 +135,7 @@ async fn account(settings: &Settings, caller: &Caller, email: &str) -> Result<Us
     })
 }
 
-/// The saga's events across all services. One whose database cannot be asked is named, and the rest is told.
+/// Collects the saga's events from all services. Services whose database is unreachable are listed in the result.
 async fn follow(settings: &Settings, caller: &Caller, detail: &SagaDetail) -> Result<Trace> {
     let (mut all, mut away) = (Vec::new(), Vec::new());
     for service in Settings::with_database() {
@@ -202,7 +202,9 @@ async fn list(
     let head = ["STARTED (UTC)", "ORDER", "STATUS", "PENDING COMPENSATIONS", "UPDATED (UTC)", "CORRELATION"];
     let mut text = terminal::headed(head, items.iter().map(row));
     if items.len() == limit {
-        text.push_str(&format!("Showing the oldest {limit}. Use --status, --email or a higher --limit to see others.\n"));
+        text.push_str(&format!(
+            "Showing the oldest {limit}. Use --status, --email or a higher --limit to see others.\n"
+        ));
     }
     terminal::print(&text)
 }
@@ -219,7 +221,11 @@ fn tell(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
         saga.order_id, saga.status, saga.id, saga.correlation_id
     );
     if !saga.owed.is_empty() {
-        text.push_str(&format!("  pending compensations: {}; attempts for the first: {}\n", saga.owed.join(", then "), saga.asked));
+        text.push_str(&format!(
+            "  pending compensations: {}; attempts for the first: {}\n",
+            saga.owed.join(", then "),
+            saga.asked
+        ));
     }
     if let Some(at) = saga.expires_at {
         text.push_str(&format!("  next watchdog check: {} UTC\n", time(at)));

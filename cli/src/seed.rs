@@ -1,4 +1,4 @@
-//! `prost seed`: the demo catalogue.
+//! `prost seed`: loads the demo catalogue.
 
 use crate::{
     data_folder::DataFolder,
@@ -17,7 +17,9 @@ pub async fn run(folder: DataFolder) -> Result<()> {
     let row = |login: &wire::DemoLogin| vec![login.email.to_owned(), login.password.to_owned(), login.role.to_string()];
     let rows: Vec<Vec<String>> = logins.iter().map(row).collect();
     let about_logins = match rows.as_slice() {
-        [] => "Register an account in the storefront, then make it an admin:\n  ./prost users promote EMAIL\n".to_owned(),
+        [] => {
+            "Register an account in the storefront, then make it an admin:\n  ./prost users promote EMAIL\n".to_owned()
+        }
         rows => format!("Demo logins:\n{}", terminal::table(rows)),
     };
     terminal::print(&format!("The demo catalogue is loaded. {about_logins}"))

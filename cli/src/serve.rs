@@ -1,4 +1,4 @@
-//! `prost serve SERVICE…`: services in this process, configured by the environment alone.
+//! `prost serve SERVICE…`: runs services in this process, configured only by environment variables.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ pub struct Options {
     services: Vec<Selection>,
 }
 
-/// Runs the command: the first SIGINT or SIGTERM drains, the second ends at once.
+/// Runs the command. The first SIGINT or SIGTERM drains; the second exits immediately.
 pub async fn run(options: Options) -> Result<()> {
     logging::start(logging::Default::Informative)?;
     let services: BTreeSet<ServiceName> = options.services.into_iter().flat_map(|selection| selection.0).collect();

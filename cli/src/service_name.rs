@@ -1,4 +1,4 @@
-//! The services by name, as the command line and the wiring speak of them.
+//! Service names and port offsets, used by the command line and the wiring.
 
 use std::{fmt, str::FromStr};
 
@@ -50,7 +50,7 @@ impl ServiceName {
         }
     }
 
-    /// Where it listens, relative to the gateway.
+    /// Returns the offset of the service's port from the gateway's.
     pub fn port_offset(self) -> u16 {
         match self {
             ServiceName::Gateway => 0,
@@ -70,7 +70,7 @@ impl fmt::Display for ServiceName {
     }
 }
 
-/// One service, or all of them: what `serve` takes.
+/// An argument of `serve`: one service, or `all`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Selection(pub Vec<ServiceName>);
 

@@ -1,5 +1,5 @@
-//! Settings for commands that work on a database: those of the environment, else those of the data folder's
-//! own server, which is started for the command if it does not run.
+//! Database access for commands. Uses `DATABASE_URL` if it applies, else the data folder's own server, which is started
+//! for the command if necessary.
 
 use servers::{FolderLock, Progress, Server, Started};
 use service::Env;
@@ -12,16 +12,16 @@ use crate::{
     wire::Settings,
 };
 
-/// What a command works on.
+/// The servers that a command needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Needs {
     /// The databases.
     Databases,
-    /// The databases, and what carries the messages.
+    /// The databases and the message transport.
     Messages,
 }
 
-/// Runs a command's `work` on a shop; private servers that do not run are started for it, and stopped after it.
+/// Runs `work` with the shop's settings. Starts any stopped managed servers first, and stops them afterwards.
 pub async fn run<T>(
     folder: &DataFolder,
     needs: Needs,
@@ -44,7 +44,8 @@ pub async fn run<T>(
 #[derive(Default)]
 struct StartedServers {
     servers: Vec<Box<dyn Server>>,
-    /// Held while no shop runs: nobody opens one, or begins another command, on servers that are about to be stopped.
+    /// The start lock, held if no shop is running. It keeps other commands from using servers that are about to be
+    /// stopped.
     closed_shop: Option<FolderLock>,
 }
 
@@ -61,11 +62,11 @@ impl StartedServers {
         }
         if folder.running_shop()?.is_none() {
             let alone = folder.start_lock(progress).await?;
-            // One may have been opened meanwhile.
+            // A shop may have started while we waited for the lock.
             self.closed_shop = folder.running_shop()?.is_none().then_some(alone);
         }
         self.start(folder.postgres(), progress).await?;
-        // Redis holds nothing that a command looks for.
+        // No command needs data from Redis.
         let closed = || Ok::<_, Error>(folder.closed_shop()?.map(|shop| Shop { cache: Cache::Process, ..shop }));
         let shop = folder.last_shop()?.map_or_else(closed, |shop| Ok(Some(shop)))?;
         if needs == Needs::Messages && shop.as_ref().is_some_and(|shop| shop.transport == Transport::Rabbitmq) {
@@ -76,7 +77,7 @@ impl StartedServers {
 
     async fn start(&mut self, server: impl Server + 'static, progress: &Progress) -> Result<()> {
         let is_fresh = server.start(progress).await? == Started::Fresh;
-        // A shop that runs needs its servers longer than this command does.
+        // Leave the server running if a shop uses it.
         if is_fresh && self.closed_shop.is_some() {
             self.servers.push(Box::new(server));
         }
@@ -84,7 +85,7 @@ impl StartedServers {
     }
 }
 
-/// The environment of this process, with everything that a private shop decides itself replaced.
+/// Returns this process's environment, with the variables that the data folder determines replaced.
 pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<Vec<(String, String)>> {
     let mut variables: Vec<(String, String)> = std::env::vars().filter(|(name, _)| !is_decided_here(name)).collect();
     let mut decide = |name: &str, value: String| variables.push((name.to_owned(), value));
@@ -110,12 +111,12 @@ pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<V
     Ok(variables)
 }
 
-/// Variables of this process's environment that a private shop does not follow.
+/// Returns the names of the set environment variables that `prost up` ignores.
 pub fn ignored_variables() -> Vec<String> {
     std::env::vars().map(|(name, _)| name).filter(|name| is_decided_here(name)).collect()
 }
 
-/// Variables for other deployments that must not leak into a private shop.
+/// Whether the data folder determines this variable. Values meant for other deployments must not leak into its shop.
 fn is_decided_here(name: &str) -> bool {
     let own = ["DATABASE_URL", "AMQP_URL", "REDIS_URL", "HOST", "PORT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "DEMO"];
     own.contains(&name)

@@ -1,11 +1,11 @@
-//! Ctrl-C, and what else asks this process to end.
+//! Signal handling for Ctrl-C and other termination requests.
 
 use futures_util::future::select_all;
 use tokio::signal::unix::{SignalKind, signal};
 
 use crate::error::{Error, Result};
 
-/// Calls `heard` whenever one of these signals comes, with 1 at the first, 2 at the second and so on.
+/// Calls `heard` for each of these signals, with the number received so far, starting at 1.
 pub fn listen(kinds: &[SignalKind], heard: impl Fn(u32) + Send + 'static) -> Result<()> {
     let signals: std::io::Result<Vec<_>> = kinds.iter().map(|kind| signal(*kind)).collect();
     let mut signals = signals.map_err(Error::system("listening for signals"))?;

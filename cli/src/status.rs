@@ -1,4 +1,4 @@
-//! `prost status`: what runs, where, on which database.
+//! `prost status`: shows the state and addresses of the shop, its services and its servers.
 
 use serde::Serialize;
 use servers::Server;
@@ -24,7 +24,7 @@ struct Status {
     data_dir: String,
     #[serde(skip)]
     has_data: bool,
-    /// What opens the shop.
+    /// The command that starts the shop.
     #[serde(skip)]
     up: String,
     running: bool,
@@ -131,7 +131,11 @@ fn text(status: &Status, paint: Paint) -> String {
     let mut text = match &status.shop {
         Some(ShopStatus { shop, url, resident_bytes }) => format!(
             "{} at {url} (process {}, since {}{})\n",
-            if status.ready { paint.green("The shop is running") } else { paint.yellow("The shop is running but not ready") },
+            if status.ready {
+                paint.green("The shop is running")
+            } else {
+                paint.yellow("The shop is running but not ready")
+            },
             shop.pid,
             shop.started_at.format("%Y-%m-%d %H:%M:%S UTC"),
             resident_bytes.map(|bytes| format!(", {} MB", bytes >> 20)).unwrap_or_default(),

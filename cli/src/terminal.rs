@@ -1,4 +1,5 @@
-//! Data on stdout, progress on stderr. No spinner and no colour off a terminal or under `NO_COLOR`.
+//! Terminal output: data on stdout, progress on stderr. Spinners and colours need a terminal, and `NO_COLOR` disables
+//! colours.
 
 use std::{
     io::{ErrorKind, IsTerminal, Write},
@@ -12,10 +13,10 @@ use servers::Progress;
 
 use crate::error::{Error, Result};
 
-/// How each line of progress begins off a terminal; `up --detach` recognises its child's lines by it.
+/// Prefix of progress lines when stderr is not a terminal. `up --detach` uses it to recognise its child's progress.
 pub const MARK: &str = "prost: ";
 
-/// Writes data to stdout; a reader that has gone away (`| head`) is no error.
+/// Writes data to stdout. A broken pipe (`| head`) is not an error.
 pub fn print(text: &str) -> Result<()> {
     let mut stdout = std::io::stdout().lock();
     match stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush()) {
@@ -24,7 +25,7 @@ pub fn print(text: &str) -> Result<()> {
     }
 }
 
-/// Writes a line to stderr. Nobody may read it any more, a terminal that was closed for instance: the work goes on.
+/// Writes a line to stderr. Ignores errors, so that work continues if the terminal was closed.
 pub fn tell(line: &str) {
     drop(writeln!(std::io::stderr().lock(), "{line}"));
 }
@@ -108,22 +109,22 @@ impl Paint {
         Paint { is_colourful: std::io::stdout().is_terminal() && !refused && !is_dumb() }
     }
 
-    /// Headings.
+    /// Formats text in bold, for headings.
     pub fn bold(self, text: &str) -> String {
         self.wrap("1", text)
     }
 
-    /// Good news.
+    /// Formats text in green, for success.
     pub fn green(self, text: &str) -> String {
         self.wrap("32", text)
     }
 
-    /// Warnings.
+    /// Formats text in yellow, for warnings.
     pub fn yellow(self, text: &str) -> String {
         self.wrap("33", text)
     }
 
-    /// Bad news.
+    /// Formats text in red, for errors.
     pub fn red(self, text: &str) -> String {
         self.wrap("31", text)
     }
@@ -133,7 +134,7 @@ impl Paint {
     }
 }
 
-/// Asks on the terminal; anything but `y` or `yes` is a no. Without a terminal nobody can answer: `None`.
+/// Asks for confirmation; only `y` or `yes` confirms. Returns `None` if stdin is not a terminal.
 pub fn confirm(question: &str) -> Result<Option<bool>> {
     if !std::io::stdin().is_terminal() {
         return Ok(None);
@@ -159,7 +160,7 @@ pub fn table(rows: &[Vec<String>]) -> String {
         .collect()
 }
 
-/// A table of rows that have a heading.
+/// Formats a table with a header row.
 pub fn headed<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let all = std::iter::once(head.map(str::to_owned)).chain(rows);
     table(&all.map(Vec::from).collect::<Vec<_>>())

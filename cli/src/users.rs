@@ -1,4 +1,4 @@
-//! `prost users`: what an operator does for a user.
+//! `prost users`: promotes users to admin and resets passwords.
 
 use crate::{
     data_folder::DataFolder,
@@ -35,7 +35,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     terminal::print(&told)
 }
 
-/// Returns what to tell the operator.
+/// Runs the action and returns the text to print.
 async fn act(settings: &wire::Settings, action: &Action) -> Result<String> {
     match action {
         Action::Promote { email } => {
@@ -45,10 +45,7 @@ async fn act(settings: &wire::Settings, action: &Action) -> Result<String> {
         Action::NewPassword { email } => {
             let password =
                 wire::renew_password(settings, email).await.map_err(|error| without_account(error, email))?;
-            Ok(format!(
-                "New password for {email} (can be changed in the storefront): {}\n",
-                password.reveal()
-            ))
+            Ok(format!("New password for {email} (can be changed in the storefront): {}\n", password.reveal()))
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What the load buys, and who buys it.
+//! Benchmark fixtures: the users and products that the scenarios use.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -16,13 +16,13 @@ use crate::wire;
 
 const USERS: usize = 1_000;
 const PRODUCTS: usize = 1_000;
-/// Enough for every run: the load is about speed, not about running out.
+/// Initial stock, high enough that no run sells out.
 const STOCK: i32 = 1_000_000;
-/// Products made at the same time.
+/// Number of products created concurrently.
 const WORKERS: usize = 8;
-/// A grown shop has a user and a product for each order, up to so many: `growth/begin.sql` says the same.
+/// A preloaded shop has one user and one product per order, up to this limit. Must match `growth/begin.sql`.
 const MOST_GROWN: u32 = 1_000_000;
-/// Buyers and wares of a grown shop, from all over its tables; `$1` is how many there are.
+/// Samples users (and below, products) from across a preloaded table; `$1` is its row count.
 const SOME_USERS: &str = "
     SELECT id, email, username FROM users.users TABLESAMPLE SYSTEM (least(100, 100 * 20000 / $1::float8)::real)
     ORDER BY random() LIMIT 1000";
@@ -33,7 +33,7 @@ const SOME_PRODUCTS: &str = "
 
 /// A registered user.
 pub struct Buyer {
-    /// With what they log in.
+    /// Login email address.
     pub email: String,
     /// Their bearer token.
     pub token: String,
@@ -43,23 +43,23 @@ pub struct Buyer {
 pub struct Ware {
     /// Its id.
     pub id: String,
-    /// Its price in euros, as the shop tells it.
+    /// Price in euros, formatted as the API returns it.
     pub price: String,
 }
 
-/// Buyers and wares.
+/// The users and products of a benchmark shop.
 pub struct Market {
-    /// Those who buy.
+    /// Registered users.
     pub buyers: Vec<Buyer>,
-    /// The password of each.
+    /// Password shared by all users.
     pub password: String,
-    /// What they buy.
+    /// Products on sale.
     pub wares: Vec<Ware>,
     next: AtomicUsize,
 }
 
 impl Market {
-    /// Registers the users and makes the products.
+    /// Registers the users and creates the products.
     pub async fn open(shop: &Shop, progress: &Progress) -> Result<Arc<Market>> {
         progress.step(format!("registering {USERS} users"));
         let password = uuid::Uuid::new_v4().to_string();
@@ -70,7 +70,8 @@ impl Market {
         Ok(Arc::new(Market { buyers, password, wares, next: AtomicUsize::new(0) }))
     }
 
-    /// Some of the users and products of a shop that has grown by so many orders. Nobody knows their password.
+    /// Samples users and products from a shop preloaded with `orders` orders. The users have tokens but no known
+    /// password.
     pub async fn of_grown(shop: &Shop, orders: u32) -> Result<Arc<Market>> {
         let owner = shop.owner().await?;
         let size = f64::from(orders.min(MOST_GROWN));
@@ -95,18 +96,18 @@ impl Market {
         }))
     }
 
-    /// Products in turn, so that no row is hotter than another.
+    /// Returns products round-robin, so that no row is hotter than another.
     pub fn next_ware(&self) -> &Ware {
         &self.wares[self.next.fetch_add(1, Ordering::Relaxed) % self.wares.len()]
     }
 
-    /// Users in turn.
+    /// Returns users round-robin.
     pub fn next_buyer(&self) -> &Buyer {
         &self.buyers[self.next.fetch_add(1, Ordering::Relaxed) % self.buyers.len()]
     }
 }
 
-/// A product of its own, with so many in stock.
+/// Creates a separate product with the given stock.
 pub async fn make_product(shop: &Shop, stock: u32) -> Result<Ware> {
     let sku = format!("FLASH-{}", uuid::Uuid::new_v4().simple());
     let wanted = CreateProduct { sku, stock_quantity: stock.cast_signed(), ..product(0)? };
@@ -133,7 +134,7 @@ async fn make_products(shop: &Shop) -> Result<Vec<Ware>> {
     Ok(wares)
 }
 
-/// An admin at the door of products.
+/// Creates products through the products service's REST API, as an admin.
 #[derive(Clone)]
 struct Supplier {
     products: Arc<products_client::Http>,

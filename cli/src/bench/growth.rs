@@ -1,4 +1,4 @@
-//! A shop with years behind it: products, users and orders by the million, written straight into the tables.
+//! Data loader for the `growth` scenario: writes millions of products, users and orders directly into the tables.
 
 use std::sync::Arc;
 
@@ -9,20 +9,20 @@ use super::shop::Shop;
 use crate::error::Result;
 
 const WITHOUT_INDEXES: &str = include_str!("growth/without_indexes.sql");
-/// For each session that runs one of the next four, which need `prost.grown`, too: how many orders.
+/// Session setup for the next four scripts. They also need `prost.grown`, the number of orders.
 const SESSION: &str = include_str!("growth/session.sql");
-/// What the next three count with.
+/// Helpers that the next three scripts use.
 const BEGIN: &str = include_str!("growth/begin.sql");
 /// Products and users.
 const CATALOGUE: &str = include_str!("growth/catalogue.sql");
-/// Orders, and their holds.
+/// Orders and their stock reservations.
 const ORDERS: &str = include_str!("growth/orders.sql");
-/// What orders leave behind everywhere else.
+/// The rows that orders create in all other tables.
 const TRACES: &str = include_str!("growth/traces.sql");
-/// A statement a line.
+/// Index definitions, one statement per line.
 const INDEXES: &str = include_str!("growth/indexes.sql");
 
-/// Grows a new shop by so many orders, and opens a market of what it then has.
+/// Preloads a new shop with `size` orders, and returns a sample of its users and products.
 pub async fn grow(shop: &Shop, size: u32, progress: &Progress) -> Result<Arc<Market>> {
     progress.step(format!("loading {size} orders with their products and users"));
     shop.execute(WITHOUT_INDEXES).await?;

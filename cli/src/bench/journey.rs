@@ -1,4 +1,4 @@
-//! A shopper of the load: one keep-alive connection, one socket for live states.
+//! Simulated shopper: one keep-alive connection, and one WebSocket for order status updates.
 
 use std::time::{Duration, Instant};
 
@@ -17,13 +17,13 @@ const ADD: &str = "mutation A($i: AddToCartInput!) { addToCart(input: $i) { cart
 const CHECKOUT: &str = "mutation C($i: CheckoutInput!) { checkout(input: $i) { order { id } userErrors { code } } }";
 const WATCH: &str = "subscription S($id: ID!) { orderStatus(orderId: $id) { status } }";
 
-/// A new cart with one of `product`; its id.
+/// Creates a cart with one unit of `product`, and returns its id.
 pub async fn fill_cart(line: &mut Line, product: &str) -> Result<String, Failure> {
     let data = line.ask(ADD, &json!({"i": {"productId": product, "quantity": 1, "idempotencyKey": key()}})).await?;
     text(&data["addToCart"]["cart"]["id"]).ok_or_else(|| data.to_string())
 }
 
-/// Checks a cart out; the order's id.
+/// Checks out a cart, and returns the order id.
 pub async fn check_out(line: &mut Line, cart: &str) -> Result<String, Failure> {
     let input = json!({"i": {"cartId": cart, "paymentMethod": "pm_card_visa", "idempotencyKey": key(), "shippingAddress": {
         "fullName": "Load Test", "line1": "1 Bench Road", "city": "Berlin", "postalCode": "10115", "countryCode": "DE"}}});
@@ -31,12 +31,12 @@ pub async fn check_out(line: &mut Line, cart: &str) -> Result<String, Failure> {
     text(&data["checkout"]["order"]["id"]).ok_or_else(|| data.to_string())
 }
 
-/// The storefront sends one with everything that changes something.
+/// Returns a new idempotency key. The storefront sends one with every mutation.
 fn key() -> Uuid {
     Uuid::now_v7()
 }
 
-/// A shopper.
+/// A signed-in shopper with an HTTP connection and a WebSocket.
 pub struct Shopper {
     line: Line,
     socket: WebSocketStream<MaybeTlsStream<TcpStream>>,
@@ -44,13 +44,13 @@ pub struct Shopper {
 }
 
 impl Shopper {
-    /// Logs in by token and opens the socket.
+    /// Opens both connections, authenticated with `token`.
     pub async fn enter(gateway: &str, token: &str) -> Result<Shopper, Failure> {
         let url = format!("{}/graphql", gateway.replacen("http", "ws", 1));
         let mut request = url.into_client_request().map_err(failed)?;
         let protocol = "graphql-transport-ws".parse().map_err(failed)?;
         request.headers_mut().insert("sec-websocket-protocol", protocol);
-        // The load's own share of the processor is to be small.
+        // A small buffer keeps the load generator's CPU use low.
         let config = WebSocketConfig::default().read_buffer_size(4096);
         let (mut socket, _) = connect_async_with_config(request, Some(config), false).await.map_err(failed)?;
         let init = json!({"type": "connection_init", "payload": {"authorization": format!("Bearer {token}")}});
@@ -63,7 +63,7 @@ impl Shopper {
         }
     }
 
-    /// A new cart with one of `product`.
+    /// Creates a cart with one unit of `product`, and returns its id.
     pub async fn fill_cart(&mut self, product: &str) -> Result<String, Failure> {
         fill_cart(&mut self.line, product).await
     }

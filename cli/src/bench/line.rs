@@ -1,5 +1,5 @@
-//! How the load talks to the shop: GraphQL over one keep-alive connection, as thin as HTTP/1.1 allows, because what
-//! the generator takes is missing to the shop.
+//! Minimal GraphQL client over one keep-alive HTTP/1.1 connection. It uses hyper directly, because the load generator
+//! competes with the shop for CPU.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use hyper_util::rt::TokioIo;
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
 
-/// Why something did not end as it should; shown in the report.
+/// Description of a failed operation, shown in the report.
 pub type Failure = String;
 
-/// An answer that does not come in this time is an error.
+/// Timeout for a response.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A connection to a gateway.
@@ -26,7 +26,7 @@ pub struct Line {
 }
 
 impl Line {
-    /// Connects; `token` is who speaks.
+    /// Connects to the gateway. Requests carry `token` as their bearer token, if given.
     pub async fn open(gateway: &str, token: Option<&str>) -> Result<Line, Failure> {
         let host = gateway.trim_start_matches("http://");
         let stream = TcpStream::connect(host).await.map_err(failed)?;
@@ -41,9 +41,11 @@ impl Line {
         Ok(Line { requests, host: host.parse().map_err(failed)?, authorization })
     }
 
-    /// Posts a body to `/graphql`; the body of the answer, which is 200.
+    /// Posts to `/graphql` and returns the response body. Any status other than 200 is a failure.
     pub async fn post(&mut self, body: Bytes) -> Result<Bytes, Failure> {
-        tokio::time::timeout(PATIENCE, self.exchange(body)).await.map_err(|_| format!("no response within {PATIENCE:?}"))?
+        tokio::time::timeout(PATIENCE, self.exchange(body))
+            .await
+            .map_err(|_| format!("no response within {PATIENCE:?}"))?
     }
 
     async fn exchange(&mut self, body: Bytes) -> Result<Bytes, Failure> {
@@ -62,18 +64,18 @@ impl Line {
         }
     }
 
-    /// Asks, and reads the answer's data.
+    /// Runs a GraphQL operation and returns its `data`.
     pub async fn ask(&mut self, query: &str, variables: &Value) -> Result<Value, Failure> {
         data(&self.post(question(query, variables)).await?)
     }
 }
 
-/// The body of a request.
+/// Serializes a GraphQL request body.
 pub fn question(query: &str, variables: &Value) -> Bytes {
     json!({"query": query, "variables": variables}).to_string().into()
 }
 
-/// What an answer says, if it says nothing of errors.
+/// Extracts `data` from a GraphQL response. Fails if the response has `errors`.
 pub fn data(answer: &[u8]) -> Result<Value, Failure> {
     let mut answer: Value = serde_json::from_slice(answer).map_err(failed)?;
     match answer.get("errors") {
@@ -82,7 +84,7 @@ pub fn data(answer: &[u8]) -> Result<Value, Failure> {
     }
 }
 
-/// Any fault as a failure.
+/// Converts any error to a [`Failure`].
 pub fn failed(error: impl std::fmt::Display) -> Failure {
     error.to_string()
 }

@@ -1,8 +1,8 @@
-//! `prost bench`: load scenarios against a shop of their own, as `up` runs it.
+//! `prost bench`: runs load scenarios against a temporary shop, started with `prost up`.
 //!
-//! The load generator is this process; shop, database and broker run beside it on the same cores. Latencies
-//! of open loops count from when a request was due, not from when it was sent. Every scenario checks what it is told,
-//! and `bench` fails if anything was wrong.
+//! This process is the load generator; the shop, database and broker share its cores. Open loops measure latency from
+//! when a request was due, not from when it was sent. Every scenario verifies its responses, and `bench` fails if any
+//! is wrong.
 
 mod fixture;
 mod growth;
@@ -33,7 +33,7 @@ use crate::data_folder::{DataFolder, Transport};
 use crate::error::{Error, Result};
 use crate::{operator, terminal};
 
-/// A load.
+/// A benchmark scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
@@ -60,7 +60,7 @@ pub enum Scenario {
 }
 
 impl Scenario {
-    /// The last one starts the shop anew, with a setting of its own.
+    /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
     const ALL: [Scenario; 10] = [
         Scenario::Checkout,
         Scenario::Latency,
@@ -113,11 +113,11 @@ pub struct Options {
     json: bool,
 }
 
-/// How the names of the folders end that hold shops for the load.
+/// Suffixes of the data folders of the benchmark shops.
 const NEW: &str = "-bench";
 const GROWN: &str = "-bench-grown";
 
-/// Runs the command. Interrupted or not, nothing stays behind.
+/// Runs the command. Deletes the benchmark shops afterwards, even if interrupted.
 pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
     let progress = terminal::progress();
     let stop = operator::stop_on_signal()?;
@@ -139,7 +139,7 @@ pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
     report.check()
 }
 
-/// One call of the command.
+/// State of one `prost bench` invocation.
 struct Bench<'a> {
     folder: &'a DataFolder,
     options: &'a Options,
@@ -184,14 +184,14 @@ impl Bench<'_> {
         Ok(runs)
     }
 
-    /// In turn with its reference: a shared machine changes its speed from one minute to the next.
+    /// Alternates runs with the pgbench baseline, because a shared machine's speed varies from minute to minute.
     async fn beside_pgbench(&self, shop: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
         self.progress.step("preparing the pgbench baseline");
         let Some(pgbench) = Pgbench::prepare(&shop.postgres()).await? else {
             self.progress.step("skipping the baseline: pgbench is not installed");
             return self.repeat(shop, market, load).await;
         };
-        // Or what has filled its tables is written in the middle of a run.
+        // Otherwise pgbench's initial data would be flushed in the middle of a run.
         shop.execute("CHECKPOINT").await?;
         let mut runs = Vec::new();
         for run in 1..=self.options.runs {
@@ -203,12 +203,12 @@ impl Bench<'_> {
         Ok(runs)
     }
 
-    /// The same load in turn on a new shop and on one that has grown: what disturbs one disturbs the other.
+    /// Alternates runs on a new shop and a preloaded one, so that noise affects both alike.
     async fn compare(&self, new: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
         let grown = self.start(GROWN, Profiling::Off).await?;
         let grown_market = growth::grow(&grown, self.options.grown, self.progress).await?;
         for shop in [new, &grown] {
-            // None in the middle of a run, and both begin with whole pages in the log.
+            // Avoids a checkpoint during a run, and makes both shops start with full-page writes.
             shop.execute("CHECKPOINT").await?;
         }
         let mut runs = Vec::new();
@@ -233,9 +233,9 @@ impl Bench<'_> {
 /// One scenario with its size.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Load {
-    /// What.
+    /// The scenario to run.
     pub scenario: Scenario,
-    /// Clients at the same time, checkouts per second, or carts.
+    /// Concurrent clients, checkouts per second, or carts, depending on the scenario.
     pub size: u32,
 }
 

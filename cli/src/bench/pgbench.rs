@@ -1,4 +1,4 @@
-//! What `checkout` is held against: small transactions of pgbench, on the same server.
+//! pgbench baseline for `checkout`: small transactions on the same PostgreSQL server.
 
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -8,17 +8,17 @@ use tokio::process::Command;
 
 use crate::error::{Error, Result};
 
-/// The database that pgbench gets for itself.
+/// Name of pgbench's own database.
 pub const DATABASE: &str = "pgbench";
 
-/// pgbench, with its tables filled.
+/// The pgbench program, with its tables initialised.
 pub struct Pgbench {
     program: PathBuf,
     url: String,
 }
 
 impl Pgbench {
-    /// Fills its tables anew; `None` where it is not installed.
+    /// Initialises the pgbench tables. Returns `None` if pgbench is not installed.
     pub async fn prepare(postgres: &PostgresServer) -> Result<Option<Pgbench>> {
         let installed = PostgresBinaries::all();
         let mut programs = installed.iter().map(|binaries| binaries.program("pgbench"));
@@ -29,7 +29,7 @@ impl Pgbench {
         Ok(Some(pgbench))
     }
 
-    /// Transactions per second, measured now.
+    /// Runs pgbench for 5 s and returns its transactions per second.
     pub async fn rate(&self) -> Result<f64> {
         let told = self.run("-N -M prepared -c 32 -j 2 -T 5 -s 20").await?;
         let tps = told.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());

@@ -1,4 +1,4 @@
-//! Which SQL statements take the time, as pg_stat_statements counts it.
+//! SQL profile for `bench --profile`: the most expensive statements according to pg_stat_statements.
 
 use serde::Serialize;
 
@@ -6,45 +6,45 @@ use super::pgbench;
 use super::shop::Shop;
 use crate::error::{Error, Result};
 
-/// Statements that are told.
+/// Number of statements to report.
 const MOST: i64 = 25;
 
-/// Each, and all together, which comes first; without those of the reference.
+/// The total, followed by the most expensive statements. Excludes pgbench's.
 const TOP: &str = "WITH ours AS (
         SELECT * FROM pg_stat_statements WHERE dbid NOT IN (SELECT oid FROM pg_database WHERE datname = $2))
     SELECT 'all statements' AS text, sum(calls)::bigint AS calls, sum(total_exec_time) AS total_ms FROM ours
     UNION ALL SELECT * FROM (
         SELECT regexp_replace(left(query, 140), '\\s+', ' ', 'g'), calls, total_exec_time
         FROM ours ORDER BY total_exec_time DESC LIMIT $1) AS costliest";
-/// The shop is new: all orders were placed while statements were counted, those of the warm-up among them. Where nothing is
-/// ordered, a cart is a journey; where nothing changes, everything is one.
+/// Counts the journeys to divide by. The shop is new, so all its orders were placed while profiling, warm-up included.
+/// Without orders it counts carts; a read-only run counts as one journey.
 const JOURNEYS: &str = "SELECT CASE WHEN EXISTS (SELECT FROM orders.orders) THEN (SELECT count(*) FROM orders.orders)
         ELSE (SELECT count(*) FROM cart.carts) END AS journeys";
 
-/// The setting that makes PostgreSQL able to count, from its next start.
+/// PostgreSQL setting that loads pg_stat_statements at the next start.
 pub const LOAD: &str = "shared_preload_libraries = 'pg_stat_statements'";
 
-/// What one statement took.
+/// Cost of one SQL statement.
 #[derive(Debug, Serialize)]
 pub struct Statement {
-    /// Its beginning.
+    /// First 140 characters of the statement.
     pub text: String,
     /// Executions per journey.
     pub calls_per_journey: f64,
-    /// Milliseconds of one execution.
+    /// Mean execution time in milliseconds.
     pub mean_ms: f64,
     /// Milliseconds per journey.
     pub ms_per_journey: f64,
 }
 
-/// Begins to count.
+/// Enables and resets the statement statistics.
 pub async fn begin(shop: &Shop) -> Result<()> {
     let owner = shop.owner().await?;
     let count = "CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT pg_stat_statements_reset()";
     owner.batch_execute(count).await.map_err(|error| unavailable(&error))
 }
 
-/// What was counted, the costliest first.
+/// Returns the statement statistics, most expensive first.
 pub async fn end(shop: &Shop) -> Result<Vec<Statement>> {
     let owner = shop.owner().await?;
     let journeys: i64 = owner.query_one(JOURNEYS, &[]).await.map_err(|error| unavailable(&error))?.get("journeys");

@@ -1,5 +1,5 @@
-//! What the catalogue is held against: the same question answered by async-graphql from a value that lies there ready, over
-//! HTTP, and by nothing else. What the shop needs beyond that is its own.
+//! Baseline for the catalogue scenarios: a bare async-graphql HTTP server that answers the same query from a value in
+//! memory. The difference from it is the shop's own overhead.
 
 use std::sync::Arc;
 
@@ -16,20 +16,20 @@ use tokio::runtime::Runtime;
 
 use super::line::{Failure, failed};
 
-/// Products of a page.
+/// Products per page.
 pub const PAGE: usize = 20;
-/// The first page of the catalogue, as a storefront asks for it.
+/// The storefront's query for the first page of the catalogue.
 pub const CATALOG: &str = "query C { products(first: 20) { edges { node { id name sku price { amount currencyCode }
     stockQuantity inStock imageUrl } cursor } pageInfo { hasNextPage endCursor } } }";
 
-/// A server of one answer, on threads of its own.
+/// Server that returns one fixed response, on its own runtime.
 pub struct StaticAnswer {
     url: String,
     runtime: Runtime,
 }
 
 impl StaticAnswer {
-    /// Answers [`CATALOG`] with this page.
+    /// Starts a server that responds to [`CATALOG`] with `page`.
     pub async fn serve(page: &Value) -> Result<StaticAnswer, Failure> {
         let page: Page = serde_json::from_value(page["products"].clone()).map_err(failed)?;
         let schema = Schema::new(Query { page }, EmptyMutation, EmptySubscription);
@@ -47,12 +47,12 @@ impl StaticAnswer {
         Ok(StaticAnswer { url, runtime })
     }
 
-    /// Where.
+    /// Returns the server's base URL.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// Ends the server.
+    /// Stops the server.
     pub fn stop(self) {
         self.runtime.shutdown_background();
     }

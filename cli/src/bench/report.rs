@@ -1,4 +1,4 @@
-//! What is told: a table for people and docs, JSON for machines.
+//! Benchmark report, as a Markdown table or as JSON.
 
 use serde::Serialize;
 
@@ -9,15 +9,15 @@ use crate::data_folder::Transport;
 use crate::error::{Error, Result};
 use crate::terminal;
 
-/// The figures of all runs.
+/// Results of all runs.
 #[derive(Debug, Serialize)]
 pub struct Report {
     transport: Transport,
     cores: usize,
-    /// The median of `pgbench -N -M prepared -c 32 -s 20` beside the runs of `checkout`, transactions per second.
+    /// Median transactions per second of `pgbench -N -M prepared -c 32 -s 20`, run alternately with `checkout`.
     pgbench_tps: Option<f64>,
     runs: Vec<Run>,
-    /// What SQL took, the costliest first, if that was asked for.
+    /// SQL statements, most expensive first. Empty without `--profile`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     profile: Vec<Statement>,
 }
@@ -31,7 +31,7 @@ struct Run {
 }
 
 impl Report {
-    /// Nothing measured yet.
+    /// Creates an empty report.
     pub fn new(transport: Transport) -> Report {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         Report { transport, cores, pgbench_tps: None, runs: Vec::new(), profile: Vec::new() }
@@ -45,17 +45,17 @@ impl Report {
         self.pgbench_tps = references.peek().is_some().then(|| spread(references).0);
     }
 
-    /// Adds what SQL took.
+    /// Sets the SQL profile.
     pub fn set_profile(&mut self, profile: Vec<Statement>) {
         self.profile = profile;
     }
 
-    /// All runs, one document.
+    /// Prints all runs as one JSON document.
     pub fn print_json(&self) -> Result<()> {
         terminal::print_json(self)
     }
 
-    /// Fails if anything under load did not end as it should.
+    /// Fails if any run had errors or completed nothing.
     pub fn check(&self) -> Result<()> {
         let wrong: Vec<String> = self
             .runs
@@ -72,7 +72,7 @@ impl Report {
         ))
     }
 
-    /// Medians with their spread, as a Markdown table.
+    /// Prints medians and ranges as a Markdown table.
     pub fn print_table(&self) -> Result<()> {
         let mut text = format!("\n{} cores, transport {:?}, full durability", self.cores, self.transport);
         if let Some(tps) = self.pgbench_tps {
@@ -131,7 +131,7 @@ impl Report {
         )
     }
 
-    /// What is aimed at on two cores, at the size that is run unless told otherwise.
+    /// Returns the performance target, for two cores and the scenario's default size.
     fn goal(&self, load: Load) -> &'static str {
         let embedded = self.transport == Transport::Postgres;
         match load.scenario {

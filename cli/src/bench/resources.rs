@@ -1,4 +1,4 @@
-//! What processes use, from /proc. On systems without it the figures are zero.
+//! CPU and memory use of processes, read from /proc. The figures are zero on systems without it.
 
 use std::fs;
 
@@ -7,21 +7,21 @@ use serde::Serialize;
 /// Clock ticks per second of /proc/PID/stat; 100 on every Linux that Rust runs on.
 const TICKS: f64 = 100.0;
 
-/// A figure for each part that takes part in the load.
+/// One figure for each component of the benchmark.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
 pub struct Parts {
-    /// HTTP, GraphQL, decisions, relay and consumers: the shop's process.
+    /// The shop's process: HTTP, GraphQL, business logic, relay and consumers.
     pub shop: f64,
     /// SQL, WAL and, with the Postgres transport, the queues: PostgreSQL with all its backends.
     pub database: f64,
     /// RabbitMQ, if it carries the messages.
     pub broker: f64,
-    /// The load itself: this process.
+    /// The load generator, which is this process.
     pub generator: f64,
 }
 
 impl Parts {
-    /// `change` of each figure and its counterpart.
+    /// Combines each figure with its counterpart in `other`, using `change`.
     pub fn with(self, other: Parts, change: impl Fn(f64, f64) -> f64) -> Parts {
         Parts {
             shop: change(self.shop, other.shop),
@@ -32,7 +32,7 @@ impl Parts {
     }
 }
 
-/// Processor seconds of a process, its threads included.
+/// Returns the CPU seconds used by a process and its threads.
 pub fn cpu_seconds(pid: i32) -> f64 {
     let Ok(stat) = fs::read_to_string(format!("/proc/{pid}/stat")) else { return 0.0 };
     // The name may hold spaces; what follows its closing bracket does not.
@@ -43,7 +43,7 @@ pub fn cpu_seconds(pid: i32) -> f64 {
     (ticks(11) + ticks(12) + ticks(13) + ticks(14)) / TICKS
 }
 
-/// Processor seconds of a process and all its descendants.
+/// Returns the CPU seconds used by a process and all its descendants.
 pub fn tree_cpu_seconds(root: i32) -> f64 {
     tree(root).into_iter().map(cpu_seconds).sum()
 }
@@ -53,7 +53,7 @@ pub fn memory_mb(pid: i32) -> f64 {
     kilobytes(&format!("/proc/{pid}/status"), "VmRSS:") / 1024.0
 }
 
-/// Resident memory of a process and all its descendants in MB; what they share counts once.
+/// Returns the resident memory of a process and all its descendants in MB. Shared pages count once.
 pub fn tree_memory_mb(root: i32) -> f64 {
     tree(root).into_iter().map(|pid| kilobytes(&format!("/proc/{pid}/smaps_rollup"), "Pss:")).sum::<f64>() / 1024.0
 }

@@ -1,4 +1,4 @@
-//! The shop under load: started as a user starts it, in a folder of its own that is deleted afterwards.
+//! The benchmark shop: started with `prost up`, in its own data folder, which is deleted afterwards.
 
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -18,16 +18,16 @@ use crate::session;
 use crate::terminal;
 use crate::wire::{self, Settings};
 
-/// A shop that nobody asks uses less, in processor seconds per second.
+/// CPU use below which a shop counts as idle, in CPU seconds per second.
 const RESTING: f64 = 0.2;
 
-/// Of the gateway and the services.
+/// Number of ports for the gateway and the services.
 const PORTS: u16 = 7;
 
-/// What tells the moment of each commit.
+/// PostgreSQL setting that records the time of each commit.
 const COMMIT_TIMES: &str = "track_commit_timestamp = on";
 
-/// A shop for the load.
+/// A running benchmark shop.
 pub struct Shop {
     folder: DataFolder,
     arguments: Vec<String>,
@@ -36,14 +36,14 @@ pub struct Shop {
     pub gateway: String,
     /// Base URL of products.
     pub products_url: String,
-    /// Its databases.
+    /// Its settings, including the database URLs.
     pub settings: Settings,
 }
 
-/// Whether PostgreSQL counts what each statement takes.
+/// Whether PostgreSQL collects statement statistics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Profiling {
-    /// As users run it.
+    /// No profiling, as in normal use.
     Off,
     /// With pg_stat_statements.
     Statements,
@@ -56,7 +56,7 @@ impl From<bool> for Profiling {
 }
 
 impl Shop {
-    /// Starts it beside the folder of the user's own shop, in one whose name ends so.
+    /// Starts a shop in a folder named like `beside`, with `ending` appended.
     pub async fn start(
         beside: &DataFolder,
         ending: &str,
@@ -90,12 +90,12 @@ impl Shop {
         Ok(shop)
     }
 
-    /// Makes PostgreSQL remember when each transaction committed.
+    /// Restarts the shop with commit timestamps enabled in PostgreSQL.
     pub async fn track_commits(&mut self) -> Result<()> {
         self.restart_with(COMMIT_TIMES).await
     }
 
-    /// Starts it anew, its PostgreSQL with this setting.
+    /// Applies a PostgreSQL setting and restarts the shop.
     async fn restart_with(&mut self, setting: &str) -> Result<()> {
         self.execute(&format!("ALTER SYSTEM SET {setting}")).await?;
         prost(&self.folder, &["down"]).await?;
@@ -105,7 +105,7 @@ impl Shop {
         Ok(())
     }
 
-    /// The owner's connection to its database.
+    /// Connects to the shop's database as its owner.
     pub async fn owner(&self) -> Result<Client> {
         Ok(wire::connect(self.settings.owner_url()?).await?)
     }
@@ -115,19 +115,19 @@ impl Shop {
         Ok(self.owner().await?.batch_execute(sql).await?)
     }
 
-    /// Stops the one in the folder whose name ends so, if there is one, and deletes it.
+    /// Stops and deletes the benchmark shop whose folder has this suffix, if it exists.
     pub async fn delete(beside: &DataFolder, ending: &str) -> Result<()> {
         let folder = folder(beside, ending)?;
         if folder.exists() { prost(&folder, &["reset", "--yes"]).await } else { Ok(()) }
     }
 
-    /// Processor seconds used so far.
+    /// Returns the CPU seconds used so far.
     pub fn cpu_seconds(&self) -> Parts {
         self.parts(resources::cpu_seconds, resources::tree_cpu_seconds)
     }
 
-    /// Waits until what a load has left to be done (reports, vacuum) is done, a minute at most: it would take cores from
-    /// what is measured next.
+    /// Waits up to a minute for background work (reports, vacuum) to finish, so that it does not take CPU from the next
+    /// run.
     pub async fn rest(&self) {
         for _ in 0..60 {
             let before = self.cpu_seconds();
@@ -159,7 +159,7 @@ impl Shop {
     }
 }
 
-/// The folder of a shop for the load.
+/// Returns the data folder of a benchmark shop.
 fn folder(beside: &DataFolder, ending: &str) -> Result<DataFolder> {
     let mut path = beside.path().as_os_str().to_owned();
     path.push(ending);
@@ -176,7 +176,7 @@ fn running(folder: &DataFolder) -> Result<crate::data_folder::Shop> {
 async fn prost(folder: &DataFolder, arguments: &[&str]) -> Result<()> {
     let program = std::env::current_exe().map_err(Error::system("finding this program"))?;
     let mut command = Command::new(program);
-    // Nobody's account is for that.
+    // Load must never reach a real Stripe account.
     for variable in StripeConfig::VARIABLES {
         command.env_remove(variable);
     }

@@ -1,4 +1,4 @@
-//! Latencies and what is told of them.
+//! Summary statistics of benchmark runs.
 
 use std::time::Duration;
 
@@ -6,37 +6,37 @@ use serde::Serialize;
 
 use super::resources::Parts;
 
-/// What one run measured.
+/// Summary of one run.
 #[derive(Debug, Clone, Serialize)]
 pub struct Measured {
-    /// Completed per second.
+    /// Operations completed per second.
     pub rate: f64,
-    /// What the rate is held against, measured in the same run; per second.
+    /// Baseline rate per second, measured in the same run.
     pub reference_rate: Option<f64>,
-    /// Half were faster.
+    /// Median latency in milliseconds.
     pub p50_ms: f64,
-    /// Ninety-nine of a hundred were faster.
+    /// 99th percentile latency in milliseconds.
     pub p99_ms: f64,
-    /// How many completed in the measured time.
+    /// Number of operations completed in the measured period.
     pub completed: usize,
-    /// How many ended as they should, also before and after it.
+    /// Number of successful operations, including those before and after the measured period.
     pub turns: usize,
-    /// How many did not, or not as they should.
+    /// Number of failed operations and wrong results.
     pub errors: usize,
-    /// Processor time for each that completed, in milliseconds.
+    /// CPU time per completed operation, in milliseconds.
     pub cpu_ms: Parts,
     /// Resident memory under load, in MB.
     pub memory_mb: Parts,
 }
 
-/// The latency below which a share of them lies, in milliseconds; zero for none.
+/// Returns the latency at quantile `share` (0 to 1) in milliseconds, or zero if `sorted` is empty.
 pub fn percentile(sorted: &[Duration], share: f64) -> f64 {
     let Some(last) = sorted.len().checked_sub(1) else { return 0.0 };
     let place = (share * last as f64).round() as usize;
     sorted[place.min(last)].as_secs_f64() * 1e3
 }
 
-/// Median, least and greatest of a figure over several runs.
+/// Returns the median, minimum and maximum.
 pub fn spread(figures: impl Iterator<Item = f64>) -> (f64, f64, f64) {
     let mut sorted: Vec<f64> = figures.collect();
     sorted.sort_by(f64::total_cmp);

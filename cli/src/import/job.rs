@@ -18,14 +18,14 @@ use crate::{operator, terminal};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// An opened file.
+/// A file opened for upload.
 pub struct Upload {
     file: File,
     details: CreateImport,
 }
 
 impl Upload {
-    /// Errors: the path is not a readable file.
+    /// Opens the file. Fails if the path is not a readable file.
     pub async fn open(path: &Path) -> Result<Upload> {
         let unreadable = || Error::system(format!("reading {}", path.display()));
         let metadata = tokio::fs::metadata(path).await.map_err(unreadable())?;
@@ -47,7 +47,7 @@ pub struct Job<'a> {
 }
 
 impl<'a> Job<'a> {
-    /// Errors: the file is too large.
+    /// Creates the import. Fails if the file is too large.
     pub async fn create(importer: &'a dyn ImportsApi, upload: &Upload, progress: &'a Progress) -> Result<Job<'a>> {
         let caller = operator::caller()?;
         let id = importer.create_import(&caller, upload.details.clone()).await?.id;

@@ -1,4 +1,4 @@
-//! The events of a saga and what became of each, as lines.
+//! Text output of a saga's events and their deliveries.
 
 use chrono::{DateTime, Utc};
 use operations::{Delivery, DeliveryOutcome, Trace, TracedEvent};
@@ -6,7 +6,7 @@ use operations::{Delivery, DeliveryOutcome, Trace, TracedEvent};
 use crate::operator::shortened;
 use crate::terminal::{self, Paint};
 
-/// A block per event: when it was recorded and by whom, then a line for each queue that wants it.
+/// Formats one block per event: its time and service, then a line for each subscribed queue.
 pub fn text(trace: &Trace, paint: Paint) -> String {
     let Some(first) = trace.events.first() else { return String::new() };
     let mut text = format!("\nEvents, since {} UTC:\n", first.event.recorded_at.format("%Y-%m-%d %H:%M:%S%.3f"));

@@ -1,4 +1,4 @@
-//! `up --detach`: starts a shop that outlives this process, and returns when it is ready.
+//! `up --detach`: starts the shop as a background process, and returns when it is ready.
 
 use std::{
     fs::{self, OpenOptions},
@@ -20,12 +20,13 @@ use crate::{
 use super::{Options, Plan, Readiness, foreground::own_program, readiness};
 
 const POLL: Duration = Duration::from_millis(25);
-/// Installing servers over a slow line takes minutes.
+/// Startup timeout. Installing servers over a slow connection takes minutes.
 const READY_LIMIT: Duration = Duration::from_secs(1200);
-/// A running shop restarts its own servers; more than this is a fault.
+/// Time allowed for a running shop to restart its own servers.
 const HEAL_LIMIT: Duration = Duration::from_secs(90);
-/// The shop has left the terminal's session: Ctrl-C does not reach it.
-const GOES_ON: &str = "It is still starting in the background: check it with ./prost status, or stop it with ./prost down";
+/// Hint for an interrupted wait. The shop is in its own session, so Ctrl-C does not reach it.
+const GOES_ON: &str =
+    "It is still starting in the background: check it with ./prost status, or stop it with ./prost down";
 
 pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progress) -> Result<()> {
     let _starting = folder.start_lock(progress).await?;
@@ -63,16 +64,16 @@ fn announce(folder: &DataFolder) -> Result<()> {
     ))
 }
 
-/// How waiting for a running shop ended.
+/// Result of waiting for an already running shop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Healed {
     /// It is ready.
     Ready,
-    /// It was dying already.
+    /// It exited.
     Gone,
 }
 
-/// A shop that runs but is not ready: its own watch restarts what died.
+/// Waits for a running shop to become ready while its supervisors restart any dead servers.
 async fn wait_healed(folder: &DataFolder, running: &Shop, progress: &Progress) -> Result<Healed> {
     let end = Instant::now() + HEAL_LIMIT;
     let mut announced = false;
@@ -148,7 +149,7 @@ async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Pr
     }
 }
 
-/// What the child has written since we last looked.
+/// Reader that follows the child's log.
 struct News {
     log: PathBuf,
     begin: u64,
@@ -174,7 +175,7 @@ impl News {
         Ok(last.iter().map(|line| format!("  | {line}")).collect::<Vec<_>>().join("\n"))
     }
 
-    /// Shows the child's progress as ours.
+    /// Forwards the child's new progress lines.
     fn tell(&mut self, progress: &Progress) -> Result<()> {
         let text = self.read_from(self.offset)?;
         let Some(complete) = text.rfind('\n') else {

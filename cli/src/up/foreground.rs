@@ -1,4 +1,4 @@
-//! The process that is the shop: starts the private servers, migrates, seeds, serves, drains, stops.
+//! The shop's main process: starts the managed servers, migrates, seeds, serves, drains and stops.
 
 use std::{path::Path, sync::Arc, time::Duration};
 
@@ -19,7 +19,7 @@ use crate::{
 
 use super::{Audience, Options, Plan, ports, ready, summary};
 
-/// Whoever only looks whether the shop runs holds its lock for a moment.
+/// Time to wait for the shop lock, which status checks hold briefly.
 const LOCK_LIMIT: Duration = Duration::from_secs(2);
 
 pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progress) -> Result<()> {
@@ -85,7 +85,7 @@ fn private_servers(plan: &Plan) -> Vec<Arc<dyn Server>> {
     private
 }
 
-/// From nothing to an open shop, and on until it is told to stop and has drained.
+/// Prepares and serves the shop, until a stop signal arrives and the services have drained.
 async fn open(
     plan: &Plan,
     private: &[Arc<dyn Server>],
@@ -147,7 +147,7 @@ fn announce(plan: &Plan, logins: &[DemoLogin], audience: Audience) -> Result<()>
     terminal::print(&format!("\n{}\nPress Ctrl-C to shut down gracefully.\n", text(Paint::for_stdout())))
 }
 
-/// Servers, databases, secrets, tables, demo data.
+/// Sets up the servers, databases, secrets, tables and demo data.
 async fn prepare(
     plan: &Plan,
     private: &[Arc<dyn Server>],
@@ -198,7 +198,7 @@ fn private_settings(plan: &Plan) -> Result<Settings> {
     Ok(Settings::new(Env::map(session::private_environment(&plan.folder, Some(&plan.shop))?))?)
 }
 
-/// Each start goes on to its end, also when nobody waits for it any more: no server is left half-started.
+/// Starts the servers in spawned tasks, so that cancellation leaves none half-started.
 async fn start_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<()> {
     let starts: Vec<JoinHandle<servers::Result<Started>>> = private
         .iter()
@@ -222,7 +222,7 @@ async fn stop_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<()
     Ok(())
 }
 
-/// The first signal drains, the second stops without draining, the third ends this process at once.
+/// Shutdown signals: the first drains, the second stops without draining, the third exits immediately.
 struct Signals {
     stop: CancellationToken,
     forced: CancellationToken,
@@ -233,7 +233,7 @@ impl Signals {
         let signals = Signals { stop: CancellationToken::new(), forced: CancellationToken::new() };
         let (stop, forced) = (signals.stop.clone(), signals.forced.clone());
         let mut kinds = vec![SignalKind::interrupt(), SignalKind::terminate()];
-        // `nohup` asked to ignore it: listening would take that back.
+        // `nohup` ignores SIGHUP, and installing a handler would override that.
         if !is_ignored(SignalKind::hangup()) {
             kinds.push(SignalKind::hangup());
         }
@@ -252,7 +252,7 @@ impl Signals {
     }
 }
 
-/// Whether this process was started so that it ignores a signal (Linux).
+/// Whether this process ignores a signal (Linux only).
 fn is_ignored(signal: SignalKind) -> bool {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
@@ -260,7 +260,7 @@ fn is_ignored(signal: SignalKind) -> bool {
     mask & (1 << (signal.as_raw_value() - 1)) != 0
 }
 
-/// Where an executable's own path is needed.
+/// Returns the path of this executable.
 pub(super) fn own_program() -> Result<std::path::PathBuf> {
     let program = std::env::current_exe().map_err(Error::system("finding this program"))?;
     // A rebuilt binary replaces the file; Linux then marks the running one's path as deleted.

@@ -1,4 +1,4 @@
-//! `prost up`: the whole shop in one process, on private servers.
+//! `prost up`: runs all services in one process, with servers that it manages in the data folder.
 
 mod detach;
 mod foreground;
@@ -21,7 +21,7 @@ pub use ports::{SERVICE_PORTS, holder};
 pub use ready::{Readiness, readiness};
 
 const DEFAULT_PORT: u16 = 8080;
-/// Six more follow it.
+/// Highest gateway port that leaves room for the six service ports.
 const LARGEST_PORT: u16 = u16::MAX - (SERVICE_PORTS - 1);
 
 /// Options of `up`.
@@ -50,16 +50,16 @@ pub struct Options {
     detached_child: bool,
 }
 
-/// Who reads what the shop prints.
+/// Receiver of the startup summary.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Audience {
     /// The user who waits at the terminal.
     User,
-    /// The `up --detach` that started this process, which waits for the announcement in the data folder.
+    /// The `up --detach` parent process, which reads the summary from the data folder.
     Parent,
 }
 
-/// A decided start.
+/// Resolved options of a start.
 struct Plan {
     folder: DataFolder,
     shop: Shop,
@@ -80,7 +80,8 @@ fn address(text: &str) -> Result<IpAddr, String> {
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     if options.detached_child {
-        // Without a terminal's session, closing the terminal does not end the shop. A leader has one already.
+        // A new session keeps the shop alive when the terminal closes. EPERM means that this process is already a
+        // leader.
         if let Err(errno) = nix::unistd::setsid()
             && errno != nix::errno::Errno::EPERM
         {
@@ -92,7 +93,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     let outcome = if options.detach {
         detach::run(folder, &options, &progress).await
     } else {
-        // On the heap: it holds the whole shop.
+        // Boxed because the future contains the whole shop.
         Box::pin(foreground::run(folder, &options, &progress)).await
     };
     terminal::finish(&progress);
@@ -100,14 +101,15 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
 }
 
 impl Options {
-    /// What is asked for; what is left open is as before a crash, else as documented.
+    /// Resolves the options. Unset ones keep their values from before a crash, or else take their defaults.
     fn plan(&self, folder: DataFolder, progress: &Progress) -> Result<Plan> {
         let crashed = folder.last_shop()?;
         if let Some(before) = &crashed
             && self.port.is_none()
             && before.port != DEFAULT_PORT
         {
-            progress.step(format!("this shop did not shut down cleanly: restarting on its previous port, {}", before.port));
+            progress
+                .step(format!("this shop did not shut down cleanly: restarting on its previous port, {}", before.port));
         }
         let before = crashed.as_ref();
         let cache_before = before.map_or(Cache::Process, |shop| shop.cache);
@@ -128,7 +130,7 @@ impl Options {
         Ok(Plan { folder, shop })
     }
 
-    /// A running shop that was started otherwise than asked for now.
+    /// Fails if the running shop was started with different options.
     fn check_fits(&self, running: &Shop) -> Result<()> {
         let differs = self.port.is_some_and(|port| port != running.port)
             || self.host.is_some_and(|host| host != running.host)
@@ -138,7 +140,11 @@ impl Options {
             return Ok(());
         }
         Err(Error::failed(
-            format!("this shop is already running at {} with different options (process {})", running.url(), running.pid),
+            format!(
+                "this shop is already running at {} with different options (process {})",
+                running.url(),
+                running.pid
+            ),
             "Stop it first: ./prost down (or use another folder: --data-dir)",
         ))
     }

@@ -1,4 +1,4 @@
-//! Are the ports free, and if not, who has them?
+//! Port checks: finds ports in use and the processes that hold them.
 
 use std::net::IpAddr;
 
@@ -9,10 +9,10 @@ use crate::{
     service_name::ServiceName,
 };
 
-/// How many ports in a row a shop takes.
+/// Number of consecutive ports that a shop uses.
 pub const SERVICE_PORTS: u16 = ServiceName::ALL.len() as u16;
 
-/// All of the shop's ports, or an error that names the first taken one.
+/// Checks that all the shop's ports are free. The error names the first one in use.
 pub(super) fn check(host: IpAddr, first: u16) -> Result<()> {
     let taken = (first..first + SERVICE_PORTS).find(|port| !is_port_free(host, *port));
     let Some(port) = taken else {
@@ -41,7 +41,7 @@ pub(super) fn check(host: IpAddr, first: u16) -> Result<()> {
     ))
 }
 
-/// Who listens on a port, in words.
+/// Describes the process that listens on a port.
 pub fn holder(port: u16) -> String {
     match servers::holder_of(port) {
         Some(holder) => format!("process {} ({})", holder.pid, shortened(&holder.command)),
@@ -58,7 +58,7 @@ fn shortened(command: &str) -> String {
     format!("{kept}…")
 }
 
-/// The next multiple of ten behind which all ports are free.
+/// Finds the next multiple of ten that starts a free range of ports.
 fn suggestion(host: IpAddr, first: u16) -> Option<u16> {
     let begin = first.checked_add(10)? / 10 * 10;
     (begin..=begin.saturating_add(2000))

@@ -1,4 +1,4 @@
-//! Asking a shop whether all is there.
+//! Readiness checks against a shop's `/health` endpoint.
 
 use std::time::Duration;
 
@@ -11,18 +11,18 @@ use crate::error::Result;
 const POLL: Duration = Duration::from_millis(25);
 const ANSWER_LIMIT: Duration = Duration::from_secs(5);
 
-/// What `GET /health` says.
+/// Result of `GET /health`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Readiness {
-    /// 200.
+    /// Status 200.
     Ready,
-    /// Some other answer, with its text.
+    /// Another status, with the response body.
     NotYet(String),
-    /// Nobody answers.
+    /// No response.
     Silent,
 }
 
-/// Asks once.
+/// Checks readiness once.
 pub async fn readiness(url: &str) -> Result<Readiness> {
     ask(&local_http_client(ANSWER_LIMIT)?, url).await
 }
@@ -39,7 +39,7 @@ async fn ask(client: &Client, url: &str) -> Result<Readiness> {
     Ok(Readiness::NotYet(format!("{status} {text}").trim().to_owned()))
 }
 
-/// Asks until the answer is 200.
+/// Polls until the status is 200.
 pub(super) async fn until_ready(url: &str) -> Result<()> {
     let client = local_http_client(ANSWER_LIMIT)?;
     while ask(&client, url).await? != Readiness::Ready {

@@ -1,4 +1,4 @@
-//! What `up` prints when the shop is ready.
+//! The summary that `up` prints when the shop is ready.
 
 use crate::{
     data_folder::{DataFolder, Shop, in_shell},
@@ -6,7 +6,7 @@ use crate::{
     wire::DemoLogin,
 };
 
-/// URLs, logins, and three things to try.
+/// Formats the URLs, demo logins and three things to try.
 pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint: Paint) -> String {
     let url = shop.url();
     let mut text = format!(
@@ -37,13 +37,13 @@ pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint
     text
 }
 
-/// Each works as it stands, in a shop with demo data.
+/// Suggestions for a shop with demo data. Each must work exactly as printed.
 const IN_THE_DEMO: &str = r#"  1. Buy something: open URL, pick a demo login, and watch the order's status update live
   2. Break it: URL/break-it simulates a declined payment, a lost payment response and two buyers
      racing for the last unit; URL/console shows admins each step across the services
 "#;
 
-/// The same in an empty shop.
+/// Suggestions for an empty shop.
 const IN_AN_EMPTY_SHOP: &str = r#"  1. Register at URL, then make your account an admin: PROMOTE EMAIL
   2. Log in again, and add products at URL/console, by hand or from a CSV file
 "#;

@@ -1,4 +1,4 @@
-//! What fills an empty shop, and who may run it.
+//! Demo data, and the account operations of `prost users` and `prost bench`.
 
 use std::sync::Arc;
 
@@ -8,8 +8,8 @@ use super::serve::{catalogue, open_database};
 use super::{Error, Settings};
 use crate::service_name::ServiceName;
 
-/// Fills an empty shop with the demo catalogue, and a demo shop with its logins, too, which it returns: everybody knows
-/// their passwords. A shop that has them stays as it is.
+/// Loads the demo catalogue into an empty shop. In a demo shop it also creates and returns the demo logins, whose
+/// passwords are public. Existing data is left unchanged.
 pub async fn seed(settings: &Settings) -> Result<&'static [users::DemoLogin], Error> {
     let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
     products::seed(&products).await?;
@@ -20,17 +20,17 @@ pub async fn seed(settings: &Settings) -> Result<&'static [users::DemoLogin], Er
     Ok(&users::DEMO_LOGINS)
 }
 
-/// Whether this is a shop of people, none of whom the demo brought: one that never was a demo, whatever is remembered.
+/// Whether the shop has accounts but no demo accounts, which means that it was never a demo.
 pub async fn is_no_demo(settings: &Settings) -> Result<bool, Error> {
     Ok(users(settings).await?.is_no_demo().await?)
 }
 
-/// A shop that is no demo any more keeps nobody's public password. Returns whose were changed.
+/// Replaces the public passwords of demo logins, and returns the email addresses of those it changed.
 pub async fn lock_demo_logins(settings: &Settings) -> Result<Vec<&'static str>, Error> {
     Ok(users(settings).await?.lock_demo_logins().await?)
 }
 
-/// What the gateway of a demo shop shows, and what it lets people break.
+/// Builds the gateway's demo features: the logins it shows and the poison messages it can send.
 pub fn of_gateway(transport: Transport) -> Arc<gateway::Demo> {
     let login = |login: &users::DemoLogin| gateway::DemoLogin {
         email: login.email.to_owned(),
@@ -46,7 +46,7 @@ pub async fn promote(settings: &Settings, email: &str) -> Result<(), Error> {
     Ok(())
 }
 
-/// Gives a user another password, and returns it.
+/// Resets a user's password, and returns the new one.
 pub async fn renew_password(settings: &Settings, email: &str) -> Result<users_client::Secret, Error> {
     Ok(users(settings).await?.renew_password(email).await?)
 }

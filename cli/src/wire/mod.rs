@@ -1,4 +1,4 @@
-//! The one place where services, clients, databases and transport are put together.
+//! Wiring: the only place that assembles services, clients, databases and the message transport.
 
 mod demo;
 mod imports;
@@ -22,51 +22,51 @@ pub use users::DemoLogin;
 
 use crate::service_name::ServiceName;
 
-/// Why the shop could not be wired, served, migrated or filled.
+/// Error from configuring, serving, migrating or seeding the shop.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// A variable is wrong.
+    /// An environment variable is missing or invalid.
     #[error("{0}\n  See docs/configuration.md for all variables; ./prost up sets the required ones itself")]
     Config(#[from] ConfigError),
-    /// The server cannot be reached.
+    /// The database server is unreachable.
     #[error("cannot connect to the database: {}. {}", describe(.0), remedy(.0))]
     Connect(tokio_postgres::Error),
-    /// The server refused something.
+    /// A database statement failed.
     #[error("database error: {}", describe(.0))]
     Database(#[from] tokio_postgres::Error),
-    /// A deploy did not happen.
+    /// A migration failed.
     #[error("{}{}", .0, advice(.0))]
     Migrate(#[from] MigrateError),
-    /// The broker could not be prepared.
+    /// The broker's queues could not be declared.
     #[error(
         "the databases are migrated, but declaring the broker's queues failed: {0}. Check that it is running and that the user in AMQP_URL may declare queues, then run migrate up again"
     )]
     Broker(messaging::TransportError),
-    /// A service refuses to start.
+    /// A service failed its startup check.
     #[error("{service} cannot start: {error}")]
     Startup {
-        /// Which.
+        /// The service.
         service: ServiceName,
-        /// Why.
+        /// The cause.
         error: StartupError,
     },
     /// A port cannot be listened on.
     #[error("cannot listen on {address} for {service}: {error}. Choose another port with PORT or {}_PORT", service.as_str().to_uppercase())]
     Listen {
-        /// Which.
+        /// The service.
         service: ServiceName,
-        /// Where.
+        /// The address it tried to bind.
         address: String,
-        /// Why.
+        /// The cause.
         error: std::io::Error,
     },
     /// Traces cannot be exported.
     #[error(transparent)]
     Traces(#[from] traces::StartError),
-    /// The reports could not be built again.
+    /// The reports could not be rebuilt.
     #[error("the rebuild failed and the reports are unchanged: {0}")]
     Reports(#[from] analytics::RebuildError),
-    /// A service's own work failed. Faults of ours tell their causes: nobody but the operator reads them here.
+    /// A service call failed. Internal errors include their causes, because only the admin sees this output.
     #[error("{}", if .0.status.is_server_error() { format!("{:?}", .0) } else { .0.message.to_string() })]
     Service(#[from] service::Error),
 }
@@ -83,7 +83,7 @@ fn advice(error: &MigrateError) -> &'static str {
     }
 }
 
-/// What to do about a server that lets nobody in.
+/// Returns advice for a failed database connection.
 pub fn remedy(error: &tokio_postgres::Error) -> &'static str {
     let is_too_plain = error.as_db_error().is_some_and(|refusal| refusal.message().contains("no encryption"));
     if is_too_plain {

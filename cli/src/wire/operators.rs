@@ -1,4 +1,4 @@
-//! What operators' commands act on: each service's own login and queues, without a running shop.
+//! Service instances for the admin commands. They use each service's own login and queues, and need no running shop.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::serve::{open_database, transport};
 use super::{Error, Settings};
 use crate::service_name::ServiceName;
 
-/// The operations of one service, or of every service that has a database.
+/// Opens the operations API of one service, or of every service that has a database.
 pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Arc<Operations>>, Error> {
     let (brokers, wakes) = (Brokers::default(), Wakes::new());
     let mut all = Vec::new();
@@ -26,7 +26,7 @@ pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result
     Ok(all)
 }
 
-/// The databases of the services that write letters; of one, if it is named.
+/// Opens the databases of the services that send emails, or only that of `only`.
 pub async fn letters(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Database>, Error> {
     let mut all = Vec::new();
     for service in Settings::with_database().filter(|service| only.is_none_or(|only| only == *service)) {
@@ -37,32 +37,33 @@ pub async fn letters(settings: &Settings, only: Option<ServiceName>) -> Result<V
     Ok(all)
 }
 
-/// The sagas. What a retry asks for lies in the outbox until a relay runs.
+/// Opens the orders service for saga commands. The events of a retry stay in the outbox until a relay runs.
 pub async fn sagas(settings: &Settings) -> Result<Arc<dyn OrdersApi>, Error> {
     let database = open(settings, ServiceName::Orders).await?;
-    // Nothing here asks the cart.
+    // Required by the constructor, but never called here.
     let cart = Arc::new(cart_client::Http::new(&settings.url_or_default(ServiceName::Cart)?)?);
     Ok(orders::Orders::new(database, cart, settings.tunables.orders.clone()))
 }
 
-/// What builds the reports.
+/// Opens the analytics service.
 pub async fn reports(settings: &Settings) -> Result<Arc<analytics::Analytics>, Error> {
     let database = open_database(settings, ServiceName::Analytics).await?;
     Ok(analytics::Analytics::new(database, settings.tunables.analytics.clone()))
 }
 
-/// The accounts, for whoever looks somebody up.
+/// Opens the users service for account lookups.
 pub async fn accounts(settings: &Settings) -> Result<Arc<dyn UsersApi>, Error> {
     let database = open(settings, ServiceName::Users).await?;
     Ok(users::Users::new(database, settings.keys()?, settings.tunables.users.clone()))
 }
 
-/// A command needs a connection or two, and no pool that is kept warm.
+/// Pool limits for a command: at most two connections, none kept warm.
 fn few() -> PoolLimits {
     PoolLimits { max: 2, warm: 0, ..PoolLimits::default() }
 }
 
-/// Checks only what operators need: a service whose own tables are in disorder is when they come.
+/// Opens a database, checking only the tables that admin commands use: they must work when the service's own are
+/// broken.
 async fn open(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
     let login = settings.login(service)?;
     let database = Database::connect(&login, &few())?;

@@ -1,4 +1,4 @@
-//! Migrations of every service, each in its own database.
+//! Migrations and schema checks for all services, across their databases.
 
 use database::Database;
 use database::migrate::{self, DataLoss, Migrations, Step, Target};
@@ -11,22 +11,22 @@ use super::settings::{Messages, same_database, same_server, with_database_name};
 use super::{Error, Settings};
 use crate::service_name::ServiceName;
 
-/// What is wrong with a service's schema; `problem: None` when all is well.
+/// Result of checking a service's schema.
 pub struct SchemaCheck {
     /// The service.
     pub service: ServiceName,
-    /// What is missing.
+    /// The problem found, or `None` if the schema is as expected.
     pub problem: Option<String>,
 }
 
-/// Schemas that lie in one database, deployed together.
+/// The schemas of one database, which are migrated together.
 struct Deploy {
     url: String,
     migrations: Vec<Migrations>,
     queues: bool,
 }
 
-/// A service's own migrations; the gateway has none.
+/// Returns a service's migrations. The gateway has no tables, so it stands for the messaging schema.
 pub fn migrations(service: ServiceName) -> Result<Migrations, Error> {
     Ok(match service {
         ServiceName::Users => users::migrations(),
@@ -52,10 +52,11 @@ pub fn tables(service: ServiceName) -> &'static [&'static str] {
     }
 }
 
-/// Applies what is missing; of one service, or of all. Then the services' logins work, and the broker has all queues.
+/// Applies pending migrations for one service or all. Also enables the services' logins and declares the broker's
+/// queues.
 pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Step>, Error> {
     let mut deploys = deploys(settings, service)?;
-    // Whoever migrates one service gets the queues as this release of it speaks to them.
+    // Migrating one service also migrates the queue schema, which this release of the service depends on.
     if let Some(one) = service.filter(|one| *one != ServiceName::Gateway)
         && matches!(settings.messages(one), Messages::Postgres)
         && let Ok(owner) = settings.owner_url()
@@ -85,7 +86,7 @@ pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Re
     Ok(steps)
 }
 
-/// Undoes migrations above `target`; without one, the newest.
+/// Rolls back the migrations above `target`, or only the latest one if it is `None`.
 pub async fn migrate_down(
     settings: &Settings,
     service: Option<ServiceName>,
@@ -111,13 +112,13 @@ async fn newest_applied(owner: &Client, migrations: &Migrations) -> Result<i32, 
     Ok(steps.iter().filter(|step| step.applied_at.is_some()).map(|step| step.version).max().unwrap_or(0))
 }
 
-/// Every migration, applied or not.
+/// Lists applied and pending migrations.
 pub async fn migrate_status(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
     for deploy in deploys(settings, service)? {
         let owner = match connect(&deploy.url).await {
             Ok(owner) => Some(owner),
-            // Looking makes nothing: a database that is not there has nothing applied.
+            // A status query must not create the database. A missing one has nothing applied.
             Err(Error::Connect(error)) if error.code() == Some(&SqlState::UNDEFINED_DATABASE) => None,
             Err(error) => return Err(error),
         };
@@ -131,7 +132,7 @@ pub async fn migrate_status(settings: &Settings, service: Option<ServiceName>) -
     Ok(steps)
 }
 
-/// Each service's tables and migrations, expected against found.
+/// Checks each service's tables and applied migrations.
 pub async fn check_schemas(settings: &Settings) -> Result<Vec<SchemaCheck>, Error> {
     let mut checks = Vec::new();
     for service in Settings::with_database() {
@@ -152,7 +153,7 @@ pub async fn check(database: &Database, service: ServiceName) -> Result<(), Erro
         .map_err(|error: StartupError| Error::Startup { service, error })
 }
 
-/// The schemas, by the database they lie in; the owner's database also carries the queues.
+/// Groups the schemas by database. The owner's database also holds the queues.
 fn deploys(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Deploy>, Error> {
     let mut deploys: Vec<Deploy> = Vec::new();
     for name in Settings::with_database().filter(|name| service.is_none_or(|wanted| wanted == *name)) {
@@ -166,7 +167,7 @@ fn deploys(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Depl
     Ok(deploys)
 }
 
-/// Those of one database are one.
+/// Adds `more`, merging it with an existing entry for the same database.
 fn add(deploys: &mut Vec<Deploy>, more: Deploy) {
     match deploys.iter_mut().find(|deploy| deploy.url == more.url) {
         Some(deploy) => {
@@ -177,7 +178,7 @@ fn add(deploys: &mut Vec<Deploy>, more: Deploy) {
     }
 }
 
-/// On the owner's server the owner migrates, whoever the service logs in as; elsewhere the service's own login.
+/// Returns the URL to migrate with: the owner's login on the owner's server, else the service's own.
 fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
     let own = settings.database_url(service)?;
     let Ok(owner) = settings.owner_url() else { return Ok(own) };
@@ -191,8 +192,8 @@ fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Er
     })
 }
 
-/// Lets the services log in as their own roles, where their URLs say so (`postgres://prost_orders:…`): sets the
-/// password that the URL has, unless it is right already. Other logins are their administrator's business.
+/// Enables login for the service roles that URLs name (`postgres://prost_orders:…`), and sets the URL's password unless
+/// it already works. Other logins are left to the database administrator.
 async fn let_services_in(settings: &Settings, service: Option<ServiceName>) -> Result<(), Error> {
     for name in ServiceName::ALL.into_iter().filter(|name| service.is_none_or(|wanted| wanted == *name)) {
         let (Some(own), Ok(owner)) = (settings.own_database_url(name), settings.owner_url()) else { continue };
@@ -212,13 +213,13 @@ async fn let_services_in(settings: &Settings, service: Option<ServiceName>) -> R
     Ok(())
 }
 
-/// The server knows no such login, or not with this password.
+/// Whether the server rejected the user name or password.
 fn is_refusal(error: &tokio_postgres::Error) -> bool {
     let refusals = [SqlState::INVALID_PASSWORD, SqlState::INVALID_AUTHORIZATION_SPECIFICATION];
     error.code().is_some_and(|code| refusals.contains(code))
 }
 
-/// Services with logins of their own on the broker declare their own queues only: the others are made here.
+/// Declares all queues as the broker's administrator, because a service with its own login declares only its own.
 async fn declare_on_broker(settings: &Settings) -> Result<(), Error> {
     let is_needed = ServiceName::ALL
         .into_iter()
@@ -229,7 +230,7 @@ async fn declare_on_broker(settings: &Settings) -> Result<(), Error> {
     }
 }
 
-/// Makes the database if the server lacks it, e.g. `analytics` beside `prost`.
+/// Creates the database if it does not exist, e.g. `analytics` next to `prost`.
 async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error> {
     let missing = match database::connect(url).await {
         Ok(_) => return Ok(()),

@@ -1,4 +1,4 @@
-//! Puts services together and runs them until the shutdown.
+//! Builds the services and runs them until shutdown.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,17 +28,17 @@ use super::settings::Messages;
 use super::{Error, Settings, demo, schemas};
 use crate::{open_files, service_name::ServiceName};
 
-/// After the servers have drained, consumers and relays get this long to finish what is in hand.
+/// Time that consumers and relays get to finish their current work after the HTTP servers have drained.
 const FINISH: Duration = Duration::from_secs(20);
 
-/// A collector that is away holds up the end no longer than this.
+/// Longest time that an unreachable trace collector can delay shutdown.
 const LAST_SPANS: Duration = Duration::from_secs(3);
 
 /// How long the test provider takes for `pm_test_slow`.
 const SLOW_PAYMENT: Duration = Duration::from_secs(3);
 
-/// Runs services in this process until `shutdown`, then drains them: no new requests and messages, what is
-/// in flight is finished, outboxes are emptied.
+/// Runs services in this process until `shutdown`. Then it drains them: stops accepting requests and messages, finishes
+/// those in flight, and empties the outboxes.
 pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: CancellationToken) -> Result<(), Error> {
     settings.check_serving(services)?;
     open_files::allow(settings.tunables.graphql.websocket.max_connections);
@@ -61,7 +61,7 @@ pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: Cance
     if !process.sockets.wait(server::DRAIN_TIMEOUT).await {
         tracing::warn!("some WebSockets and subscriptions did not close in time");
     }
-    // Requests are done; what they recorded still leaves through the relays.
+    // Requests have finished; the relays still publish the events they recorded.
     if !process.tasks.wait(FINISH).await {
         tracing::warn!("some tasks did not finish in time; their messages are redelivered at the next start");
     }
@@ -71,7 +71,7 @@ pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: Cance
     Ok(())
 }
 
-/// Begins to send spans to the collector, if there is one.
+/// Starts exporting spans, if a collector is configured.
 fn export_traces(settings: &Settings, services: &[ServiceName]) -> Result<Option<Exporter>, Error> {
     let Some(collector) = settings.collector()? else { return Ok(None) };
     let http = service::client::plain_client(&collector.url, collector.timeout)
@@ -80,7 +80,7 @@ fn export_traces(settings: &Settings, services: &[ServiceName]) -> Result<Option
     Ok(Some(Exporter::start(&names, env!("CARGO_PKG_VERSION"), collector.url.as_str(), http)?))
 }
 
-/// Opens every port before anything else starts. In the order in which services depend on each other.
+/// Binds all ports before anything else starts. Returns the listeners in dependency order.
 async fn listen(settings: &Settings, services: &[ServiceName]) -> Result<Vec<(ServiceName, TcpListener)>, Error> {
     let mut listeners = Vec::with_capacity(services.len());
     for service in DEPENDENCIES_FIRST.into_iter().filter(|service| services.contains(service)) {
@@ -96,7 +96,7 @@ async fn listen(settings: &Settings, services: &[ServiceName]) -> Result<Vec<(Se
     Ok(listeners)
 }
 
-/// Cart asks products, orders asks cart, payments and users, the gateway asks all.
+/// Startup order. Cart calls products; orders calls cart, payments and users; the gateway calls all.
 const DEPENDENCIES_FIRST: [ServiceName; 7] = [
     ServiceName::Users,
     ServiceName::Products,
@@ -107,16 +107,16 @@ const DEPENDENCIES_FIRST: [ServiceName; 7] = [
     ServiceName::Gateway,
 ];
 
-/// A service's pool, after its schema was checked.
+/// Opens a service's connection pool and checks its schema.
 pub async fn open_database(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
     let database = Database::connect(&settings.login(service)?, &settings.pool_limits(service)?)?;
     schemas::check(&database, service).await?;
     Ok(database)
 }
 
-/// How a service's messages travel. With the Postgres transport, a service whose `tables` lie in the owner's database uses
-/// one pool for both: then effect and acknowledgement are one commit. Analytics, whose tables lie in another database, and
-/// the gateway, which has none, get a pool of their own with these limits.
+/// Builds a service's message transport. With the Postgres transport, a service whose `tables` are in the owner's
+/// database uses one pool for both, so a message's effect and acknowledgement commit together. Analytics, which has its
+/// own database, and the gateway, which has none, get a separate pool with these `limits`.
 pub fn transport(
     settings: &Settings,
     service: ServiceName,
@@ -135,7 +135,7 @@ pub fn transport(
     Ok(Transport::postgres(database, wakes.clone()))
 }
 
-/// The products service with the cache that the settings name.
+/// Builds the products service with the configured cache.
 pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<products::Products>, Error> {
     let config = settings.tunables.products.clone();
     Ok(match settings.redis_url() {
@@ -147,8 +147,8 @@ pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<pr
     })
 }
 
-/// Whom services ask: directly where the other runs in this process, over HTTP elsewhere. A local one is there
-/// once it is mounted, which is before anybody who asks it.
+/// Service clients: direct calls for services in this process, HTTP for the others. A local client is set when its
+/// service is mounted, which happens before its callers are.
 #[derive(Default)]
 struct Clients {
     users: Option<Arc<dyn UsersApi>>,
@@ -159,7 +159,7 @@ struct Clients {
     orders: Option<Arc<dyn OrdersApi>>,
     payments: Option<Arc<dyn PaymentsApi>>,
     analytics: Option<Arc<dyn AnalyticsApi>>,
-    /// For operators, of every service that has a database.
+    /// Operations API of every service that has a database.
     operations: Vec<gateway::Operated>,
 }
 
@@ -222,19 +222,19 @@ fn mounted<T: ?Sized>(client: &Option<Arc<T>>) -> Arc<T> {
     client.clone().expect("services are mounted after their dependencies")
 }
 
-/// What the services of this process share.
+/// State shared by the services of this process.
 struct Process<'a> {
     settings: &'a Settings,
     clients: Clients,
     /// Servers and sockets stop when this is cancelled.
     shutdown: CancellationToken,
-    /// Live views and WebSockets: closed with the servers.
+    /// Subscriptions and WebSockets, which close with the HTTP servers.
     sockets: Shutdown,
     /// Consumers, relays and workers: stopped after the servers, and waited for.
     tasks: Shutdown,
     wakes: Wakes,
     brokers: Brokers,
-    /// Sends the letters of all services, if any are sent.
+    /// Sends the emails of all services, if SMTP is configured.
     mailer: Option<Arc<Mailer>>,
 }
 
@@ -248,7 +248,7 @@ impl<'a> Process<'a> {
         tasks.spawn("metrics", telemetry::metrics_upkeep(tasks.token()));
         let alone = services.len() == ServiceName::ALL.len();
         let wakes = match services.first().map(|any| (any, settings.messages(*any))) {
-            // Hints of other processes; none to hear where everything runs in this one.
+            // Listen for wake-up notifications from other processes, unless all services run in this one.
             Some((any, Messages::Postgres)) if !alone => {
                 Wakes::listening(settings.messages_login(*any)?, tasks.token())
             }
@@ -296,7 +296,7 @@ impl<'a> Process<'a> {
         Ok(self.with_standard_routes(service, routes, checks))
     }
 
-    /// The service itself: built once, a local client for whoever is mounted later.
+    /// Builds the service, and registers it as the local client for services mounted later.
     async fn build(
         &mut self,
         service: ServiceName,
@@ -368,13 +368,15 @@ impl<'a> Process<'a> {
 }
 
 impl Process<'_> {
-    /// Stripe, if it is configured; then the test provider only ends what it began.
+    /// Uses Stripe if it is configured. The test provider then only completes the payments it started earlier.
     fn providers(&self, database: &Database) -> Result<Providers, Error> {
         let test = Arc::new(payments::TestProvider::new(database.clone(), SLOW_PAYMENT));
         let Some(config) = self.settings.stripe()? else { return Ok(Providers::new(test)) };
         tracing::info!("payments go to Stripe in {}", config.mode);
         if config.webhook_secret.is_none() {
-            tracing::info!("STRIPE_WEBHOOK_SECRET is not set: payments that Stripe does not decide immediately are resolved by polling only");
+            tracing::info!(
+                "STRIPE_WEBHOOK_SECRET is not set: payments that Stripe does not decide immediately are resolved by polling only"
+            );
         }
         let stripe = Arc::new(payments::Stripe::new(&config, database.clone())?);
         Ok(Providers::new(stripe).and_earlier(test))
@@ -402,7 +404,7 @@ impl Process<'_> {
             async move { transport.check().await }
         });
         match self.settings.messages(service) {
-            // What it does not take waits in the outbox.
+            // While the broker is down, events wait in the outbox.
             Messages::Rabbit(_) => check.dispensable(),
             Messages::Postgres => check,
         }
@@ -430,7 +432,7 @@ fn database_check(database: Database) -> Check {
     })
 }
 
-/// Keeps a schema's own tables bounded, now and then every hour.
+/// Prunes a schema's bookkeeping tables at startup and then every hour.
 async fn maintain(database: Database, keep: Retention, shutdown: CancellationToken) {
     loop {
         if let Err(error) = maintenance::run_once(&database, &keep).await {

@@ -1,4 +1,4 @@
-//! Everything the environment says, read once and checked; `docs/configuration.md` lists it.
+//! Settings from environment variables, validated at startup. `docs/configuration.md` lists them.
 
 mod collector;
 mod names;
@@ -20,15 +20,15 @@ use self::tunables::Tunables;
 use super::Error;
 use crate::service_name::ServiceName;
 
-/// Everything the environment says.
+/// Validated settings of a process.
 pub struct Settings {
     env: Env,
     owner_url: Option<String>,
-    /// How the services behave.
+    /// Timeouts, limits and retention periods of the services.
     pub tunables: Tunables,
 }
 
-/// How messages travel.
+/// Message transport of a service.
 pub enum Messages {
     /// Through PostgreSQL.
     Postgres,
@@ -39,7 +39,7 @@ pub enum Messages {
 const OWNER_URL: &str = "postgres://user:password@host:5432/prost";
 
 impl Settings {
-    /// Reads every variable, and checks those that are set. What is missing is told where it is needed.
+    /// Reads all variables and validates those that are set. A missing variable is reported when it is needed.
     pub fn new(env: Env) -> Result<Settings, Error> {
         let tunables = Tunables::from_env(&env)?;
         let settings = Settings { owner_url: postgres_url(&env, "DATABASE_URL"), env, tunables };
@@ -95,8 +95,8 @@ impl Settings {
         ServiceName::ALL.into_iter().filter(|service| *service != ServiceName::Gateway)
     }
 
-    /// Is everything set that these services need to run? The owner's login is needed for the Postgres transport and
-    /// by services without a login of their own; and either all of them meet at a broker, or none does.
+    /// Checks that everything these services need is set. The Postgres transport and services without their own login
+    /// need the owner's login. Either all the services use a broker or none does.
     pub fn check_serving(&self, services: &[ServiceName]) -> Result<(), Error> {
         self.keys()?;
         for service in services {
@@ -115,7 +115,7 @@ impl Settings {
         Ok(())
     }
 
-    /// The owner's login; with the Postgres transport, also where the messages lie.
+    /// Returns the owner's database URL. With the Postgres transport, that database also holds the queues.
     pub fn owner_url(&self) -> Result<&str, Error> {
         self.owner_url_or(OWNER_URL)
     }
@@ -130,7 +130,7 @@ impl Settings {
         postgres_url(&self.env, &variable(service, "DATABASE_URL"))
     }
 
-    /// Where a service's tables lie. Analytics has a database of its own, beside the owner's.
+    /// Returns the URL of a service's database. By default analytics has its own, on the owner's server.
     pub fn database_url(&self, service: ServiceName) -> Result<String, Error> {
         if let Some(own) = self.own_database_url(service) {
             return Ok(own);
@@ -147,14 +147,15 @@ impl Settings {
         Ok(Login::of_service(&self.database_url(service)?, service.as_str(), schema(service)))
     }
 
-    /// A service's login to where the messages of the Postgres transport lie: its own, if that leads there.
+    /// Returns a service's login for the Postgres transport: its own if that is for the same database, else the
+    /// owner's.
     pub fn messages_login(&self, service: ServiceName) -> Result<Login, Error> {
         let owner = self.owner_url_or(&format!("{OWNER_URL} for the PostgreSQL message transport, or AMQP_URL"))?;
         let own = self.own_database_url(service).filter(|own| same_database(own, owner));
         Ok(Login::of_service(own.as_deref().unwrap_or(owner), service.as_str(), "messaging"))
     }
 
-    /// Do a service's tables lie in the database that carries the messages?
+    /// Whether a service's tables are in the database that holds the queues.
     pub fn shares_owner_database(&self, service: ServiceName) -> bool {
         match (self.database_url(service), &self.owner_url) {
             (Ok(url), Some(owner)) => same_database(&url, owner),
@@ -162,8 +163,8 @@ impl Settings {
         }
     }
 
-    /// RabbitMQ, if the service has a login there or everybody has, else PostgreSQL. A login of a service's own
-    /// declares only that service's queues.
+    /// Returns a service's transport: RabbitMQ if `<SERVICE>_AMQP_URL` or `AMQP_URL` is set, else PostgreSQL. A service
+    /// with its own login declares only its own queues.
     pub fn messages(&self, service: ServiceName) -> Messages {
         match self.env.get(&variable(service, "AMQP_URL")) {
             Some(url) => Messages::Rabbit(RabbitConfig { url, declares: Declares::OwnQueues }),
@@ -171,17 +172,19 @@ impl Settings {
         }
     }
 
-    /// The broker's own administrator, who may declare everything.
+    /// Returns the broker's administrator login, which may declare all queues.
     pub fn broker(&self) -> Option<RabbitConfig> {
         self.env.get("AMQP_URL").map(|url| RabbitConfig { url, declares: Declares::Everything })
     }
 
-    /// Where copies of the catalogue are shared; without it each process keeps its own while it is alone.
+    /// Returns the URL of the shared catalogue cache. Without one, a process caches in memory while it is the only
+    /// instance.
     pub fn redis_url(&self) -> Option<String> {
         self.env.get("REDIS_URL")
     }
 
-    /// `DATABASE_POOL_MAX`, `_WARM`, `_LIFETIME_S`, `_IDLE_S`; with a service's name in front for that service alone.
+    /// Reads `DATABASE_POOL_MAX`, `_WARM`, `_LIFETIME_S` and `_IDLE_S`. A `<SERVICE>_` prefix overrides each for one
+    /// service.
     pub fn pool_limits(&self, service: ServiceName) -> Result<PoolLimits, Error> {
         let default = PoolLimits::default();
         let read = |name: &str, default: u64| -> Result<u64, ConfigError> {
@@ -207,12 +210,12 @@ impl Settings {
         services.iter().map(|service| self.pool_limits(*service).map(|limits| limits.max)).sum()
     }
 
-    /// Where this process listens.
+    /// Returns the address to listen on: `HOST`, by default 127.0.0.1.
     pub fn host(&self) -> String {
         self.env.get("HOST").unwrap_or_else(|| "127.0.0.1".to_owned())
     }
 
-    /// `<SERVICE>_PORT`, else `PORT` and the service's place.
+    /// Returns `<SERVICE>_PORT`, else `PORT` plus the service's offset.
     pub fn port(&self, service: ServiceName) -> Result<u16, Error> {
         let expected = "a port, 1 to 65529";
         let base: NonZeroU16 = self.env.parse_or("PORT", NonZeroU16::new(8080).expect("not zero"), expected)?;
@@ -227,12 +230,12 @@ impl Settings {
         }
     }
 
-    /// `<SERVICE>_URL`, if it is set: whoever asks that service asks there.
+    /// Returns `<SERVICE>_URL`. If it is set, all calls to that service go there.
     pub fn url(&self, service: ServiceName) -> Option<String> {
         self.env.get(&variable(service, "URL"))
     }
 
-    /// Where a service of another process is found.
+    /// Returns the base URL of a service that runs in another process.
     pub fn url_or_default(&self, service: ServiceName) -> Result<String, Error> {
         Ok(match self.url(service) {
             Some(url) => url,
@@ -240,32 +243,32 @@ impl Settings {
         })
     }
 
-    /// How Stripe is reached; `None`: the built-in test provider takes the payments.
+    /// Returns the Stripe configuration, or `None` if the built-in test provider takes payments.
     pub fn stripe(&self) -> Result<Option<StripeConfig>, Error> {
         Ok(StripeConfig::from_env(&self.env)?)
     }
 
-    /// How letters are sent, and what they say; `None`: nobody is written to.
+    /// Returns the SMTP settings and email templates, or `None` if email is disabled.
     pub fn mail(&self) -> Result<Option<MailConfig>, Error> {
         Ok(MailConfig::from_env(&self.env, &[&users::LETTERS, &orders::LETTERS])?)
     }
 
-    /// What signs and verifies tokens.
+    /// Returns the keys that sign and verify tokens.
     pub fn keys(&self) -> Result<TokenKeys, Error> {
         Ok(TokenKeys::from_env(&self.env)?)
     }
 
-    /// Whether there are demo logins, which the gateway shows, and admins can send poison.
+    /// Whether demo mode is on: the gateway shows the demo logins, and admins can send poison messages.
     pub fn is_demo(&self) -> Result<bool, Error> {
         Ok(self.env.parse_or("DEMO", false, "true or false")?)
     }
 
-    /// Who gets traces, if anybody does.
+    /// Returns the trace collector, if one is configured.
     pub fn collector(&self) -> Result<Option<Collector>, Error> {
         Ok(Collector::from_env(&self.env)?)
     }
 
-    /// How the gateway behaves.
+    /// Returns the gateway's configuration.
     pub fn gateway(&self) -> Result<gateway::GatewayConfig, Error> {
         let limits = &self.tunables.graphql;
         Ok(gateway::GatewayConfig {
@@ -277,7 +280,7 @@ impl Settings {
         })
     }
 
-    /// How a service treats its requests.
+    /// Returns a service's HTTP configuration.
     pub fn app(&self, service: ServiceName) -> Result<AppConfig, Error> {
         let limits = &self.tunables.requests;
         let app = AppConfig {
@@ -320,7 +323,7 @@ fn parse_url(variable: &str, url: &str) -> Result<(), Error> {
     }
 }
 
-/// Do two logins lead to one database?
+/// Whether two URLs point to the same database.
 pub fn same_database(one: &str, other: &str) -> bool {
     match (one.parse::<tokio_postgres::Config>(), other.parse::<tokio_postgres::Config>()) {
         (Ok(one), Ok(other)) => is_same_server(&one, &other) && one.get_dbname() == other.get_dbname(),
@@ -328,7 +331,7 @@ pub fn same_database(one: &str, other: &str) -> bool {
     }
 }
 
-/// Do two logins lead to one server?
+/// Whether two URLs point to the same server.
 pub fn same_server(one: &str, other: &str) -> bool {
     match (one.parse(), other.parse()) {
         (Ok(one), Ok(other)) => is_same_server(&one, &other),
@@ -344,7 +347,7 @@ fn is_same_server(one: &tokio_postgres::Config, other: &tokio_postgres::Config) 
     one.get_hosts() == other.get_hosts() && ports(one) == ports(other)
 }
 
-/// The same login to another database of the same server.
+/// Replaces the database name in a URL.
 pub fn with_database_name(url: &str, name: &str) -> String {
     let (address, options) = url.split_once('?').map_or((url, None), |(address, options)| (address, Some(options)));
     let authority = address.find("://").map_or(0, |position| position + 3);

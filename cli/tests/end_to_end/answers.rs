@@ -1,4 +1,5 @@
-//! Whole answers that the gateway keeps are never older than an answer that was given, whoever changes the catalogue.
+//! Response cache: the gateway never serves data older than an earlier response, whichever process changes the
+//! catalogue.
 
 use std::time::Duration;
 

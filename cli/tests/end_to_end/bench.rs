@@ -1,5 +1,5 @@
-//! A short load of each kind: whether `bench` still works, and whether every answer under it is right. It says nothing about
-//! speed. `checkout` is run by `./prost test` itself.
+//! Smoke tests of `prost bench`: runs each scenario briefly and checks its responses, not its speed. `./prost test`
+//! runs `checkout` itself.
 
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};

@@ -1,4 +1,4 @@
-//! The whole journey against the real thing: the binary, PostgreSQL, RabbitMQ.
+//! Checkout from cart to finished order, against the real binary, PostgreSQL and RabbitMQ.
 
 use std::time::Duration;
 

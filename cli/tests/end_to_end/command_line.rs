@@ -1,4 +1,4 @@
-//! The command line from outside: exit codes, streams, and errors that say what to do.
+//! Command-line behaviour: exit codes, output streams and actionable error messages.
 
 use std::{
     net::TcpListener,

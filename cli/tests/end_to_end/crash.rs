@@ -1,4 +1,4 @@
-//! kill -9 in the middle of two hundred checkouts: every order reaches its end, and the oracle holds.
+//! Crash recovery: after kill -9 during two hundred checkouts, every order finishes and the invariants hold.
 
 use std::cell::Cell;
 use std::time::Duration;

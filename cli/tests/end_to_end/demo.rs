@@ -1,4 +1,4 @@
-//! A demo shop: its logins, its poison; and the session that a browser keeps.
+//! Demo mode (demo logins and poison messages) and browser sessions.
 
 use std::time::Duration;
 

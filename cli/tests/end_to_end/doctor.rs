@@ -1,4 +1,4 @@
-//! `prost doctor`: a sound shop is sound, and what is wrong is named with what to do about it.
+//! `prost doctor`: passes a healthy shop, and reports each problem with advice.
 
 use std::process::Command;
 

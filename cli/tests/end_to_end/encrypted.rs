@@ -1,4 +1,4 @@
-//! A shop whose servers are reached encrypted only, and what is said where that cannot be.
+//! TLS connections to the shop's servers, and the error messages when they fail.
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

@@ -1,4 +1,4 @@
-//! Each rule of the oracle has something that breaks it and no other, and so has each promise: none is empty words.
+//! Tests of the oracle: each invariant and each promise to shoppers has a corruption that violates it and no other.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! An order followed through all services, what is measured on the way, and whether the books agree.
+//! Observability: tracing an order across all services, metrics, and reconciliation of orders with payments.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -18,7 +18,7 @@ const SAGA: &str = "query($id: ID!) { saga(id: $id) { customerEmail correlationI
     published publishedAt recordedAt causationId payload traceId
     deliveries { service queue outcome attempts delayMs handledAt lastError deadLetterId } } } }";
 
-/// Places an order as a browser would that begins a trace; returns its id.
+/// Places an order with a `traceparent` header, as a browser would, and returns its id.
 pub async fn checkout_in_a_trace(shop: &Shop, token: &str, cart: &str, traceparent: &str) -> String {
     let document = "mutation($input: CheckoutInput!) { checkout(input: $input) { order { id } userErrors { code } } }";
     let input = json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": {

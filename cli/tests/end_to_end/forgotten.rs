@@ -1,4 +1,4 @@
-//! A forgotten password: from the request over the letter into the account.
+//! Password reset, from the request through the email to a login.
 
 use serde_json::{Value, json};
 use testkit::MailServer;

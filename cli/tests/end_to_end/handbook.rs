@@ -1,4 +1,4 @@
-//! `docs/operations.md`, tried: its commands on a trading shop, its backup on a shop that goes on after it.
+//! Runbook tests: runs the commands and the backup procedure of `docs/operations.md` against a live shop.
 
 use std::collections::BTreeMap;
 use std::fs::File;

@@ -1,4 +1,4 @@
-//! Letters of a shop whose services run apart, as they arrive.
+//! Email delivery from a shop whose services run in separate processes.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A shop's life from outside: opened, found open, killed, healed, closed, deleted.
+//! Shop lifecycle from the command line: start, repeated start, crash, recovery, stop and reset.
 
 mod upgraded;
 

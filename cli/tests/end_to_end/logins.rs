@@ -1,4 +1,4 @@
-//! Who logs in where: services with no more rights than they need, and commands that only look.
+//! Database logins: services run with least privilege, and read-only commands change nothing.
 
 use std::time::Duration;
 

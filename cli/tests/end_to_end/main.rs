@@ -1,4 +1,5 @@
-//! The shop as its users see it: the binary in one process and in seven, on PostgreSQL and RabbitMQ, in good times and bad.
+//! End-to-end tests of the `prost` binary: in one process and in seven, on PostgreSQL and RabbitMQ, with and without
+//! faults.
 
 mod answers;
 mod bad_input;

@@ -1,4 +1,4 @@
-//! Messages that should change nothing: poison on every exchange, and copies of everything.
+//! Messages that must have no effect: poison messages on every exchange, and duplicates of every event.
 
 use std::time::Duration;
 
@@ -152,7 +152,7 @@ async fn state(shop: &Shop) -> Vec<Vec<Value>> {
     rows(shop, STATE).await
 }
 
-/// The same without what was told.
+/// Returns the shop's state, excluding its recorded events.
 pub async fn state_but_for_events(shop: &Shop) -> Vec<Vec<Value>> {
     let tables: Vec<_> = STATE.iter().copied().filter(|(table, _)| !table.ends_with(".events")).collect();
     rows(shop, &tables).await

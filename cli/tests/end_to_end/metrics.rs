@@ -1,4 +1,4 @@
-//! One table says what is measured: the code, the alerts and the dashboard name what stands in it, and nothing else.
+//! Metric names: the code, the alerts and the dashboard use only the metrics that the documentation lists.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

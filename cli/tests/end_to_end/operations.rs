@@ -1,4 +1,4 @@
-//! What an operator does at three in the morning, from the command line.
+//! Incident response with the admin commands: dead letters, the outbox and stuck sagas.
 
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;

@@ -1,4 +1,4 @@
-//! Lists that the gateway merges of all services' lists, read while rows come and change.
+//! Pagination of lists that the gateway merges from all services, while rows are added and changed.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Where somebody's data lie: exactly where `docs/personal-data.md` says, and nowhere once the account is closed.
+//! Personal data: stored exactly where `docs/personal-data.md` says, and gone once the account is closed.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

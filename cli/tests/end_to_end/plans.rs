@@ -1,4 +1,4 @@
-//! Nothing that a service asks its database grows with the shop: no statement reads the whole of a big table.
+//! Query plans: no statement of a service scans a whole large table.
 //!
 //! Every statement that the services list is planned, for any parameters, on a shop of [`ROWS`] orders, products and
 //! users whose statistics claim a million of each. Page counts cannot be scaled, so the planner's costs differ from those

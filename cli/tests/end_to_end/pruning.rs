@@ -1,4 +1,4 @@
-//! Old orders go with their holds, unless money is owed for them.
+//! Order retention: old orders are deleted with their stock reservations, unless money is still owed.
 
 use std::time::Duration;
 
@@ -11,10 +11,11 @@ use crate::support::{Shop, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// Of a shop that keeps orders for a year, and looks at them all the time.
+/// Settings that keep orders for a year and check them continuously.
 pub const SETTINGS: &[(&str, &str)] = &[("ORDERS_KEPT_DAYS", "365"), ("ORDERS_RECONCILE_INTERVAL_S", "1")];
 
-/// SQL by which an order and its payment are more than a year old. An id tells its age, so it gets an older one, everywhere.
+/// Returns SQL that ages an order and its payment by over a year. Ids contain a timestamp, so it also replaces the id
+/// everywhere.
 pub fn aged(order: &str) -> String {
     let (old, then) = (id_of_days_ago(366), "now() - interval '366 days'");
     format!(

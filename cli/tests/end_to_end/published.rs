@@ -1,4 +1,4 @@
-//! Every event, as somebody outside hears it who knows no more than the published document says.
+//! Published events, as received by an external consumer that knows only the AsyncAPI document.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

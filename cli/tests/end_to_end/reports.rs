@@ -1,4 +1,4 @@
-//! Reports are what the services' own books say, and what the archive of events says in whatever order it is told.
+//! Analytics reports: they match the services' own tables, and the event archive replayed in any order.
 
 use std::collections::HashMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! What a collector of traces is told about an order, and what the shop does without one.
+//! Trace export: the spans that a collector receives for an order, and behaviour without a collector.
 
 mod collector;
 

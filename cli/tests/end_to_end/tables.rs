@@ -1,4 +1,4 @@
-//! The tables of a migrated shop, against what is promised of them.
+//! Schema checks: the tables of a migrated shop match their specification.
 
 use std::collections::BTreeSet;
 

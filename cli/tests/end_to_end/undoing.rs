@@ -1,4 +1,4 @@
-//! Each step of an order's way fails, and each undo is asked for again: over either transport.
+//! Compensation: fails each step of the order saga and repeats each compensation, on both transports.
 
 use std::time::Duration;
 
@@ -25,8 +25,7 @@ const SILENCE: &str = "CREATE FUNCTION public.silence() RETURNS trigger LANGUAGE
     CREATE TRIGGER silence BEFORE INSERT ON payments.test_provider_charges FOR EACH ROW
         EXECUTE FUNCTION public.silence()";
 
-/// Asks once more for each undo of this kind, as orders does where it was not answered in time: under new ids. Returns
-/// how many.
+/// Repeats each compensation of this type under a new event id, as orders does after a timeout. Returns their number.
 pub async fn ask_again(shop: &Shop, event_type: &str) -> i64 {
     let sql = "SELECT DISTINCT ON (aggregate_id) exchange, routing_key, envelope::text
                FROM orders.events WHERE event_type = $1";

@@ -1,5 +1,5 @@
-//! One product, a fifth as many units as carts, and all carts released at once. The products service decides; nothing may
-//! be sold twice, and everything must be sold.
+//! `flash-sale` scenario: all carts check out one product at once, with five carts per unit in stock. Verifies that
+//! every unit is sold exactly once.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -17,17 +17,17 @@ use crate::bench::line::{Failure, Line, PATIENCE};
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
-/// Connections over which the carts are released.
+/// Number of connections that send the checkouts.
 const LINES: usize = 250;
 /// Carts for each unit.
 const CARTS_PER_UNIT: u32 = 5;
-/// Between two looks whether every order has ended.
+/// Interval between polls for whether all orders have finished.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
 const NOW: &str = "SELECT extract(epoch FROM clock_timestamp())::float8 AS now";
 const OPEN: &str = "SELECT count(*) AS open FROM orders.orders
     WHERE id = ANY ($1) AND status NOT IN ('CONFIRMED', 'COMPENSATED')";
-/// An order is decided by the transaction that writes its hold, or that it has none.
+/// Decision times. An order is decided by the transaction that records its stock reservation or the rejection.
 const DECISIONS: &str =
     "SELECT extract(epoch FROM created_at)::float8 AS at FROM catalog.order_holds WHERE order_id = ANY ($1)";
 const BOOKS: &str = "SELECT json_build_object(
@@ -38,7 +38,7 @@ const BOOKS: &str = "SELECT json_build_object(
     'available', (SELECT stock_quantity FROM catalog.products WHERE id = $2),
     'charged', (SELECT count(*) FROM payments.payments WHERE order_id = ANY ($1) AND status = 'captured'))::text AS books";
 
-/// Sells out once.
+/// Runs one flash sale.
 pub async fn run(shop: &Shop, market: &Arc<Market>, carts: u32) -> Result<Outcome> {
     let units = carts / CARTS_PER_UNIT;
     let ware = fixture::make_product(shop, units).await?;
@@ -65,7 +65,7 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, carts: u32) -> Result<Outcom
     Ok(used.with(latencies, failures, last))
 }
 
-/// A connection and the carts that will be released over it.
+/// A connection and the carts to check out over it.
 struct Queue {
     line: Line,
     carts: Vec<String>,
@@ -89,7 +89,7 @@ async fn fill(shop: &Shop, market: &Arc<Market>, product: &str, carts: u32) -> R
     filling.join_all().await.into_iter().collect()
 }
 
-/// Checks all of them out at once; the orders, and why there are fewer.
+/// Checks out all carts at once. Returns the order ids and the failures.
 async fn release(queues: Vec<Queue>) -> (Vec<Uuid>, Vec<Failure>) {
     let mut running = JoinSet::new();
     for Queue { mut line, carts } in queues {
@@ -112,7 +112,7 @@ async fn release(queues: Vec<Queue>) -> (Vec<Uuid>, Vec<Failure>) {
     (orders, failures)
 }
 
-/// What the books say that they must not.
+/// Compares orders, stock and payments with the expected totals, and describes any mismatch.
 async fn wrong(owner: &Client, orders: &[Uuid], product: &str, units: u32, carts: u32) -> Result<Option<Failure>> {
     let product: Uuid = product.parse().map_err(|error| not_begun(format!("{product}: {error}")))?;
     let row = owner.query_one(BOOKS, &[&orders, &product]).await?;

@@ -1,4 +1,4 @@
-//! Whole journeys: a cart, an item, the checkout, until CONFIRMED.
+//! Purchase scenarios: add an item to a new cart, check out, and wait for CONFIRMED.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,10 +13,10 @@ use crate::bench::line::Failure;
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
-/// Shoppers of an open loop, unless it asks for more each second.
+/// Maximum number of shoppers in an open loop, unless the rate per second is higher.
 const MOST_SHOPPERS: u32 = 256;
 
-/// Journey after journey, by so many shoppers.
+/// Runs purchases in a closed loop with `clients` shoppers.
 pub async fn checkout(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
     let journeyers = enter(shop, market, clients).await?.into_iter();
     let journeyers = journeyers.map(|shopper| Journeyer { shopper, market: Arc::clone(market) }).collect();
@@ -36,10 +36,10 @@ impl Customer for Journeyer {
     }
 }
 
-/// Checkouts of carts that were filled before, so many per second.
+/// Checks out prefilled carts in an open loop, `rate` per second.
 pub async fn latency(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration) -> Result<Outcome> {
     let checkouts = loops::turns(rate, length);
-    // Enough that none has to wait for another, unless the shop is more than a second behind.
+    // Enough shoppers that one is always idle, unless the shop is more than a second behind.
     let shoppers = enter(shop, market, checkouts.min(MOST_SHOPPERS.max(rate))).await?;
     let each = checkouts as usize / shoppers.len() + 3;
     let mut filling = JoinSet::new();

@@ -1,4 +1,5 @@
-//! How load arrives: closed, where each customer waits for an answer and goes on; open, where nobody waits.
+//! Load models. In a closed loop each client waits for its response before it continues; in an open loop requests start
+//! at a fixed rate.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -12,13 +13,13 @@ use crate::bench::line::Failure;
 use crate::bench::resources::Parts;
 use crate::bench::shop::Shop;
 
-/// Somebody who does the same again and again.
+/// A client of a closed loop.
 pub trait Customer: Send + 'static {
-    /// Does it once.
+    /// Performs one iteration.
     fn turn(&mut self) -> impl Future<Output = Result<(), Failure>> + Send;
 }
 
-/// What one customer, or one request, brings home.
+/// Results of one closed-loop client or one open-loop request.
 #[derive(Default)]
 struct Part {
     latencies: Vec<Duration>,
@@ -26,8 +27,7 @@ struct Part {
     turns: usize,
 }
 
-/// Each customer takes the next turn when the last is done. What ends within the warm-up, a quarter of `length`, does not
-/// count.
+/// Runs a closed loop for `length`. Iterations that end during the warm-up, a quarter of `length`, are not measured.
 pub async fn closed<C: Customer>(shop: &Shop, customers: Vec<C>, length: Duration) -> Outcome {
     let begin = Instant::now() + length / 4;
     let end = begin + length;
@@ -57,14 +57,14 @@ pub async fn closed<C: Customer>(shop: &Shop, customers: Vec<C>, length: Duratio
     used.outcome(gather(running).await, length)
 }
 
-/// What is due at each tick of an open loop: it is handed one of the idle customers, who comes back to the others.
+/// A client of an open loop. Each tick takes an idle client from the pool and returns it afterwards.
 pub trait Patron: Send + 'static {
-    /// Does what was due; how long that took since then.
+    /// Performs one operation, and returns the time since `due`.
     fn serve(&mut self, due: Instant) -> impl Future<Output = Result<Duration, Failure>> + Send;
 }
 
-/// Something is due `rate` times a second for `length`, whether or not the last is done, after a warm-up of a quarter of it.
-/// Times count from when it was due, so that a slow answer cannot hide behind a late start.
+/// Runs an open loop: starts `rate` operations per second for `length`, after a warm-up of a quarter of that. Latency
+/// counts from when an operation was due, which avoids coordinated omission.
 pub async fn open<P: Patron>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Duration) -> Outcome {
     let total = turns(rate, length);
     let warm_up = total / 5;
@@ -100,24 +100,24 @@ pub async fn open<P: Patron>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Du
     Used::since(shop, before).outcome(part, length)
 }
 
-/// How often something is due, warm-up included.
+/// Returns the number of operations in an open loop, including the warm-up.
 pub fn turns(rate: u32, length: Duration) -> u32 {
     (length.as_secs_f64() * 1.25 * f64::from(rate)).ceil() as u32
 }
 
-/// What a load used.
+/// CPU and memory used during a run.
 pub struct Used {
     cpu_s: Parts,
     memory_mb: Parts,
 }
 
 impl Used {
-    /// Until now.
+    /// Measures the CPU used since `before`, and the current memory.
     pub fn since(shop: &Shop, before: Parts) -> Used {
         Used { cpu_s: shop.cpu_seconds().with(before, |now, then| now - then), memory_mb: shop.memory_mb() }
     }
 
-    /// By what brought these latencies and failures.
+    /// Combines the usage with a run's latencies and failures.
     pub fn with(self, latencies: Vec<Duration>, failures: Vec<Failure>, elapsed: Duration) -> Outcome {
         let turns = latencies.len();
         self.outcome(Part { latencies, failures, turns }, elapsed)

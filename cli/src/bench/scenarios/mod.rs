@@ -1,4 +1,4 @@
-//! The loads themselves.
+//! Benchmark scenarios and their raw results.
 
 mod flash_sale;
 mod journeys;
@@ -17,21 +17,21 @@ use super::statistics::{Measured, percentile};
 use super::{Load, Scenario};
 use crate::error::{Error, Result};
 
-/// What a run brings home.
+/// Raw results of one run.
 pub struct Outcome {
-    /// Of each that ended as it should, the warm-up left out.
+    /// Latencies of successful operations, excluding the warm-up.
     pub latencies: Vec<Duration>,
-    /// Why others did not, the warm-up included.
+    /// Failures, including those in the warm-up.
     pub failures: Vec<Failure>,
-    /// All that ended as they should, also in the warm-up and after the measured time.
+    /// Number of successful operations, including those before and after the measured period.
     pub turns: usize,
-    /// The time in which the latencies were gathered.
+    /// Length of the measured period.
     pub elapsed: Duration,
-    /// Processor seconds used meanwhile.
+    /// CPU seconds used in the measured period.
     pub cpu_s: Parts,
-    /// Resident memory at its end.
+    /// Resident memory at the end, in MB.
     pub memory_mb: Parts,
-    /// What the rate is held against.
+    /// Baseline rate per second, if the scenario has one.
     pub reference_rate: Option<f64>,
 }
 
@@ -52,7 +52,7 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, load: &Load, length: Duratio
 }
 
 impl Outcome {
-    /// Its figures; failures are told on stderr.
+    /// Computes the summary figures. Prints the first failure to stderr.
     pub fn measured(mut self) -> Measured {
         self.latencies.sort_unstable();
         if let Some(first) = self.failures.first() {
@@ -74,7 +74,10 @@ impl Outcome {
     }
 }
 
-/// A load that cannot even begin.
+/// Builds the error for a scenario whose setup failed.
 fn not_begun(failure: Failure) -> Error {
-    Error::failed(format!("the scenario could not start: {failure}"), "The benchmark shop returned an unexpected response. Please report this bug")
+    Error::failed(
+        format!("the scenario could not start: {failure}"),
+        "The benchmark shop returned an unexpected response. Please report this bug",
+    )
 }

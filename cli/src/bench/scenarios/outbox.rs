@@ -1,7 +1,9 @@
-//! From the commit that records an event to the beginning of the transaction that handles it, at low load: every delivery
-//! of real checkouts, told by PostgreSQL's commit timestamps and the consumers' own records.
+//! `outbox` scenario: the time from an event's commit to the start of the transaction that handles it, at low load.
+//! Measures every delivery of real checkouts, from PostgreSQL's commit timestamps and the consumers' idempotency
+//! records.
 //!
-//! Left out: analytics, which waits on purpose to gather batches, and the gateway's live view, which keeps no records.
+//! Excludes analytics, which lingers on purpose to form batches, and the gateway's subscriptions, which keep no
+//! records.
 
 use std::cmp::Ordering;
 use std::collections::HashMap;
@@ -17,13 +19,13 @@ use crate::bench::line::PATIENCE;
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
-/// Between two looks whether everything is handled.
+/// Interval between polls for whether all events are handled.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 /// The consumers that are timed.
 const SERVICES: [&str; 4] = ["products", "cart", "orders", "payments"];
 
 const BEFORE: &str = "SELECT (clock_timestamp() - make_interval(secs => $1))::text AS before";
-/// How many of each kind were recorded since.
+/// Counts the events recorded since `$1`, by exchange and routing key.
 const RECORDED: &str = "
     SELECT exchange, routing_key, count(*) AS events FROM (
         SELECT exchange, routing_key FROM catalog.events WHERE recorded_at >= $1::text::timestamptz
@@ -31,7 +33,7 @@ const RECORDED: &str = "
         UNION ALL SELECT exchange, routing_key FROM orders.events WHERE recorded_at >= $1::text::timestamptz
         UNION ALL SELECT exchange, routing_key FROM payments.events WHERE recorded_at >= $1::text::timestamptz) AS every
     GROUP BY exchange, routing_key";
-/// Milliseconds of each delivery, and whether it was after the warm-up. The clock of both ends is the server's.
+/// Latency of each delivery in milliseconds, and whether it came after the warm-up. Both ends use the server's clock.
 const DELIVERIES: &str = "
     WITH recorded AS (
         SELECT event_id, pg_xact_commit_timestamp(xmin) AS at FROM catalog.events WHERE recorded_at >= $1::text::timestamptz
@@ -47,7 +49,7 @@ const DELIVERIES: &str = "
         recorded.at > $2::text::timestamptz AS is_measured
     FROM recorded JOIN handled USING (event_id)";
 
-/// Checkouts at this rate, and what became of their events.
+/// Runs checkouts at `rate` per second, and measures the delivery of their events.
 pub async fn run(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration) -> Result<Outcome> {
     let owner = shop.owner().await?;
     let begin = before(&owner, Duration::ZERO).await?;
@@ -69,12 +71,12 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration)
     Ok(Outcome { turns: deliveries.len(), latencies, ..outcome })
 }
 
-/// So long ago, by the server's clock.
+/// Returns the server's current time minus `ago`.
 async fn before(owner: &Client, ago: Duration) -> Result<String> {
     Ok(owner.query_one(BEFORE, &[&ago.as_secs_f64()]).await?.get("before"))
 }
 
-/// How many deliveries the recorded events have to bring.
+/// Returns the number of deliveries expected for the recorded events.
 async fn wanted(owner: &Client, begin: &str) -> Result<usize> {
     let mut consumers: HashMap<(&str, &str), usize> = HashMap::new();
     for queue in QUEUES.iter().filter(|queue| SERVICES.contains(&queue.service)) {

@@ -1,4 +1,4 @@
-//! Single requests, again and again; every answer is checked.
+//! Single-request scenarios: catalogue, product, cart and login. Every response is verified.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,13 +21,13 @@ const ADD: &str = "mutation A($i: AddToCartInput!) { addToCart(input: $i) {
 const LOGIN: &str =
     "mutation L($i: LoginUserInput!) { loginUser(input: $i) { user { email } token userErrors { code } } }";
 
-/// A question and, byte for byte, what has to be answered.
+/// A request and its expected response, byte for byte.
 struct Known {
     question: Bytes,
     answer: Bytes,
 }
 
-/// Asks known questions in turn. Comparing bytes costs the generator next to nothing.
+/// Sends known requests round-robin. Comparing bytes keeps the load generator cheap.
 struct Reader {
     line: Line,
     known: Arc<[Known]>,
@@ -47,15 +47,15 @@ async fn readers(gateway: &str, reader: Option<&Buyer>, count: u32, known: &Arc<
     let mut readers = Vec::with_capacity(count as usize);
     for number in 0..count as usize {
         let line = Line::open(gateway, reader.map(|reader| reader.token.as_str())).await.map_err(not_begun)?;
-        // Each begins elsewhere.
+        // Each client starts at a different offset.
         let next = number * known.len() / count as usize;
         readers.push(Reader { line, known: Arc::clone(known), next });
     }
     Ok(readers)
 }
 
-/// The first page of the catalogue; beside it, in the same run, a static answer of the same shape and size. The gateway
-/// keeps the answer for everybody but who is logged in: `reader`, if there is one.
+/// Benchmarks the first catalogue page, and a static response of the same shape and size as a baseline. With a `reader`
+/// the requests are signed in, so they bypass the gateway's response cache.
 pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: Duration) -> Result<Outcome> {
     let question = question(reference::CATALOG, &json!({}));
     let mut line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
@@ -69,18 +69,21 @@ pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: 
     let fixed = StaticAnswer::serve(&page).await.map_err(not_begun)?;
     let told = Line::open(fixed.url(), None).await.map_err(not_begun)?.post(question).await.map_err(not_begun)?;
     if told != answer {
-        return Err(not_begun(format!("the static response differs from the shop's: {}", String::from_utf8_lossy(&told))));
+        return Err(not_begun(format!(
+            "the static response differs from the shop's: {}",
+            String::from_utf8_lossy(&told)
+        )));
     }
     let compared = loops::closed(shop, readers(fixed.url(), reader, clients, &known).await?, length / 2).await;
     fixed.stop();
 
     let mut outcome = loops::closed(shop, readers(&shop.gateway, reader, clients, &known).await?, length).await;
-    // Whoever asks the static answer and fails asks no more: the rest would look slower than it is.
+    // A client stops at its first failure, which would make the baseline look slower than it is.
     outcome.failures.extend(compared.failures.iter().map(|failure| format!("static baseline: {failure}")));
     Ok(Outcome { reference_rate: Some(compared.measured().rate), ..outcome })
 }
 
-/// A product's page.
+/// Benchmarks the product page query.
 pub async fn product(shop: &Shop, market: &Market, clients: u32, length: Duration) -> Result<Outcome> {
     let mut line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
     let mut known = Vec::with_capacity(market.wares.len());
@@ -97,7 +100,7 @@ pub async fn product(shop: &Shop, market: &Market, clients: u32, length: Duratio
     Ok(loops::closed(shop, readers(&shop.gateway, None, clients, &known.into()).await?, length).await)
 }
 
-/// A product into a new cart.
+/// Benchmarks adding a product to a new cart.
 pub async fn cart(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
     let mut collectors = Vec::with_capacity(clients as usize);
     for _ in 0..clients {
@@ -138,7 +141,7 @@ impl Customer for Collector {
     }
 }
 
-/// A login, with its bcrypt.
+/// Benchmarks logins, including bcrypt verification.
 pub async fn login(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
     let mut visitors = Vec::with_capacity(clients as usize);
     for _ in 0..clients {

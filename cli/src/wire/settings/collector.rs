@@ -1,5 +1,5 @@
-//! Where traces go. The exporter reads most of these variables itself, and quietly falls back where one makes no sense;
-//! here such a value is refused.
+//! OpenTelemetry settings. The exporter reads most of these variables itself and silently ignores invalid values, so
+//! this module rejects them first.
 
 use std::time::Duration;
 
@@ -11,23 +11,24 @@ use super::tunables::whole;
 /// The port of OTLP over gRPC, by convention.
 const GRPC_PORT: u16 = 4317;
 
-/// A collector of traces that speaks OTLP over HTTP.
+/// A trace collector that accepts OTLP over HTTP.
 #[derive(Debug)]
 pub struct Collector {
-    /// Where it takes spans.
+    /// URL that spans are posted to.
     pub url: Url,
-    /// How long it may take to.
+    /// Timeout for an export.
     pub timeout: Duration,
 }
 
-/// How it is spoken to.
+/// Supported OTLP protocols.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Protocol {
     HttpProtobuf,
 }
 
 impl Collector {
-    /// `OTEL_EXPORTER_OTLP_ENDPOINT`, if it is set. Only then do the other variables matter: they may be meant for others.
+    /// Returns `None` unless `OTEL_EXPORTER_OTLP_ENDPOINT` is set. Without it, invalid values of the other variables
+    /// are ignored, because they may be meant for other programs.
     pub fn from_env(env: &Env) -> Result<Option<Collector>, ConfigError> {
         let endpoint = env.get("OTEL_EXPORTER_OTLP_ENDPOINT");
         let checked = check(env);
@@ -50,7 +51,7 @@ fn check(env: &Env) -> Result<(Option<Protocol>, Duration), ConfigError> {
     let sampling = check_sampling(env);
     let queue = whole(env, "OTEL_BSP_MAX_QUEUE_SIZE", 2_048, 1);
     let delay = whole(env, "OTEL_BSP_SCHEDULE_DELAY", 5_000, 1);
-    // All of them were asked for by now, whatever is wrong.
+    // Errors are returned only now, so that every variable has been read and counts as known.
     sampling?;
     pairs.into_iter().collect::<Result<(), _>>()?;
     queue.and(delay)?;
@@ -80,7 +81,7 @@ fn check_sampling(env: &Env) -> Result<(), ConfigError> {
     }
 }
 
-/// The endpoint is that of all signals; traces have a path below it.
+/// Validates the endpoint, which is shared by all signals, and appends the path for traces.
 fn url(endpoint: &str, protocol: Option<Protocol>) -> Result<Url, &'static str> {
     const EXPECTED: &str = "the URL of a collector that accepts OTLP over HTTP, e.g. http://127.0.0.1:4318";
     let mut url: Url = endpoint.parse().map_err(|_| EXPECTED)?;

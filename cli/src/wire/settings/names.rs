@@ -1,10 +1,10 @@
-//! A misspelt variable is refused, not ignored: to run on with a default would be to pretend.
+//! Rejects misspelt environment variables, which would otherwise silently leave a default in effect.
 
 use service::{ConfigError, Env};
 
 use crate::service_name::ServiceName;
 
-/// What our variables begin with, besides `<SERVICE>_`. Short ones that others use, too (`HOST`, `PORT`), do not count.
+/// Prefixes of Prost's variables, besides `<SERVICE>_`. Generic names such as `HOST` and `PORT` are not checked.
 const FAMILIES: [&str; 13] = [
     "PROST_",
     "DATABASE_POOL_",
@@ -24,7 +24,7 @@ const FAMILIES: [&str; 13] = [
 /// Read by the command line itself.
 const READ_ELSEWHERE: [&str; 1] = ["PROST_DATA_DIR"];
 
-/// Errors: a variable looks like one of ours, and nobody asked for it.
+/// Fails if a variable has one of Prost's prefixes but was never read.
 pub fn refuse_unknown(env: &Env) -> Result<(), ConfigError> {
     let asked = env.asked();
     let mut names = env.names();
@@ -49,7 +49,7 @@ fn is_ours(name: &str) -> bool {
     })
 }
 
-/// Kubernetes tells every container of every service: `CART_SERVICE_HOST`, `CART_PORT_8082_TCP_ADDR`.
+/// Whether Kubernetes injects this name into every container, e.g. `CART_SERVICE_HOST` or `CART_PORT_8082_TCP_ADDR`.
 fn is_service_link(rest: &str) -> bool {
     let port = |rest: &str| rest.starts_with(|first: char| first.is_ascii_digit());
     rest.starts_with("SERVICE_HOST") || rest.starts_with("SERVICE_PORT") || rest.strip_prefix("PORT_").is_some_and(port)

@@ -1,4 +1,4 @@
-//! The environment, read and refused.
+//! Tests of reading and validating environment variables.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ fn settings(more: &[(&str, &str)]) -> Result<Settings, Error> {
     only(&[&[OWNER], more].concat())
 }
 
-/// What is missing to serve these, if something is.
+/// Returns the error for a setting that these services need but lack, if any.
 fn missing(variables: &[(&str, &str)], services: &[ServiceName]) -> Option<String> {
     only(variables).unwrap().check_serving(services).err().map(|error| error.to_string())
 }

@@ -1,4 +1,4 @@
-//! What can be tuned. The defaults are the services' own.
+//! Tunable settings: timeouts, limits and retention periods. The services define the defaults.
 
 use std::fmt::Display;
 use std::str::FromStr;
@@ -15,12 +15,12 @@ use products::ProductsConfig;
 use service::{ConfigError, Env};
 use users::UsersConfig;
 
-/// Ten years, in seconds: whatever is longer is a slip, and would overflow a time somewhere.
+/// Upper bound of ten years, in seconds. Larger values are mistakes and could overflow time arithmetic.
 const LONGEST_S: u64 = 315_360_000;
-/// No answer is given again after a day: keeping it longer would only keep what personal data it holds.
+/// Stored responses are not replayed after a day, so keeping them longer would only retain personal data.
 const LONGEST_KEYS_H: i32 = 24;
 
-/// How the services behave.
+/// Tunable settings of all services.
 #[derive(Debug, Clone)]
 pub struct Tunables {
     /// Products.
@@ -35,31 +35,31 @@ pub struct Tunables {
     pub payments: PaymentsConfig,
     /// Analytics.
     pub analytics: AnalyticsConfig,
-    /// Every service's own tables.
+    /// Retention periods of the tables that every service has.
     pub retention: Retention,
-    /// Every service's requests.
+    /// HTTP request limits of every service.
     pub requests: Requests,
-    /// The gateway's documents and sockets.
+    /// GraphQL and WebSocket limits of the gateway.
     pub graphql: Graphql,
 }
 
-/// How long a request may take, and how long it may be.
+/// Time and size limits for HTTP requests.
 #[derive(Debug, Clone)]
 pub struct Requests {
-    /// After this the answer is 503.
+    /// Requests that take longer get a 503 response.
     pub timeout: Duration,
-    /// A larger body is 413.
+    /// Maximum body size in bytes; larger bodies get a 413 response.
     pub body_bytes: usize,
 }
 
-/// What a GraphQL client may ask at once.
+/// Limits for GraphQL clients.
 #[derive(Debug, Clone)]
 pub struct Graphql {
-    /// What a document may be like.
+    /// Limits on a document's depth, aliases and tokens.
     pub document: DocumentLimits,
-    /// What an operation may cost.
+    /// Maximum complexity of an operation.
     pub max_complexity: usize,
-    /// How WebSockets are treated.
+    /// WebSocket limits.
     pub websocket: WebSocketLimits,
 }
 
@@ -84,7 +84,7 @@ impl Tunables {
         Ok(tunables)
     }
 
-    /// What would lose money, stock or an effect if it were the other way round, or keep personal data for nothing.
+    /// Rejects combinations that could lose money, stock or a message's effect, or keep personal data needlessly.
     fn check(&self) -> Result<(), ConfigError> {
         let (hold, payment) = (self.products.hold_for, self.orders.payment_deadline);
         less("ORDERS_PAYMENT_DEADLINE_S", payment, "PRODUCTS_HOLD_S", hold)?;
@@ -130,7 +130,7 @@ fn cart(env: &Env) -> Result<CartConfig, ConfigError> {
     })
 }
 
-/// The shop has one: carts and the catalogue agree on it.
+/// Reads the shop's currency, which carts and the catalogue share.
 fn currency(env: &Env, default: Currency) -> Result<Currency, ConfigError> {
     env.parse_or("CART_CURRENCY", default, "a currency code, e.g. EUR")
 }
@@ -209,7 +209,7 @@ fn seconds(env: &Env, variable: &str, default: Duration) -> Result<Duration, Con
     whole(env, variable, default.as_secs(), 1).map(Duration::from_secs)
 }
 
-/// A whole number from `least` to what ten years are in seconds.
+/// Reads a whole number from `least` to `LONGEST_S`.
 pub(super) fn whole<T>(env: &Env, variable: &str, default: T, least: u64) -> Result<T, ConfigError>
 where
     T: FromStr + TryInto<u64> + Copy + Display,

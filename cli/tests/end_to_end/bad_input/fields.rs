@@ -1,4 +1,4 @@
-//! Every GraphQL field, with every place of its arguments filled badly, as the schema names and types them.
+//! Invalid GraphQL input: sends bad values for every argument of every field, derived from the schema.
 
 use reqwest::Method;
 use serde_json::{Value, json};

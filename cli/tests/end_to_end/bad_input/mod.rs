@@ -1,4 +1,4 @@
-//! Whatever is sent to any operation: a uniform refusal, nothing changed, nothing told about the inside.
+//! Invalid input: every operation rejects it with a uniform error, changes nothing and leaks no internals.
 
 mod fields;
 mod operations;

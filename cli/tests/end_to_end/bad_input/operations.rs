@@ -1,4 +1,4 @@
-//! Every REST operation, with every place of its request filled badly, as its own description names and types them.
+//! Invalid REST input: sends bad values for every parameter and body field, derived from the OpenAPI documents.
 
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};

@@ -1,15 +1,15 @@
-//! Values that nobody means well with.
+//! Invalid and hostile input values.
 
 use serde_json::{Map, Value, json};
 
 /// Longer than any text of the shop may be.
 const TOO_LONG: usize = 100_001;
 
-/// Of the values below, what would be seen if one was logged.
+/// Fragments of the values below, used to detect them in logs.
 pub const MARKERS: [&str; 7] =
     ["drop table", "<script>", "etc/passwd", "set-cookie", "or%201=1", "\u{202e}", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"];
 
-/// What has to become of a request.
+/// Required outcome of a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Must {
     /// 4xx, and nothing has changed.
@@ -18,7 +18,7 @@ pub enum Must {
     Survive,
 }
 
-/// One bad value: as JSON, or as raw text where it is none.
+/// A bad value, as JSON, or as raw text if it is not valid JSON.
 #[derive(Debug, Clone)]
 pub struct Bad {
     pub what: &'static str,
@@ -34,7 +34,7 @@ fn text(what: &'static str, text: &str, must: Must) -> Bad {
     bad(what, json!(text).to_string(), must)
 }
 
-/// What a place takes.
+/// Type of an input field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     /// Any text within its length.
@@ -67,7 +67,7 @@ fn strangers(kind: Kind) -> Vec<Bad> {
         .collect()
 }
 
-/// Everything bad that can stand in a place of this kind.
+/// Returns all bad values for a field of this type.
 pub fn values(kind: Kind) -> Vec<Bad> {
     let own = match kind {
         Kind::Text => texts(),
@@ -108,14 +108,14 @@ fn integers() -> Vec<Bad> {
     ]
 }
 
-/// Amounts of money that are none.
+/// Returns invalid money amounts.
 pub fn amounts() -> Vec<Bad> {
     let words =
         ["", "-1.00", "1e3", "0x10", "NaN", "1,00", "1.001", " 1.00", "+1.00", "99999999999999999999.00", "１.００"];
     words.into_iter().map(|amount| text("an amount that is none", amount, Must::Refuse)).collect()
 }
 
-/// A raw value at a place of a JSON object, which has to have what is above that place.
+/// Inserts a raw value into a JSON object at `pointer`, whose parent must exist.
 pub fn put(template: &Value, pointer: &str, raw: &str) -> String {
     const HOLE: &str = "~the place of the bad value~";
     let mut changed = template.clone();
@@ -124,7 +124,7 @@ pub fn put(template: &Value, pointer: &str, raw: &str) -> String {
     changed.to_string().replace(&json!(HOLE).to_string(), raw)
 }
 
-/// The same object without this place.
+/// Returns the object without the value at `pointer`.
 pub fn without(template: &Value, pointer: &str) -> String {
     let mut changed = template.clone();
     let (parent, name) = parent_of(&mut changed, pointer);

@@ -1,4 +1,4 @@
-//! Many orders, and some of what they say again: every order once.
+//! Duplicate delivery: places many orders, redelivers some events, and checks that each order takes effect once.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What can happen to a shop, and how it is set right again.
+//! Fault injection: the faults of a chaos run, and the recovery from each.
 
 use std::env;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use crate::support::{Shop, Transport, oracle};
 /// Longer than every tier of retries but the last, and than every lease.
 const LONG_OUTAGE: Duration = Duration::from_secs(120);
 
-/// One thing that goes wrong.
+/// A fault to inject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Fault {
     /// kill -9 of a service.
@@ -121,7 +121,7 @@ const SHORT_WITHOUT_RABBIT: &[Fault] = &[Fault::CutPostgres, Fault::EndConnectio
 const SHORT_WITH_RABBIT: &[Fault] = &[Fault::KillRabbit, Fault::CutRabbit];
 
 impl Fault {
-    /// Those of a short storm, in any order.
+    /// Returns the faults of a short storm, shuffled.
     pub fn of_a_short_storm(transport: Transport, random: &mut SmallRng) -> Vec<Fault> {
         let more = if transport == Transport::Rabbit { SHORT_WITH_RABBIT } else { SHORT_WITHOUT_RABBIT };
         let mut faults = [SHORT, more].concat();
@@ -129,13 +129,13 @@ impl Fault {
         faults
     }
 
-    /// Whether nobody is told that a connection is dead.
+    /// Whether the fault kills connections without notifying either end.
     pub fn is_silent(self) -> bool {
         matches!(self, Fault::HalfOpenPostgres | Fault::HalfOpenRabbit)
     }
 
-    /// So many of those that any shop can suffer, and of `more`: each kind as often as its neighbours, in any order. In
-    /// the middle PostgreSQL is away for long. Only the kinds that `CHAOS_ONLY` names, if it does.
+    /// Returns `count` shuffled faults, drawn evenly from the standard kinds and `more`, with a long PostgreSQL outage
+    /// in the middle. `CHAOS_ONLY` restricts the kinds, if set.
     pub fn of_a_long_storm(transport: Transport, more: &[Fault], count: usize, random: &mut SmallRng) -> Vec<Fault> {
         let of_rabbit = if transport == Transport::Rabbit { WITH_RABBIT } else { &[] };
         let mut kinds = [EVERYWHERE, of_rabbit, more].concat();
@@ -157,15 +157,15 @@ impl Fault {
     }
 }
 
-/// A shop, and what it has to bear.
+/// A shop under fault injection.
 pub struct Weather {
     pub shop: Shop,
     wires: Wires,
-    /// Dead letters that there have to be.
+    /// Expected dead letters.
     pub poison: Vec<oracle::Letter>,
     /// Transactions that stay open.
     idle: Vec<Client>,
-    /// What only a long storm has.
+    /// Extra infrastructure of a long storm.
     pub surroundings: Option<Surroundings>,
 }
 
@@ -178,7 +178,7 @@ impl Weather {
         self.surroundings.as_ref().expect("a long storm")
     }
 
-    /// Lets it happen, and sets it right again.
+    /// Injects a fault, then repairs it.
     pub async fn strike(&mut self, fault: Fault, random: &mut SmallRng) {
         let moment = Duration::from_millis(random.random_range(50..3_000));
         let service = *SERVICES.choose(random).expect("there are services");
@@ -245,7 +245,7 @@ impl Weather {
         self.shop.start_missing();
     }
 
-    /// The storm is over: everything that runs by itself runs again.
+    /// Ends the storm and restores normal operation.
     pub async fn clear(&mut self) {
         self.idle.clear();
         self.shop.recover().await;
@@ -419,7 +419,7 @@ fn beyond_every_lease_now_and_then(moment: Duration, random: &mut SmallRng) -> D
     if random.random_bool(0.1) { Duration::from_secs(22) } else { moment }
 }
 
-/// Some events again: those before the latest, of which so many are left out.
+/// Redelivers `count` recent events, skipping the latest `left_out`.
 pub async fn send_copies(shop: &Shop, count: i64, left_out: i64) {
     let owner = shop.database.owner().await;
     let sql = "SELECT exchange, routing_key, envelope::text FROM (

@@ -1,4 +1,4 @@
-//! Shoppers who do not give up, and some who hang up in the middle.
+//! Load for chaos runs: shoppers who keep retrying, some of whom disconnect mid-request.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -29,7 +29,7 @@ const ANSWER: Duration = Duration::from_secs(20);
 const SEEN_LIVE: usize = 4;
 const MOMENT: Duration = Duration::from_secs(2);
 
-/// A load of orders under way.
+/// A running load of orders.
 pub struct Load {
     shoppers: JoinSet<Vec<Promise>>,
     progress: Arc<Progress>,
@@ -46,7 +46,7 @@ struct Progress {
 }
 
 impl Load {
-    /// Prepares for so many orders; they begin as they are allowed. There is too little stock for all.
+    /// Prepares `orders` orders, which start as they are allowed. Stock is too low for all of them.
     pub async fn start(shop: &Shop, orders: usize, seed: u64) -> Load {
         let admin = shop.client().signed_in(Role::Admin);
         let units = u32::try_from(orders * 3 / 2 / PRODUCTS / 2).expect("a number of units").max(1);
@@ -70,7 +70,7 @@ impl Load {
         Load { shoppers, progress }
     }
 
-    /// Waits until so many orders were begun, but no longer than `limit`.
+    /// Waits until `orders` orders have started, for at most `limit`.
     pub async fn wait_for(&mut self, orders: usize, limit: Duration) {
         let reached = async {
             loop {
@@ -85,17 +85,17 @@ impl Load {
         drop(timeout(limit, reached).await);
     }
 
-    /// Lets shoppers begin up to so many orders, so that no fault strikes a shop that nobody uses any more.
+    /// Allows up to `orders` orders to start. Pacing them ensures that every fault hits a shop under load.
     pub fn allow(&self, orders: usize) {
         self.progress.allowed.send_replace(orders);
     }
 
-    /// How many orders were begun.
+    /// Returns the number of orders started.
     pub fn begun(&self) -> usize {
         self.progress.begun.load(Ordering::Relaxed)
     }
 
-    /// Waits for every shopper's answer.
+    /// Waits until every shopper has a response.
     pub async fn finish(self) -> Vec<Promise> {
         self.shoppers.join_all().await.into_iter().flatten().collect()
     }

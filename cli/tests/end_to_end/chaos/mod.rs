@@ -1,8 +1,8 @@
-//! A shop under load, hurt again and again from a seed; then the oracle.
+//! Chaos tests: inject a seeded sequence of faults (a storm) into a shop under load, then check its invariants.
 //!
-//! `./prost chaos` plays a long storm, which has more around it: [`surroundings`]. `./prost test` plays a short one on
-//! each transport, with a fixed list of faults. The seed decides what happens in which order; when it happens is up to the
-//! machine.
+//! `./prost chaos` runs a long storm with extra infrastructure, see [`surroundings`]. `./prost test` runs a short one
+//! on each transport, with a fixed list of faults. The seed determines the faults and their order, but not their
+//! timing.
 
 mod duplicates;
 mod faults;

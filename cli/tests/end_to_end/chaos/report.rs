@@ -1,4 +1,4 @@
-//! What was injected, how often, and what held.
+//! Chaos report: the injected faults, their counts, and the invariants that held.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -24,7 +24,7 @@ impl Report {
         Report { transport, seed, faults, begun: Instant::now(), suffered, recovered, limit }
     }
 
-    /// A fault struck, it took so long until it was set right, and so many orders were begun by then.
+    /// Records a fault, its time to repair, and the number of orders started by then.
     pub fn suffered(&mut self, fault: Fault, time: Duration, orders: usize) {
         let (count, sum) = self.suffered.entry(fault).or_default();
         *count += 1;
@@ -34,7 +34,7 @@ impl Report {
         eprintln!("{minutes:>3} min  fault {number} of {}, order {orders}: {seconds:>5.1} s  {fault:?}", self.faults);
     }
 
-    /// After the storm it took so long until every promise held; what it had interrupted had this limit to end.
+    /// Records how long the invariants took to hold after the storm, and the time limit for interrupted work.
     pub fn recovered(&mut self, time: Duration, limit: Duration) {
         (self.recovered, self.limit) = (time, limit);
     }

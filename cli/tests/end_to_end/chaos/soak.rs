@@ -1,6 +1,5 @@
-//! A great many events through an outbox and a queue, half of them while somebody keeps a transaction open: what is
-//! done with goes, looking for the next stays as quick as it was, and an event that comes alone is there at once
-//! throughout.
+//! Soak test: sends many events through an outbox and a queue, half of them during a long-running transaction. Checks
+//! that processed rows are removed, polls stay fast, and a single event is always delivered promptly.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};

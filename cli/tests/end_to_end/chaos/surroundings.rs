@@ -1,4 +1,4 @@
-//! What only a long storm has around it: a Redis, clocks that can jump, and a disk that can be full.
+//! Extra infrastructure for long storms: Redis, adjustable clocks and a disk that can be filled.
 
 use std::fs::{self, File};
 use std::io::Write;
@@ -15,16 +15,16 @@ use super::faults::Fault;
 const FAKETIME: [&str; 2] =
     ["/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1", "/usr/lib/aarch64-linux-gnu/faketime/libfaketimeMT.so.1"];
 
-/// Gone when dropped.
+/// Redis, clocks and disk of a long storm. Cleaned up on drop.
 pub struct Surroundings {
     folder: PathBuf,
     redis: RedisServer,
     faketime: Option<&'static str>,
-    /// A small disk of PostgreSQL's own, if there is one: `./prost chaos` mounts it where it may.
+    /// A small disk for PostgreSQL, which `./prost chaos` mounts if it has permission.
     pub disk: Option<PathBuf>,
 }
 
-/// Deletes what fills the disk.
+/// Guard that deletes the disk-filling file on drop.
 pub struct Filler(PathBuf);
 
 impl Drop for Filler {
@@ -46,7 +46,7 @@ impl Surroundings {
         surroundings
     }
 
-    /// What the shop's processes have to be told.
+    /// Returns the environment variables for the shop's processes.
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let mut settings = vec![("REDIS_URL", self.redis.url().expect("started"))];
         if let Some(library) = self.faketime {
@@ -60,7 +60,7 @@ impl Surroundings {
         settings
     }
 
-    /// What it makes possible; what is missing is told.
+    /// Returns the extra faults that are available, and prints those that are not.
     pub fn faults(&self) -> Vec<Fault> {
         let mut faults = vec![Fault::FlushRedis, Fault::KillRedis];
         match self.faketime {
@@ -78,7 +78,7 @@ impl Surroundings {
         self.folder.join("clock")
     }
 
-    /// Moves the clocks of all services by so many seconds; noticed within a second. The monotonic ones go on.
+    /// Shifts the wall clocks of all services by `seconds`, effective within a second. Monotonic clocks are unaffected.
     pub fn set_clocks(&self, seconds: i32) {
         let new = self.folder.join("clock.new");
         fs::write(&new, format!("{seconds:+}\n"))
@@ -98,7 +98,7 @@ impl Surroundings {
         self.redis.revive(&progress()).await.expect("revive Redis");
     }
 
-    /// Not a byte is left until the filler is dropped.
+    /// Fills the disk completely until the guard is dropped.
     pub fn fill_the_disk(&self) -> Filler {
         let path = self.disk.as_ref().expect("a disk of its own").join("filler");
         let mut file = File::create(&path).expect("make a file");

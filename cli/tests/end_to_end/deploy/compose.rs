@@ -1,4 +1,4 @@
-//! `deploy/compose.yaml` as an engine would read it: merged, and with the values of an env file.
+//! Parser for `deploy/compose.yaml`: resolves merge keys and substitutes an env file, as Docker Compose does.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::Command;
 
 use serde_norway::Value;
 
-/// The folder `deploy`.
+/// Returns the path of the `deploy` folder.
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy")
 }
@@ -22,7 +22,7 @@ pub fn raw() -> Value {
     file
 }
 
-/// What `deploy/make-env` makes of the example: the env file of a fresh deployment.
+/// Runs `deploy/make-env` and returns the variables of a new deployment.
 pub fn fresh_env() -> BTreeMap<String, String> {
     let output = Command::new("sh").arg(folder().join("make-env")).output().expect("run make-env");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -35,15 +35,15 @@ pub fn parse_env(text: &str) -> BTreeMap<String, String> {
     lines.map(|line| line.split_once('=').expect("NAME=value")).map(|(k, v)| (k.to_owned(), v.to_owned())).collect()
 }
 
-/// A container, as far as we run it ourselves.
+/// The parts of a container definition that the tests use.
 #[derive(Debug, Clone)]
 pub struct Container {
     pub command: Vec<String>,
     pub environment: BTreeMap<String, String>,
     pub health_check: Vec<String>,
-    /// Who has to be healthy, or done, before.
+    /// Dependencies that must be healthy or completed first.
     pub needs: BTreeMap<String, String>,
-    /// In which Docker ends it, in seconds.
+    /// Stop grace period in seconds.
     pub grace_s: u64,
 }
 
@@ -73,7 +73,7 @@ fn container(service: &Value, env: &BTreeMap<String, String>) -> Container {
     }
 }
 
-/// Everything that has to be there for this container, itself included, in an order in which it can start.
+/// Returns the wanted containers and their dependencies in a valid start order.
 pub fn start_order(containers: &BTreeMap<String, Container>, wanted: &[&str]) -> Vec<String> {
     let mut order = Vec::new();
     for name in wanted {
@@ -94,7 +94,7 @@ fn visit(containers: &BTreeMap<String, Container>, name: &str, above: &mut BTree
     order.push(name.to_owned());
 }
 
-/// A scalar as text; nothing is empty.
+/// Converts a scalar to text; null becomes the empty string.
 pub fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),

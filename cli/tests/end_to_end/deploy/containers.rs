@@ -1,5 +1,5 @@
-//! The containers as processes of this machine: each with its own command and environment and nothing else, hosts and
-//! ports replaced by those of private servers, started as `depends_on` demands.
+//! Container simulator: runs each container as a local process with only its own command and environment, in
+//! `depends_on` order. Hosts and ports are replaced by those of test servers.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -16,7 +16,7 @@ use crate::support::shop::{JWT_SECRET, SERVICES};
 const PROST: &str = env!("CARGO_BIN_EXE_prost");
 const HEALTHY_WITHIN: Duration = Duration::from_secs(60);
 
-/// What runs of `deploy/compose.yaml`.
+/// A simulated deployment of `deploy/compose.yaml`.
 pub struct Deployment {
     env: BTreeMap<String, String>,
     containers: BTreeMap<String, Container>,
@@ -30,7 +30,7 @@ pub struct Deployment {
 }
 
 impl Deployment {
-    /// Servers as their images make them: an administrator, a database, nothing else.
+    /// Starts servers in the state their images provide: an administrator and an empty database.
     pub async fn prepare() -> Deployment {
         let mut env = fresh_env();
         env.insert("JWT_SECRET".to_owned(), JWT_SECRET.to_owned());
@@ -77,7 +77,7 @@ impl Deployment {
         }
     }
 
-    /// Changes a variable of the env file, as an editor would: containers that run keep what they were started with.
+    /// Changes a variable in the env file. Running containers keep their old value.
     pub fn edit(&mut self, variable: &str, value: &str) {
         self.env.insert(variable.to_owned(), value.to_owned());
         self.containers = containers(&self.env);
@@ -190,7 +190,7 @@ impl Deployment {
         command.output().expect("run the health check")
     }
 
-    /// Docker's stop: SIGTERM, and an end in order within the grace period.
+    /// Simulates `docker stop`: sends SIGTERM and expects a clean exit within the grace period.
     pub async fn stop(&mut self, name: &str) {
         let mut child = self.running.remove(name).expect("it runs");
         kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGTERM).expect("signal");
@@ -200,17 +200,17 @@ impl Deployment {
         assert!(status.success() && begin.elapsed() < grace, "{name}: {status} after {:?}", begin.elapsed());
     }
 
-    /// What runs besides the servers.
+    /// Returns the running containers, excluding the servers.
     pub fn running(&self) -> Vec<&str> {
         self.running.keys().map(String::as_str).collect()
     }
 
-    /// Where shoppers come in.
+    /// Returns the gateway's URL.
     pub fn gateway(&self) -> String {
         format!("http://127.0.0.1:{}", self.ports["gateway"])
     }
 
-    /// A login out of a container's environment, as it is here.
+    /// Returns a connection URL from a container's environment, rewritten for the test servers.
     pub fn login(&self, container: &str, variable: &str) -> String {
         self.here(&self.containers[container].environment[variable])
     }

@@ -1,4 +1,4 @@
-//! What `deploy/compose.yaml` says, read without an engine.
+//! Static checks of `deploy/compose.yaml`, without a container engine.
 
 use std::collections::BTreeSet;
 use std::process::{Command, Output};

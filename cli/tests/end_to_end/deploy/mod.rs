@@ -1,4 +1,4 @@
-//! `deploy/`: what its files say, and the shop that they describe, run without an engine.
+//! Tests of `deploy/`: checks its files and runs the deployment they describe, without a container engine.
 
 mod compose;
 mod containers;

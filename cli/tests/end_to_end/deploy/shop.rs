@@ -1,4 +1,5 @@
-//! The deployed shop: it sells, each login may do its service's work, and one service alone starts with what it needs.
+//! The simulated deployment: it takes orders, each login has its service's permissions, and a single service starts
+//! with its dependencies.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Two hundred times the same request at the same moment.
+//! Concurrent idempotency: two hundred identical requests at the same time.
 
 use std::time::Duration;
 

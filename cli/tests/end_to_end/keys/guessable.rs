@@ -1,4 +1,4 @@
-//! Keys that others may choose, too: refused where nothing but the key tells callers apart, over REST and GraphQL.
+//! Guessable idempotency keys: REST and GraphQL reject them where only the key identifies the caller.
 
 use reqwest::Method;
 use serde_json::{Value, json};

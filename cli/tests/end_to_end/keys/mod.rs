@@ -1,4 +1,4 @@
-//! Idempotency keys as clients use them: over HTTP, at every operation there is, with restarts in between.
+//! Idempotency keys over HTTP, for every operation, including across restarts.
 
 mod at_once;
 mod guessable;

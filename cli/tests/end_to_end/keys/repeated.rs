@@ -1,4 +1,4 @@
-//! Every operation that takes a key, one after the other.
+//! Sequential repeats of every operation that accepts an idempotency key.
 
 use nix::sys::signal::Signal;
 use reqwest::Method;

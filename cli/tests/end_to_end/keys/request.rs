@@ -1,4 +1,4 @@
-//! A request that can be sent again, to the byte.
+//! HTTP requests that can be repeated byte for byte.
 
 use reqwest::Method;
 use reqwest::header::HeaderMap;
@@ -25,12 +25,12 @@ pub struct Request {
     pub uri: String,
     pub body: Body,
     pub headers: &'static [(&'static str, &'static str)],
-    /// Anonymous without.
+    /// Bearer token; `None` for an anonymous request.
     pub token: Option<String>,
     pub key: String,
 }
 
-/// What a request carries.
+/// A request body.
 #[derive(Debug, Clone)]
 pub enum Body {
     None,
@@ -39,7 +39,7 @@ pub enum Body {
 }
 
 impl Request {
-    /// A good request about things of this owner, by whoever may send it.
+    /// Builds a valid request for this owner's resources, from an authorised caller.
     pub async fn good(world: &World, operation: &Described, rule: &Rule, owner: &Person, key: &str) -> Request {
         let mut things = Things::of(world, operation.service, owner);
         let uri = things.fill(rule.uri).await;
@@ -54,7 +54,7 @@ impl Request {
         Request { service: operation.service, method, uri, body, headers, token: Some(token), key: key.to_owned() }
     }
 
-    /// `orders POST /orders`.
+    /// Returns a label such as `orders POST /orders`.
     pub fn name(&self) -> String {
         format!("{} {} {}", self.service, self.method, self.uri)
     }
@@ -75,7 +75,7 @@ impl Request {
         world.send(request).await
     }
 
-    /// As good a request for something else; `None` where nothing else can be asked for.
+    /// Returns a different valid request, or `None` if the operation has no input to vary.
     pub fn for_something_else(&self) -> Option<Request> {
         let mut other = self.clone();
         match &mut other.body {
@@ -123,7 +123,7 @@ fn vary(body: &mut Value) -> bool {
     })
 }
 
-/// What differs between two answers that should be one; `None` if nothing does.
+/// Describes how two responses differ, or returns `None` if they match.
 pub fn difference(first: &Answer, again: &Answer) -> Option<String> {
     if (first.status, &first.text) != (again.status, &again.text) {
         let (before, now) = (first.start(), again.start());

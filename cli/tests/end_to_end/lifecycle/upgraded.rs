@@ -1,4 +1,5 @@
-//! A shop on a system that was upgraded and lost the PostgreSQL of its data. The registry is a script: nothing is downloaded.
+//! Startup after a system upgrade removed the PostgreSQL version that the data needs. A script stands in for the
+//! package registry, so nothing is downloaded.
 
 use std::{
     fs,

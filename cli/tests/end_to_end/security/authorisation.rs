@@ -1,4 +1,4 @@
-//! Every REST operation, called by everybody: anonymously, by another user, by the owner, by an admin.
+//! REST authorisation: calls every operation anonymously, as another user, as the owner and as an admin.
 
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;

@@ -1,4 +1,4 @@
-//! Every GraphQL field, with all there is below it, asked for by everybody.
+//! GraphQL authorisation: requests every field, with all its subfields, as every kind of caller.
 
 use std::collections::BTreeSet;
 

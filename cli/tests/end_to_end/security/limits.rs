@@ -1,4 +1,4 @@
-//! Floods, guesses, foreign pages: what they get, and what everybody else notices of it.
+//! Abuse limits: request floods, password guessing and cross-origin requests, and their effect on other clients.
 
 use std::time::{Duration, Instant};
 

@@ -1,4 +1,4 @@
-//! What the log of a busy shop does not say, however much it is asked to say.
+//! Log redaction: a busy shop logs no secrets, even at the most verbose level.
 
 use std::time::Duration;
 

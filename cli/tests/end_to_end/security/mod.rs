@@ -1,4 +1,4 @@
-//! What keeps strangers out, proven on a running shop.
+//! Security tests against a running shop.
 
 mod authorisation;
 mod fields;

@@ -1,4 +1,4 @@
-//! What the role of each service may do in the real databases of a shop: asked of PostgreSQL, table by table.
+//! Database privileges of each service's role, queried from PostgreSQL table by table.
 
 use std::collections::BTreeMap;
 

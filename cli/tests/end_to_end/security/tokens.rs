@@ -1,4 +1,4 @@
-//! Tokens that are none of ours, or not any more, at every door of the shop.
+//! Forged and expired tokens, tried at every entry point.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

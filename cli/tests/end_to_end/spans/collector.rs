@@ -1,4 +1,4 @@
-//! A collector of traces, which takes what any would: OTLP over HTTP, in protobuf.
+//! Test trace collector that accepts OTLP over HTTP, in protobuf.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -14,7 +14,7 @@ use opentelemetry_proto::tonic::trace::v1::{Span, status::StatusCode as Outcome}
 use protobuf::Message;
 use tokio::net::TcpListener;
 
-/// A span as it arrived.
+/// A received span.
 #[derive(Debug, Clone)]
 pub struct Seen {
     /// `service.name` of its resource.
@@ -22,7 +22,7 @@ pub struct Seen {
     pub name: String,
     pub trace: String,
     pub id: String,
-    /// Empty for the first of a trace.
+    /// Parent span id; empty for a root span.
     pub parent: String,
     pub attributes: BTreeMap<String, String>,
     pub is_error: bool,
@@ -30,7 +30,7 @@ pub struct Seen {
 
 type Spans = Arc<Mutex<Vec<Seen>>>;
 
-/// Listens until the test ends.
+/// A collector that listens until the test ends.
 pub struct Collector {
     pub endpoint: String,
     spans: Spans,
@@ -46,7 +46,7 @@ impl Collector {
         Collector { endpoint, spans }
     }
 
-    /// Everything so far.
+    /// Returns all spans received so far.
     pub fn spans(&self) -> Vec<Seen> {
         self.spans.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }

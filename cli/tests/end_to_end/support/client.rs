@@ -1,4 +1,4 @@
-//! Whoever uses the shop: through GraphQL, and live over WebSocket.
+//! Test client for GraphQL over HTTP and WebSocket.
 
 use std::sync::Once;
 use std::time::Duration;
@@ -15,14 +15,14 @@ use uuid::Uuid;
 
 use super::shop::JWT_SECRET;
 
-/// One TLS provider for the test's process; reqwest asks for it even where nothing is encrypted.
+/// Returns an HTTP client. Installs the process's TLS provider first, which reqwest needs even for plain HTTP.
 pub fn http() -> reqwest::Client {
     static TLS: Once = Once::new();
     TLS.call_once(|| rustls::crypto::ring::default_provider().install_default().expect("installed once"));
     reqwest::Client::new()
 }
 
-/// A client with a token, or without.
+/// A GraphQL client with an optional token.
 #[derive(Clone)]
 pub struct Client {
     gateway: String,
@@ -35,7 +35,7 @@ impl Client {
         Client { gateway, http: http(), token: None }
     }
 
-    /// Somebody with a valid token who never registered: orders and carts only know ids.
+    /// Returns a client with a valid token for an unregistered user. Orders and carts only need the user id.
     pub fn signed_in(&self, role: Role) -> Client {
         let id = UserId::new();
         let keys = TokenKeys::new(JWT_SECRET, None).expect("a valid secret");
@@ -95,7 +95,7 @@ impl Client {
         data["addToCart"]["cart"]["id"].as_str().unwrap_or_else(|| panic!("{data}")).to_owned()
     }
 
-    /// Checks out; the payload, with user errors if there are any.
+    /// Checks out and returns the payload, including any user errors.
     pub async fn try_checkout(&self, cart: &str, method: &str, key: Option<&str>) -> Result<Value, String> {
         let data = self
             .try_graphql(
@@ -115,7 +115,7 @@ impl Client {
         payload["order"]["id"].as_str().unwrap_or_else(|| panic!("{payload}")).to_owned()
     }
 
-    /// Everything about an order.
+    /// Fetches an order with all its details.
     pub async fn order(&self, id: &str) -> Value {
         let data = self
             .graphql(
@@ -139,12 +139,13 @@ impl Client {
         self.order(id).await
     }
 
-    /// The same person at another gateway.
+    /// Returns a client with the same token for another gateway.
     pub fn at(&self, gateway: String) -> Client {
         Client { gateway, ..self.clone() }
     }
 
-    /// Watches an order live until its subscription ends; the states in the order in which they came, each told at once.
+    /// Subscribes to an order until the subscription ends. Calls `told` with each status as it arrives, and returns
+    /// them all.
     pub async fn watch(&self, order: &str, told: impl Fn(&str)) -> Vec<String> {
         let mut states = Vec::new();
         let watching = self.try_watch(order, |status| {
@@ -155,7 +156,7 @@ impl Client {
         states
     }
 
-    /// The same; `Err` if it is broken off.
+    /// Like `watch`, but returns `Err` if the subscription is interrupted.
     pub async fn try_watch(&self, order: &str, mut told: impl FnMut(&str)) -> Result<(), String> {
         let url = format!("{}/graphql", self.gateway.replacen("http", "ws", 1));
         let mut request = url.into_client_request().expect("a WebSocket URL");

@@ -1,4 +1,5 @@
-//! What has to hold when the shop is at rest, asked of the databases and of the test provider's own books.
+//! The oracle: invariants that must hold once the shop is idle, checked in the databases and the test provider's
+//! records.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -118,12 +119,12 @@ const EVENTS: &str = "SELECT event_id FROM catalog.events UNION ALL SELECT event
 const NOT_ARCHIVED: &str = "SELECT event_id::text FROM unnest($1::uuid[]) AS event (event_id)
     WHERE NOT EXISTS (SELECT FROM events_archive archived WHERE archived.event_id = event.event_id)";
 
-/// The names of all rules that are asked of databases.
+/// Returns the names of all database invariants.
 pub fn rules() -> Vec<&'static str> {
     RULES.iter().map(|(rule, _)| *rule).chain([ARCHIVED]).collect()
 }
 
-/// The rules that do not hold, and what breaks them. Analytics comes last, and is asked when the others hold.
+/// Returns the violated invariants with their details. Analytics is checked last, and only if the others hold.
 pub async fn broken(owner: &Client, analytics: &Client) -> Result<Vec<(&'static str, String)>, String> {
     let mut broken = Vec::new();
     for (rule, query) in RULES {
@@ -145,7 +146,7 @@ fn breaks(rule: &'static str, found: Vec<String>) -> Option<(&'static str, Strin
     (!found.is_empty()).then(|| (rule, format!("{} break it, e.g. {first}", found.len())))
 }
 
-/// Whether the shop is at rest and every rule holds just now, with so many dead letters.
+/// Checks once that the shop is idle, all invariants hold, and there are `poison` dead letters.
 pub async fn holds_now(shop: &Shop, owner: &Client, analytics: &Client, poison: i64) -> Result<(), String> {
     let mut said: Vec<String> =
         broken(owner, analytics).await?.iter().map(|(rule, what)| format!("{rule}: {what}")).collect();
@@ -156,14 +157,14 @@ pub async fn holds_now(shop: &Shop, owner: &Client, analytics: &Client, poison: 
     if said.is_empty() { Ok(()) } else { Err(said.join("\n  ")) }
 }
 
-/// Waits until the shop is at rest and every rule holds; panics with what breaks them after `limit`.
-/// `poison`: how many dead letters there have to be, exactly.
+/// Waits until the shop is idle, all invariants hold, and there are exactly `poison` dead letters. Panics with the
+/// violations after `limit`.
 pub async fn holds(shop: &Shop, poison: i64, limit: Duration) {
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     eventually(limit, || holds_now(shop, &owner, &analytics, poison)).await;
 }
 
-/// Every order and every checkout that is under way just now reaches its end within `limit`.
+/// Asserts that all orders and checkouts now in progress finish within `limit`.
 pub async fn interrupted_orders_end(shop: &Shop, limit: Duration) {
     let owner = shop.database.owner().await;
     let under_way = "SELECT id FROM orders.orders
@@ -183,15 +184,15 @@ pub async fn interrupted_orders_end(shop: &Shop, limit: Duration) {
     .await;
 }
 
-/// A dead letter: its queue, and how its message begins. Long ones are not kept whole to be looked at.
+/// A dead letter's queue and the start of its message. Long messages are truncated.
 pub type Letter = (String, String);
 
-/// The letter that this message becomes in this queue.
+/// Returns the dead letter that this message becomes in this queue.
 pub fn letter(queue: &str, body: &str) -> Letter {
     (queue.to_owned(), body.chars().take(1_000).collect())
 }
 
-/// The same where these messages were poison: they are the dead letters, and nothing else is.
+/// Like `holds`, but expects exactly these dead letters.
 pub async fn holds_but_for(shop: &Shop, poison: &[Letter], limit: Duration) {
     holds(shop, i64::try_from(poison.len()).expect("a few"), limit).await;
     let mut poison = poison.to_vec();
@@ -221,7 +222,7 @@ pub async fn letters(shop: &Shop) -> Vec<Letter> {
     letters
 }
 
-/// Dead letters per queue that has any; whatever waits or is under way anywhere is an error.
+/// Returns the dead letter count of each queue that has any. Fails if any message is waiting or in flight.
 pub async fn dead_letters(shop: &Shop) -> Result<HashMap<String, i64>, String> {
     let transport = match &shop.broker {
         Some(broker) => broker.transport(),
@@ -234,7 +235,7 @@ pub async fn dead_letters(shop: &Shop) -> Result<HashMap<String, i64>, String> {
     Ok(depths.into_iter().filter(|depth| depth.dead > 0).map(|depth| (depth.queue, depth.dead)).collect())
 }
 
-/// A number out of the databases.
+/// Runs a query that returns one number.
 pub async fn count(owner: &Client, sql: &str) -> i64 {
     owner.query_one(sql, &[]).await.unwrap_or_else(|error| panic!("{sql}: {error:?}")).get(0)
 }

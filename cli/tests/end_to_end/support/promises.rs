@@ -1,4 +1,4 @@
-//! What shoppers were told has to be so in the end.
+//! Checks that the final state of each order matches the responses its shopper received.
 
 use std::collections::BTreeMap;
 
@@ -7,16 +7,16 @@ use uuid::Uuid;
 
 use super::Shop;
 
-/// An order that a shopper was told of.
+/// An order that the API reported to a shopper.
 #[derive(Debug)]
 pub struct Promise {
     pub order: Uuid,
     pub told: Told,
-    /// The shopper hung up at least once before the answer.
+    /// Whether the shopper disconnected at least once before the response.
     pub hung_up: bool,
 }
 
-/// The last that a shopper heard of an order.
+/// The last order status that a shopper received.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Told {
     /// It is placed.
@@ -29,13 +29,13 @@ pub enum Told {
     PerhapsCalledOff,
 }
 
-/// Asked once the shop is at rest.
+/// Asserts that all promises were kept. Call it once the shop is idle.
 pub async fn are_kept(shop: &Shop, promises: &[Promise]) {
     let broken = broken(&shop.database.owner().await, promises).await;
     assert!(broken.is_empty(), "{broken:#?}");
 }
 
-/// What was not kept: orders that are gone or ended otherwise than was told, and carts that were bought twice.
+/// Returns the broken promises: missing orders, orders that ended differently than reported, and carts bought twice.
 pub async fn broken(owner: &Client, promises: &[Promise]) -> Vec<String> {
     let ids: Vec<Uuid> = promises.iter().map(|promise| promise.order).collect();
     let rows = owner.query("SELECT id, status FROM orders.orders WHERE id = ANY ($1)", &[&ids]).await;

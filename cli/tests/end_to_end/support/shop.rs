@@ -1,4 +1,4 @@
-//! The processes of a shop, and how to hurt them.
+//! Test shop: starts, stops and kills the `prost` processes.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -23,7 +23,7 @@ pub const JWT_SECRET: &str = "a secret of end-to-end tests, long enough";
 const REVOKE_TEMPORARY: &str =
     "DO $$ BEGIN EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database()); END $$";
 
-/// How the shop's messages travel.
+/// Message transport of the shop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transport {
     Postgres,
@@ -39,7 +39,8 @@ pub struct Shop {
     pub database: TestDatabase,
     analytics: TestDatabase,
     pub broker: Option<TestBroker>,
-    /// Servers of this shop's own, where the test hurts them. After the databases and `broker`: dropped last.
+    /// Dedicated servers, for tests that inject faults into them. Declared after the databases and `broker`, to be
+    /// dropped last.
     pub postgres: Option<PrivatePostgres>,
     pub rabbit: Option<PrivateRabbit>,
 }
@@ -53,12 +54,12 @@ impl Shop {
         shop
     }
 
-    /// Everything in one process, with these settings besides; its log goes into a file, if there is one.
+    /// Starts one process with extra settings. It logs to `log`, if given.
     pub async fn with_settings(settings: &[(&str, &str)], log: Option<File>) -> Shop {
         Shop::over(Transport::Postgres, settings, log).await
     }
 
-    /// The same over either transport.
+    /// Like `with_settings`, on the given transport.
     pub async fn over(transport: Transport, settings: &[(&str, &str)], log: Option<File>) -> Shop {
         let mut shop = Shop::prepare(transport, None, None).await;
         shop.environment.extend(settings.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
@@ -73,7 +74,7 @@ impl Shop {
         Shop::in_processes_with(transport, &[]).await
     }
 
-    /// The same, with these settings besides.
+    /// Like `in_processes`, with extra settings.
     pub async fn in_processes_with(transport: Transport, settings: &[(&str, &str)]) -> Shop {
         let mut shop = Shop::prepare(transport, None, None).await;
         shop.environment.extend(settings.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
@@ -81,7 +82,7 @@ impl Shop {
         shop
     }
 
-    /// No process yet, only its tables. `prost migrate up` creates them; all other shops copy a template.
+    /// Creates the tables with `prost migrate up` and starts no process. All other shops clone a template database.
     pub async fn migrated(transport: Transport) -> Shop {
         let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);
         let shop = Shop::on_databases(database, analytics, transport, None, None).await;
@@ -89,8 +90,8 @@ impl Shop {
         shop
     }
 
-    /// Each service in a process of its own over RabbitMQ, with a login that may only be that service. Also the logins;
-    /// they belong to the whole server, so whoever asked for them drops them.
+    /// Starts one process per service over RabbitMQ, each with a login restricted to that service. Also returns the
+    /// logins, which are server-wide, so the caller must drop them.
     pub async fn with_own_logins() -> (Shop, Vec<String>) {
         let mut shop = Shop::prepare(Transport::Rabbit, None, None).await;
         let owner = shop.database.owner().await;
@@ -114,7 +115,7 @@ impl Shop {
         (shop, logins)
     }
 
-    /// Each service in a process of its own, on servers of the shop's own, to be killed.
+    /// Starts one process per service, on dedicated servers that the test may kill.
     pub async fn on_own_servers(transport: Transport) -> Shop {
         let postgres = PrivatePostgres::start().await;
         let rabbit = match transport {
@@ -233,15 +234,15 @@ impl Shop {
         self.ready().await;
     }
 
-    /// Sends a signal to the process that serves this, and waits for its end.
+    /// Sends a signal to the service's process, and waits for it to exit.
     pub fn end(&mut self, service: &str, signal: Signal) {
         let mut child = self.processes.remove(service).expect("it runs");
         kill(Pid::from_raw(child.id().cast_signed()), signal).expect("signal the process");
         child.wait().expect("wait for the process");
     }
 
-    /// SIGTERM, and waits until it has drained. Others go on meanwhile: the shop's wires are tasks of this runtime, and
-    /// over a wire that stands still nobody can finish anything.
+    /// Sends SIGTERM and waits for the drain without blocking. The shop's TCP proxies are tasks of this runtime, and
+    /// the service cannot drain if they stall.
     pub async fn end_in_order(&mut self, service: &str) {
         self.signal(service, Signal::SIGTERM);
         let child = self.processes.get_mut(service).expect("it runs");
@@ -251,7 +252,7 @@ impl Shop {
         self.processes.remove(service);
     }
 
-    /// kill -9, at once.
+    /// Kills the service's process with SIGKILL.
     pub fn crash(&mut self, service: &str) {
         self.end(service, Signal::SIGKILL);
     }
@@ -278,7 +279,7 @@ impl Shop {
         }
     }
 
-    /// Sends messages as no relay would: routing keys and bodies.
+    /// Publishes raw messages, given as routing keys and bodies, bypassing the outbox.
     pub async fn publish(&self, exchange: &str, messages: &[(&str, &str)]) {
         match &self.broker {
             Some(broker) => {
@@ -295,7 +296,7 @@ impl Shop {
         }
     }
 
-    /// A shopper or an operator.
+    /// Returns a client for the shop's gateway.
     pub fn client(&self) -> Client {
         Client::new(self.url("gateway"))
     }

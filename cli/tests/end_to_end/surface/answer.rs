@@ -1,4 +1,4 @@
-//! What comes back, whatever was sent: held against what every answer of the shop has to be.
+//! HTTP responses, and the checks that every response must pass.
 
 use reqwest::header::HeaderMap;
 use serde_json::Value;
@@ -26,13 +26,13 @@ const INSIDES: [&str; 14] = [
 const SECURITY_HEADERS: [(&str, &str); 3] =
     [("x-content-type-options", "nosniff"), ("x-frame-options", "DENY"), ("referrer-policy", "no-referrer")];
 
-/// An answer of the shop.
+/// An HTTP response from the shop.
 #[derive(Debug, Clone)]
 pub struct Answer {
     pub status: u16,
     pub headers: HeaderMap,
     pub text: String,
-    /// Null if the body is no JSON.
+    /// The parsed body, or null if it is not JSON.
     pub json: Value,
 }
 
@@ -49,12 +49,12 @@ impl Answer {
         self.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
     }
 
-    /// What is wrong with it as an answer of REST; `None` if nothing is.
+    /// Returns the response's violation of the REST conventions, if any.
     pub fn complaint(&self) -> Option<String> {
         self.common_complaint().or_else(|| if self.status < 400 { None } else { self.error_complaint() })
     }
 
-    /// What no answer may be, of REST or of GraphQL.
+    /// Returns a violation of the rules that REST and GraphQL responses share, if any.
     pub fn common_complaint(&self) -> Option<String> {
         if self.status >= 500 {
             return Some(format!("a fault: {} {}", self.status, self.start()));
@@ -89,12 +89,12 @@ impl Answer {
             .then(|| "a 401 without WWW-Authenticate".to_owned())
     }
 
-    /// The first of these that the answer shows.
+    /// Returns the first marker that appears in the response.
     pub fn shows<'a>(&self, markers: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
         markers.into_iter().find(|marker| self.text.contains(marker))
     }
 
-    /// Enough of the body to see what it is.
+    /// Returns the start of the body, for failure messages.
     pub fn start(&self) -> String {
         self.text.chars().take(400).collect()
     }

@@ -1,4 +1,4 @@
-//! For whom each GraphQL field is, and how it is asked for.
+//! Access rules and sample arguments for each GraphQL field.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -10,10 +10,10 @@ use super::operations::{
 };
 use super::things::{PASSWORD, address};
 
-/// The service that operators' fields are tried on.
+/// The service that admin fields are tested on.
 pub const OPERATED: &str = "cart";
 
-/// Types that anybody may be shown.
+/// Types that anyone may see.
 pub const PUBLIC_TYPES: &[&str] = &[
     "Category",
     "CategoryFacet",
@@ -36,7 +36,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "ValueCount",
 ];
 
-/// Types that only their owner and admins may be shown, or whoever holds a cart without an owner.
+/// Types visible only to their owner and admins, or to the holder of a guest cart.
 pub const OWNED_TYPES: &[&str] = &[
     "Address",
     "Cart",
@@ -55,7 +55,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "UserEdge",
 ];
 
-/// Types that only operators may be shown.
+/// Types visible only to admins.
 pub const OPERATORS_TYPES: &[&str] = &[
     "AbandonedCarts",
     "AbandonedDay",
@@ -92,10 +92,11 @@ pub const OPERATORS_TYPES: &[&str] = &[
     "UnsentEventList",
 ];
 
-/// Fields of public types that are for admins only: others are told FORBIDDEN or UNAUTHENTICATED there.
+/// Admin-only fields of public types. Others get FORBIDDEN or UNAUTHENTICATED.
 pub const GUARDED: &[&str] = &["Product.priceHistory", "Product.stockHistory"];
 
-/// One field of Query, Mutation or Subscription. In `arguments`, `$name` stands for a thing of the owner's.
+/// Rule for a field of Query, Mutation or Subscription. In `arguments`, `$name` stands for one of the owner's
+/// resources.
 #[derive(Debug, Clone)]
 pub struct FieldRule {
     pub name: &'static str,
@@ -103,7 +104,7 @@ pub struct FieldRule {
     pub arguments: Value,
     /// Sent along as a cookie.
     pub cookie: Option<&'static str>,
-    /// Places where what is wrong is told beside what was done.
+    /// Inputs whose errors are reported alongside a partial success.
     pub is_told_beside: &'static [&'static str],
 }
 
@@ -126,7 +127,7 @@ fn of_session(rule: FieldRule) -> FieldRule {
     FieldRule { cookie: Some("prost_refresh=$refresh"), ..rule }
 }
 
-/// Every field.
+/// Returns the rules for all fields.
 pub fn rules() -> Vec<FieldRule> {
     [catalogue(), imports(), accounts(), shopping(), operators()].concat()
 }

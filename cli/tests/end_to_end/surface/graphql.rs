@@ -1,4 +1,4 @@
-//! Asking the gateway: over HTTP, and over a WebSocket for what is live.
+//! GraphQL requests to the gateway, over HTTP and WebSocket.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use super::{Answer, World};
 /// Longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// What an operation yielded first: `data` and `errors`, whichever way it was asked.
+/// The first result of an operation (`data` and `errors`), on either transport.
 #[derive(Debug, Clone)]
 pub struct Yield {
     pub answer: Value,
@@ -35,7 +35,7 @@ impl Yield {
         self.errors().iter().map(|error| error["extensions"]["code"].as_str().unwrap_or("(no code)")).collect()
     }
 
-    /// What no answer of GraphQL may be.
+    /// Returns the result's violation of the GraphQL conventions, if any.
     pub fn complaint(&self) -> Option<String> {
         let codes = self.codes();
         let bad = ["(no code)", "INTERNAL", "UNAVAILABLE", "INTERNAL_ERROR"];
@@ -52,7 +52,7 @@ impl World {
         token.into_iter().fold(request, |request, token| request.bearer_auth(token))
     }
 
-    /// Asks for something live, and returns the first that comes. The variables are JSON, or what is sent as such.
+    /// Subscribes and returns the first result. `variables` is sent as is, so it may be invalid JSON.
     pub async fn subscribe(&self, document: &str, variables: &str, token: Option<&str>) -> Result<Yield, String> {
         let mut socket = Socket::open(self).await?;
         let payload = token.map_or(json!({}), |token| json!({"authorization": format!("Bearer {token}")}));
@@ -72,7 +72,7 @@ impl World {
     }
 }
 
-/// An answer of `/graphql` as what it yielded.
+/// Parses a `/graphql` response.
 pub fn yielded(answer: &Answer) -> Result<Yield, String> {
     if let Some(complaint) = answer.common_complaint() {
         return Err(complaint);
@@ -93,7 +93,7 @@ impl Socket {
         Socket::open_with(world, &[]).await
     }
 
-    /// With these headers besides.
+    /// Opens a WebSocket with extra headers.
     pub async fn open_with(world: &World, headers: &[(&'static str, &str)]) -> Result<Socket, String> {
         let url = format!("{}/graphql", world.shop.url("gateway").replacen("http", "ws", 1));
         let mut request = url.into_client_request().expect("a WebSocket URL");

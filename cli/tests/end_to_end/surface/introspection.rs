@@ -1,4 +1,4 @@
-//! Every GraphQL field there is, from what the gateway says of itself.
+//! The gateway's GraphQL schema, read by introspection.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ const SHALLOW: ([&str; 2], usize) = (["Findings", "ProductGroup"], 2);
 /// The types of the gateway's schema, by name.
 pub struct Schema(BTreeMap<String, Value>);
 
-/// A field that can be asked for, of Query, Mutation or Subscription.
+/// A field of Query, Mutation or Subscription.
 #[derive(Debug, Clone)]
 pub struct Root {
     /// `query`, `mutation` or `subscription`.
@@ -32,7 +32,7 @@ pub struct Root {
 }
 
 impl Root {
-    /// `Query.order`.
+    /// Returns a label such as `Query.order`.
     pub fn name(&self) -> String {
         let of = match self.kind {
             "query" => "Query",
@@ -59,7 +59,7 @@ impl Schema {
         [of("query", "Query"), of("mutation", "Mutation"), of("subscription", "Subscription")].concat()
     }
 
-    /// Object types but the roots and those of introspection.
+    /// Returns the object types, excluding root and introspection types.
     pub fn objects(&self) -> impl Iterator<Item = &str> {
         let is_own = |name: &str| !["Query", "Mutation", "Subscription"].contains(&name) && !name.starts_with("__");
         let objects = self.0.values().filter(|one| one["kind"] == "OBJECT");
@@ -75,7 +75,7 @@ impl Schema {
         self.0.get(name).unwrap_or(&Value::Null)
     }
 
-    /// All there is below a type, as a selection set; nothing where there is nothing to select.
+    /// Returns a selection set with all subfields of a type; empty for a leaf type.
     pub fn selection(&self, type_name: &str) -> String {
         self.select(type_name, &mut Vec::new())
     }

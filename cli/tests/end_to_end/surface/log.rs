@@ -1,4 +1,4 @@
-//! What the shop says in its log while it is tested, and what it may not say there.
+//! Captures the shop's log and checks it for errors and leaked data.
 
 use std::fs::{self, File};
 use std::path::PathBuf;
@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::things::{PASSWORD, address};
 
-/// Beginnings of tokens and of hashes of passwords.
+/// Prefixes of JWTs and bcrypt hashes.
 pub const SECRETS: [&str; 3] = ["eyJ0eXAi", "eyJhbGci", "$2b$10$"];
 
 /// Errors that tests make themselves: letters that nobody can read, and sagas that are stuck by hand.
@@ -31,8 +31,8 @@ impl Log {
         fs::read_to_string(&self.0).expect("read the log")
     }
 
-    /// What is wrong with it after requests of which none was our fault: errors, panics, lines that somebody else began,
-    /// secrets, and these texts that were sent.
+    /// Returns the problems in a log that should reflect only client errors: error lines, panics, injected lines,
+    /// secrets, and any of the `sent` texts.
     pub fn complaints(&self, sent: &[&str]) -> Vec<String> {
         let log = self.read();
         assert!(log.contains("request refused"), "the log says too little to prove anything");

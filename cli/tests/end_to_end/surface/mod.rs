@@ -1,5 +1,5 @@
-//! The whole surface of the shop: every REST operation and every GraphQL field there is, read from the running shop,
-//! each described once: for whom it is, and how it is called. What is not described fails a test.
+//! API inventory: every REST operation and GraphQL field, read from the running shop. Each needs one rule that says who
+//! may call it and how; a missing rule fails a test.
 
 pub mod answer;
 pub mod fields;

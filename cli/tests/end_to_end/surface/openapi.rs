@@ -1,4 +1,4 @@
-//! Every REST operation there is, from the description that each service gives of itself.
+//! REST operations, read from each service's OpenAPI document.
 
 use reqwest::Method;
 use serde_json::Value;
@@ -15,7 +15,7 @@ pub struct Described {
     pub service: &'static str,
     pub method: Method,
     pub path: String,
-    /// Its parameters and body; what they refer to lies in `components`.
+    /// Its parameters and body. References point into `components`.
     pub operation: Value,
     pub components: Value,
 }
@@ -23,7 +23,7 @@ pub struct Described {
 /// What every process tells of itself is nobody's; GraphQL has a surface of its own.
 const ELSEWHERE: [&str; 2] = ["process", "graphql"];
 
-/// Every operation of every service. The gateway offers GraphQL: its fields are told by [`super::introspection`].
+/// Returns the REST operations of all services. [`super::introspection`] lists the gateway's GraphQL fields.
 pub async fn operations(world: &World) -> Vec<Described> {
     let mut all = Vec::new();
     for service in SERVICES.into_iter().filter(|service| *service != "gateway") {
@@ -49,7 +49,7 @@ pub async fn operations(world: &World) -> Vec<Described> {
     all
 }
 
-/// Where a schema refers to another, or to another or null, that one.
+/// Resolves a schema reference, including a nullable one.
 pub fn resolve<'a>(schema: &'a Value, components: &'a Value) -> &'a Value {
     if let Some(name) = schema["$ref"].as_str().and_then(|path| path.rsplit('/').next()) {
         return resolve(&components[name], components);

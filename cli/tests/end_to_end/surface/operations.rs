@@ -1,4 +1,4 @@
-//! For whom each REST operation is, and how it is called.
+//! Access rules and sample requests for each REST operation.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -6,13 +6,13 @@ use serde_json::{Value, json};
 use super::openapi::Described;
 use super::things::{PASSWORD, address};
 
-/// As much of a picture as is looked at.
+/// The minimum content that passes as a PNG image.
 pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n and nothing else";
 
 /// A product file without variants that could be imported, so that importing it leaves the catalogue as it is.
 pub const PRODUCT_FILE: &[u8] = b"sku,price\nUNKNOWN,5\n";
 
-/// What becomes of a caller.
+/// Expected outcome for a caller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     /// It is done, with the status of the rule.
@@ -27,41 +27,41 @@ pub enum Outcome {
     Hidden,
 }
 
-/// What becomes of an anonymous caller, of another user, of the owner, and of an admin.
+/// Expected outcomes for an anonymous caller, another user, the owner and an admin.
 pub type Access = [Outcome; 4];
 
 use Outcome::{Done, Forbidden, Hidden, Nothing, Unknown};
 
 pub const PUBLIC: Access = [Done, Done, Done, Done];
-/// About nothing that belongs to somebody.
+/// Any signed-in user; the operation involves no owned resource.
 pub const SIGNED_IN: Access = [Unknown, Done, Done, Done];
 pub const ADMIN: Access = [Unknown, Forbidden, Forbidden, Done];
 pub const OWN_OR_ADMIN: Access = [Unknown, Hidden, Done, Done];
-/// Not even an admin does it for somebody else.
+/// Only the owner, not even an admin.
 pub const OWN: Access = [Unknown, Hidden, Done, Hidden];
-/// A list that leaves out what is not the caller's.
+/// A list that omits other users' resources.
 pub const OWN_LISTED: Access = [Unknown, Nothing, Done, Done];
-/// A cart with an owner; a login is asked for only where the operation needs one.
+/// A cart with an owner. Only operations that need a login ask for one.
 pub const CART_READ: Access = [Hidden, Hidden, Done, Done];
 pub const CART_LISTED: Access = [Nothing, Nothing, Done, Done];
 pub const CART_CHANGED: Access = [Hidden, Hidden, Done, Hidden];
 
-/// One operation. In `uri` and `body`, `$name` stands for a thing of the owner's.
+/// Rule for one operation. In `uri` and `body`, `$name` stands for one of the owner's resources.
 #[derive(Debug, Clone)]
 pub struct Rule {
-    /// `*`: the same in each.
+    /// Service name, or `*` for all services.
     pub service: &'static str,
     pub method: Method,
     pub path: &'static str,
     pub access: Access,
     pub uri: &'static str,
     pub body: Option<Value>,
-    /// A body that is no JSON, with its type.
+    /// Content type and bytes of a non-JSON body.
     pub upload: Option<(&'static str, &'static [u8])>,
     pub headers: &'static [(&'static str, &'static str)],
-    /// Places of the body where any text will do, however long.
+    /// Body fields that accept any text of any length.
     pub takes_any: &'static [&'static str],
-    /// The status where all goes well.
+    /// Status code on success.
     pub status: u16,
 }
 
@@ -105,7 +105,7 @@ impl Rule {
         Rule { takes_any: places, ..self }
     }
 
-    /// Is it about this operation?
+    /// Whether this rule applies to the operation.
     pub fn describes(&self, operation: &Described) -> bool {
         (self.service == operation.service || self.service == "*")
             && self.method == operation.method
@@ -133,7 +133,7 @@ fn delete(service: &'static str, path: &'static str, access: Access) -> Rule {
     Rule::new(service, Method::DELETE, path, access, 204)
 }
 
-/// Every operation; where two are about one, the first counts.
+/// Returns the rules for all operations. The first matching rule applies.
 pub fn rules() -> Vec<Rule> {
     [users(), products(), imports(), carts(), orders(), payments(), analytics(), operators()].concat()
 }

@@ -1,4 +1,4 @@
-//! All that the shop knows, as a fingerprint per table.
+//! Database state of the shop, as one fingerprint per table.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -39,7 +39,7 @@ const RESTLESS: [&str; 6] = [
 pub struct State(BTreeMap<String, String>);
 
 impl State {
-    /// Of all databases, once everything that was begun has ended.
+    /// Reads the state of all databases once all work in progress has finished.
     pub async fn at_rest(world: &World) -> State {
         eventually(PATIENCE, || async {
             match oracle::count(&world.database, UNDER_WAY).await {
@@ -51,7 +51,7 @@ impl State {
         State::now(world).await
     }
 
-    /// Of all databases, as they stand.
+    /// Reads the current state of all databases.
     pub async fn now(world: &World) -> State {
         let mut tables = BTreeMap::new();
         for (name, database) in [("prost", &world.database), ("analytics", &world.analytics)] {
@@ -62,7 +62,7 @@ impl State {
         State(tables)
     }
 
-    /// The tables that have changed since this was read; it is as they stand, then.
+    /// Returns the tables that changed since the last read, and updates this state.
     pub async fn changes(&mut self, world: &World) -> Vec<String> {
         let before = std::mem::replace(self, State::now(world).await);
         self.changed(&before).into_iter().map(str::to_owned).collect()

@@ -1,4 +1,4 @@
-//! What operations are about: made anew for an owner, and written into the places of a template that name it.
+//! Test resources: created on demand for an owner, and substituted for the `$name` placeholders in requests.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -12,18 +12,18 @@ use uuid::Uuid;
 use super::operations::{PNG, PRODUCT_FILE};
 use super::{Person, World};
 
-/// Everybody's.
+/// Password of all test accounts.
 pub const PASSWORD: &str = "correct horse battery";
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// An address whose every line is somebody's secret.
+/// Returns an address whose every line is private data that must not leak.
 pub fn address() -> Value {
     json!({"full_name": "Ada Private", "line1": "1 Hidden Lane", "city": "Secretville", "postal_code": "N1 9GU",
            "country_code": "GB", "phone": "+44 20 5550 1234"})
 }
 
-/// The things of one owner, made when they are first named.
+/// The resources of one owner, each created on first use.
 pub struct Things<'a> {
     world: &'a World,
     service: &'a str,
@@ -36,7 +36,7 @@ impl<'a> Things<'a> {
         Things { world, service, owner, made: BTreeMap::new() }
     }
 
-    /// What nobody but the owner and admins may be shown.
+    /// Returns strings that only the owner and admins may see.
     pub fn markers(&self) -> Vec<String> {
         let public = [
             "product", "group", "slug", "category", "unique", "sku", "uuid", "picture", "upload", "queue", "event",
@@ -49,7 +49,7 @@ impl<'a> Things<'a> {
         self.owner.markers().into_iter().chain(own.map(|(_, value)| value.clone())).chain(lines).collect()
     }
 
-    /// A text in which `$name` stands for a thing.
+    /// Replaces each `$name` in a text with the resource it names.
     pub async fn fill(&mut self, template: &str) -> String {
         let mut filled = String::new();
         let mut rest = template;
@@ -62,7 +62,7 @@ impl<'a> Things<'a> {
         filled + rest
     }
 
-    /// The same for every text of a JSON value.
+    /// Like `fill`, for every string in a JSON value.
     pub async fn fill_json(&mut self, template: &Value) -> Value {
         let text = self.fill(&template.to_string()).await;
         serde_json::from_str(&text).unwrap_or_else(|error| panic!("{error}: {text}"))

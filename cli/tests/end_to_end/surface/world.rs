@@ -1,4 +1,4 @@
-//! A running shop with people in it.
+//! Test environment: a running shop with user accounts.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -16,7 +16,7 @@ use crate::support::Shop;
 use crate::support::client::http;
 use crate::support::shop::JWT_SECRET;
 
-/// A shop, its databases as the owner sees them, and a way to ask it anything.
+/// A shop, owner connections to its databases, and an HTTP client.
 pub struct World {
     pub shop: Shop,
     pub database: Client,
@@ -26,7 +26,7 @@ pub struct World {
     pub http: reqwest::Client,
 }
 
-/// Somebody with an account and a token.
+/// A user with an account and a token.
 #[derive(Debug, Clone)]
 pub struct Person {
     pub id: UserId,
@@ -36,7 +36,7 @@ pub struct Person {
 }
 
 impl Person {
-    /// What nobody else may be shown.
+    /// Returns strings that other users must not see.
     pub fn markers(&self) -> Vec<String> {
         vec![self.id.to_string(), self.email.clone(), self.username.clone()]
     }
@@ -47,12 +47,12 @@ impl World {
         World::with(&[], None).await
     }
 
-    /// A shop with these settings besides.
+    /// Starts a shop with extra settings.
     pub async fn with(settings: &[(&str, &str)], log: Option<File>) -> World {
         World::of(Shop::with_settings(settings, log).await).await
     }
 
-    /// Whoever is in this shop, which runs in one process.
+    /// Wraps a shop that runs in one process.
     pub async fn of(shop: Shop) -> World {
         let database = shop.database.owner().await;
         let analytics = connect(shop.setting("ANALYTICS_DATABASE_URL")).await;
@@ -92,12 +92,12 @@ impl World {
         self.http.request(method, format!("{}{uri}", self.shop.url(service)))
     }
 
-    /// Sends it, and reads the answer.
+    /// Sends a request and reads the response.
     pub async fn send(&self, request: RequestBuilder) -> Result<Answer, String> {
         Answer::of(request.send().await.map_err(|error| format!("no answer: {error:?}"))?).await
     }
 
-    /// Sends what has to succeed.
+    /// Sends a request that must succeed.
     pub async fn succeed(&self, request: RequestBuilder) -> Answer {
         let answer = self.send(request).await.expect("an answer");
         assert!(answer.status < 300, "{} {}", answer.status, answer.text);

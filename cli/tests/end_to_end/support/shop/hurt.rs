@@ -1,4 +1,4 @@
-//! A shop whose wires to its servers can be cut, and whose processes can be paused and doubled.
+//! Fault injection for the test shop: cuts connections to its servers, and pauses or duplicates its processes.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -12,15 +12,15 @@ use super::{SERVICES, Shop, Transport};
 /// Far more than seven processes need on a machine that does other things besides.
 const RECOVERY: Duration = Duration::from_secs(180);
 
-/// What stands between the shop's processes and its servers.
+/// TCP proxies between the shop's processes and its servers.
 pub struct Wires {
     pub postgres: FaultProxy,
     pub rabbit: Option<FaultProxy>,
 }
 
 impl Shop {
-    /// Each service in a process of its own, on servers of the shop's own, with wires that can be hurt, and with these
-    /// settings besides. The test's own connections go straight. PostgreSQL keeps its data on `disk`, if there is one.
+    /// Starts one process per service with extra settings, on dedicated servers behind fault-injecting proxies. The
+    /// test's own connections bypass the proxies. PostgreSQL stores its data on `disk`, if given.
     pub async fn behind_wires(transport: Transport, settings: &[(&str, String)], disk: Option<&Path>) -> (Shop, Wires) {
         let postgres = match disk {
             Some(disk) => PrivatePostgres::start_on(disk).await,
@@ -54,13 +54,13 @@ impl Shop {
         (shop, wires)
     }
 
-    /// Sends a signal to the process that serves this, and does not wait.
+    /// Sends a signal to the service's process without waiting.
     pub fn signal(&self, service: &str, signal: Signal) {
         let child = self.processes.get(service).unwrap_or_else(|| panic!("{service} does not run"));
         kill(Pid::from_raw(child.id().cast_signed()), signal).expect("signal the process");
     }
 
-    /// A second process that serves this, on a port of its own: two relays, two consumers, two workers.
+    /// Starts a second instance of a service on another port, with its own relay, consumers and workers.
     pub fn start_twin(&mut self, service: &str) {
         let port = reserve_ports().start.to_string();
         let mut command = self.command(&["serve", service]);
@@ -68,13 +68,12 @@ impl Shop {
         self.processes.insert(twin(service), child);
     }
 
-    /// kill -9 of the second process.
+    /// Kills the second instance with SIGKILL.
     pub fn crash_twin(&mut self, service: &str) {
         self.crash(&twin(service));
     }
 
-    /// Waits until every service is ready. One that gives up meanwhile is started again, as whoever runs the containers
-    /// would.
+    /// Waits until every service is ready. Restarts any that exits meanwhile, as a container runtime would.
     pub async fn recover(&mut self) {
         let end = Instant::now() + RECOVERY;
         let http = super::super::client::http();
@@ -91,7 +90,7 @@ impl Shop {
         }
     }
 
-    /// Starts every service that died by itself; returns how many.
+    /// Restarts every service that has exited, and returns their number.
     pub fn start_missing(&mut self) -> usize {
         let mut started = 0;
         for service in SERVICES {
