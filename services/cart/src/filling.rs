@@ -73,7 +73,7 @@ async fn fill_as_known_now(db: &Connection, catalogue: &Catalogue, mut filling: 
             return answer;
         }
     }
-    Err(Error::unavailable("the product kept changing"))
+    Err(Error::unavailable("the product changed repeatedly while it was being added; try again"))
 }
 
 impl Filling {

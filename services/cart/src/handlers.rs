@@ -48,7 +48,7 @@ impl CartApi for Carts {
 
     async fn carts_by_ids(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<Cart>, Error> {
         if cart_ids.len() > MAX_CARTS {
-            return Err(Error::invalid("ids", "too_many", format!("at most {MAX_CARTS} carts are read at once")));
+            return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
         let db = self.database.read().await?;
         let stored = carts::read(&db, cart_ids).await?;
@@ -66,7 +66,7 @@ impl CartApi for Carts {
     async fn active_carts_of_users(&self, caller: &Caller, user_ids: &[UserId]) -> Result<Vec<Cart>, Error> {
         let own = caller.user()?.user_id;
         if user_ids.len() > MAX_CARTS {
-            return Err(Error::invalid("user_ids", "too_many", format!("at most {MAX_CARTS} carts are read at once")));
+            return Err(Error::invalid("user_ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
         let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| *id == own || caller.is_admin()).collect();
         let db = self.database.read().await?;
@@ -232,7 +232,7 @@ impl CartApi for Carts {
 
     async fn quotes(&self, caller: &Caller, region: Region, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
         if cart_ids.len() > MAX_CARTS {
-            return Err(Error::invalid("ids", "too_many", format!("at most {MAX_CARTS} carts are read at once")));
+            return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
         let db = self.database.read().await?;
         let (found, sent) = try_join!(carts::read(&db, cart_ids), destinations::read(&db))?;
@@ -247,13 +247,13 @@ impl CartApi for Carts {
 
 /// Describes a shipping zone's new rates for the audit log.
 fn told(region: Region, rate: &Rate) -> String {
-    let free = rate.free_from.map(|limit| format!(", free from {limit}")).unwrap_or_default();
+    let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
     format!("{region}: {}{free}, {} % tax {tax}", rate.shipping, rate.tax_percent)
 }
 
 fn destination_not_found() -> Error {
-    Error::not_found("destination_not_found", "there is no such destination in this currency")
+    Error::not_found("destination_not_found", "no shipping zone exists for this country and currency")
 }
 
 /// Locks a cart that the caller may use and that can be changed now.

@@ -133,13 +133,13 @@ impl Carts {
     async fn sweep(&self) -> Result<(), service::Error> {
         let abandoned = self.abandon_idle_carts().await?;
         if abandoned > 0 {
-            tracing::info!(abandoned, "carts were left alone");
+            tracing::info!(abandoned, "marked idle carts as abandoned");
             metrics::counter!("carts_abandoned_total").increment(abandoned);
         }
         self.prune_abandoned().await?;
         let overdue = self.overdue_checkouts().await?;
         if overdue > 0 {
-            tracing::warn!(overdue, "checkouts are undecided for too long; see `prost saga list`");
+            tracing::warn!(overdue, "checkouts have been pending for too long; see `prost saga list`");
         }
         metrics::gauge!("cart_checkouts_overdue").set(f64::from(i32::try_from(overdue).unwrap_or(i32::MAX)));
         Ok(())
@@ -148,14 +148,14 @@ impl Carts {
 
 /// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
 pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
-    let prune = service.old_checkouts.walk_daily(&service.database, "delete decided checkouts", &shutdown);
+    let prune = service.old_checkouts.walk_daily(&service.database, "delete finished checkouts", &shutdown);
     tokio::join!(sweep(&service, &shutdown), prune);
 }
 
 async fn sweep(service: &Carts, shutdown: &CancellationToken) {
     loop {
         if let Err(error) = service.sweep().await {
-            tracing::warn!(%error, "could not look for abandoned carts; the next round tries again");
+            tracing::warn!(%error, "cart sweep failed; retrying at the next interval");
         }
         tokio::select! {
             () = tokio::time::sleep(service.config.sweep_every) => {}

@@ -58,17 +58,17 @@ pub enum Checkout {
 
 /// Returns the 404 error for a cart that does not exist or belongs to someone else.
 pub fn cart_not_found() -> Error {
-    Error::not_found("cart_not_found", "there is no such cart")
+    Error::not_found("cart_not_found", "cart not found")
 }
 
 /// Returns the 404 error for a line that is in none of the caller's carts.
 pub fn item_not_found() -> Error {
-    Error::not_found("cart_item_not_found", "there is no such line in a cart of yours")
+    Error::not_found("cart_item_not_found", "cart item not found")
 }
 
 /// Returns the 404 error for a product that is not, or no longer, in the catalogue.
 pub fn product_not_found() -> Error {
-    Error::not_found("product_not_found", "there is no such product")
+    Error::not_found("product_not_found", "product not found")
 }
 
 impl StoredCart {
@@ -107,10 +107,10 @@ impl StoredCart {
                 Ok(())
             }
             CartStatus::CheckingOut => {
-                Err(Error::conflict("cart_not_active", "this cart is checking out and cannot be changed"))
+                Err(Error::conflict("cart_not_active", "this cart is being checked out and cannot be changed"))
             }
             CartStatus::Ordered => {
-                Err(Error::conflict("cart_not_active", "this cart is ordered and cannot be changed"))
+                Err(Error::conflict("cart_not_active", "this cart has been ordered and cannot be changed"))
             }
         }
     }
@@ -125,7 +125,10 @@ impl StoredCart {
                 item.unit_price = product.price;
             }
             None if lines >= MAX_LINES => {
-                return Err(Error::conflict("cart_full", format!("a cart holds at most {MAX_LINES} products")));
+                return Err(Error::conflict(
+                    "cart_full",
+                    format!("a cart can contain at most {MAX_LINES} different products"),
+                ));
             }
             None => self.cart.items.push(CartItem {
                 id: CartItemId::new(),
@@ -198,9 +201,11 @@ impl StoredCart {
     pub fn checkout(&self, user: UserId) -> Result<Checkout, Error> {
         self.check_usable(Some(user))?;
         match (self.cart.status, self.order_id) {
-            (CartStatus::Ordered, _) => Err(Error::conflict("cart_already_ordered", "this cart is ordered already")),
+            (CartStatus::Ordered, _) => {
+                Err(Error::conflict("cart_already_ordered", "this cart has already been ordered"))
+            }
             (CartStatus::CheckingOut, Some(order_id)) => Ok(Checkout::Begun(order_id)),
-            (CartStatus::CheckingOut, None) => Err(Error::internal("a cart that checks out has an order id")),
+            (CartStatus::CheckingOut, None) => Err(Error::internal("a cart in checkout has no order id")),
             (CartStatus::Active | CartStatus::Abandoned, _) if self.cart.items.is_empty() => {
                 Err(Error::conflict("cart_empty", "this cart is empty"))
             }
@@ -225,7 +230,7 @@ impl StoredCart {
             return Err(destination_not_served(region));
         };
         if input.expected_total.is_some_and(|shown| shown != quote.total) {
-            let message = format!("what is to be paid has changed: it is {} now; look at it again", quote.total);
+            let message = format!("the total has changed to {}; review the cart and check out again", quote.total);
             return Err(Error::conflict("cart_changed", message));
         }
         let order_id = OrderId::new();
@@ -274,7 +279,7 @@ impl StoredCart {
         if own == currency {
             return Ok(());
         }
-        let message = format!("this cart is in {own}, the product is sold in {currency}; use another cart for it");
+        let message = format!("this cart is in {own} but the product is priced in {currency}; use a separate cart");
         Err(Error::conflict("currency_mismatch", message))
     }
 
@@ -283,7 +288,7 @@ impl StoredCart {
         let mut total = Money::zero(self.cart.total.currency());
         for item in &mut self.cart.items {
             if item.quantity > MAX_QUANTITY {
-                let message = format!("a cart holds at most {MAX_QUANTITY} of one product");
+                let message = format!("a cart can contain at most {MAX_QUANTITY} units of one product");
                 return Err(Error::unprocessable("quantity_too_large", message));
             }
             item.line_total = item.unit_price.times(item.quantity.unsigned_abs()).map_err(too_expensive)?;
@@ -296,7 +301,7 @@ impl StoredCart {
 }
 
 fn too_expensive(error: MoneyError) -> Error {
-    Error::unprocessable("total_too_large", "the total of the cart is larger than can be paid").with_source(error)
+    Error::unprocessable("total_too_large", "the cart total exceeds the maximum amount").with_source(error)
 }
 
 /// The part of a cart's state that order events read and change.

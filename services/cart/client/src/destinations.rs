@@ -28,7 +28,9 @@ impl FromStr for Region {
             [first, second] if first.is_ascii_alphabetic() && second.is_ascii_alphabetic() => {
                 Ok(Region::Country([first.to_ascii_uppercase(), second.to_ascii_uppercase()]))
             }
-            _ => Err(format!("`{text}` is not a country code of two letters, such as DE, nor * for everywhere else")),
+            _ => Err(format!(
+                "`{text}` is not a valid country; use a two-letter code such as DE, or * for the rest of the world"
+            )),
         }
     }
 }
@@ -89,9 +91,7 @@ impl FromStr for Percent {
         let is_plain = text.len() <= 24 && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
         let decimal = is_plain.then(|| Decimal::from_str_exact(text).ok()).flatten();
         decimal.and_then(Percent::from_decimal).ok_or_else(|| {
-            format!(
-                "`{text}` is not a percentage; write 0 to 100 with three digits after the point at most, such as 19"
-            )
+            format!("`{text}` is not a percentage; use a number from 0 to 100 with at most three decimals, such as 19")
         })
     }
 }
@@ -142,7 +142,7 @@ fn in_currency_of(other: &Money) -> impl FnOnce(&Money, &()) -> garde::Result {
     let currency = other.currency();
     move |amount, ()| match amount.currency() == currency {
         true => Ok(()),
-        false => Err(garde::Error::new(format!("must be in {currency}, as shipping is"))),
+        false => Err(garde::Error::new(format!("must be in {currency}, the currency of shipping"))),
     }
 }
 

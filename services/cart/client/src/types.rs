@@ -54,7 +54,7 @@ impl FromStr for CartStatus {
         CartStatus::ALL
             .into_iter()
             .find(|status| status.as_str() == text)
-            .ok_or_else(|| format!("`{text}` is not a status of a cart"))
+            .ok_or_else(|| format!("`{text}` is not a valid cart status"))
     }
 }
 
@@ -167,7 +167,7 @@ fn names_a_method(text: &str, (): &()) -> garde::Result {
     if !text.is_empty() && is_name && !is_card {
         return Ok(());
     }
-    Err(garde::Error::new("must name a payment method, such as pm_card_visa, and never a card's number"))
+    Err(garde::Error::new("must be a payment method id such as pm_card_visa, never a card number"))
 }
 
 /// Query for a user's active cart.

@@ -48,7 +48,7 @@ impl<'a> Terms<'a> {
 
 /// Returns the 409 error for a country that has no shipping zone in the cart's currency.
 pub fn destination_not_served(region: Region) -> Error {
-    let message = format!("this cart cannot be sent to {region}; choose an address in another country");
+    let message = format!("this cart cannot be shipped to {region}; choose an address in another country");
     Error::conflict("destination_not_served", message)
 }
 

@@ -260,7 +260,7 @@ pub async fn save(tx: &Connection, stored: &StoredCart) -> Result<DateTime<Utc>,
             ],
         )
         .await?;
-    saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart is gone"))
+    saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart no longer exists"))
 }
 
 /// Inserts new lines, and updates the quantity and price of existing ones.

@@ -89,7 +89,7 @@ database::statements! {
 /// Builds the command that starts checkouts, each given as a snapshot and its cart's version. A checkout that is still
 /// pending after `overdue` counts as overdue.
 pub fn begin(checkouts: &[(CartCheckoutInitiated, i64)], overdue: Duration) -> Option<Command<'_>> {
-    let json = |checkout| serde_json::to_string(checkout).expect("structs of the published language serialise");
+    let json = |checkout| serde_json::to_string(checkout).expect("event payloads always serialise");
     (!checkouts.is_empty()).then(|| {
         Command::new(BEGIN)
             .column(checkouts, |_| Uuid::now_v7())
@@ -132,7 +132,7 @@ pub async fn lock_with_carts(
     commands.extend((!reopening.is_empty()).then(|| Command::new(LOCK_PRICES).with(reopening)));
     commands.push(Command::new(LOCK_CARTS).with(carts));
     let standing = |row: &database::Row| {
-        let status = row.get::<_, &str>("status").parse().expect("the column's check admits only these");
+        let status = row.get::<_, &str>("status").parse().expect("a check constraint allows only valid statuses");
         Standing { cart_id: row.get("id"), status, order_id: row.get("order_id"), version: row.get("version") }
     };
     Ok(tx.all(&commands).await?.pop().unwrap_or_default().iter().map(standing).collect())

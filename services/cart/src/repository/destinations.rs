@@ -67,7 +67,7 @@ fn destination(row: &Row) -> Result<Destination, Error> {
         rate: Rate {
             shipping: money(row.get("shipping"))?,
             free_from: row.get::<_, Option<_>>("free_from").map(money).transpose()?,
-            tax_percent: tax_percent.ok_or_else(|| Error::internal("a tax is no percentage"))?,
+            tax_percent: tax_percent.ok_or_else(|| Error::internal("a stored tax rate is not a valid percentage"))?,
             tax_included: row.get("tax_included"),
         },
         updated_at: row.get("updated_at"),

@@ -148,6 +148,6 @@ async fn admins_say_where_the_shop_sends_to_and_everybody_may_read_it() {
     let db = shop.database.read().await.expect("connected");
     let acts = db.query("SELECT action, reason FROM operator_acts ORDER BY id", &[]).await.expect("read");
     let told: Vec<(String, String)> = acts.iter().map(|act| (act.get("action"), act.get("reason"))).collect();
-    assert_eq!(told[0].1, "DE: 4.90 EUR, free from 50.00 EUR, 19 % tax included");
+    assert_eq!(told[0].1, "DE: 4.90 EUR, free shipping from 50.00 EUR, 19 % tax included");
     assert_eq!((told.len(), told[3].clone()), (4, ("destination.remove".to_owned(), "*, EUR".to_owned())));
 }
