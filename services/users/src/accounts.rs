@@ -63,7 +63,7 @@ impl Users {
                 .write_statement(move |db| Box::pin(async move { repository::insert_many(db, &row, &hash).await }))
                 .await?;
             if inserted.is_empty() {
-                let message = format!("the demo login {} cannot be made: its name is taken", login.email);
+                let message = format!("cannot create the demo login {}: its username is taken", login.email);
                 return Err(Error::conflict("username_already_exists", message));
             }
             made += inserted.len();
@@ -149,5 +149,5 @@ pub async fn promote(database: &Database, email: &str) -> Result<User, Error> {
 }
 
 fn no_account(email: &str) -> Error {
-    Error::not_found("user_not_found", format!("there is no account with the e-mail {email:?}"))
+    Error::not_found("user_not_found", format!("no account has the email address {email:?}"))
 }

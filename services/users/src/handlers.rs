@@ -29,7 +29,7 @@ const UPDATE: Action = Action::named("user.update");
 const CLOSE: Action = Action::named("user.close");
 
 pub(crate) fn not_found() -> Error {
-    Error::not_found("user_not_found", "there is no such user")
+    Error::not_found("user_not_found", "user not found")
 }
 
 /// Allows the account's owner and admins. Anyone else gets 404.
@@ -41,7 +41,7 @@ fn own_or_admin(caller: &Caller, id: UserId) -> Result<(), Error> {
 /// Checks the role in the database. A token outlives a demotion, and a demoted admin must not restore their own role.
 async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
     if roles::is_no_admin(tx, id).await? {
-        return Err(Error::forbidden("this needs the role admin, and your account does not have it any more"));
+        return Err(Error::forbidden("this requires the admin role, which your account no longer has"));
     }
     Ok(())
 }
@@ -64,7 +64,7 @@ async fn note_act(tx: &Connection, caller: &Caller, id: UserId, action: Action) 
 async fn lock_dispensable(tx: &Connection, id: UserId) -> Result<Standing, Error> {
     let standing = roles::lock_standing(tx, id).await?.ok_or_else(not_found)?;
     if standing.is_last_admin {
-        return Err(Error::conflict("last_admin", "this is the only admin; make somebody else one first"));
+        return Err(Error::conflict("last_admin", "this is the only admin; make another user an admin first"));
     }
     Ok(standing)
 }
@@ -98,7 +98,7 @@ async fn trade(
         }
     }
     if repository::end_reused(tx, used).await? {
-        tracing::warn!("a refresh token was used twice; its session is ended");
+        tracing::warn!("a refresh token was reused; revoked its session");
     }
     Ok(None)
 }
@@ -110,7 +110,7 @@ impl Users {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if !guests::lock(tx, id).await?.ok_or_else(not_found)? {
-                    return Err(Error::invalid("password", "missing", "this needs the password of the account"));
+                    return Err(Error::invalid("password", "missing", "the account's password is required"));
                 }
                 close(tx, &caller, id).await
             })
@@ -157,7 +157,7 @@ impl UsersApi for Users {
         let user = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if !guests::lock(tx, id).await?.ok_or_else(not_found)? {
-                    return Err(Error::conflict("no_guest", "this is an account already"));
+                    return Err(Error::conflict("no_guest", "you already have an account"));
                 }
                 guests::keep(tx, id, &username, &hash, &token).await
             })
@@ -220,7 +220,7 @@ impl UsersApi for Users {
         let traded =
             self.database.write(move |tx| Box::pin(async move { trade(tx, &used, &stored, grace).await })).await?;
         let refreshed = traded.and_then(|(user, place)| Some((user, successors.into_iter().nth(place)?)));
-        let invalid = || Error::unauthenticated("invalid_refresh_token", "this session is over; please log in again");
+        let invalid = || Error::unauthenticated("invalid_refresh_token", "this session has ended; log in again");
         let (user, next) = refreshed.ok_or_else(invalid)?;
         self.logged_in(user, next)
     }
@@ -282,7 +282,7 @@ impl UsersApi for Users {
                 if before.is_guest && input.role == Role::Admin {
                     return Err(Error::conflict(
                         "guest",
-                        "a guest cannot log in again; they have to open an account first",
+                        "a guest cannot be an admin; they must create an account first",
                     ));
                 }
                 if before.role == input.role {

@@ -139,7 +139,7 @@ fn work(queue: &Mutex<Queue>) {
 /// Runs the work only if the caller is still waiting.
 fn answer<T>(reply: oneshot::Sender<T>, work: impl FnOnce() -> T) {
     if !reply.is_closed() && reply.send(work()).is_err() {
-        tracing::debug!("nobody waits for this hash any more");
+        tracing::debug!("the request was cancelled before its password hash finished");
     }
 }
 

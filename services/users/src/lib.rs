@@ -81,7 +81,7 @@ pub async fn background(service: Arc<Users>, shutdown: CancellationToken) {
             () = shutdown.cancelled() => return,
         }
         if let Err(error) = service.prune().await {
-            tracing::warn!(%error, "could not prune guests, sessions and login failures; the next round tries again");
+            tracing::warn!(%error, "could not prune guests, sessions and login failures; retrying in an hour");
         }
     }
 }

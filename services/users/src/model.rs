@@ -66,12 +66,12 @@ const CLOSED_ADDRESS: &str = "@deleted.invalid";
 fn email(text: &str) -> Result<String, FieldError> {
     let text = text.trim();
     if text.len() > EMAIL_MAX_BYTES {
-        return Err(FieldError::new("email", "too_long", "an e-mail address has at most 254 characters"));
+        return Err(FieldError::new("email", "too_long", "email address must be at most 254 characters"));
     }
     let has_dot = text.rsplit_once('@').is_some_and(|(_, domain)| domain.contains('.'));
     let is_reserved = text.to_ascii_lowercase().ends_with(CLOSED_ADDRESS);
     if !text.is_ascii() || !has_dot || is_reserved || garde::rules::email::parse_email(text).is_err() {
-        return Err(FieldError::new("email", "invalid", "this is not an e-mail address such as ada@example.com"));
+        return Err(FieldError::new("email", "invalid", "enter a valid email address, such as ada@example.com"));
     }
     Ok(text.to_owned())
 }
@@ -79,16 +79,20 @@ fn email(text: &str) -> Result<String, FieldError> {
 fn username(text: &str) -> Result<String, FieldError> {
     let text = text.trim();
     if text.is_empty() {
-        return Err(FieldError::new("username", "too_short", "a username has at least one character"));
+        return Err(FieldError::new("username", "too_short", "username must not be empty"));
     }
     if text.chars().count() > USERNAME_MAX_CHARS {
-        return Err(FieldError::new("username", "too_long", "a username has at most 64 characters"));
+        return Err(FieldError::new("username", "too_long", "username must be at most 64 characters"));
     }
     if text.chars().any(char::is_control) {
-        return Err(FieldError::new("username", "invalid", "a username has no control characters"));
+        return Err(FieldError::new("username", "invalid", "username must not contain control characters"));
     }
     if text.to_lowercase().starts_with(CLOSED_NAME) {
-        return Err(FieldError::new("username", "invalid", "names that begin so are those of closed accounts"));
+        return Err(FieldError::new(
+            "username",
+            "invalid",
+            "username must not start with `deleted-`, which is reserved for closed accounts",
+        ));
     }
     Ok(text.to_owned())
 }
@@ -97,13 +101,13 @@ fn username(text: &str) -> Result<String, FieldError> {
 pub(crate) fn password(field: &str, password: &Secret) -> Result<(), FieldError> {
     let text = password.reveal();
     if text.chars().count() < PASSWORD_MIN_CHARS {
-        return Err(FieldError::new(field, "too_short", "a password has at least 8 characters"));
+        return Err(FieldError::new(field, "too_short", "password must be at least 8 characters"));
     }
     if text.len() > PASSWORD_MAX_BYTES {
-        return Err(FieldError::new(field, "too_long", "a password has at most 72 bytes (in UTF-8)"));
+        return Err(FieldError::new(field, "too_long", "password must be at most 72 bytes in UTF-8"));
     }
     if text.contains('\0') {
-        return Err(FieldError::new(field, "invalid", "a password has no NUL characters"));
+        return Err(FieldError::new(field, "invalid", "password must not contain NUL characters"));
     }
     Ok(())
 }
@@ -112,7 +116,11 @@ pub(crate) fn password(field: &str, password: &Secret) -> Result<(), FieldError>
 pub(crate) fn search_text(q: Option<&str>) -> Result<Option<&str>, Error> {
     let text = q.map(str::trim).filter(|text| !text.is_empty());
     if text.is_some_and(|text| text.len() > EMAIL_MAX_BYTES || text.contains('\0')) {
-        return Err(Error::invalid("q", "invalid", "this is not the beginning of an e-mail address or a username"));
+        return Err(Error::invalid(
+            "q",
+            "invalid",
+            "search text must be at most 254 bytes and contain no NUL characters",
+        ));
     }
     Ok(text)
 }

@@ -32,7 +32,7 @@ impl Tried {
     }
 
     pub(crate) fn wrong(&self) -> Error {
-        Error::invalid(self.field, "wrong", "this is not the present password")
+        Error::invalid(self.field, "wrong", "incorrect password")
     }
 }
 
@@ -49,7 +49,7 @@ impl Users {
             let db = self.database.read().await?;
             let found = repository::credentials_of(&db, id).await?.ok_or_else(not_found)?;
             if found.user.is_guest {
-                return Err(Error::conflict("guest", "a guest has no password; open an account to choose one"));
+                return Err(Error::conflict("guest", "a guest has no password; create an account to set one"));
             }
             // Count by id, because anyone with a token can change the email address.
             let attempt = Attempt::new(&id.to_string(), caller.address);

@@ -211,7 +211,7 @@ impl<T> Unique<T> for Result<T, database::Error> {
     /// Maps unique constraint violations to 409 errors.
     fn or_taken(self) -> Result<T, Error> {
         self.on_constraint("users_email_unique", || {
-            Error::conflict(EMAIL_TAKEN, "an account with this e-mail address exists already")
+            Error::conflict(EMAIL_TAKEN, "an account with this email address already exists")
         })
         .on_constraint("users_username_unique", || Error::conflict("username_already_exists", "this username is taken"))
     }

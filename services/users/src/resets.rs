@@ -35,11 +35,14 @@ const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
 pub(crate) const ANSWER_AFTER: Duration = Duration::from_millis(500);
 
 pub(crate) fn no_letters() -> Error {
-    Error::conflict("no_mail", "this shop sends no e-mails; please ask it for a new password")
+    Error::conflict("no_mail", "this shop does not send email; contact the shop to reset your password")
 }
 
 pub(crate) fn dead_link() -> Error {
-    Error::unprocessable("invalid_reset_token", "this link does not work any more; please ask for another letter")
+    Error::unprocessable(
+        "invalid_reset_token",
+        "this link is invalid or has expired; request a new password reset email",
+    )
 }
 
 /// Queues a reset email if this address has an account. 429 after too many requests from the same network, for any

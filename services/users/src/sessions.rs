@@ -62,7 +62,7 @@ pub(crate) fn token_hash(token: &Secret) -> Vec<u8> {
 }
 
 pub(crate) fn invalid_credentials() -> Error {
-    Error::unauthenticated("invalid_credentials", "e-mail address or password is wrong")
+    Error::unauthenticated("invalid_credentials", "incorrect email or password")
 }
 
 pub(crate) fn too_many_failures(after: Duration) -> Error {
