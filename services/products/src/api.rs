@@ -1,4 +1,5 @@
-//! The REST endpoints: they read the request, call the authorising function, and shape the answer.
+//! REST API of the products service. Each handler extracts the request, calls the matching [`ProductsApi`] operation
+//! and builds the response.
 
 use std::sync::Arc;
 
@@ -26,7 +27,7 @@ use crate::model::picture::no_picture;
 
 type Service = State<Arc<Products>>;
 
-/// The service's own endpoints.
+/// Builds the router with the service's endpoints.
 pub fn router(service: Arc<Products>) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(list_products, create_product))
@@ -49,7 +50,7 @@ pub fn router(service: Arc<Products>) -> OpenApiRouter {
         .with_state(service)
 }
 
-/// The products that pass a filter, page by page.
+/// Lists the products that match a filter, with pagination.
 #[utoipa::path(get, path = "/products", tag = "products", params(ProductFilter, PageQuery),
     responses((status = 200, body = Page<Product>), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn list_products(
@@ -61,7 +62,7 @@ async fn list_products(
     service.products(&caller, &filter, &page).await.map(Json)
 }
 
-/// What is told of all products that pass a filter: how many, in which categories, in stock or not, at what prices.
+/// Returns the facets of the products that match a filter: total count, categories, availability and price range.
 #[utoipa::path(get, path = "/products/facets", tag = "products", params(ProductFilter),
     responses((status = 200, body = ProductFacets), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn facets(
@@ -72,7 +73,7 @@ async fn facets(
     service.facets(&caller, &filter).await.map(Json)
 }
 
-/// What somebody may mean who has typed this so far, best first; small spelling mistakes are forgiven.
+/// Returns search suggestions for partly typed text, best first. Tolerates small typos.
 #[utoipa::path(get, path = "/products/suggestions", tag = "products", params(SuggestionQuery),
     responses((status = 200, body = Vec<Product>), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn suggestions(
@@ -83,7 +84,7 @@ async fn suggestions(
     service.suggestions(&caller, &query).await.map(Json)
 }
 
-/// What goes with each of several products: others of its category, in stock first.
+/// Returns related products for each given product: others of its category, those in stock first.
 #[utoipa::path(get, path = "/products/related", tag = "products",
     params(("ids" = String, Query, description = "ids, separated by commas"),
         ("limit" = Option<i64>, Query, description = "for each so many at most, 1 to 24; 4 unless told")),
@@ -97,7 +98,7 @@ async fn related_products(
     service.related_products(&caller, &query).await.map(Json)
 }
 
-/// Several products by id; those that do not exist are left out.
+/// Returns several products by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/products/batch", tag = "products",
     params(("ids" = String, Query, description = "ids, separated by commas")),
     responses((status = 200, body = Vec<Product>), (status = 400, body = ErrorBody)))]
@@ -109,7 +110,7 @@ async fn products_by_ids(
     service.products_by_ids(&caller, &query.ids).await.map(Json)
 }
 
-/// Brings a product into the catalogue (admin).
+/// Creates a product (admin).
 #[utoipa::path(post, path = "/products", tag = "products", request_body = CreateProduct,
     responses((status = 201, body = Product), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
         (status = 409, body = ErrorBody, description = "`sku_already_exists`"), (status = 422, body = ErrorBody)))]
@@ -123,7 +124,7 @@ async fn create_product(
     Ok((StatusCode::CREATED, headers, Json(product)).into_response())
 }
 
-/// One product. With `If-None-Match`, 304 if it is as it was.
+/// Returns a product, or 304 if `If-None-Match` matches its ETag.
 #[utoipa::path(get, path = "/products/{id}", tag = "products", params(("id" = uuid::Uuid, Path)),
     responses((status = 200, body = Product, headers(("ETag" = String))), (status = 304), (status = 404, body = ErrorBody)))]
 async fn get_product(
@@ -140,10 +141,10 @@ async fn get_product(
     Ok(([(ETAG, etag)], Json(product)).into_response())
 }
 
-/// Changes an entry (admin). `If-Match` names the product as it was read, or several states of it, or `*`.
+/// Updates a product (admin). `If-Match` is required: the ETag that was read, a list of ETags, or `*`.
 ///
-/// Of the entity tag the version counts; the stock after the point counts only for an edit that replaces it: a sale in
-/// between is no obstacle to any other.
+/// An ETag has the form `"VERSION.STOCK"`. The stock part is checked only if the update replaces the stock, so a sale
+/// does not block other edits.
 #[utoipa::path(patch, path = "/products/{id}", tag = "products", request_body = UpdateProduct,
     params(("id" = uuid::Uuid, Path), ("If-Match" = String, Header)),
     responses((status = 200, body = Product, headers(("ETag" = String))), (status = 401, body = ErrorBody),
@@ -169,7 +170,7 @@ fn precondition(headers: &HeaderMap) -> Result<Precondition, Error> {
     header.to_str().ok().and_then(Precondition::parse).ok_or_else(product_changed)
 }
 
-/// Takes a product out of the catalogue (admin). Answers it with `Prefer: return=representation`.
+/// Deletes a product (admin). With `Prefer: return=representation`, returns the deleted product.
 #[utoipa::path(delete, path = "/products/{id}", tag = "products",
     params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
     responses((status = 200, body = Product), (status = 204), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -183,13 +184,13 @@ async fn delete_product(
     service.delete_product(&caller, id).await.map(|product| deleted(product, &headers))
 }
 
-/// What was taken away, for who prefers to have it once more.
+/// Builds a DELETE response: the deleted resource if the `Prefer` header asks for it, otherwise 204.
 fn deleted(thing: impl Serialize, headers: &HeaderMap) -> Response {
     let is_wanted = headers.get(PREFER).is_some_and(|wish| wish == REPRESENTATION);
     if is_wanted { Json(thing).into_response() } else { StatusCode::NO_CONTENT.into_response() }
 }
 
-/// Sets or adjusts what can be sold (admin).
+/// Sets or adjusts a product's available stock (admin).
 #[utoipa::path(post, path = "/products/{id}/stock", tag = "stock", request_body = StockAdjustment,
     params(("id" = uuid::Uuid, Path)),
     responses((status = 200, body = StockEntry), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -205,7 +206,7 @@ async fn adjust_stock(
     service.adjust_stock(&caller, id, adjustment).await.map(Json)
 }
 
-/// What was received, taken out and corrected, newest first (admin).
+/// Lists a product's stock adjustments, newest first (admin).
 #[utoipa::path(get, path = "/products/{id}/stock", tag = "stock", params(("id" = uuid::Uuid, Path), PageQuery),
     responses((status = 200, body = Page<StockEntry>), (status = 401, body = ErrorBody),
         (status = 403, body = ErrorBody), (status = 404, body = ErrorBody)))]
@@ -218,7 +219,7 @@ async fn stock_history(
     service.stock_history(&caller, id, &page).await.map(Json)
 }
 
-/// The same page of the histories of several products (admin).
+/// Returns one page of stock history for each of several products (admin).
 #[utoipa::path(get, path = "/products/stock", tag = "stock",
     params(("ids" = String, Query, description = "ids, separated by commas"), PageQuery),
     responses((status = 200, body = Vec<StockHistory>), (status = 400, body = ErrorBody),
@@ -232,7 +233,7 @@ async fn stock_histories(
     service.stock_histories(&caller, &query.ids, &page).await.map(Json)
 }
 
-/// The categories, by name.
+/// Lists categories, sorted by name.
 #[utoipa::path(get, path = "/categories", tag = "categories", params(PageQuery),
     responses((status = 200, body = Page<Category>), (status = 400, body = ErrorBody)))]
 async fn list_categories(
@@ -243,7 +244,7 @@ async fn list_categories(
     service.categories(&caller, &page).await.map(Json)
 }
 
-/// One category.
+/// Returns a category.
 #[utoipa::path(get, path = "/categories/{id}", tag = "categories", params(("id" = uuid::Uuid, Path)),
     responses((status = 200, body = Category), (status = 404, body = ErrorBody)))]
 async fn get_category(
@@ -254,7 +255,7 @@ async fn get_category(
     service.category(&caller, id).await.map(Json)
 }
 
-/// Several categories by id; those that do not exist are left out.
+/// Returns several categories by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/categories/batch", tag = "categories",
     params(("ids" = String, Query, description = "ids, separated by commas")),
     responses((status = 200, body = Vec<Category>), (status = 400, body = ErrorBody)))]
@@ -266,7 +267,7 @@ async fn categories_by_ids(
     service.categories_by_ids(&caller, &query.ids).await.map(Json)
 }
 
-/// The same page, by name, of the products of several categories.
+/// Returns one page of products for each of several categories, sorted by name.
 #[utoipa::path(get, path = "/categories/products", tag = "categories",
     params(("ids" = String, Query, description = "ids of categories, separated by commas"), PageQuery),
     responses((status = 200, body = Vec<CategoryProducts>), (status = 400, body = ErrorBody)))]
@@ -279,7 +280,7 @@ async fn products_by_categories(
     service.products_by_categories(&caller, &query.ids, &page).await.map(Json)
 }
 
-/// What is told of the products of each of several categories.
+/// Returns the product facets of each of several categories.
 #[utoipa::path(get, path = "/categories/facets", tag = "categories",
     params(("ids" = String, Query, description = "ids of categories, separated by commas")),
     responses((status = 200, body = Vec<CategoryFacets>), (status = 400, body = ErrorBody)))]
@@ -291,7 +292,7 @@ async fn facets_by_categories(
     service.facets_by_categories(&caller, &query.ids).await.map(Json)
 }
 
-/// Makes a category (admin).
+/// Creates a category (admin).
 #[utoipa::path(post, path = "/categories", tag = "categories", request_body = CreateCategory,
     responses((status = 201, body = Category), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
         (status = 409, body = ErrorBody, description = "`category_name_already_exists`"),
@@ -306,7 +307,7 @@ async fn create_category(
     Ok((StatusCode::CREATED, location, Json(category)).into_response())
 }
 
-/// Renames a category or describes it anew (admin).
+/// Updates a category's name, description or parent (admin).
 #[utoipa::path(patch, path = "/categories/{id}", tag = "categories", request_body = UpdateCategory,
     params(("id" = uuid::Uuid, Path)),
     responses((status = 200, body = Category), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -322,7 +323,7 @@ async fn update_category(
     service.update_category(&caller, id, change).await.map(Json)
 }
 
-/// Takes an empty category out of the catalogue (admin). Answers it with `Prefer: return=representation`.
+/// Deletes an empty category (admin). With `Prefer: return=representation`, returns the deleted category.
 #[utoipa::path(delete, path = "/categories/{id}", tag = "categories",
     params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
     responses((status = 200, body = Category), (status = 204), (status = 401, body = ErrorBody),
@@ -337,7 +338,7 @@ async fn delete_category(
     service.delete_category(&caller, id).await.map(|category| deleted(category, &headers))
 }
 
-/// A picture of the demo catalogue. It may be kept for an hour and be asked for anew with `If-None-Match`.
+/// Returns an image of the demo catalogue. It may be cached for an hour and revalidated with `If-None-Match`.
 #[utoipa::path(get, path = "/images/{file}", tag = "pictures", params(("file" = String, Path)),
     responses((status = 200, content_type = "image/svg+xml", body = String), (status = 304),
         (status = 404, body = ErrorBody)))]
@@ -351,7 +352,7 @@ async fn get_demo_picture(
     Ok(served(picture, &headers, "public, max-age=3600"))
 }
 
-/// An uploaded picture. It never changes.
+/// Returns an uploaded image. Uploads are immutable.
 #[utoipa::path(get, path = "/pictures/{file}", tag = "pictures", params(("file" = String, Path)),
     responses((status = 200, content_type = "image/*", body = Vec<u8>), (status = 304), (status = 404, body = ErrorBody)))]
 async fn get_picture(
@@ -367,7 +368,7 @@ async fn get_picture(
     Ok(served(picture, &headers, "public, max-age=31536000, immutable"))
 }
 
-/// Stores a picture for products to show (admin): PNG, JPEG, WebP or AVIF, at most 700 kB.
+/// Uploads a product image (admin): PNG, JPEG, WebP or AVIF, at most 700 kB.
 #[utoipa::path(post, path = "/pictures", tag = "pictures",
     request_body(content = Vec<u8>, content_type = "image/*"),
     responses((status = 201, body = UploadedPicture), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -395,7 +396,7 @@ fn served(picture: Picture, headers: &HeaderMap, cache: &'static str) -> Respons
     (caching, content, picture.bytes).into_response()
 }
 
-/// Does the client have it in this very state?
+/// Whether `If-None-Match` matches this entity tag.
 fn is_known(headers: &HeaderMap, etag: &str) -> bool {
     let tags = headers.get(IF_NONE_MATCH).and_then(|value| value.to_str().ok()).unwrap_or_default();
     tags.split(',').map(str::trim).any(|tag| tag == "*" || tag.trim_start_matches("W/") == etag)

@@ -1,7 +1,7 @@
-//! Copies of what the catalogue's readers ask for: see the crate `cache` for why they are never out of date.
+//! Caches for catalogue reads. The `cache` crate explains why entries are never stale.
 //!
-//! A list is kept twice: as the ids on its pages, which only a change of the catalogue touches, and as the pages
-//! themselves, which every sale of a product on them touches. So a sale costs a list no SQL.
+//! A list is cached at two levels: the ids on its pages, invalidated only by catalogue changes, and the full pages,
+//! invalidated by every sale of a listed product. A sale therefore does not rerun the list's SQL.
 
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -19,30 +19,30 @@ use service::{Error, Page, PageQuery};
 
 use crate::model::variants::Visibility;
 
-/// Which products there are, and all that is said of them; not their stock.
+/// Cache tag for the set of products and all their data except stock.
 pub const CATALOGUE: Tag = Tag::kind(1);
-/// How much there is of anything.
+/// Cache tag for the stock of any product.
 pub const STOCK: Tag = Tag::kind(2);
-/// The categories.
+/// Cache tag for the categories.
 pub const CATEGORIES: Tag = Tag::kind(3);
-/// All that anybody is told: every change names at least one of them.
+/// The tags that cover the whole public catalogue. Every change invalidates at least one of them.
 pub const EVERYTHING: [Tag; 3] = [CATALOGUE, STOCK, CATEGORIES];
 
-/// Edits by hand, past the service, show after this long.
+/// Maximum age of an entry. Direct database edits that bypass the service become visible after this time.
 const AGE: Duration = Duration::from_secs(5);
 const PRODUCTS: u64 = 10_000;
-/// Distinct lists: filter, order, page.
+/// Maximum number of cached lists. Each combination of filter, sort order and page counts as one.
 const LISTS: u64 = 500;
 const PICTURE_BYTES: u64 = 16 * 1024 * 1024;
-/// A picture is never changed under its name, only added.
+/// Time to live of a cached image. Images are immutable, so they need no invalidation.
 const PICTURE_AGE: Duration = Duration::from_secs(60);
 
-/// A product's tag.
+/// Returns the cache tag of one product.
 pub fn product_tag(id: &ProductId) -> Tag {
     Tag::one(id.0)
 }
 
-/// All copies, and how changes are announced to them.
+/// All caches of the service and their shared backend.
 pub struct Cached {
     /// Announces changes.
     pub backend: Backend,
@@ -52,9 +52,9 @@ pub struct Cached {
     pub categories: Cache<CategoryId, Category>,
     /// Pages of the categories.
     pub category_pages: Cache<CategoryPage, Page<Category>>,
-    /// Pictures by file name, weighed by their bytes.
+    /// Images by file name, weighted by size.
     pub pictures: Pictures<String, Picture>,
-    /// What is told of lists as a whole.
+    /// Facets of product lists.
     pub facets: Cache<FacetsKey, Vec<ProductFacets>>,
     /// Facets for brands, tags and options.
     pub attributes: Cache<FacetsKey, AttributeFacets>,
@@ -67,7 +67,7 @@ pub struct Cached {
 }
 
 impl Cached {
-    /// Nothing is cached yet.
+    /// Creates empty caches.
     pub fn new(backend: Backend) -> Cached {
         let limits = |values| Limits { values, age: AGE };
         Cached {
@@ -89,7 +89,7 @@ impl Cached {
         }
     }
 
-    /// The pages of a list: `list` reads them whole; `find` reads products by id, where only the ids were at hand.
+    /// Returns the pages of a list. On a miss, `list` runs the list's query and `find` loads uncached products by id.
     pub async fn list<L, F>(
         &self,
         key: ListKey,
@@ -111,7 +111,7 @@ impl Cached {
         let compose = || async {
             let ids: Vec<ProductId> = ids().copied().collect();
             let products = self.products.get_many(&ids, product_tag, find).await?;
-            // One that is gone meanwhile is left out; the list that it was on is out of date, and asked for no more.
+            // Skip a product that was deleted meanwhile. Its list is already invalidated and will not be served again.
             let page = |page: &Page<ProductId>| Page {
                 items: page
                     .items
@@ -129,16 +129,16 @@ impl Cached {
     }
 }
 
-/// Which list.
+/// Cache key of a product list.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum ListKey {
     /// One page of the products that pass a filter.
     Filter(ProductFilter, PageQuery),
-    /// The same page by name of several categories.
+    /// One page, sorted by name, for each of several categories.
     Categories(Vec<CategoryId>, PageQuery),
-    /// What somebody may mean.
+    /// Search suggestions.
     Suggestions(SuggestionQuery),
-    /// For each product those next to it.
+    /// Candidates for the related products of several products.
     Neighbours(RelatedQuery),
     /// The variants of a group, drafts included.
     Variants(ProductGroupId),
@@ -181,7 +181,7 @@ impl fmt::Display for ListKey {
     }
 }
 
-/// Which list, and which listing of it: one that was read before a change must not pass for the one after it.
+/// A list's key and the digest of its ids, so that pages built before a change are not served after it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 struct PageKey(ListKey, u64);
 
@@ -191,17 +191,17 @@ impl fmt::Display for PageKey {
     }
 }
 
-/// Of which lists the facets are.
+/// Cache key of facets.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum FacetsKey {
-    /// Of what passes a filter.
+    /// Facets of the products that match a filter.
     Filter(ProductFilter),
-    /// Of each of several categories.
+    /// Facets of each of several categories.
     Categories(Vec<CategoryId>),
 }
 
 impl FacetsKey {
-    /// What they are made of: some of them count what is in stock.
+    /// The tags that invalidate facets. Stock is included because some facets count it.
     pub const TAGS: [Tag; 2] = [CATALOGUE, STOCK];
 }
 
@@ -211,7 +211,7 @@ impl fmt::Display for FacetsKey {
     }
 }
 
-/// Which page of the categories.
+/// Cache key of a page of categories.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct CategoryPage(pub PageQuery);
 
@@ -221,7 +221,7 @@ impl fmt::Display for CategoryPage {
     }
 }
 
-/// What stands on a list, without what is said of it.
+/// The product ids on a list's pages.
 #[derive(Debug, Serialize, Deserialize)]
 struct Listing(Vec<Page<ProductId>>);
 
@@ -230,7 +230,7 @@ impl Listing {
         Listing(pages.into_iter().map(|page| page.map(|product| product.id)).collect())
     }
 
-    /// The same in every process of a release.
+    /// Hashes the listing. All processes of one release compute the same value.
     fn digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         for page in &self.0 {

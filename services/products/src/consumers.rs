@@ -1,7 +1,7 @@
-//! What orders asks of the stock: hold, commit, give back, forget. A whole batch in one transaction.
+//! Consumers of order events: reserve, commit and release stock, and delete the reservations of deleted orders.
 //!
-//! Three round trips, however many orders: lock what is known of them, lock the products in the order of their ids,
-//! decide ([`Ledger`]), write everything and record the answers.
+//! A batch runs in one transaction with three round trips, whatever its size: lock the orders' reservations, lock the
+//! products in id order, then write the changes and reply events that the [`Ledger`] computed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,11 +22,11 @@ use crate::model::stock::{Answer, Ledger, OrderStock, Placement, Request, Shelf,
 use crate::repository::stock;
 use crate::{Products, SERVICE};
 
-/// Versions of an order's stock, as its events carry them.
+/// Aggregate versions of an order's stock events.
 const FIRST_ANSWER: i64 = 1;
 const RELEASED: i64 = 2;
 
-/// The service's consumers, one per queue.
+/// Creates the service's consumers, one per queue.
 pub fn consumers(service: &Arc<Products>) -> Vec<Consumer> {
     let consumer = |queue| Consumer {
         queue,
@@ -79,13 +79,13 @@ impl Handler for OrderEvents {
         })
     }
 
-    /// That a hold has become a sale, or goes, changes nothing that anybody sees.
+    /// Committing or deleting a reservation has no visible effect, so no caller waits for it.
     fn is_awaited(&self, routing_key: &str) -> bool {
         ![OrderConfirmed::ROUTING_KEY, OrderDeleted::ROUTING_KEY].contains(&routing_key)
     }
 }
 
-/// Reads what an event asks for.
+/// Decodes an order event into a stock request.
 fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
     if envelope.is::<OrderPlaced>() {
         let OrderPlaced { order_id, cart_id, lines, .. } = envelope.decode()?;
@@ -98,7 +98,8 @@ fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
     Ok(Request::Release(order_id, cart_id))
 }
 
-/// An undone order still has stock only if this database fell back to an older state. That must not pass for sold.
+/// Rejects the deletion of a compensated order that still has stock, which would otherwise count as sold. This happens
+/// only if this database was restored to an older state.
 fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
     let has_stock = |order: &OrderStock| matches!(order.standing, Standing::Held(_) | Standing::Committed(_));
     let mut undone = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
@@ -110,7 +111,7 @@ fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, Orde
     }
 }
 
-/// Nobody would ever give back what is held for an order that was deleted.
+/// Rejects reservations for orders that may have been deleted, because nothing would ever release them.
 fn refuse_revivals(requests: &[Request], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
     let mut placed = requests.iter().filter(|request| matches!(request, Request::Place(_))).map(Request::order_id);
     match placed.find(|id| !known.contains_key(id) && OrderDeleted::may_have_happened(*id)) {

@@ -1,4 +1,5 @@
-//! Who calls, may they, is it acceptable, one transaction, answer. Used by HTTP and in-process clients alike.
+//! Implementation of [`ProductsApi`], shared by HTTP and in-process clients. Each write authorises the caller,
+//! validates the input and runs one transaction.
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
@@ -24,7 +25,7 @@ use crate::model::words::{Matching, Words};
 use crate::repository::{catalogue, categories, facets, list, pictures, stock};
 use crate::{Products, SERVICE};
 
-/// Neighbours looked at for each related product that is wanted: some are sold out.
+/// Candidates fetched per requested related product, because some may be sold out.
 const NEIGHBOURS: i64 = 3;
 
 #[async_trait]
@@ -249,7 +250,7 @@ impl ProductsApi for Products {
                 if changed == category {
                     return Ok(category);
                 }
-                // Lists, too: who searches finds a product by the name of its category.
+                // Invalidate product lists too, because search matches products by their category's name.
                 tx.keep_until_end(cache.changing(vec![CATEGORIES, CATALOGUE]).await);
                 if changed.name != category.name {
                     categories::rename_in_products(tx, id, &changed.name).await?;
@@ -389,7 +390,7 @@ pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Sear
     Ok(search)
 }
 
-/// Decided by the words alone, whatever else is asked for: so that no filter makes other words of them.
+/// Chooses exact or fuzzy matching. Ignores the other filters, so that a filter never changes how the text is matched.
 async fn fitting(db: &Connection, words: &Words, visibility: Visibility) -> Result<Matching, Error> {
     let is_enough = !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::LITTLE;
     Ok(if is_enough { Matching::Exact } else { Matching::Similar })

@@ -1,11 +1,14 @@
-//! The catalogue and its stock: products, categories, pictures, and holds for orders.
+//! The products service: products, categories, images, stock and stock reservations.
 //!
-//! A product's stock moves in three ways. An admin sets or adjusts it ([`handlers`]); an order holds it, and the
-//! hold is committed or given back ([`consumers`], decided by [`model::stock`]). What was received is the sum of
-//! `inventory_history.change`; what is held or sold are the open lines of `inventory_reservations`, and `past_sales`
-//! for orders that were deleted; `stock_quantity` is what can be sold now. Available + held + sold = received, always.
+//! Stock changes in three ways: an admin sets or adjusts it ([`handlers`]), an order reserves it, and the reservation
+//! is committed or released ([`consumers`], with the rules in [`model::stock`]). The invariant is available + reserved
+//! + sold = received:
 //!
-//! A hold that is past its time is given back by its saga, never by us: see [`background`].
+//! - Received stock is the sum of `inventory_history.change`.
+//! - Reserved and sold stock are the open lines of `inventory_reservations`, plus `past_sales` for deleted orders.
+//! - Available stock is `stock_quantity`.
+//!
+//! An expired reservation is released by its saga, never by this service. See [`background`].
 
 pub mod api;
 mod cached;
@@ -37,13 +40,13 @@ pub use consumers::consumers;
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 
-/// The service's name: its role is `prost_products`, its queues begin with it.
+/// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";
 
-/// The schema it owns.
+/// Database schema that the service owns.
 pub const SCHEMA: &str = "catalog";
 
-/// Its tables, besides those that every schema has.
+/// The service's tables, excluding those that every schema has.
 pub const TABLES: &[&str] = &[
     "categories",
     "products",
@@ -62,28 +65,27 @@ pub const TABLES: &[&str] = &[
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// How its schema is built.
+/// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Unused uploads that are taken away at once, and how often that happens while one may lie unused: it takes a look
-/// at every product.
+/// Unused uploads deleted per run, and runs per grace period. Runs are rare because each scans all products.
 const PRUNED_AT_ONCE: i64 = 1000;
 const PRUNES_PER_GRACE: u32 = 24;
 
-/// What can be set.
+/// Settings of the products service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProductsConfig {
-    /// How long a hold is meant to last; longer than the saga's own deadline.
+    /// Lifetime of a stock reservation. Longer than the saga's own deadline.
     pub hold_for: Duration,
-    /// How long a hold may stay past its time before it is reported.
+    /// How long a reservation may be expired before it is reported as overdue.
     pub overdue_grace: Duration,
-    /// How often overdue holds are looked for.
+    /// Interval between checks for overdue reservations.
     pub sweep_interval: Duration,
-    /// How long an uploaded picture may lie here without a product that shows it.
+    /// How long an uploaded image is kept while no product uses it.
     pub picture_grace: Duration,
-    /// What the shop sells in: the currency of prices in a filter that names none.
+    /// The shop's currency, and the default for price filters.
     pub currency: Currency,
 }
 
@@ -99,7 +101,7 @@ impl Default for ProductsConfig {
     }
 }
 
-/// The products service; as `Arc<dyn ProductsApi>` it is the client inside one process.
+/// The products service. As `Arc<dyn ProductsApi>` it is also the in-process client.
 pub struct Products {
     database: Database,
     config: ProductsConfig,
@@ -108,19 +110,19 @@ pub struct Products {
 }
 
 impl Products {
-    /// The service on its own schema. It keeps copies in this process once [`background`] has made sure that no
-    /// other process writes the same catalogue.
+    /// Builds the service with an in-process cache. The cache is used once [`background`] has established that no other
+    /// process writes to the same catalogue.
     pub fn new(database: Database, config: ProductsConfig) -> Arc<Products> {
         Products::with_cache(database, config, Backend::in_process())
     }
 
-    /// The same with another cache: see [`redis_cache`].
+    /// Builds the service with the given cache backend, such as [`redis_cache`].
     pub fn with_cache(database: Database, config: ProductsConfig, cache: Backend) -> Arc<Products> {
         Arc::new(Products { database, config, cached: Cached::new(cache), presence: Mutex::default() })
     }
 
-    /// Makes this process known to the others on this database, before it writes: one that relied on being alone
-    /// then keeps no copies any more. [`background`] keeps it so.
+    /// Registers this process with the others on this database. Call it before writing, so that a process that was the
+    /// only writer disables its cache first. [`background`] maintains the registration.
     pub async fn join(&self) -> Result<(), service::Error> {
         let presence = Presence::join(&self.database).await?;
         *self.presence.lock().unwrap_or_else(PoisonError::into_inner) = Some(presence);
@@ -128,23 +130,23 @@ impl Products {
     }
 }
 
-/// A cache in Redis for all processes on this database, whatever else lies in that Redis.
+/// Creates a Redis cache shared by all processes on this database. Its keys are prefixed, so Redis may hold other data.
 ///
-/// Errors: the URL is none, or the database cannot be asked what it is.
+/// Errors: the URL is invalid, or the database's identity cannot be read.
 pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, service::Error> {
     let identity = repository::presence::identity(&database.read().await?).await?;
     Backend::redis(url, &format!("prost:{SERVICE}:{identity}")).map_err(service::Error::internal)
 }
 
-/// Keeps this process known to others ([`Products::join`]), takes unused uploads away, and reports holds that are past
-/// their time, until `shutdown`.
+/// Runs the background jobs until `shutdown`: keeps this process registered ([`Products::join`]), deletes unused
+/// uploads and reports overdue stock reservations.
 ///
-/// As to the holds, it gives nothing back. Whether an order still needs its hold is known to its saga alone: a clock of ours could
-/// take back what a payment in this very second pays for, and two clocks must not decide one thing. The saga has a
-/// deadline of its own, shorter than a hold, and asks for the release (a release after the hold's time is booked
-/// as `expired`); a request that is not answered is repeated until it is. Orders places an order only after it
-/// has stored it, so there is no hold whose order is unknown. An overdue hold therefore means that a saga is stuck,
-/// or that orders is down: `products_overdue_hold_lines` and a warning say so, `prost saga` helps.
+/// It never releases a reservation. Only the saga knows whether an order still needs it, and a second timer here could
+/// release stock while its payment succeeds. The saga's own deadline is shorter than a reservation. The saga requests
+/// the release and retries until it gets a reply; a release after expiry is recorded as `expired`. The orders service
+/// stores an order before it places it, so every reservation has a known order. An overdue reservation therefore means
+/// that a saga is stuck or that the orders service is down. `products_overdue_hold_lines` and a warning report this;
+/// investigate with `prost saga`.
 pub async fn background(service: Arc<Products>, shutdown: CancellationToken) {
     let held = service.presence.lock().unwrap_or_else(PoisonError::into_inner).take();
     let ProductsConfig { sweep_interval, picture_grace, .. } = service.config;
@@ -156,7 +158,7 @@ pub async fn background(service: Arc<Products>, shutdown: CancellationToken) {
     );
 }
 
-/// Does `work` now and then. What fails is tried again the next time.
+/// Runs `work` at every `interval`. Logs failures and retries at the next interval.
 async fn every<F>(interval: Duration, shutdown: &CancellationToken, work: impl Fn() -> F)
 where
     F: Future<Output = Result<(), service::Error>>,
@@ -174,7 +176,7 @@ where
 }
 
 impl Products {
-    /// A bounded number; the next sweep goes on.
+    /// Deletes one batch of unused uploads. The next run continues.
     async fn prune_pictures(&self) -> Result<(), service::Error> {
         let grace = self.config.picture_grace;
         let prune = self.database.write_statement(move |tx| {

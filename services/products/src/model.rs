@@ -1,4 +1,5 @@
-//! What products decides, without I/O: [`list`] reads a search, [`words`] its text, [`picture`] accepts uploads, [`stock`] grants and takes back.
+//! Business rules of the products service, without I/O: [`list`] and [`words`] parse searches, [`picture`] validates
+//! uploads, and [`stock`] reserves and releases stock.
 
 pub mod entry;
 pub mod list;

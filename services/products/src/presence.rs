@@ -1,11 +1,11 @@
-//! Who else writes this database: whether copies in this process can be trusted.
+//! Single-writer detection: decides whether the in-process cache can be trusted.
 //!
-//! Each process of the service holds a lock together with the others, for as long as it writes. One that gets it for
-//! itself alone is the only one: its changes are the only changes, and it may keep copies. When another comes, which
-//! waits for the lock before it writes, it lets go of its copies, then of the lock. All of it happens in one session
-//! of the database: with the session, the lock is gone, and with its answers, the trust.
+//! Every process of the service holds a shared advisory lock while it writes. A process that also gets the lock
+//! exclusively is the only writer, so it may cache. A new process waits for the shared lock before it writes; the first
+//! then disables its cache and releases the exclusive lock. All of this uses one database session. If the session ends,
+//! the lock is released, and if it stops responding, the cache's lease expires.
 //!
-//! Where copies are versioned in Redis nobody minds who is alone, but the lock is held all the same.
+//! With the Redis cache it does not matter who else writes, but the lock is still held.
 
 use std::time::{Duration, Instant};
 
@@ -16,30 +16,31 @@ use tokio_util::sync::CancellationToken;
 
 use crate::repository::presence;
 
-/// How often the session is asked.
+/// Interval between polls of the lock.
 const TICK: Duration = Duration::from_millis(200);
-/// How long an answer is believed.
+/// How long the cache is trusted after a successful poll.
 const LEASE: Duration = Duration::from_secs(1);
-/// How long a process is alone before it keeps copies: another that lost its session has noticed by then.
+/// How long a process must be the only writer before it caches. By then, another process that lost its session has
+/// noticed.
 const GRACE: Duration = Duration::from_secs(1);
 
-/// A session that holds the lock with others.
+/// A database session that holds the shared lock.
 pub struct Presence(Connection);
 
 impl Presence {
-    /// Waits until no other process relies on being alone.
+    /// Takes the shared lock, waiting until no other process holds it exclusively.
     pub async fn join(database: &Database) -> Result<Presence, Error> {
         let session = database.read().await?;
         presence::join(&session).await?;
         Ok(Presence(session))
     }
 
-    /// Lets go of every lock; without it they would live on in the pool.
+    /// Releases all locks, which would otherwise stay with the pooled connection.
     pub async fn leave(self) -> Result<(), Error> {
         presence::leave(&self.0).await
     }
 
-    /// Trusts `backend` while this process is alone, until `shutdown`. Errors: the session is gone.
+    /// Trusts `backend` while this process is the only writer, until `shutdown`. Fails if the session is lost.
     async fn watch(&self, backend: &Backend, shutdown: &CancellationToken) -> Result<(), Error> {
         let mut alone_since = None;
         while !shutdown.is_cancelled() {
@@ -55,14 +56,14 @@ impl Presence {
                 Some(since) if since.elapsed() >= GRACE => backend.trust_for(asked, LEASE),
                 Some(_) => {}
             }
-            // Between two questions, not within one: who breaks off a question loses the session.
+            // Stop only between queries: cancelling one would lose the session.
             shutdown.run_until_cancelled(tokio::time::sleep(TICK)).await;
         }
         Ok(())
     }
 }
 
-/// Holds the lock until `shutdown`, in one session after the other; `held` is the first.
+/// Holds the lock until `shutdown`, reconnecting when a session is lost. `held` is the first session, if any.
 pub async fn keep(database: &Database, backend: &Backend, mut held: Option<Presence>, shutdown: &CancellationToken) {
     while !shutdown.is_cancelled() {
         let ended = hold(database, backend, held.take(), shutdown).await;

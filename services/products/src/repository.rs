@@ -100,7 +100,7 @@ fn stock_policy(row: &Row) -> Result<StockPolicy, Error> {
     }
 }
 
-/// Reads `price` and `currency`. Errors: the row holds no money, which no write of ours makes.
+/// Reads `price` and `currency`. Fails if they are not a valid amount, which this service never writes.
 fn price(row: &Row) -> Result<Money, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
     Money::from_decimal(row.get("price"), currency).map_err(Error::internal)

@@ -1,4 +1,4 @@
-//! The demo catalogue: categories, products, pictures.
+//! Seeding of the demo catalogue: categories, products and images.
 
 use std::collections::{HashMap, HashSet};
 
@@ -15,18 +15,18 @@ use crate::presence::Presence;
 use crate::repository::{batch, groups, seed as rows, stock};
 use crate::{Products, SERVICE};
 
-/// What a seed added; all zero if everything was there.
+/// Counts of what a seed run added. All zero if nothing was missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SeedReport {
     /// Categories.
     pub categories: u64,
     /// Products, counting each variant.
     pub products: u64,
-    /// Pictures.
+    /// Images.
     pub pictures: u64,
 }
 
-/// Adds what is missing of the demo catalogue, in one transaction. What an admin changed or took out stays so.
+/// Adds the missing parts of the demo catalogue in one transaction. Keeps admins' edits and deletions.
 pub async fn seed(service: &Products) -> Result<SeedReport, Error> {
     let presence = Presence::join(&service.database).await?;
     let seeded = add_missing(service).await;
@@ -54,7 +54,7 @@ async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
         .await
 }
 
-/// Draws the pictures that are not there yet, as (file, SVG).
+/// Renders the missing images, as (file name, SVG).
 async fn missing_pictures(service: &Products) -> Result<Vec<(String, String)>, Error> {
     let wanted = demo_catalogue::pictures();
     let files: Vec<String> = wanted.iter().map(|(product, view)| product.file_name(*view)).collect();
@@ -87,7 +87,7 @@ async fn missing_groups(tx: &Connection) -> Result<Vec<DemoGroup>, Error> {
     Ok(demo)
 }
 
-/// Only those that the products need: one that an admin renamed or deleted would come back.
+/// Adds only the categories that the missing products need. Otherwise a renamed or deleted one would come back.
 async fn add_categories(tx: &Connection, products: &[DemoProduct], groups: &[DemoGroup]) -> Result<u64, Error> {
     let used: HashSet<&str> =
         products.iter().map(|product| product.category).chain(groups.iter().map(|group| group.category)).collect();
@@ -120,7 +120,7 @@ async fn add_products(tx: &Connection, missing: &[DemoProduct], missing_groups: 
     Ok(created.len() as u64)
 }
 
-/// Returns its variants.
+/// Adds a product group and returns its variants.
 async fn add_group(tx: &Connection, demo: &DemoGroup, category: Option<CategoryId>) -> Result<Vec<Product>, Error> {
     let group = Group {
         id: ProductGroupId::new(),
@@ -140,7 +140,7 @@ async fn add_group(tx: &Connection, demo: &DemoGroup, category: Option<CategoryI
     Ok(variants)
 }
 
-/// The first of each category, then the second of each, and so on: the newest products are a bit of everything.
+/// Interleaves the categories, so that the newest products include some of each.
 fn mixed(products: Vec<DemoProduct>) -> Vec<DemoProduct> {
     let mut seen: HashMap<&str, u32> = HashMap::new();
     let mut ranked: Vec<(u32, DemoProduct)> = Vec::with_capacity(products.len());

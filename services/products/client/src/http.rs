@@ -1,4 +1,4 @@
-//! The same operations over HTTP.
+//! HTTP client for the products service.
 
 use std::fmt::Display;
 use std::str::FromStr;
@@ -17,27 +17,27 @@ use crate::{
     is_upload_name,
 };
 
-/// RFC 7240: what a client would like.
+/// The `Prefer` request header of RFC 7240.
 pub const PREFER: HeaderName = HeaderName::from_static("prefer");
-/// Asks a deletion for what it deleted.
+/// `Prefer` value that makes a DELETE return the deleted resource.
 pub const REPRESENTATION: &str = "return=representation";
 
 /// Ids per request: keeps the address short enough for any proxy.
 const IDS_PER_REQUEST: usize = 100;
 
-/// Asks a products service elsewhere.
+/// Calls the REST API of the products service.
 #[derive(Debug, Clone)]
 pub struct Http {
     pub(crate) client: HttpClient,
 }
 
 impl Http {
-    /// A client of the service at e.g. `http://127.0.0.1:8081`.
+    /// Creates a client for the service at `base_url`, e.g. `http://127.0.0.1:8081`.
     pub fn new(base_url: &str) -> Result<Http, ConfigError> {
         Ok(Http { client: HttpClient::new("products", base_url)? })
     }
 
-    /// What a batch read tells of the ids, in as many requests as they need.
+    /// Runs a batch read, split into as many requests as the ids need.
     pub(crate) async fn of_each<I, T>(
         &self,
         caller: &Caller,

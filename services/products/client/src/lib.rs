@@ -1,6 +1,6 @@
-//! What others may ask of products: the trait, its types, and the client that asks over HTTP.
+//! Public interface of the products service: the [`ProductsApi`] trait, its types and an HTTP client.
 //!
-//! In one process the service itself is the implementation, handed in as `Arc<dyn ProductsApi>`.
+//! In a single process the service itself is the implementation, passed as `Arc<dyn ProductsApi>`.
 
 mod edits;
 mod groups;
@@ -32,53 +32,55 @@ pub use types::{
 };
 pub use variant::{ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
 
-/// Ids that a batch read takes at most.
+/// Maximum number of ids in a batch read.
 pub const MAX_IDS: usize = 1000;
-/// The same where each id stands for a list.
+/// Maximum number of ids in a batch read that returns a list for each id.
 pub const MAX_LISTS: usize = 100;
 
 /// The catalogue and its stock. Reads are public unless they say otherwise; writes need the role admin.
 #[async_trait]
 pub trait ProductsApi: Send + Sync {
-    /// The version of all that anybody is told. An answer that was asked for after a version was read holds for as long
-    /// as that version is read again. `None` while something changes, and where it cannot be told at once and for
-    /// certain: over HTTP, with copies in Redis, beside other processes that write.
+    /// Returns the version of the whole public catalogue, for response caching. A response requested after reading a
+    /// version stays valid for as long as this returns the same version. `None` during a change, and when the version
+    /// cannot be known immediately and reliably: over HTTP, with the Redis cache, or when other processes write too.
     fn version(&self) -> Option<CatalogueVersion> {
         None
     }
 
-    /// A page of the products that pass `filter`, in the order that it names.
+    /// Returns a page of the products that match `filter`, in its sort order.
     ///
-    /// Errors: 400 `invalid_cursor` (also for a cursor of another order), 422 for a limit or price that is none.
+    /// Errors: 400 `invalid_cursor` (also for a cursor of another sort order), 422 if the limit or a price filter is
+    /// invalid.
     async fn products(&self, caller: &Caller, filter: &ProductFilter, page: &PageQuery)
     -> Result<Page<Product>, Error>;
 
-    /// What is told of all products that pass `filter`, whatever its order.
+    /// Returns the facets of all products that match `filter`. Ignores its sort order.
     ///
-    /// Errors: 422 for a price or text that is none.
+    /// Errors: 422 if a price filter or the search text is invalid.
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error>;
 
-    /// The same of each of the categories' products, in one statement. For data loaders.
+    /// Returns the facets of each category's products, in one statement. For data loaders.
     async fn facets_by_categories(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryFacets>, Error>;
 
-    /// What somebody may mean who has typed this so far, best first; small spelling mistakes are forgiven.
+    /// Returns search suggestions for partly typed text, best first. Tolerates small typos.
     ///
-    /// Errors: 422 for a limit or text that is none.
+    /// Errors: 422 if the limit or the text is invalid.
     async fn suggestions(&self, caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error>;
 
-    /// What goes with each of these products: others of its category, next by name, in stock first. Products that
-    /// do not exist are left out. For data loaders.
+    /// Returns related products for each product: the next ones by name in its category, those in stock first. Omits
+    /// products that do not exist. For data loaders.
     ///
-    /// Errors: 422 for a limit that is none.
+    /// Errors: 422 if the limit is invalid.
     async fn related_products(&self, caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error>;
 
-    /// One product; 404 `product_not_found` if there is none, or not any more.
+    /// Returns a product. 404 `product_not_found` if it does not exist or was deleted.
     async fn product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error>;
 
-    /// Those of the products that exist, in no particular order; at most [`MAX_IDS`] at once. For data loaders.
+    /// Returns the products with these ids that exist, in no particular order. Takes at most [`MAX_IDS`] ids. For data
+    /// loaders.
     async fn products_by_ids(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Product>, Error>;
 
-    /// The same page of each of the categories' products, by name, in one statement. For data loaders.
+    /// Returns one page of products for each category, sorted by name, in one statement. For data loaders.
     async fn products_by_categories(
         &self,
         caller: &Caller,
@@ -86,13 +88,13 @@ pub trait ProductsApi: Send + Sync {
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error>;
 
-    /// Brings a product into the catalogue (admin).
+    /// Creates a product (admin).
     ///
-    /// Errors: 409 `sku_already_exists`, 422 for values that are not acceptable, an unknown category among them.
+    /// Errors: 409 `sku_already_exists`, 422 for invalid values, including an unknown category.
     async fn create_product(&self, caller: &Caller, product: CreateProduct) -> Result<Product, Error>;
 
-    /// Changes what `change` names (admin), all of it or nothing, if the product is still the one that was seen.
-    /// The caller's idempotency key is honoured.
+    /// Atomically updates the fields given in `change`, if the precondition `seen` holds (admin). The caller's
+    /// idempotency key is honoured.
     ///
     /// Errors: 404 `product_not_found`, 412 `product_changed`, and those of [`ProductsApi::create_product`].
     async fn update_product(
@@ -103,38 +105,39 @@ pub trait ProductsApi: Send + Sync {
         change: UpdateProduct,
     ) -> Result<Product, Error>;
 
-    /// Takes a product out of the catalogue (admin), and answers it as it was; orders keep their copy, its SKU is
-    /// free again. The caller's idempotency key is honoured.
+    /// Deletes a product and returns it (admin). Orders keep their snapshot, and the SKU becomes available again. The
+    /// caller's idempotency key is honoured.
     ///
     /// Errors: 404 `product_not_found`.
     async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error>;
 
-    /// A page of the categories, by name.
+    /// Returns a page of categories, sorted by name.
     async fn categories(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error>;
 
-    /// One category; 404 `category_not_found`.
+    /// Returns a category. 404 `category_not_found`.
     async fn category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error>;
 
-    /// Those of the categories that exist, in no particular order; at most [`MAX_IDS`] at once. For data loaders.
+    /// Returns the categories with these ids that exist, in no particular order. Takes at most [`MAX_IDS`] ids. For
+    /// data loaders.
     async fn categories_by_ids(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error>;
 
-    /// Makes a category (admin); 409 `category_name_already_exists`, whatever its case.
+    /// Creates a category (admin). 409 `category_name_already_exists`; names are compared ignoring case.
     async fn create_category(&self, caller: &Caller, category: CreateCategory) -> Result<Category, Error>;
 
-    /// Changes what `change` names (admin). Search finds its products by its new name as soon as this has answered.
-    /// The caller's idempotency key is honoured.
+    /// Updates the fields given in `change` (admin). Search finds the category's products by its new name as soon as
+    /// this returns. The caller's idempotency key is honoured.
     ///
     /// Errors: 404 `category_not_found`, 409 `category_name_already_exists`.
     async fn update_category(&self, caller: &Caller, id: CategoryId, change: UpdateCategory)
     -> Result<Category, Error>;
 
-    /// Takes an empty category out of the catalogue (admin), and answers it as it was; its name is free again. The
-    /// caller's idempotency key is honoured.
+    /// Deletes an empty category and returns it (admin). Its name becomes available again. The caller's idempotency key
+    /// is honoured.
     ///
-    /// Errors: 404 `category_not_found`, 409 `category_not_empty` while products are in it.
+    /// Errors: 404 `category_not_found`, 409 `category_not_empty` if it has products or subcategories.
     async fn delete_category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error>;
 
-    /// Sets or adjusts what can be sold (admin). Holds are not touched.
+    /// Sets or adjusts the available stock (admin). Does not affect stock reservations.
     ///
     /// Errors: 404 `product_not_found`, 409 `insufficient_stock` if it would fall below zero, 422.
     async fn adjust_stock(
@@ -144,11 +147,11 @@ pub trait ProductsApi: Send + Sync {
         adjustment: StockAdjustment,
     ) -> Result<StockEntry, Error>;
 
-    /// What was received, taken out and corrected (admin), newest first; 404 `product_not_found`.
+    /// Returns a product's stock adjustments, newest first (admin). 404 `product_not_found`.
     async fn stock_history(&self, caller: &Caller, id: ProductId, page: &PageQuery) -> Result<Page<StockEntry>, Error>;
 
-    /// The same page of each of the products' histories (admin), in one statement; empty where there is no product.
-    /// For data loaders.
+    /// Returns one page of stock history for each product, in one statement (admin). The page is empty for an unknown
+    /// product. For data loaders.
     async fn stock_histories(
         &self,
         caller: &Caller,
@@ -156,16 +159,16 @@ pub trait ProductsApi: Send + Sync {
         page: &PageQuery,
     ) -> Result<Vec<StockHistory>, Error>;
 
-    /// Stores a picture for products to show (admin). The same bytes are stored once. One that no product shows is
-    /// taken away again, a day after it was brought or taken from its last product.
+    /// Stores a product image (admin). Identical files are stored once. An unused image is deleted a day after it was
+    /// uploaded or removed from its last product.
     ///
-    /// Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if its bytes are something else.
+    /// Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if the bytes do not match the content type.
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error>;
 
-    /// A picture by file name, of the demo or uploaded; 404 `picture_not_found`.
+    /// Returns a demo or uploaded image by file name. 404 `picture_not_found`.
     async fn picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error>;
 
-    /// Every category, by name: all pages of [`ProductsApi::categories`].
+    /// Returns all categories, sorted by name, by reading every page of [`ProductsApi::categories`].
     async fn all_categories(&self, caller: &Caller) -> Result<Vec<Category>, Error> {
         let mut all = Vec::new();
         let mut query = PageQuery::first(service::pagination::MAX_LIMIT);

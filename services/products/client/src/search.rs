@@ -1,4 +1,4 @@
-//! Searching the catalogue: what a list is asked for, and what is told of its items as a whole.
+//! Types for catalogue search: filters, sort orders, facets, suggestions and related products.
 
 use events::{CategoryId, Currency, Money, ProductId};
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use crate::{Product, ProductOption};
 
-/// Which products a list shows, and in which order.
+/// Filter and sort order of a product list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ProductFilter {
@@ -18,24 +18,25 @@ pub struct ProductFilter {
     #[serde(default, skip_serializing_if = "Option::is_none", with = "service::ids::optional")]
     #[param(value_type = Option<String>)]
     pub categories: Option<Vec<CategoryId>>,
-    /// Only with these words in name, SKU or description, the last of them perhaps not typed out; understands
-    /// "quoted phrases", `or` and `-without`. Where next to nothing has them, words that look like them count, too.
+    /// Search text, matched against name, SKU and description. The last word may be incomplete. Supports "quoted
+    /// phrases", `or` and `-excluded` words. If there are almost no exact matches, similar words match too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
-    /// Only at this price or above, e.g. `9.50`.
+    /// Minimum price, inclusive, e.g. `9.50`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_price: Option<String>,
-    /// Only at this price or below.
+    /// Maximum price, inclusive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_price: Option<String>,
-    /// Currency of both prices; the shop's unless told. With a price, only products of that currency are shown.
+    /// Currency of the price filters. Defaults to the shop's currency. A price filter excludes products in other
+    /// currencies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(value_type = Option<String>)]
     pub currency: Option<Currency>,
-    /// `true`: only what can be sold now; `false`: only what is sold out.
+    /// `true`: only products in stock; `false`: only sold-out products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub in_stock: Option<bool>,
-    /// The order; `relevance` where `q` is given, else `newest`.
+    /// Sort order. Defaults to `relevance` if `q` is given, otherwise `newest`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(inline)]
     pub sort: Option<ProductSort>,
@@ -110,29 +111,29 @@ pub struct OptionFacet {
     pub values: Vec<ValueCount>,
 }
 
-/// The order of a list of products.
+/// Sort order of a product list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ProductSort {
-    /// What came last into the catalogue first.
+    /// Most recently added first.
     Newest,
     /// By name.
     Name,
     /// Cheapest first.
     PriceAsc,
-    /// Dearest first.
+    /// Most expensive first.
     PriceDesc,
     /// Best match of `q` first; without `q` the same as `newest`.
     Relevance,
 }
 
-/// What somebody has typed into the search so far.
+/// Query for search suggestions.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct SuggestionQuery {
-    /// The text, the last word perhaps not typed out.
+    /// The text typed so far. The last word may be incomplete.
     pub q: String,
-    /// Suggestions at most, 1 to 20; 8 unless told.
+    /// Maximum number of suggestions, 1 to 20. Defaults to 8.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(minimum = 1, maximum = 20)]
     pub limit: Option<i64>,
@@ -141,44 +142,44 @@ pub struct SuggestionQuery {
     pub grouped: Option<bool>,
 }
 
-/// What is told of all products that pass a filter: how many they are, and what another choice would show.
+/// Facets of the products that match a filter: total count, categories, availability and price range.
 ///
-/// Each facet counts with all filters but its own, so it says what choosing another value of it would give. Counts
-/// end at 10,000: beyond, the newest 10,000 matches are counted. Prices are exact.
+/// Each facet applies all filters except its own, so it shows what selecting another value would return. Counts cover
+/// at most the newest 10,000 matches. Prices are exact.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ProductFacets {
-    /// Products that pass the filter; 10,000 at most.
+    /// Number of matching products, capped at 10,000.
     pub total_count: i32,
     /// `false` if there are more than `total_count`.
     pub total_count_is_exact: bool,
-    /// Categories that have products, most first.
+    /// Categories with matching products, largest count first.
     pub categories: Vec<CategoryCount>,
-    /// `false` if there may be more products than were counted by category: one that is not named may have some, too.
+    /// `false` if the category counts may be incomplete. Unlisted categories may then have matches too.
     pub categories_are_exact: bool,
-    /// What can be sold now.
+    /// Number of products in stock.
     pub in_stock: i32,
-    /// What is sold out.
+    /// Number of sold-out products.
     pub sold_out: i32,
-    /// `false` if there may be more products than were counted by stock.
+    /// `false` if the stock counts may be incomplete.
     pub stock_is_exact: bool,
-    /// Currency of both prices: the filter's, or else the shop's.
+    /// Currency of the price range: the filter's currency, or the shop's by default.
     #[schema(value_type = String, example = "EUR")]
     pub currency: Currency,
-    /// The cheapest; `null` if there is none.
+    /// Lowest price. `null` if no product matches.
     pub min_price: Option<Money>,
-    /// The dearest.
+    /// Highest price. `null` if no product matches.
     pub max_price: Option<Money>,
 }
 
 impl SuggestionQuery {
-    /// Suggestions at most; 422 unless 1 to 20.
+    /// Returns the maximum number of suggestions. 422 unless it is 1 to 20.
     pub fn limit(&self) -> Result<u16, Error> {
         limit(self.limit, 8, 20)
     }
 }
 
 impl RelatedQuery {
-    /// Products for each at most; 422 unless 1 to 24.
+    /// Returns the maximum number of related products per product. 422 unless it is 1 to 24.
     pub fn limit(&self) -> Result<u16, Error> {
         limit(self.limit, 4, 24)
     }
@@ -189,40 +190,40 @@ fn limit(asked: Option<i64>, default: u16, most: u16) -> Result<u16, Error> {
     limit.ok_or_else(|| Error::invalid("limit", "out_of_range", format!("limit must be between 1 and {most}")))
 }
 
-/// How many products a category has.
+/// Number of matching products in a category.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CategoryCount {
-    /// The category.
+    /// Category id.
     pub category_id: CategoryId,
-    /// Its products, at least one.
+    /// Number of products, at least 1.
     pub count: i32,
 }
 
-/// What is told of one category's products.
+/// Facets of one category's products.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CategoryFacets {
-    /// The category that was asked for.
+    /// Id of the requested category.
     pub category_id: CategoryId,
-    /// Of its products.
+    /// Facets of the category's products.
     pub facets: ProductFacets,
 }
 
-/// What else somebody may like who looks at a product.
+/// Products related to one product.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct RelatedProducts {
-    /// The product that was asked for.
+    /// Id of the requested product.
     pub product_id: ProductId,
-    /// Others of its category, in stock first.
+    /// Other products of its category, those in stock first.
     pub products: Vec<Product>,
 }
 
-/// Which products' relatives are wanted.
+/// Query for related products.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RelatedQuery {
-    /// The products, separated by commas on the wire.
+    /// Product ids, comma-separated in the query string.
     #[serde(with = "service::ids")]
     pub ids: Vec<ProductId>,
-    /// For each so many at most, 1 to 24; 4 unless told.
+    /// Maximum number of related products per product, 1 to 24. Defaults to 4.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<i64>,
 }

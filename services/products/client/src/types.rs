@@ -1,4 +1,4 @@
-//! Requests and answers, as they stand in JSON.
+//! Request and response types of the products REST API.
 
 use chrono::{DateTime, Utc};
 use events::{CategoryId, Money, ProductGroupId, ProductId};
@@ -11,41 +11,41 @@ use uuid::Uuid;
 use crate::rules::{named, not_blank};
 use crate::{NetContent, ProductOption, StockPolicy};
 
-/// The state of all that a catalogue tells: see [`crate::ProductsApi::version`].
+/// Version of the whole public catalogue. See [`crate::ProductsApi::version`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CatalogueVersion(pub u128);
 
 /// One variant of a product: the thing that has a SKU, a price and stock, and goes into a cart.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Product {
-    /// Its id.
+    /// Product id.
     pub id: ProductId,
-    /// Name as shown.
+    /// Display name.
     pub name: String,
-    /// What there is to say about it.
+    /// Plain-text description.
     pub description: Option<String>,
     /// Stock keeping unit, unique in the catalogue.
     pub sku: String,
-    /// Price of one.
+    /// Unit price.
     pub price: Money,
-    /// What can be sold now, holds taken off; never negative.
+    /// Units available for sale, excluding reserved stock. Never negative.
     pub stock_quantity: i32,
-    /// Can at least one be sold now?
+    /// Whether at least one unit can be sold now.
     pub in_stock: bool,
-    /// Its category, if it has one.
+    /// Main category, if any.
     pub category_id: Option<CategoryId>,
-    /// Where its picture lies: a path on the gateway, or an https URL.
+    /// Main image: a path on the gateway or an https URL.
     pub image_url: Option<String>,
-    /// All its pictures: the one of `image_url` first, then further views.
+    /// All images, starting with `image_url`.
     #[serde(default)]
     pub images: Vec<String>,
-    /// Who delivers it, in the shop's own books.
+    /// Id of the supplier in the shop's own records.
     pub supplier_id: Option<Uuid>,
-    /// Counted up by every change of the catalogue entry; stock moves do not count.
+    /// Incremented by every change to the product, except stock changes.
     pub version: i64,
-    /// When it came into the catalogue.
+    /// When the product was created.
     pub created_at: DateTime<Utc>,
-    /// When its entry or its stock was last changed by hand.
+    /// When the product or its stock was last edited. Sales do not count.
     pub updated_at: DateTime<Utc>,
     /// The group that it shares with its other variants.
     #[serde(default = "unknown_group")]
@@ -128,35 +128,35 @@ impl Product {
         }
     }
 
-    /// Tells one representation from another: version, and stock after the point.
+    /// Returns the entity tag, `"VERSION.STOCK"`.
     ///
-    /// As `If-Match` the stock counts only for an edit that replaces it: a sale in between does not stand in the way of
-    /// any other.
+    /// In `If-Match`, the stock part is checked only for an edit that replaces the stock, so a sale does not block
+    /// other edits.
     pub fn etag(&self) -> String {
         format!("\"{}.{}\"", self.version, self.stock_quantity)
     }
 }
 
-/// What a write has to find unchanged.
+/// Precondition of a product update, as given in `If-Match`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Precondition {
     /// The product has this version.
     Version(i64),
-    /// It has this version, and this stock if the write replaces that.
+    /// The product has this version and, if the update replaces the stock, this stock.
     Representation(i64, i32),
     /// The product exists (`If-Match: *`): the last writer wins.
     Exists,
-    /// One of these is so.
+    /// At least one of these preconditions holds.
     AnyOf(Vec<Precondition>),
 }
 
 impl Precondition {
-    /// Reads an `If-Match` header: one entity tag or several, or `*`. `None` if it names nothing that could ever be current.
+    /// Parses an `If-Match` header: one or more entity tags, or `*`. `None` if no tag could ever match.
     pub fn parse(header: &str) -> Option<Precondition> {
         if header.trim() == "*" {
             return Some(Precondition::Exists);
         }
-        // A comma within a tag is none of ours: what it leaves on either side is no tag.
+        // Our tags contain no commas. Splitting a foreign tag at one leaves only invalid fragments.
         let mut tags: Vec<Precondition> = header.split(',').filter_map(Precondition::of_tag).collect();
         if tags.len() > 1 { Some(Precondition::AnyOf(tags)) } else { tags.pop() }
     }
@@ -169,7 +169,7 @@ impl Precondition {
         }
     }
 
-    /// The same as an `If-Match` header.
+    /// Formats the precondition as an `If-Match` header.
     pub fn header(&self) -> String {
         match self {
             Precondition::Version(version) => format!("\"{version}\""),
@@ -183,16 +183,16 @@ impl Precondition {
 /// A category of the catalogue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Category {
-    /// Its id.
+    /// Category id.
     pub id: CategoryId,
     /// Unique among its siblings, ignoring case.
     pub name: String,
     /// The category that contains it; null at the top.
     #[serde(default)]
     pub parent_id: Option<CategoryId>,
-    /// A sentence or two.
+    /// Short description.
     pub description: Option<String>,
-    /// When it was made.
+    /// When the category was created.
     pub created_at: DateTime<Utc>,
     /// When it was last changed.
     pub updated_at: DateTime<Utc>,
@@ -206,7 +206,7 @@ pub struct CreateCategory {
     #[garde(length(chars, max = 100), custom(not_blank))]
     #[schema(min_length = 1, max_length = 100)]
     pub name: String,
-    /// A sentence or two.
+    /// Short description.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 2000))]
     #[schema(max_length = 2000)]
@@ -217,7 +217,7 @@ pub struct CreateCategory {
     pub parent_id: Option<CategoryId>,
 }
 
-/// What to change of a category; what is absent stays, `null` takes the description away.
+/// A category update. Omitted fields are unchanged; `null` removes the description.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateCategory {
@@ -226,7 +226,7 @@ pub struct UpdateCategory {
     #[garde(length(chars, max = 100), inner(custom(not_blank)))]
     #[schema(min_length = 1, max_length = 100)]
     pub name: Option<String>,
-    /// A sentence or two.
+    /// Short description. `null` removes it.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
     #[garde(inner(length(chars, max = 2000)))]
     #[schema(value_type = Option<String>, max_length = 2000)]
@@ -241,83 +241,84 @@ pub struct UpdateCategory {
 /// A page of one category's products.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CategoryProducts {
-    /// The category that was asked for.
+    /// Id of the requested category.
     pub category_id: CategoryId,
-    /// Its products, by name; the cursors are those of the list with `sort=name`.
+    /// The category's products, sorted by name. The cursors also work in the product list with `sort=name`.
     pub products: Page<Product>,
 }
 
-/// A change of the stock: exactly one of `set` and `adjust`.
+/// A stock adjustment. Give exactly one of `set` and `adjust`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct StockAdjustment {
-    /// What can be sold from now on, e.g. after a stock-take.
+    /// New available quantity, e.g. after a stock-take.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     #[schema(minimum = 0)]
     pub set: Option<i32>,
-    /// So many more, or fewer if negative.
+    /// Units to add, or to remove if negative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub adjust: Option<i32>,
-    /// The stock that was read. If it is another by now, nothing is changed: a count would bring sold units back.
+    /// Stock that the caller last read. If it has changed, the adjustment is rejected, so that a count cannot restore
+    /// sold units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     #[schema(minimum = 0)]
     pub expected_stock: Option<i32>,
-    /// Why, for the history.
+    /// Reason, recorded in the stock history.
     #[garde(length(chars, max = 500), custom(not_blank))]
     #[schema(min_length = 1, max_length = 500)]
     pub reason: String,
 }
 
 impl StockAdjustment {
-    /// From now on `quantity` can be sold.
+    /// Creates an adjustment that sets the available stock to `quantity`.
     pub fn set(quantity: i32, reason: impl Into<String>) -> Self {
         Self { set: Some(quantity), adjust: None, expected_stock: None, reason: reason.into() }
     }
 
-    /// `change` more can be sold; fewer if it is negative.
+    /// Creates an adjustment that adds `change` units, or removes them if it is negative.
     pub fn adjust(change: i32, reason: impl Into<String>) -> Self {
         Self { set: None, adjust: Some(change), expected_stock: None, reason: reason.into() }
     }
 }
 
-/// A page of one product's history.
+/// A page of one product's stock history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StockHistory {
-    /// The product that was asked for.
+    /// Id of the requested product.
     pub product_id: ProductId,
-    /// What was received, taken out and corrected, newest first; the cursors are those of the product's own list.
+    /// Stock adjustments, newest first. The cursors also work in the product's own stock history.
     pub entries: Page<StockEntry>,
 }
 
-/// One change of the stock by hand.
+/// One manual adjustment in a product's stock history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StockEntry {
-    /// Its id; time-ordered.
+    /// Entry id, ordered by time.
     pub id: Uuid,
-    /// The product.
+    /// Product id.
     pub product_id: ProductId,
-    /// So many more; fewer if negative.
+    /// Units added, or removed if negative.
     pub change: i32,
-    /// What could be sold after it.
+    /// Available stock after the adjustment.
     pub stock_quantity: i32,
-    /// Why.
+    /// Reason for the adjustment.
     pub reason: String,
-    /// Who: a user's id, or `seed`.
+    /// Who made the adjustment: a user id, or `seed`.
     pub actor: String,
-    /// When.
+    /// When the adjustment was made.
     pub created_at: DateTime<Utc>,
 }
 
-/// Where uploads are served; their file name comes after it.
+/// URL path prefix of uploaded images.
 pub const UPLOADS: &str = "/pictures/";
 
-/// An uploaded picture has at most so many bytes: as much as fits into a GraphQL request.
+/// Maximum size of an uploaded image in bytes, chosen to fit into a GraphQL request.
 pub const MAX_PICTURE_BYTES: usize = 700_000;
 
-/// Is this a file name that an upload can have? A SHA-256 in lower case, and an ending.
+/// Whether this is a valid file name for an upload: a lower-case SHA-256 hash and an image extension.
 pub fn is_upload_name(file: &str) -> bool {
     file.split_once('.').is_some_and(|(hash, ending)| {
         let is_hash = hash.len() == 64 && hash.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
@@ -325,12 +326,12 @@ pub fn is_upload_name(file: &str) -> bool {
     })
 }
 
-/// Is this a file name that a picture can have? Letters, digits, `.`, `_` and `-`, at most 200.
+/// Whether this is a valid image file name: 1 to 200 ASCII letters, digits, `.`, `_` or `-`.
 pub fn is_picture_name(file: &str) -> bool {
     (1..=200).contains(&file.len()) && file.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
-/// A picture to be stored.
+/// An image to upload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPicture {
     /// `image/png`, `image/jpeg`, `image/webp` or `image/avif`.
@@ -339,20 +340,20 @@ pub struct NewPicture {
     pub bytes: axum::body::Bytes,
 }
 
-/// A picture that was stored.
+/// An uploaded image.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct UploadedPicture {
     /// Its path on the gateway, for a product's `image_url` or `images`.
     pub url: String,
-    /// What it is.
+    /// Media type, e.g. `image/png`.
     pub content_type: String,
-    /// Its bytes.
+    /// Size in bytes.
     pub size: i32,
     /// When it was first stored.
     pub created_at: DateTime<Utc>,
 }
 
-/// A picture as it is served.
+/// An image with the metadata needed to serve it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Picture {
     /// E.g. `image/svg+xml`.

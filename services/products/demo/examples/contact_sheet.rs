@@ -1,4 +1,4 @@
-//! Writes every picture into a folder: `cargo run -p demo-catalogue --example contact_sheet -- FOLDER`.
+//! Writes every demo image into a folder: `cargo run -p demo-catalogue --example contact_sheet -- FOLDER`.
 
 use demo_catalogue::pictures;
 

@@ -1,5 +1,5 @@
-//! The demo catalogue: about two hundred products of a drinks shop, the same on every run,
-//! with texts, prices, stock and pictures drawn by this crate as SVG.
+//! The demo catalogue: about two hundred products of a drinks shop, identical on every run, with texts, prices, stock
+//! and SVG images that this crate generates.
 
 mod catalogue;
 mod groups;
@@ -12,7 +12,7 @@ use look::Look;
 /// A category of the demo catalogue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DemoCategory {
-    /// Unique.
+    /// Unique name.
     pub name: &'static str,
     /// One or two sentences for the head of the category's page.
     pub description: &'static str,
@@ -23,20 +23,20 @@ pub struct DemoCategory {
 pub struct DemoProduct {
     /// Unique, e.g. `COF-YIR-250`.
     pub sku: &'static str,
-    /// Unique.
+    /// Unique name.
     pub name: &'static str,
     /// Two to four sentences.
     pub description: &'static str,
     /// The name of its [`DemoCategory`].
     pub category: &'static str,
-    /// In euros, with two digits, e.g. `12.90`.
+    /// Price in euros with two decimals, e.g. `12.90`.
     pub price: &'static str,
     /// Units on hand.
     pub stock: u32,
     look: Look,
 }
 
-/// A side a product is pictured from.
+/// The view that a product image shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum View {
     /// The product alone.
@@ -48,22 +48,22 @@ pub enum View {
 }
 
 impl View {
-    /// Every view, the main picture first.
+    /// All views, the main image first.
     pub const ALL: [View; 3] = [View::Front, View::Detail, View::Served];
 }
 
 impl DemoProduct {
-    /// The main picture: an SVG document of 800 by 800 without scripts or outside references.
+    /// Renders the main image: an 800 by 800 SVG document without scripts or external references.
     pub fn picture(&self) -> String {
         self.view(View::Front)
     }
 
-    /// The picture from one side.
+    /// Renders the image of one view.
     pub fn view(&self, view: View) -> String {
         picture::draw(self.name, &self.look, view)
     }
 
-    /// The file name of a picture: `{sku}.svg` in lower case for the front, `{sku}-detail.svg`, `{sku}-served.svg`.
+    /// Returns an image's lower-case file name: `{sku}.svg` for the front, `{sku}-detail.svg` or `{sku}-served.svg`.
     pub fn file_name(&self, view: View) -> String {
         let sku = self.sku.to_lowercase();
         match view {
@@ -74,7 +74,7 @@ impl DemoProduct {
     }
 }
 
-/// The categories, in the order of the shop's shelves.
+/// Returns the categories in display order.
 pub fn categories() -> &'static [DemoCategory] {
     &catalogue::CATEGORIES
 }
@@ -89,7 +89,7 @@ pub fn groups() -> &'static [DemoGroup] {
     &catalogue::GROUPS
 }
 
-/// Every picture of the catalogue, each once.
+/// Returns every image of the catalogue, without duplicates.
 pub fn pictures() -> Vec<(DemoProduct, View)> {
     let of_products = products().into_iter().flat_map(|product| View::ALL.map(|view| (product, view)));
     of_products.chain(groups().iter().flat_map(DemoGroup::gallery)).collect()

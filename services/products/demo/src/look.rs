@@ -1,4 +1,4 @@
-//! What a picture of a product is made from: the form of the package, its colours, its label.
+//! Appearance of a demo product in its images: package shape, colours and label.
 
 /// The silhouette of a product.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -132,7 +132,7 @@ pub(crate) struct Colours {
     pub(crate) wall: &'static str,
     /// Cardboard, tin and caps.
     pub(crate) body: &'static str,
-    /// The label's ground.
+    /// The label's background.
     pub(crate) paper: &'static str,
     /// The label's text.
     pub(crate) ink: &'static str,
@@ -141,7 +141,7 @@ pub(crate) struct Colours {
 }
 
 impl Colours {
-    /// The bright one of paper and ink, for prints on the body. Hexadecimal colours sort by their red.
+    /// Returns the lighter of paper and ink, for printing on the body. Hexadecimal colours sort by their red component.
     pub(crate) fn pale(&self) -> &'static str {
         self.paper.max(self.ink)
     }
@@ -177,7 +177,7 @@ impl Palette {
     }
 }
 
-/// Everything that decides how a product's pictures look, apart from its name.
+/// Everything that determines a product's images, apart from its name.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Look {
     pub(crate) form: Form,
@@ -185,7 +185,7 @@ pub(crate) struct Look {
     pub(crate) glass: Glass,
     pub(crate) style: Style,
     pub(crate) motif: Motif,
-    /// The colour of what is poured, `#rrggbb`.
+    /// The colour of the drink, `#rrggbb`.
     pub(crate) drink: &'static str,
     /// The glass it is served in.
     pub(crate) served: Form,

@@ -1,11 +1,11 @@
-//! What every product of the demo catalogue must keep.
+//! Tests of the invariants of the demo products and their images.
 
 use std::collections::HashSet;
 
 use demo_catalogue::{DemoProduct, View, categories, groups, pictures, products};
 use events::{Currency, Money};
 
-/// Calls `check` with every picture there is.
+/// Calls `check` with every image.
 fn each_picture(mut check: impl FnMut(&DemoProduct, View, &str)) {
     for (product, view) in pictures() {
         check(&product, view, &product.view(view));
@@ -172,7 +172,7 @@ fn balance(svg: &str) -> Result<(), String> {
         .map_or(Ok(()), |id| Err(format!("#{id} is not defined")))
 }
 
-/// What stands between `before` and `end`, wherever `before` occurs.
+/// Returns the text between each occurrence of `before` and the next `end`.
 fn values<'a>(svg: &'a str, before: &str, end: char) -> Vec<&'a str> {
     svg.split(before).skip(1).filter_map(|rest| rest.split(end).next()).collect()
 }

@@ -1,4 +1,4 @@
-//! What an entry of the catalogue may look like, and how it changes.
+//! Rules for creating and updating products and categories, and for manual stock changes.
 
 use catalogue_files::limits::CATEGORY_DEPTH;
 use events::{CategoryId, Money, ProductCreated, ProductId, ProductUpdated};
@@ -7,20 +7,20 @@ use service::Error;
 
 use super::variants::variant_name;
 
-/// Units of one product at most that an admin may enter: far from where sums would overflow.
+/// Maximum stock that an admin may enter for one product. Far below the point where sums overflow.
 pub const MAX_UNITS: i32 = 1_000_000_000;
 
-/// A change of the stock by hand.
+/// A manual stock change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StockChange {
-    /// From now on so many can be sold.
+    /// Sets the available stock.
     Set(i32),
-    /// So many more; fewer if negative.
+    /// Adds units, or removes them if negative.
     Adjust(i32),
 }
 
 impl StockChange {
-    /// Exactly one of both, within limits.
+    /// Validates an adjustment: exactly one of `set` and `adjust`, within [`MAX_UNITS`].
     pub fn parse(adjustment: &StockAdjustment) -> Result<StockChange, Error> {
         let (field, units, change) = match (adjustment.set, adjustment.adjust) {
             (Some(units), None) => ("set", units, StockChange::Set(units)),
@@ -36,7 +36,7 @@ impl StockChange {
     }
 }
 
-/// Refuses an opening stock that no shelf holds.
+/// Checks that a stock quantity is between 0 and [`MAX_UNITS`].
 pub fn check_units(stock_quantity: i32) -> Result<(), Error> {
     if (0..=MAX_UNITS).contains(&stock_quantity) {
         return Ok(());
@@ -44,7 +44,7 @@ pub fn check_units(stock_quantity: i32) -> Result<(), Error> {
     Err(Error::invalid("stock_quantity", "out_of_range", format!("between 0 and {MAX_UNITS} units")))
 }
 
-/// Refuses to change another stock than the one that was read.
+/// Checks that the stock is still what the caller read.
 pub fn check_stock(product: &Product, expected: i32) -> Result<(), Error> {
     let units = product.stock_quantity;
     if units == expected {
@@ -54,7 +54,7 @@ pub fn check_stock(product: &Product, expected: i32) -> Result<(), Error> {
     Err(Error::conflict("stock_changed", message))
 }
 
-/// Is the product still the one that was seen, as far as this change would overwrite it?
+/// Checks an update's precondition. The stock is compared only if the update replaces it.
 pub fn check_unchanged(product: &Product, seen: &Precondition, change: &UpdateProduct) -> Result<(), Error> {
     if is_unchanged(product, seen, change) { Ok(()) } else { Err(product_changed()) }
 }
@@ -70,7 +70,7 @@ fn is_unchanged(product: &Product, seen: &Precondition, change: &UpdateProduct) 
     }
 }
 
-/// 412.
+/// Returns the 412 `product_changed` error.
 pub fn product_changed() -> Error {
     Error::new(
         axum::http::StatusCode::PRECONDITION_FAILED,
@@ -231,7 +231,7 @@ pub fn check_position(id: CategoryId, ancestors: &[CategoryId], levels_below: us
     Err(Error::invalid("parent_id", code, message))
 }
 
-/// Refuses to take a category away from the products that are in it.
+/// Checks that a category has no products, before it is deleted.
 pub fn check_empty(products: i64) -> Result<(), Error> {
     let standing = match products {
         0 => return Ok(()),
@@ -242,17 +242,17 @@ pub fn check_empty(products: i64) -> Result<(), Error> {
     Err(Error::conflict("category_not_empty", message))
 }
 
-/// All pictures of a product: the main one first, none twice.
+/// Builds a product's image list: the main image first, without duplicates.
 pub fn gallery(image_url: Option<&str>, further: Vec<String>) -> Vec<String> {
     distinct(image_url.map(str::to_owned).into_iter().chain(further))
 }
 
-/// The pictures of a gallery but the main one.
+/// Returns a product's images except the main one.
 pub fn further_images<'a>(image_url: Option<&str>, images: &'a [String]) -> Vec<&'a str> {
     images.iter().map(String::as_str).filter(|image| Some(*image) != image_url).collect()
 }
 
-/// Says that a product came into the catalogue.
+/// Builds the event for a created product.
 pub fn created_event(product: &Product) -> ProductCreated {
     ProductCreated {
         product_id: product.id,
@@ -265,7 +265,7 @@ pub fn created_event(product: &Product) -> ProductCreated {
     }
 }
 
-/// Says that a product changed.
+/// Builds the event for an updated product.
 pub fn updated_event(product: &Product) -> ProductUpdated {
     ProductUpdated {
         product_id: product.id,

@@ -1,4 +1,4 @@
-//! What a list of products is asked for, checked: filters, order, and where to go on.
+//! Validated product list queries: filters, sort order and cursor.
 
 use events::{CategoryId, Currency, Money, ProductId};
 use products_client::{Product, ProductFilter, ProductOption, ProductSort};
@@ -14,7 +14,7 @@ const MAX_CHOICES: usize = 100;
 /// Maximum number of option names in a filter.
 const MAX_OPTION_NAMES: usize = 10;
 
-/// A checked search.
+/// A validated search.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Search {
     /// Only of any of these categories.
@@ -35,7 +35,7 @@ pub struct Search {
     pub options: Vec<Vec<ProductOption>>,
     /// Only with counted stock of at most this.
     pub max_stock: Option<i32>,
-    /// Only with these words.
+    /// The search text.
     pub words: Option<Words>,
     /// How closely products match the words. Decided on the first page, kept by the cursors.
     pub matching: Matching,
@@ -43,11 +43,11 @@ pub struct Search {
     pub min_price: Option<Money>,
     /// Only at this price or below.
     pub max_price: Option<Money>,
-    /// The currency of both, and of the prices that facets tell.
+    /// Currency of the price filters and of the price range in facets.
     pub currency: Currency,
-    /// Only what can be sold now, or only what cannot.
+    /// Only products in stock, or only sold-out ones.
     pub in_stock: Option<bool>,
-    /// The order; by relevance only where there are words.
+    /// Sort order. Relevance is used only with a search text.
     pub order: ProductSort,
     /// The last product before the page.
     pub after: Option<Place>,
@@ -80,18 +80,18 @@ impl Unit {
     }
 }
 
-/// What a cursor holds.
+/// Contents of a pagination cursor.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Cursor {
-    /// Behind this place the list goes on.
+    /// The next page starts after this position.
     #[serde(flatten)]
     place: Place,
-    /// As the first page was made.
+    /// The matching mode chosen for the first page.
     #[serde(default, skip_serializing_if = "Matching::is_exact")]
     matching: Matching,
 }
 
-/// A product's place in a list.
+/// A product's position in a sorted list: its sort key and id.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Place {
@@ -103,7 +103,7 @@ pub enum Place {
     PriceAsc(Money, ProductId),
     /// In [`ProductSort::PriceDesc`].
     PriceDesc(Money, ProductId),
-    /// In [`ProductSort::Relevance`]: minus the rank.
+    /// In [`ProductSort::Relevance`]: the negated rank.
     Relevance(f32, ProductId),
 }
 
@@ -112,12 +112,12 @@ pub enum Place {
 pub struct Listed {
     /// The product.
     pub product: Product,
-    /// Minus the rank; 0 where nothing ranks.
+    /// The negated rank, or 0 if the list is not sorted by relevance.
     pub score: f32,
 }
 
 impl Search {
-    /// Checks a filter and a page. Prices are in the shop's currency unless the filter names another.
+    /// Validates a filter and a page query. Prices are in the shop's currency unless the filter names another.
     pub fn parse(filter: &ProductFilter, page: &PageQuery, shops: Currency) -> Result<Search, Error> {
         let words = filter.q.as_deref().map(Words::parse).transpose()?.flatten();
         let currency = filter.currency.unwrap_or(shops);
@@ -160,17 +160,17 @@ impl Search {
         }
     }
 
-    /// Words of a list that begins, and could be misspelt.
+    /// Returns the search text if this is the first page and fuzzy matching could apply.
     pub fn doubtful_words(&self) -> Option<&Words> {
         self.words.as_ref().filter(|words| self.after.is_none() && words.can_be_similar())
     }
 
-    /// The same for what is told of all pages, whatever their order.
+    /// Validates a filter for a facet query, which has no page.
     pub fn of_facets(filter: &ProductFilter, shops: Currency) -> Result<Search, Error> {
         Search::parse(filter, &PageQuery::default(), shops)
     }
 
-    /// Makes the page of the rows found.
+    /// Builds a page with cursors from the fetched rows.
     pub fn page(&self, query: &PageQuery, rows: Vec<Listed>) -> Result<Page<Product>, Error> {
         Ok(Page::new(query, rows, |row| Cursor { place: Place::of(row, self.order), matching: self.matching })?
             .map(|row| row.product))
@@ -231,13 +231,13 @@ impl Place {
         }
     }
 
-    /// The cursor of a page by name, as each category's first page has it.
+    /// Returns a product's position in a list sorted by name, as used for category pages.
     pub fn by_name(product: &Product) -> Place {
         Place::Name(product.name.clone(), product.id)
     }
 }
 
-/// Chooses `count` of the neighbours: what can be sold first, else the nearest.
+/// Picks `count` related products from the neighbours: those in stock first, then the nearest by name.
 pub fn related(mut neighbours: Vec<Product>, count: u16) -> Vec<Product> {
     neighbours.sort_by_key(|product| !product.in_stock);
     neighbours.truncate(count.into());

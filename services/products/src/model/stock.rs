@@ -1,8 +1,8 @@
-//! Who gets what: first come first served, all lines of an order or none, never more than there is.
+//! Stock reservation rules: first come first served, all lines of an order or none, and no overselling.
 //!
-//! Invariant, per product: available + held + sold = received. [`Ledger::apply`] moves units between the
-//! three and makes none. A batch is decided one request after the other against the running stock, so that
-//! a batch means exactly what its requests mean one by one.
+//! Invariant, per product: available + reserved + sold = received. [`Ledger::apply`] moves units between the three and
+//! never creates any. The requests of a batch are applied in sequence to the running stock, so a batch has the same
+//! effect as its requests one by one.
 //!
 //! The invariant holds under every [`StockPolicy`]. A backorder takes `available` below zero. An untracked product gets
 //! no line in the reservation, so a later change of policy cannot return units that were never taken.
@@ -18,32 +18,32 @@ use products_client::StockPolicy;
 
 use super::entry::MAX_UNITS;
 
-/// What an order asks for.
+/// A stock request from an order.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Request {
-    /// Hold all of this.
+    /// Reserve all lines.
     Place(Placement),
-    /// It is paid: the hold becomes a sale.
+    /// The order is paid: turn the reservation into a sale.
     Commit(OrderId),
-    /// Give everything back, and hold nothing more for it.
+    /// Release the order's stock and reject any later reservation for it.
     Release(OrderId, CartId),
 }
 
-/// An order's wish.
+/// An order's request to reserve stock.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Placement {
     /// The order.
     pub order_id: OrderId,
     /// The cart it came from.
     pub cart_id: CartId,
-    /// What to hold, at which price. Several lines of one product add up.
+    /// The lines to reserve, with their expected prices. Lines of the same product add up.
     pub lines: Vec<OrderLine>,
-    /// The name of the hold, should it be granted.
+    /// The id that the reservation gets if it succeeds.
     pub reservation_id: ReservationId,
 }
 
 impl Request {
-    /// The order that asks.
+    /// Returns the id of the requesting order.
     pub fn order_id(&self) -> OrderId {
         match self {
             Request::Place(placement) => placement.order_id,
@@ -52,23 +52,23 @@ impl Request {
     }
 }
 
-/// What is said in return.
+/// The reply event to a request.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Answer {
-    /// All lines are held.
+    /// All lines are reserved.
     Reserved(StockReserved),
-    /// Nothing is held.
+    /// Nothing was reserved.
     Failed(StockReservationFailed),
-    /// Nothing is held any more.
+    /// The reservation is released.
     Released(StockReleased),
 }
 
-/// A product as an order finds it.
+/// The product data needed to decide a reservation.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OnShelf {
-    /// Its name.
+    /// Product name.
     pub name: String,
-    /// Price of one.
+    /// Unit price.
     pub price: Money,
     /// Units in stock; negative if some are backordered.
     pub available: i32,
@@ -89,41 +89,41 @@ impl OnShelf {
     }
 }
 
-/// The locked products of a batch. The default has nothing on it, so nothing can be held.
+/// The locked products of a batch. The default is empty, so nothing can be reserved from it.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Shelf {
-    /// By id.
+    /// Products by id.
     pub products: BTreeMap<ProductId, OnShelf>,
-    /// Until when a hold granted now lasts, by the database's clock.
+    /// Expiry time for reservations made now, by the database's clock.
     pub hold_until: DateTime<Utc>,
 }
 
-/// Units of several products that an order holds or bought.
+/// A stock reservation: the units that an order has reserved or bought.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Hold {
-    /// Its name.
+    /// Reservation id.
     pub reservation_id: ReservationId,
     /// One line per product whose stock is counted, in the order of their ids.
     pub lines: Vec<StockLine>,
-    /// When the saga should long be over.
+    /// Expiry time, well after the saga's deadline.
     pub expires_at: DateTime<Utc>,
 }
 
-/// Where an order stands with products.
+/// The state of an order's stock reservation.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Standing {
-    /// Its lines are held.
+    /// The lines are reserved.
     Held(Hold),
-    /// Its lines are sold.
+    /// The lines are sold.
     Committed(Hold),
-    /// Nothing was held, for these reasons.
+    /// The reservation was rejected because of these lines.
     Refused(Vec<RefusedLine>),
-    /// What was held or sold is back; nothing ever will be. `None`: the release came before any hold.
+    /// The stock was released, which is final. `None` if the release came before any reservation.
     Released(Option<Hold>),
 }
 
 impl Standing {
-    /// What is, or was, held or sold.
+    /// Returns the current or former reservation, if there was one.
     pub fn hold(&self) -> Option<&Hold> {
         match self {
             Standing::Held(hold) | Standing::Committed(hold) => Some(hold),
@@ -133,27 +133,27 @@ impl Standing {
     }
 }
 
-/// A standing and the cart that the order came from.
+/// An order's reservation state and its cart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OrderStock {
     /// The cart.
     pub cart_id: CartId,
-    /// The standing.
+    /// The reservation state.
     pub standing: Standing,
 }
 
-/// A request that no correct order makes.
+/// A request that a correct orders service never sends.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Illegal {
-    /// Confirmed without a hold.
+    /// The order was confirmed without a reservation.
     #[error("order {0} is confirmed, but nothing was ever held for it")]
     NeverHeld(OrderId),
-    /// Placed without lines, or with a line of nothing.
+    /// The order has no lines, or a line with quantity zero.
     #[error("order {0} asks for nothing in one of its lines or in all")]
     AsksForNothing(OrderId),
 }
 
-/// The books of one batch: the locked products and orders, and what becomes of them.
+/// In-memory state of one batch: the locked products and orders, and the changes made to them.
 #[derive(Debug, Clone)]
 pub struct Ledger {
     shelf: Shelf,
@@ -164,26 +164,26 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Opens the books with what is locked: every product that a request of the batch can touch.
+    /// Creates a ledger from the locked rows. `shelf` must contain every product that the batch can touch.
     pub fn new(shelf: Shelf, orders: BTreeMap<OrderId, OrderStock>) -> Ledger {
         let known_before = orders.keys().copied().collect();
         Ledger { shelf, orders, known_before, moves: BTreeMap::new(), touched_orders: BTreeSet::new() }
     }
 
-    /// Decides one request. `None`: there is nothing to say.
+    /// Applies one request and returns its reply event, if it has one.
     ///
-    /// A request that was decided before is answered as before and changes nothing. Errors: the request
-    /// is illegal; the books are as they were.
+    /// A duplicate request gets the same reply and changes nothing. An illegal request returns an error and leaves the
+    /// ledger unchanged.
     pub fn apply(&mut self, request: Request) -> Result<Option<Answer>, Illegal> {
         let order_id = request.order_id();
         let standing = self.orders.get(&order_id).map(|order| order.standing.clone());
         let (cart_id, next) = match (standing, request) {
             (None, Request::Place(placement)) => (placement.cart_id, self.place(&placement)?),
-            // Asked again: the same answer.
+            // A duplicate: repeat the reply.
             (Some(Standing::Held(_) | Standing::Committed(_) | Standing::Refused(_)), Request::Place(_)) => {
                 return Ok(self.first_answer(order_id));
             }
-            // The release overtook its order.
+            // The release arrived before the order.
             (Some(Standing::Released(_)), Request::Place(_)) => return Ok(None),
 
             (Some(Standing::Held(hold)), Request::Commit(_)) => {
@@ -219,7 +219,7 @@ impl Ledger {
         }
     }
 
-    /// Takes all lines off the shelf, or none.
+    /// Reserves all lines or none.
     fn place(&mut self, placement: &Placement) -> Result<Standing, Illegal> {
         if placement.lines.is_empty() || placement.lines.iter().any(|line| line.quantity == 0) {
             return Err(Illegal::AsksForNothing(placement.order_id));
@@ -245,14 +245,14 @@ impl Ledger {
         Ok(Standing::Held(Hold { reservation_id: placement.reservation_id, lines, expires_at: self.shelf.hold_until }))
     }
 
-    /// Each line that stands in the way, a product once.
+    /// Returns the lines that cannot be reserved, one per product.
     fn refusals(&self, lines: &[OrderLine], wanted: &BTreeMap<ProductId, u64>) -> Vec<RefusedLine> {
         let mut refused: Vec<RefusedLine> = Vec::new();
         for line in lines {
             let product = self.shelf.products.get(&line.product_id).filter(|product| !product.is_deleted);
             let refusal = match product {
                 None => StockRefusal::ProductUnavailable,
-                // No cart can show the new price beside others of the old currency: the line has to go.
+                // A cart cannot mix currencies, so it cannot show the new price. The line has to be removed.
                 Some(product) if product.price.currency() != line.unit_price.currency() => {
                     StockRefusal::ProductUnavailable
                 }
@@ -277,7 +277,7 @@ impl Ledger {
         *self.moves.entry(product_id).or_default() += units;
     }
 
-    /// What an order that asked for stock is told.
+    /// Builds the reply to an order's reservation request.
     fn first_answer(&self, order_id: OrderId) -> Option<Answer> {
         let OrderStock { cart_id, standing } = self.orders.get(&order_id)?;
         match standing {
@@ -298,7 +298,7 @@ impl Ledger {
         }
     }
 
-    /// What the batch changed.
+    /// Returns the changes to write for the batch.
     pub fn changes(self) -> Changes {
         let mut changes = Changes::default();
         changes.moves.extend(self.moves.into_iter().filter(|(_, units)| *units != 0));
@@ -322,19 +322,19 @@ fn released(order_id: OrderId, hold: Option<&Hold>) -> Answer {
     })
 }
 
-/// What has to be written, each list in the order of its ids.
+/// The changes of a batch. Each list is sorted by id.
 #[derive(Debug, Default, PartialEq)]
 pub struct Changes {
-    /// So many units more on the shelf; fewer if negative. Never zero.
+    /// Change in available stock per product. Never zero.
     pub moves: Vec<(ProductId, i32)>,
     /// Orders seen for the first time.
     pub new_orders: Vec<(OrderId, OrderStock)>,
-    /// Orders that were known and stand otherwise now.
+    /// Known orders whose state changed.
     pub changed_orders: Vec<(OrderId, OrderStock)>,
 }
 
 impl Changes {
-    /// Nothing to write?
+    /// Whether there is nothing to write.
     pub fn is_empty(&self) -> bool {
         self.moves.is_empty() && self.new_orders.is_empty() && self.changed_orders.is_empty()
     }

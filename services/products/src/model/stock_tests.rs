@@ -167,7 +167,7 @@ enum Step {
     Release(u8),
 }
 
-/// Few orders and products, so that steps meet; products 0 to 2 exist, 3 does not.
+/// Uses few orders and products, so that steps collide. Products 0 to 2 exist, 3 does not.
 fn steps() -> impl Strategy<Value = Vec<Step>> {
     let wanted = (0..4u8, 1..6u32, prop::bool::weighted(0.9));
     let step = prop_oneof![
@@ -189,7 +189,7 @@ fn request(step: &Step) -> Request {
     }
 }
 
-/// Available, held and sold units of a product, counted from the books alone.
+/// Counts a product's available, reserved and sold units from the ledger alone.
 fn count(ledger: &Ledger, id: ProductId) -> (i64, i64, i64) {
     let of = |hold: &Hold| -> i64 {
         hold.lines.iter().filter(|line| line.product_id == id).map(|line| i64::from(line.quantity)).sum()
@@ -205,7 +205,7 @@ fn count(ledger: &Ledger, id: ProductId) -> (i64, i64, i64) {
     (i64::from(ledger.shelf.products[&id].available), held, sold)
 }
 
-/// Writes the changes into `rows` as the database would, and opens the books anew.
+/// Writes the changes into `rows` as the database would, and creates a new ledger from them.
 fn reopen(ledger: Ledger, rows: &mut (Shelf, BTreeMap<OrderId, OrderStock>)) -> Ledger {
     let (shelf, orders) = (ledger.shelf.clone(), ledger.orders.clone());
     let changes = ledger.changes();

@@ -252,7 +252,7 @@ pub fn changed_in_bulk(variant: &Product, change: &BulkUpdate, repricing: Repric
     Ok(changed)
 }
 
-/// 404.
+/// Returns the 404 `product_group_not_found` error.
 pub fn no_group() -> Error {
     Error::not_found("product_group_not_found", "there is no such product group")
 }

@@ -1,41 +1,41 @@
-//! Words that somebody looks for.
+//! Parsing of product search text.
 
 use service::Error;
 
-/// Longer searches are refused.
+/// Maximum length of a search text, in characters.
 const MAX_CHARS: usize = 200;
-/// Shorter parts of words are in too many names for an index of their parts to help.
+/// Minimum word length for substring and fuzzy matching. Shorter fragments are too common for the index to help.
 const MIN_PART_CHARS: usize = 3;
-/// So many words are compared with names, the longest.
+/// Maximum number of words used for fuzzy matching. The longest are kept.
 const MAX_COMPARED: usize = 8;
 
-/// Words to look for.
+/// A parsed search text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Words {
     /// As typed, without dashes that stand alone.
     pub text: String,
     /// All but the last word.
     pub typed: String,
-    /// The last word, perhaps not typed out.
+    /// The last word, which may be incomplete.
     pub typing: String,
-    /// How the text is to be read.
+    /// Whether the text uses operators.
     pub syntax: Syntax,
     /// A `LIKE` pattern: anywhere in a name.
     pub within: Option<String>,
     /// A `LIKE` pattern: at the start of a name or SKU.
     pub prefix: String,
-    /// To be compared with names where spelling is forgiven: in lower case, the longest first.
+    /// Words for fuzzy matching against names, in lower case, longest first.
     pub compared: Vec<String>,
     /// Runs of characters in scripts that are written without spaces. Each must match as a phrase.
     pub phrases: Vec<String>,
 }
 
-/// How a search text is meant.
+/// The syntax of a search text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Syntax {
-    /// All of the words; the last may go on.
+    /// Plain words, which must all match. The last may be a prefix.
     Words,
-    /// With quotes, `or` or `-`: exactly what is said.
+    /// The text contains quotes, `or` or `-`, and is matched exactly as written.
     Operators,
 }
 
@@ -43,25 +43,25 @@ pub enum Syntax {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Matching {
-    /// They have the words.
+    /// Products must contain the words.
     #[default]
     Exact,
-    /// Or words that look like them.
+    /// Fuzzy: similar words match too.
     Similar,
 }
 
 impl Matching {
-    /// For the form of a cursor.
+    /// Whether matching is exact. Cursors omit this default.
     pub fn is_exact(&self) -> bool {
         *self == Matching::Exact
     }
 }
 
 impl Words {
-    /// Fewer exact matches than this are next to none: then words that look alike count, too.
+    /// With fewer exact matches than this, fuzzy matching is used.
     pub const LITTLE: i64 = 3;
 
-    /// `None` for a blank text. Errors: 422 for one that is too long.
+    /// Parses a search text. `None` if it is blank; 422 if it is too long.
     pub fn parse(text: &str) -> Result<Option<Words>, Error> {
         let text = text.trim();
         if text.chars().count() > MAX_CHARS {
@@ -99,7 +99,7 @@ impl Words {
         self.text.split('"').enumerate().map(outside_quotes).collect::<Vec<_>>().join("\"")
     }
 
-    /// Can spelling be forgiven at all?
+    /// Whether fuzzy matching can apply to this text.
     pub fn can_be_similar(&self) -> bool {
         !self.compared.is_empty()
     }

@@ -1,4 +1,4 @@
-//! Products, one at a time or by ids.
+//! SQL for reading and deleting products by id, and for category pages and related products.
 
 use std::collections::HashMap;
 
@@ -23,7 +23,7 @@ macro_rules! is_neighbour {
 database::statements! {
     /// One product.
     FIND = concat!("SELECT ", product_columns!(), " FROM products p WHERE p.id = $1 AND num_nulls(p.deleted_at) = 1");
-    /// One product, kept as it is until the end of the transaction.
+    /// One product, locked until the transaction ends.
     FIND_LOCKED = concat!("SELECT ", product_columns!(),
         " FROM products p WHERE p.id = $1 AND num_nulls(p.deleted_at) = 1 FOR NO KEY UPDATE");
     /// Several products.
@@ -69,22 +69,22 @@ database::statements! {
          RETURNING ", product_columns!());
 }
 
-/// One living product.
+/// Finds a product that is not deleted.
 pub async fn find(db: &Connection, id: ProductId) -> Result<Option<Product>, Error> {
     db.query_opt(FIND, &[&id]).await?.as_ref().map(product).transpose()
 }
 
-/// One living product; nobody else changes it until the transaction ends.
+/// Finds a product that is not deleted, and locks it until the transaction ends.
 pub async fn find_locked(tx: &Connection, id: ProductId) -> Result<Option<Product>, Error> {
     tx.query_opt(FIND_LOCKED, &[&id]).await?.as_ref().map(product).transpose()
 }
 
-/// Those that live.
+/// Finds the products with these ids that are not deleted.
 pub async fn find_many(db: &Connection, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
     db.query(FIND_MANY, &[&ids]).await?.iter().map(product).collect()
 }
 
-/// The same page of each category, by name.
+/// Reads one page of products for each category, sorted by name.
 pub async fn of_categories(
     db: &Connection,
     ids: &[CategoryId],
@@ -100,7 +100,7 @@ pub async fn of_categories(
     ids.iter().map(|id| Page::new(query, of_category.get(id).cloned().unwrap_or_default(), Place::by_name)).collect()
 }
 
-/// For each of the products others of its category: `rows` that are next by name, then `rows` from the start.
+/// Reads each product's neighbours in its category: the next `rows` by name, then up to `rows` from the start.
 pub async fn neighbours(db: &Connection, ids: &[ProductId], rows: i64) -> Result<Vec<Page<Product>>, Error> {
     let mut of_product: HashMap<ProductId, Vec<Product>> = HashMap::new();
     for row in db.query(NEIGHBOURS, &[&ids, &rows]).await? {

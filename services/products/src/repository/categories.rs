@@ -1,4 +1,4 @@
-//! Categories. Their products keep a copy of the name, for search.
+//! SQL for categories. Products store their category's name too, for search.
 
 use database::{Connection, Row};
 use events::CategoryId;
@@ -16,7 +16,7 @@ macro_rules! columns {
 }
 
 database::statements! {
-    /// A page of them, by name.
+    /// A page of categories, sorted by name.
     LIST = concat!("SELECT ", columns!(), r#" FROM categories
          WHERE deleted_at IS NULL AND (fold_text(name) COLLATE "C", id) > (fold_text($1), $2)
          ORDER BY fold_text(name) COLLATE "C", id LIMIT $3"#);
@@ -38,29 +38,29 @@ database::statements! {
         SELECT ARRAY(SELECT id FROM above) AS ancestors, (SELECT max(level) FROM below) AS levels_below";
     /// Whether a category has subcategories.
     HAS_CHILDREN = "SELECT EXISTS (SELECT FROM categories WHERE parent_id = $1 AND deleted_at IS NULL)";
-    /// Several.
+    /// Several categories by id.
     FIND_MANY = concat!("SELECT ", columns!(), " FROM categories WHERE id = ANY($1) AND deleted_at IS NULL");
-    /// One; until the end of the transaction nobody else changes it, or gives it to a product.
+    /// One category, locked against changes and against assignment to a product.
     FIND_LOCKED = concat!("SELECT ", columns!(), " FROM categories WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE");
-    /// Those that are given to a product.
+    /// Share-locks categories that are being assigned to a product.
     HOLD = "SELECT id FROM categories WHERE id = ANY($1) AND deleted_at IS NULL ORDER BY id FOR SHARE";
-    /// A new one.
+    /// Inserts a category.
     INSERT = concat!("INSERT INTO categories (id, name, description, parent_id) VALUES ($1, $2, $3, $4)
          RETURNING ", columns!());
-    /// Writes a changed one.
+    /// Updates a category.
     UPDATE = concat!("UPDATE categories SET name = $2, description = $3, parent_id = $4, updated_at = now()
          WHERE id = $1 RETURNING ", columns!());
-    /// The products' copy of the name. They are locked in the order of their ids, as sales lock them.
+    /// Updates the category name stored in products. Locks them in id order, as sales do.
     RENAME_IN_PRODUCTS = "UPDATE products SET category_name = $2 WHERE id = ANY (ARRAY(
             SELECT id FROM products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE))";
-    /// How many products are in one.
+    /// Counts the products in a category.
     COUNT_PRODUCTS = "SELECT count(*) FROM products
         WHERE (category_id = $1 OR other_category_ids @> ARRAY[$1] AND other_category_ids <> '{}') AND deleted_at IS NULL";
-    /// Takes one out.
+    /// Soft-deletes a category.
     DELETE = "UPDATE categories SET deleted_at = now(), updated_at = now() WHERE id = $1";
 }
 
-/// A page of the living.
+/// Reads a page of the categories that are not deleted.
 pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Category>, Error> {
     let (name, id) = match query.after()? {
         None => (String::new(), CategoryId(Uuid::nil())),
@@ -102,12 +102,13 @@ pub async fn has_children(db: &Connection, id: CategoryId) -> Result<bool, Error
     Ok(db.query_one(HAS_CHILDREN, &[&id]).await?.get(0))
 }
 
-/// Those that live.
+/// Finds the categories with these ids that are not deleted.
 pub async fn find_many(db: &Connection, ids: &[CategoryId]) -> Result<Vec<Category>, Error> {
     Ok(db.query(FIND_MANY, &[&ids]).await?.iter().map(category).collect())
 }
 
-/// One that lives; until the transaction ends nobody else changes it, or gives it to a product.
+/// Finds a category that is not deleted. Until the transaction ends, no one else can change it or assign it to a
+/// product.
 pub async fn find_locked(tx: &Connection, id: CategoryId) -> Result<Option<Category>, Error> {
     Ok(tx.query_opt(FIND_LOCKED, &[&id]).await?.as_ref().map(category))
 }
@@ -118,12 +119,12 @@ pub async fn hold(tx: &Connection, ids: &[CategoryId]) -> Result<bool, Error> {
     Ok(ids.iter().all(|id| found.contains(id)))
 }
 
-/// Errors: 409 `category_name_already_exists`.
+/// Inserts a category. Errors: 409 `category_name_already_exists`.
 pub async fn insert(tx: &Connection, id: CategoryId, new: &CreateCategory) -> Result<Category, Error> {
     written(tx.query_one(INSERT, &[&id, &new.name.trim(), &new.description, &new.parent_id]).await)
 }
 
-/// Writes a category as it shall be; its products follow by [`rename_in_products`].
+/// Updates a category. [`rename_in_products`] updates its products.
 ///
 /// Errors: 409 `category_name_already_exists`.
 pub async fn update(tx: &Connection, changed: &Category) -> Result<Category, Error> {
@@ -135,18 +136,18 @@ fn written(row: Result<Row, database::Error>) -> Result<Category, Error> {
     row.on_constraint("categories_name_living", taken).map(|row| category(&row))
 }
 
-/// Tells a category's products its new name.
+/// Updates the category name stored in a category's products.
 pub async fn rename_in_products(tx: &Connection, id: CategoryId, name: &str) -> Result<(), Error> {
     tx.execute(RENAME_IN_PRODUCTS, &[&id, &name]).await?;
     Ok(())
 }
 
-/// How many living products are in a category.
+/// Counts the products in a category, excluding deleted ones.
 pub async fn count_products(db: &Connection, id: CategoryId) -> Result<i64, Error> {
     Ok(db.query_one(COUNT_PRODUCTS, &[&id]).await?.get(0))
 }
 
-/// Takes a category out of the catalogue.
+/// Soft-deletes a category.
 pub async fn delete(tx: &Connection, id: CategoryId) -> Result<(), Error> {
     tx.execute(DELETE, &[&id]).await?;
     Ok(())

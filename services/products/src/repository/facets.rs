@@ -1,4 +1,4 @@
-//! What is told of all products that pass a filter: a statement for one search or several.
+//! SQL for product facets (counts and price range). One statement serves one or several searches.
 
 use std::sync::LazyLock;
 
@@ -13,10 +13,10 @@ use super::list::searches;
 use super::statement::Statement;
 use crate::model::list::{Search, Unit};
 
-/// Matching variants that are counted; beyond, the newest of them.
+/// Maximum number of matching variants counted. If more match, the newest are counted.
 pub(super) const COUNTED: i32 = 10_000;
 
-/// The facets of each search.
+/// Computes the facets of each search.
 pub async fn facets(db: &Connection, searches: &[Search]) -> Result<Vec<ProductFacets>, Error> {
     if searches.is_empty() {
         return Ok(Vec::new());
@@ -50,7 +50,7 @@ fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
     })
 }
 
-/// The categories are those of all searches, which differ in nothing else: counted once.
+/// The searches differ only in their categories, so the category counts are computed once for all of them.
 fn statement(searches: &[Search]) -> Statement {
     let mut sql = Statement::default();
     if let Some(search) = searches.first() {
@@ -84,7 +84,7 @@ pub(super) fn count(search: &Search) -> &'static str {
     }
 }
 
-/// One more than is counted tells whether there are more.
+/// Reads one row beyond the limit to detect whether the total is exact.
 fn total(sql: &mut Statement, search: &Search) {
     let (count, key) = (count(search), key(search));
     sql.add(&format!("(SELECT {count}::int AS total, count(*)::int AS total_rows FROM (SELECT {key} AS key"));
@@ -130,7 +130,7 @@ fn stock(sql: &mut Statement, search: &Search) {
     sql.add(") counted) stock");
 }
 
-/// In the order of an index, so that nothing is bounded away: a range of prices must not hide what is cheaper.
+/// Reads the price range from an index without the row limit, so that it never hides a cheaper product.
 fn prices(sql: &mut Statement, search: &Search) {
     sql.add(", (SELECT (SELECT p.price");
     matches(sql, search);
@@ -149,7 +149,7 @@ pub(super) fn newest(sql: &mut Statement, search: &Search, rows: i32) {
     sql.bind(" ORDER BY p.id DESC LIMIT ?", i64::from(rows));
 }
 
-/// Each filter alone and all together, and several searches at once.
+/// Returns example statements for tests: each filter alone, all together, and several searches at once.
 pub fn examples() -> &'static [String] {
     static EXAMPLES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let searches = searches(ProductSort::Newest);

@@ -1,5 +1,5 @@
-//! The list of products and what is told of it: one statement per combination of filters and order, so that each
-//! is planned with the index that fits it.
+//! SQL for product lists and suggestions. Each combination of filters and sort order gets its own statement, so that it
+//! is planned with the right index.
 
 use std::sync::LazyLock;
 
@@ -15,10 +15,10 @@ use crate::model::list::{Listed, Membership, Place, Search, Unit};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
-/// Matches that suggestions are chosen from.
+/// Maximum number of matches from which suggestions are chosen.
 const CONSIDERED: i64 = 500;
 
-/// The rows of a search, one more than the page holds.
+/// Reads the rows of a page, plus one to detect a next page.
 pub async fn list(db: &Connection, search: &Search) -> Result<Vec<Listed>, Error> {
     let rows = list_statement(search).query(db).await?;
     rows.iter().map(|row| Ok(Listed { product: product(row)?, score: row.get("score") })).collect()
@@ -49,7 +49,7 @@ fn list_statement(search: &Search) -> Statement {
     sql
 }
 
-/// Minus how well `p` matches. It depends on nothing but the product, so a cursor's place stays where it was.
+/// Appends the negated rank of `p`. It does not depend on other products, so cursor positions are stable.
 fn score(sql: &mut Statement, words: &Words, matching: Matching) {
     sql.add("-(ts_rank(p.search, ");
     query(sql, words);
@@ -58,7 +58,7 @@ fn score(sql: &mut Statement, words: &Words, matching: Matching) {
         sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 1::real ELSE 0::real END", within.clone());
     }
     sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 0.5::real ELSE 0::real END", words.prefix.clone());
-    // More than all the rest together: wines before the decanter, and before what else has wine in its name.
+    // A category match outweighs all the rest: "wine" lists wines before a wine decanter.
     sql.bind(
         " + CASE WHEN fold_text(p.category_name) = fold_text(?) THEN 5::real ELSE 0::real END",
         words.text.clone(),
@@ -92,7 +92,7 @@ fn go_on(sql: &mut Statement, after: Option<&Place>) {
     }
 }
 
-/// How many products have the words, whatever else is asked for; [`Words::LITTLE`] at most.
+/// Counts exact matches of the text, ignoring other filters, up to [`Words::LITTLE`].
 pub async fn count_exact(db: &Connection, words: &Words, visibility: Visibility) -> Result<i64, Error> {
     let rows = count_statement(words, visibility).query(db).await?;
     Ok(rows.first().map_or(0, |row| row.get("found")))
@@ -105,8 +105,8 @@ fn count_statement(words: &Words, visibility: Visibility) -> Statement {
     sql
 }
 
-/// `WITH matching AS …`: what has the words. Read only as far as it is asked for, but planned as if to its end: for a
-/// few rows the planner would rather read the table until it has met them, which may take all of it.
+/// Appends `WITH matching AS …`, the products that match the text. The CTE is read lazily but planned for all rows:
+/// under a small LIMIT the planner would choose a sequential scan, which may read the whole table.
 fn with_matching(sql: &mut Statement, words: &Words, visibility: Visibility) {
     sql.add(
         "WITH matching AS MATERIALIZED (SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL",
@@ -116,7 +116,7 @@ fn with_matching(sql: &mut Statement, words: &Words, visibility: Visibility) {
     sql.add(") ");
 }
 
-/// The best of the first [`CONSIDERED`] that match: cheap however much does.
+/// Returns the best suggestions among the first [`CONSIDERED`] matches, which bounds the cost.
 pub async fn suggest(
     db: &Connection,
     words: &Words,
@@ -151,8 +151,8 @@ fn suggest_statement(words: &Words, matching: Matching, unit: Unit, rows: i64) -
     sql
 }
 
-/// Each filter alone and all together, in every order, with each way to read and match words, on a first and on a
-/// later page; then suggestions.
+/// Returns example statements for tests: each filter alone and all together, in every sort order, syntax and matching
+/// mode, on a first and a later page, followed by suggestions.
 pub fn examples() -> &'static [String] {
     static EXAMPLES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let mut sql = Vec::new();
@@ -200,7 +200,7 @@ fn readings() -> Vec<(Words, Matching)> {
     vec![(part.clone(), Matching::Exact), (part, Matching::Similar), (operators, Matching::Exact)]
 }
 
-/// With each filter alone, and all together.
+/// Builds example searches with each filter alone and with all together.
 pub(super) fn searches(order: ProductSort) -> Vec<Search> {
     let money = Money::zero(Currency::EUR);
     let mut searches = Vec::new();

@@ -1,4 +1,4 @@
-//! The demo catalogue, in batches.
+//! SQL for seeding the demo catalogue in batches.
 
 use database::{Command, Connection, Row};
 use events::{CategoryId, Currency, ProductId};
@@ -9,15 +9,15 @@ use uuid::Uuid;
 use super::{product, product_columns};
 
 database::statements! {
-    /// One seed at a time.
+    /// Serialises seed runs.
     LOCK = "SELECT pg_advisory_xact_lock(hashtext(current_schema() || '.seed'))";
-    /// Which of these are there, or were.
+    /// Which of these SKUs exist, including those of deleted products.
     KNOWN_SKUS = "SELECT sku FROM products WHERE sku = ANY($1)";
     /// Which of these slugs are in use.
     KNOWN_SLUGS = "SELECT slug FROM product_groups WHERE slug = ANY($1) AND deleted_at IS NULL";
-    /// Which of these are there.
+    /// Which of these image files exist.
     KNOWN_PICTURES = "SELECT file FROM pictures WHERE file = ANY($1)";
-    /// Categories that are not there.
+    /// Inserts the missing categories.
     CATEGORIES = "INSERT INTO categories (id, name, description)
         SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[])
         ON CONFLICT (parent_id, lower(name)) WHERE deleted_at IS NULL DO NOTHING";
@@ -41,48 +41,48 @@ database::statements! {
             FROM p JOIN unnest($1::uuid[], $10::uuid[]) AS fresh (id, history_id) ON fresh.id = p.id
             WHERE p.stock_quantity > 0)
         SELECT ", product_columns!(), " FROM p");
-    /// Pictures that are not there.
+    /// Inserts the missing images.
     PICTURES = "INSERT INTO pictures (file, content_type, etag, bytes)
         SELECT file, 'image/svg+xml', concat(chr(34), encode(sha256(bytes), 'hex'), chr(34)), bytes
         FROM unnest($1::text[], $2::bytea[]) AS drawn (file, bytes)
         ON CONFLICT (file) DO NOTHING";
 }
 
-/// Waits for another seed to end.
+/// Takes the seed lock, waiting for any other seed run to finish.
 pub async fn lock(tx: &Connection) -> Result<(), Error> {
     tx.execute(LOCK, &[]).await?;
     Ok(())
 }
 
-/// Those of the SKUs that are taken, by deleted products too: what an admin took out stays out.
+/// Returns the SKUs that exist, including those of deleted products, so that seeding does not restore them.
 pub async fn known_skus(tx: &Connection, skus: &[&str]) -> Result<Vec<String>, Error> {
     Ok(tx.query(KNOWN_SKUS, &[&skus]).await?.iter().map(|row| row.get("sku")).collect())
 }
 
-/// Those of the slugs that are taken.
+/// Returns the slugs that are taken.
 pub async fn known_slugs(tx: &Connection, slugs: &[&str]) -> Result<Vec<String>, Error> {
     Ok(tx.query(KNOWN_SLUGS, &[&slugs]).await?.iter().map(|row| row.get("slug")).collect())
 }
 
-/// Those of the files that are there.
+/// Returns the image file names that exist.
 pub async fn known_pictures(db: &Connection, files: &[String]) -> Result<Vec<String>, Error> {
     Ok(db.query(KNOWN_PICTURES, &[&files]).await?.iter().map(|row| row.get("file")).collect())
 }
 
-/// Makes the categories that are missing; returns how many.
+/// Inserts the missing categories and returns their number.
 pub async fn insert_categories(tx: &Connection, categories: &[(&str, &str)]) -> Result<u64, Error> {
     let ids: Vec<CategoryId> = categories.iter().map(|_| CategoryId::new()).collect();
     let (names, descriptions): (Vec<&str>, Vec<&str>) = categories.iter().copied().unzip();
     Ok(tx.execute(CATEGORIES, &[&ids, &names, &descriptions]).await?)
 }
 
-/// Ids by name in lower case.
+/// Returns the ids of top-level categories by lower-case name.
 pub async fn category_ids(tx: &Connection, names: &[String]) -> Result<Vec<(String, CategoryId)>, Error> {
     let read = |row: &Row| (row.get("name"), row.get("id"));
     Ok(tx.query(CATEGORY_IDS, &[&names]).await?.iter().map(read).collect())
 }
 
-/// Inserts products with their opening stock; returns them. Their prices are in euros, and nobody delivers them.
+/// Inserts products with their opening stock and returns them. They are priced in euros and have no supplier.
 pub async fn insert_products(tx: &Connection, new: &[CreateProduct]) -> Result<Vec<Product>, Error> {
     let command = Command::new(PRODUCTS)
         .column(new, |_| ProductId::new())
@@ -95,12 +95,12 @@ pub async fn insert_products(tx: &Connection, new: &[CreateProduct]) -> Result<V
         .column(new, |product| product.image_url.as_deref())
         .with(Currency::EUR.code())
         .column(new, |_| Uuid::now_v7())
-        // An array of arrays of one length each would be flattened; no address holds a space.
+        // `unnest` would flatten an array of arrays, so join with spaces, which no URL contains.
         .column(new, |product| product.images.join(" "));
     tx.run(&command).await?.iter().map(product).collect()
 }
 
-/// Stores pictures as (file, SVG), with an entity tag of their content; returns how many were new.
+/// Stores images, given as (file name, SVG), with a content hash as entity tag. Returns the number inserted.
 pub async fn insert_pictures(tx: &Connection, pictures: &[(String, String)]) -> Result<u64, Error> {
     let files: Vec<&str> = pictures.iter().map(|(file, _)| file.as_str()).collect();
     let bytes: Vec<&[u8]> = pictures.iter().map(|(_, svg)| svg.as_bytes()).collect();

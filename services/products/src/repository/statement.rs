@@ -1,4 +1,4 @@
-//! A statement that is put together piece by piece, with its parameters in step.
+//! Builder for dynamic SQL statements that numbers their parameters.
 
 use database::{Connection, Row, ToSql};
 use service::Error;
@@ -24,14 +24,14 @@ impl Statement {
         self.sql.push_str(&sql.replace('?', &format!("${}", self.values.len())));
     }
 
-    /// Runs it.
+    /// Runs the statement and returns its rows.
     pub async fn query(&self, db: &Connection) -> Result<Vec<Row>, Error> {
         let params: Vec<&(dyn ToSql + Sync)> =
             self.values.iter().map(|value| &**value as &(dyn ToSql + Sync)).collect();
         Ok(db.query(&self.sql, &params).await?)
     }
 
-    /// Its SQL, for the test that prepares every statement.
+    /// Returns the SQL, for the test that prepares every statement.
     pub fn into_sql(self) -> String {
         self.sql
     }

@@ -1,4 +1,4 @@
-//! Holds, a whole batch per statement, and the history of the stock.
+//! SQL for stock reservations (one statement per batch) and the stock history.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::model::entry::StockChange;
 use crate::model::stock::{Changes, Hold, OnShelf, OrderStock, Shelf, Standing};
 
 database::statements! {
-    /// What is known of these orders, locked in the order of their ids.
+    /// The reservations of these orders, locked in id order.
     LOCK_ORDERS = "SELECT o.order_id, o.cart_id, o.reservation_id, o.status, o.refusal, o.expires_at,
             line.product_ids, line.quantities
         FROM order_holds o
@@ -27,13 +27,13 @@ database::statements! {
         WHERE o.order_id = ANY($1)
         ORDER BY o.order_id
         FOR NO KEY UPDATE OF o";
-    /// These products, locked in the order of their ids, and until when a hold granted now lasts.
+    /// These products, locked in id order, and the expiry time for reservations made now.
     LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, p.*
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
             SELECT id, name, price, currency, stock_quantity, stock_policy, deleted_at IS NOT NULL OR is_draft AS is_deleted
             FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
-    /// Everything that a batch changed. Fails if another replica has decided about one of the new orders meanwhile.
+    /// Writes all changes of a batch. Fails if another replica has inserted one of the new orders meanwhile.
     WRITE = "WITH moved AS (
             UPDATE products p SET stock_quantity = p.stock_quantity + move.units
             FROM unnest($1::uuid[], $2::int[]) AS move (product_id, units)
@@ -60,14 +60,14 @@ database::statements! {
             released_at = CASE later.status WHEN 'released' THEN now() END
         FROM unnest($16::uuid[], $17::text[]) AS later (order_id, status)
         WHERE r.order_id = later.order_id AND r.status IN ('held', 'committed')";
-    /// What a shipped order still holds was sold, even if that news got lost.
+    /// Stock that a shipped order still has reserved counts as sold, even if its confirmation event was lost.
     FORGET = "WITH holds AS (DELETE FROM order_holds WHERE order_id = ANY($1)),
         lines AS (DELETE FROM inventory_reservations WHERE order_id = ANY($1) RETURNING product_id, quantity, status)
         INSERT INTO past_sales (product_id, quantity)
         SELECT product_id, sum(quantity) FROM lines WHERE status IN ('held', 'committed')
         GROUP BY product_id ORDER BY product_id
         ON CONFLICT (product_id) DO UPDATE SET quantity = past_sales.quantity + excluded.quantity";
-    /// Sets or adjusts what can be sold, and says so in the history.
+    /// Sets or adjusts the available stock and records it in the history.
     ADJUST = "WITH before AS (
             SELECT id, stock_quantity FROM products WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE),
         after AS (
@@ -85,20 +85,20 @@ database::statements! {
     HISTORY = "SELECT id, product_id, change, stock_quantity, reason, actor, created_at FROM inventory_history
         WHERE product_id = $1 AND ($2::uuid IS NULL OR id < $2)
         ORDER BY id DESC LIMIT $3";
-    /// The same page of the histories of several products.
+    /// One page of history for each of several products.
     HISTORIES = "SELECT entry.* FROM unnest($1::uuid[]) AS wanted (product_id)
         CROSS JOIN LATERAL (
             SELECT id, product_id, change, stock_quantity, reason, actor, created_at FROM inventory_history
             WHERE product_id = wanted.product_id AND ($2::uuid IS NULL OR id < $2)
             ORDER BY id DESC LIMIT $3) entry
         ORDER BY entry.id DESC";
-    /// Holds past their time by more than the grace, and the oldest of their orders.
+    /// Counts reservation lines expired for longer than the grace period, and finds the oldest of their orders.
     OVERDUE = "SELECT count(*) AS overdue, (array_agg(order_id ORDER BY expires_at))[1] AS oldest
         FROM inventory_reservations
         WHERE status = 'held' AND expires_at < now() - $1::float8 * interval '1 second'";
 }
 
-/// What is known of these orders; nobody else decides about them until the transaction ends.
+/// Reads the reservations of these orders and locks them until the transaction ends.
 ///
 /// An order that is not known yet cannot be locked: see [`DECIDED_ONCE`].
 pub async fn lock_orders(tx: &Connection, ids: &[OrderId]) -> Result<BTreeMap<OrderId, OrderStock>, HandlerError> {
@@ -120,7 +120,7 @@ fn order_stock(row: &Row) -> Result<OrderStock, HandlerError> {
     Ok(OrderStock { cart_id: row.get("cart_id"), standing })
 }
 
-/// `None` where the order never held anything.
+/// Reads a reservation. `None` if the order never had one.
 fn hold(row: &Row) -> Option<Hold> {
     // An order of untracked products has no lines.
     let product_ids: Vec<ProductId> = row.get::<_, Option<_>>("product_ids").unwrap_or_default();
@@ -140,8 +140,8 @@ fn broken(row: &Row) -> HandlerError {
     HandlerError::Reject(format!("order_holds has a row that makes no sense: order {order_id}"))
 }
 
-/// These products; nobody else sells them until the transaction ends. Locked in the order of their ids, so
-/// that two batches never wait for each other in a circle.
+/// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
+/// deadlock.
 pub async fn lock_products(tx: &Connection, ids: &[ProductId], hold_for: Duration) -> Result<Shelf, HandlerError> {
     let rows = tx.query(LOCK_PRODUCTS, &[&ids, &hold_for.as_secs_f64()]).await?;
     let mut shelf = Shelf::default();
@@ -161,10 +161,10 @@ pub async fn lock_products(tx: &Connection, ids: &[ProductId], hold_for: Duratio
     Ok(shelf)
 }
 
-/// Violated if two replicas decide about the same order at once: the later one looks again.
+/// The constraint that is violated if two replicas insert the same order concurrently. The later one retries.
 pub const DECIDED_ONCE: &str = "order_holds_pkey";
 
-/// What a batch changed, in one statement.
+/// Builds the single statement that writes a batch's changes.
 pub fn write(changes: &Changes) -> Command<'_> {
     let Changes { moves, new_orders: new, changed_orders: changed } = changes;
     let lines: Vec<_> = new
@@ -192,7 +192,7 @@ pub fn write(changes: &Changes) -> Command<'_> {
         .column(changed, |(_, order)| status(&order.standing))
 }
 
-/// Deletes the holds of these orders, which are locked, and keeps the sum of what they bought.
+/// Builds the statement that deletes the locked reservations of deleted orders and adds their units to `past_sales`.
 pub fn forget(deleted: &[OrderDeleted]) -> Command<'_> {
     Command::new(FORGET).column(deleted, |order| order.order_id)
 }
@@ -213,7 +213,7 @@ fn status(standing: &Standing) -> &'static str {
     }
 }
 
-/// Changes the stock of a living product by hand; `None` if there is no such product.
+/// Applies a manual stock change. `None` if the product does not exist or is deleted.
 ///
 /// Errors: 409 `insufficient_stock` if it would fall below zero.
 pub async fn adjust(
@@ -239,20 +239,20 @@ pub async fn adjust(
     }
 }
 
-/// Notes the opening stock of a product.
+/// Records a product's opening stock in the history.
 pub async fn open(tx: &Connection, id: ProductId, units: i32, reason: &str, actor: &str) -> Result<(), Error> {
     tx.execute(OPEN, &[&Uuid::now_v7(), &id, &units, &reason, &actor]).await?;
     Ok(())
 }
 
-/// A page of a product's history, newest first.
+/// Reads a page of a product's stock history, newest first.
 pub async fn history(db: &Connection, id: ProductId, query: &PageQuery) -> Result<Page<StockEntry>, Error> {
     let after: Option<Uuid> = query.after()?;
     let rows = db.query(HISTORY, &[&id, &after, &query.rows()?]).await?;
     Page::new(query, rows.iter().map(entry).collect(), |entry| entry.id)
 }
 
-/// The same page of each product's history, newest first.
+/// Reads one page of stock history for each product, newest first.
 pub async fn histories(db: &Connection, ids: &[ProductId], query: &PageQuery) -> Result<Vec<StockHistory>, Error> {
     let after: Option<Uuid> = query.after()?;
     let rows = db.query(HISTORIES, &[&ids, &after, &query.rows()?]).await?;
@@ -277,7 +277,7 @@ fn entry(row: &Row) -> StockEntry {
     }
 }
 
-/// Lines that are held for longer than their time and `grace`, and the order that has been so for longest.
+/// Returns the number of reservation lines that expired more than `grace` ago, and the order that is overdue longest.
 pub async fn overdue(db: &Connection, grace: Duration) -> Result<(i64, Option<OrderId>), Error> {
     let row = db.query_one(OVERDUE, &[&grace.as_secs_f64()]).await?;
     Ok((row.get("overdue"), row.get("oldest")))

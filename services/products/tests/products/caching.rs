@@ -1,4 +1,4 @@
-//! Copies are never older than an answer, whoever writes and whatever becomes of Redis.
+//! Tests that the cache never serves data older than an acknowledged write, with several writers and Redis failures.
 
 use std::sync::atomic::{AtomicBool, AtomicI32, Ordering};
 use std::sync::{Arc, Mutex};
@@ -17,7 +17,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{Order, SOON, Shop, euros, new_product, stock, trusted};
 
-/// A Redis of the test's own; gone at its end.
+/// A Redis server for one test, stopped when the test ends.
 struct PrivateRedis(RedisServer);
 
 impl PrivateRedis {
@@ -44,7 +44,7 @@ fn by_stock() -> ProductFilter {
     ProductFilter { in_stock: Some(true), ..Default::default() }
 }
 
-/// The product's stock by each way of reading it.
+/// Reads the product's stock through one of the read paths.
 async fn seen(products: &Products, anyone: &Caller, id: events::ProductId, way: usize) -> i32 {
     let of = |items: &[Product]| items.iter().find(|product| product.id == id).map_or(0, |found| found.stock_quantity);
     let page = PageQuery::default();
@@ -56,7 +56,7 @@ async fn seen(products: &Products, anyone: &Caller, id: events::ProductId, way: 
     }
 }
 
-/// Readers on every service, by every way, while `writers` count a product up; nothing read is older than an answer.
+/// Reads through every service and path while writers increase a product's stock, and checks that no read is stale.
 async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
     let id = shop.product("RACE", 1).await.id;
     let answered = Arc::new(AtomicI32::new(1));
@@ -127,7 +127,7 @@ async fn a_redis_that_is_flushed_and_killed_changes_latency_only() {
     tokio::join!(race(&shop, &services, 400), faults);
 }
 
-/// What `redis-cli FLUSHALL` does.
+/// Runs the equivalent of `redis-cli FLUSHALL`.
 async fn flush(url: &str) {
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     let (password, address) = url.trim_start_matches("redis://:").trim_end_matches('/').split_once('@').unwrap();
@@ -220,7 +220,7 @@ async fn a_hold_that_was_answered_is_seen() {
     assert_eq!(shop.stock_of(tea.id).await, stock(30, 20, 0));
 }
 
-/// A process with its background work, until the token ends it.
+/// Starts a service instance with its background jobs, which run until the token is cancelled.
 async fn process(shop: &Shop) -> (Arc<Products>, Backend, CancellationToken) {
     let (backend, shutdown) = (Backend::in_process(), CancellationToken::new());
     let products = shop.another(backend.clone()).await;
@@ -284,7 +284,7 @@ async fn a_seed_from_elsewhere_is_seen_at_once() {
     assert_eq!(page.items.len(), 20);
 }
 
-/// A shop whose only process keeps copies, and whose consumers run.
+/// Starts a shop with a single, caching process and running consumers.
 async fn alone() -> Shop {
     let mut shop = Shop::quiet().await;
     shop.cache = trusted();
@@ -293,10 +293,10 @@ async fn alone() -> Shop {
     shop
 }
 
-/// Long enough on a machine that has much else to do.
+/// A timeout that is long enough for a busy machine.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// A version that was never before, once there is one.
+/// Waits for a catalogue version that has not been seen before.
 async fn another_version(shop: &Shop, seen: &mut Vec<CatalogueVersion>, after: &str) {
     let version = eventually(PATIENCE, || async {
         let new = shop.products.version().filter(|version| !seen.contains(version));
@@ -349,7 +349,7 @@ async fn every_change_makes_another_version_and_no_read_does() {
     assert_eq!(products.version().as_ref(), seen.last());
 }
 
-/// What is kept as the gateway keeps whole answers: under the version before it was asked for.
+/// Imitates the gateway's response cache: stores a value under the version that was read before the request.
 #[derive(Default)]
 struct Kept {
     answer: Mutex<Option<(CatalogueVersion, i32)>>,

@@ -281,7 +281,7 @@ async fn only_an_empty_category_is_deleted() {
     assert_ne!(products.create_category(admin, new()).await.unwrap().id, tea.id, "its name is free again");
 }
 
-/// Products come into a category, change and are sold while it is renamed; then somebody deletes it under them.
+/// Products are added to a category, changed and sold while it is renamed and then deleted concurrently.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_category_changes_under_its_products() {
     let shop = Arc::new(Shop::quiet().await);

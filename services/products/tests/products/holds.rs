@@ -54,7 +54,7 @@ async fn an_answer_names_its_saga_and_its_cause() {
     }
 }
 
-/// Tells it all at once, before anybody listens: one batch.
+/// Publishes all events before any consumer runs, so that they arrive as one batch.
 async fn in_one_batch(shop: &mut Shop, drafts: Vec<Draft>) {
     shop.tell(drafts).await;
     shop.listen(1);
@@ -253,7 +253,7 @@ async fn replicas_neither_oversell_nor_block_each_other() {
     }
 }
 
-/// Another replica has decided about the order, but not committed yet: ours waits, looks again, and yields.
+/// Another replica has processed the order but not committed yet. This one waits, retries and keeps that result.
 #[tokio::test]
 async fn an_order_that_another_replica_decides_is_left_to_it() {
     let shop = Shop::listening(1).await;

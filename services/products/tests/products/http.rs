@@ -41,7 +41,7 @@ impl Answer {
     }
 }
 
-/// As an admin.
+/// Sends a request as an admin.
 async fn call(shop: &Shop, method: Method, path: &str, headers: &[(&str, &str)], body: Option<Value>) -> Answer {
     let token = shop.admin.token.as_ref().unwrap().reveal();
     let mut request = Request::builder().method(method).uri(path).header("authorization", format!("Bearer {token}"));
@@ -178,7 +178,7 @@ async fn the_description_of_the_endpoints_is_whole() {
     }
 }
 
-/// The client over HTTP and the service itself answer alike.
+/// The HTTP client and the in-process service return the same results.
 #[tokio::test]
 async fn both_clients_answer_alike() {
     let shop = Shop::quiet().await;
@@ -257,7 +257,7 @@ async fn both_clients_answer_alike() {
     server.await.unwrap().unwrap();
 }
 
-/// What is told of lists, what goes with products, and how their stock came to be.
+/// Compares facets, related products and stock histories between the two.
 async fn both_tell_alike(shop: &Shop, http: &Http, filter: &ProductFilter, ids: &[ProductId], category: CategoryId) {
     let (local, anyone): (&dyn ProductsApi, _) = (&*shop.products, &shop.anyone);
     let several =

@@ -1,4 +1,4 @@
-//! The products service on a real database: what it stores, publishes and answers.
+//! Integration tests of the products service on a real database: stored data, events and responses.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 

@@ -1,4 +1,4 @@
-//! Every list of the catalogue, read while products come and change.
+//! Tests of paging through every catalogue list while products are added and changed.
 
 use cache::Backend;
 use events::ProductId;
@@ -19,8 +19,8 @@ fn ids_of<T>(page: Page<T>, id: impl Fn(&T) -> Uuid) -> PageOfIds {
     (page.items.iter().map(id).collect(), page.next_cursor)
 }
 
-/// New products that nothing but their ids tells from the one that was read last, and such as come first and last in
-/// every order; those that are there are sold and described anew.
+/// Adds products that differ from the last one read only by id, and products that sort first and last in every order.
+/// Also changes the stock and description of the existing products.
 async fn the_shop_is_restocked(owner: &Client, last: Uuid, new: NewIds) {
     let [low, high] = new.at_the_ends;
     let first = json!({"id": low, "name": "Tea", "description": null, "price": "0.0100"});

@@ -1,4 +1,4 @@
-//! In a catalogue of a hundred thousand products no search reads them all.
+//! Query plan tests: no search scans the whole table in a catalogue of 100,000 products.
 
 use database::{Database, PoolLimits};
 use products::{Products, ProductsConfig};
@@ -21,7 +21,7 @@ const CATALOGUE: &str = "
                 (ARRAY['Espresso', 'Riesling', 'Lemonade', 'Porter', 'Tea', 'Cider', 'Kombucha'])[n % 7 + 1] AS noun) w;
     VACUUM ANALYZE catalog.products";
 
-/// A service on one connection and without copies, so that its statistics can be read.
+/// A service with one connection and no cache, so that its scan statistics can be read.
 struct Measured {
     shop: Shop,
     service: std::sync::Arc<Products>,
@@ -40,7 +40,7 @@ impl Measured {
         Measured { shop, service, database }
     }
 
-    /// How often the whole table was read so far.
+    /// Returns the number of sequential scans of the table so far.
     async fn whole_reads(&self) -> i64 {
         let flush = "SELECT pg_stat_force_next_flush()";
         self.database.read().await.unwrap().query_one(flush, &[]).await.unwrap();

@@ -25,7 +25,7 @@ async fn the_schema_goes_up_down_and_up_again() {
     }
 }
 
-/// What a hold changes may stand in no index: only then is the hot row updated in place.
+/// Columns that a reservation changes must not be indexed, so that PostgreSQL can use HOT updates.
 #[tokio::test]
 async fn no_index_mentions_the_stock() {
     let shop = Shop::quiet().await;

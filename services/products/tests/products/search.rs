@@ -1,4 +1,4 @@
-//! What is found by words: typed in part, misspelt, in any order; and what is told of it.
+//! Tests of text search (prefixes, typos, word order) and its facets.
 
 use database::migrate;
 use products::{Products, ProductsConfig};

@@ -1,4 +1,4 @@
-//! A products service with a database of its own, and orders that speak to it.
+//! Test fixtures: a products service with its own database, and simulated orders.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -19,7 +19,7 @@ use testkit::{TestDatabase, drain_until_idle, foundation_with};
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
 
-/// Anything slower is a fault.
+/// Timeout for anything that a test waits for.
 pub const SOON: Duration = Duration::from_secs(20);
 
 pub struct Shop {
@@ -30,14 +30,14 @@ pub struct Shop {
     pub admin: Caller,
     pub anyone: Caller,
     pub keys: TokenKeys,
-    /// What the tests' service caches with; see [`cache_of_run`].
+    /// The service's cache backend; see [`cache_of_run`].
     pub cache: Backend,
     transport: Option<Transport>,
     pub shutdown: CancellationToken,
 }
 
 impl Shop {
-    /// A service that nobody speaks to yet.
+    /// Starts a service without consumers.
     pub async fn quiet() -> Shop {
         Shop::with(ProductsConfig::default()).await
     }
@@ -62,7 +62,7 @@ impl Shop {
         }
     }
 
-    /// A process of its own on the same database: with its own pool and copies.
+    /// Starts another instance on the same database, with its own pool and cache.
     pub async fn another(&self, cache: Backend) -> Arc<Products> {
         let database = self.db.database(products::SERVICE, products::SCHEMA);
         Products::with_cache(database, ProductsConfig::default(), cache)
@@ -96,7 +96,7 @@ impl Shop {
         drain_until_idle(&self.db, self.transport.as_ref().unwrap(), &["products"], SOON).await;
     }
 
-    /// Messages in the dead letters of the service.
+    /// Counts the service's dead letters.
     pub async fn dead(&self) -> i64 {
         let depths = self.transport.as_ref().unwrap().depths().await.unwrap();
         depths.iter().filter(|depth| depth.service == products::SERVICE).map(|depth| depth.dead).sum()
@@ -135,7 +135,7 @@ impl Shop {
         stock
     }
 
-    /// What the service said, oldest first: event, and what `read` finds in its payload.
+    /// Returns the events of this type that the service recorded, oldest first.
     pub async fn said<E: Event>(&self) -> Vec<E> {
         let sql = "SELECT envelope::text AS envelope FROM catalog.events WHERE event_type = $1 ORDER BY event_id";
         let rows = self.owner.query(sql, &[&E::TYPE]).await.unwrap();
@@ -143,7 +143,7 @@ impl Shop {
         rows.iter().map(|row| envelope(row.get("envelope")).decode::<E>().unwrap()).collect()
     }
 
-    /// Events of orders, in one transaction.
+    /// Publishes order events in one transaction.
     pub async fn tell(&self, drafts: Vec<Draft>) {
         let record = self.orders.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await }));
         record.await.map_err(|error: database::Error| error).unwrap();
@@ -155,8 +155,8 @@ impl Shop {
     }
 }
 
-/// By default every copy is trusted, as by the only process of a database. `PRODUCTS_TEST_CACHE=redis` runs the whole
-/// suite with Redis, `=none` without copies.
+/// By default the in-process cache is trusted, as for a single writer. `PRODUCTS_TEST_CACHE=redis` runs the whole suite
+/// with Redis, `=none` without a cache.
 async fn cache_of_run(database: &Database) -> Backend {
     match std::env::var("PRODUCTS_TEST_CACHE").as_deref() {
         Ok("redis") => products::redis_cache(database, &testkit::redis_url().await).await.unwrap(),
@@ -165,7 +165,7 @@ async fn cache_of_run(database: &Database) -> Backend {
     }
 }
 
-/// Copies in this process, as if it had made sure that it is alone.
+/// Returns an in-process cache that is trusted, as if this process were the only writer.
 pub fn trusted() -> Backend {
     let backend = Backend::in_process();
     backend.trust_for(Instant::now(), Duration::from_secs(3600));
@@ -202,7 +202,7 @@ pub fn new_product(sku: &str, stock_quantity: i32) -> CreateProduct {
     CreateProduct { stock_quantity, ..CreateProduct::new(format!("Product {sku}"), sku, euros("5.00")) }
 }
 
-/// One order's side of the conversation.
+/// A simulated order, which builds the events that the orders service would publish.
 #[derive(Debug, Clone, Copy)]
 pub struct Order {
     pub id: OrderId,

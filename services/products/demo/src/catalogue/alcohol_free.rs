@@ -1,4 +1,4 @@
-//! Alcohol-free: everything of an evening but the headache.
+//! Demo products in the alcohol-free category.
 
 use super::Shelf;
 use crate::DemoProduct;

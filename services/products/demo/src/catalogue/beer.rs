@@ -1,4 +1,4 @@
-//! Beer: mostly from small kettles, by people who answer the telephone themselves.
+//! Demo products in the beer category.
 
 use super::Shelf;
 use crate::DemoProduct;

@@ -1,4 +1,4 @@
-//! Coffee: whole beans, tins for the camp stove, cold brew and what belongs beside them.
+//! Demo products in the coffee category.
 
 use super::Shelf;
 use crate::DemoProduct;

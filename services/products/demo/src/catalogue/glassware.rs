@@ -1,4 +1,4 @@
-//! Glassware: things to pour into.
+//! Demo products in the glassware category.
 
 use super::Shelf;
 use crate::DemoProduct;

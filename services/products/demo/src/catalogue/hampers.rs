@@ -1,4 +1,4 @@
-//! Hampers: packed by hand, tied with real ribbon, ready to be given away.
+//! Demo products in the hampers category.
 
 use super::Shelf;
 use crate::DemoProduct;

@@ -1,4 +1,4 @@
-//! Juice: pressed, not mixed; cloudy where the fruit is cloudy.
+//! Demo products in the juice category.
 
 use super::Shelf;
 use crate::DemoProduct;

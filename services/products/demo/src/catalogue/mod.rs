@@ -1,4 +1,4 @@
-//! What the shop sells, a file per category.
+//! Product data of the demo catalogue, with one file per category.
 
 mod alcohol_free;
 mod beer;
@@ -76,7 +76,7 @@ pub(crate) const CATEGORIES: [DemoCategory; 9] = [
     },
 ];
 
-/// What the products of a category have in common unless they say otherwise.
+/// Defaults for the products of a category.
 struct Shelf {
     category: &'static str,
     glass: Glass,

@@ -1,4 +1,4 @@
-//! Soda: lemonades, tonics, colas and waters with a point of view.
+//! Demo products in the soda category.
 
 use super::Shelf;
 use crate::DemoProduct;

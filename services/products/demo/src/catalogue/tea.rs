@@ -1,4 +1,4 @@
-//! Tea: single gardens, house blends, herbs from the meadow.
+//! Demo products in the tea category.
 
 use super::Shelf;
 use crate::DemoProduct;

@@ -1,4 +1,4 @@
-//! Wine: growers who do little in the cellar because they did much in the vineyard.
+//! Demo products in the wine category.
 
 use super::Shelf;
 use crate::DemoProduct;

@@ -1,4 +1,4 @@
-//! Bottles and jars of glass.
+//! Drawing of glass bottles and jars.
 
 use super::canvas::{Area, Canvas, Run};
 use super::label::{Print, print};
@@ -8,7 +8,7 @@ use super::lathe::{
 };
 use crate::look::{Form, Glass};
 
-/// What closes a bottle.
+/// A bottle's closure.
 #[derive(Debug, Clone, Copy)]
 enum Closure {
     /// A capsule down to this y.
@@ -28,7 +28,7 @@ pub(super) struct Bottle {
     profile: Profile,
     label: Area,
     closure: Closure,
-    /// Where the drink stands in clear glass.
+    /// The fill level, visible in clear glass.
     level: i32,
 }
 

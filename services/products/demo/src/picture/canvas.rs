@@ -1,4 +1,4 @@
-//! The SVG under construction: definitions, drawing, and ids that are the same on every run.
+//! SVG builder: collects definitions and shapes, with ids that are the same on every run.
 
 use super::lathe::Profile;
 

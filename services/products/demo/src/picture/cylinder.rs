@@ -1,4 +1,4 @@
-//! Cans and tins: printed all around.
+//! Drawing of cans and tins, which are printed all around.
 
 use super::bottle::cap;
 use super::canvas::{Area, Canvas, Run};

@@ -1,4 +1,4 @@
-//! Drinking glasses, carafes and mugs.
+//! Drawing of glasses, carafes and mugs.
 
 use super::canvas::{Canvas, Run, factor};
 use super::lathe::{
@@ -8,7 +8,7 @@ use super::lathe::{
 use super::motif::emblem;
 use crate::look::{Form, Look};
 
-/// A vessel of glass: what holds the drink, and the stem below it.
+/// A glass: its bowl and the stem below it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Vessel {
     bowl: Profile,
@@ -21,7 +21,7 @@ pub(super) struct Vessel {
     head: Head,
 }
 
-/// What swims on top.
+/// The topping on a drink.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Head {
     Still,

@@ -1,4 +1,4 @@
-//! Hampers and gift boxes.
+//! Drawing of hampers and gift boxes.
 
 use super::canvas::{Area, Canvas, Run};
 use super::label::Print;
@@ -30,10 +30,10 @@ const BAG: Profile = Profile { top: (78, 216), steps: &[L(78, 262), C(82, 300, 8
 
 const JAR: Profile = Profile { top: (60, 330), steps: &[L(60, 372), C(60, 380, 70, 382, 70, 398), L(70, 500)], sag: 0 };
 
-/// What looks out of the basket: form, place on the axis, fill, closure and where that ends.
+/// An item in the basket: shape, horizontal position, fill, closure and the y where the closure ends.
 type Item<'a> = (&'static Profile, i32, &'a str, &'a str, i32);
 
-/// Packed for the glass it will be served in.
+/// Chooses the basket's items to suit the glass that the product is served in.
 fn items<'a>(served: Form, dark: &'a str, drink: &'a str, c: &'a Colours) -> [Item<'a>; 5] {
     let gold = "#c79a45";
     match served {
@@ -96,7 +96,7 @@ pub(super) fn draw(canvas: &mut Canvas, sheet: Print<'_>) {
     canvas.put(&set(sheet.look.note, room(83, 16, 14), Face::Sans, c.ink));
 }
 
-/// Bottles and jars that look out of the basket, in colours of the palette.
+/// Draws the bottles and jars in the basket, in the palette's colours.
 fn contents(canvas: &mut Canvas, sheet: Print<'_>) {
     let c = sheet.colours;
     let (edge, middle) = sheet.look.glass.colours();
@@ -121,7 +121,7 @@ fn contents(canvas: &mut Canvas, sheet: Print<'_>) {
     canvas.put(&format!(r##"<path d="{straw}V500H152Z" fill="#ecd296" stroke="#b98f43" stroke-width="2"/>"##));
 }
 
-/// The visible part of a label; what starts low in the basket (a jar) has none.
+/// Draws the visible part of an item's label. A low item, such as a jar, shows none.
 fn sticker(top: i32, c: &Colours) -> String {
     let (paper, accent) = (c.paper, c.accent);
     match top {

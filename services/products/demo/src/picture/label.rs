@@ -1,11 +1,11 @@
-//! Labels: five layouts for any area.
+//! Drawing of labels, in five layouts that fit any area.
 
 use super::canvas::{Area, Canvas, Run};
 use super::motif::emblem;
 use super::text::{Face, Room, capitals, set};
 use crate::look::{Colours, Look, Style};
 
-/// What is printed.
+/// The content and style of a label.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Print<'a> {
     pub(super) name: &'a str,
@@ -14,7 +14,7 @@ pub(super) struct Print<'a> {
 }
 
 impl<'a> Print<'a> {
-    /// The name without what the label says elsewhere: the maker in front, the size behind.
+    /// Returns the name without the leading maker and trailing size, which the label shows elsewhere.
     fn title(&self) -> &'a str {
         let mut name = self.name.split(',').next().unwrap_or(self.name);
         while let Some((word, rest)) = name.split_once(' ')
@@ -49,7 +49,7 @@ struct Sheet<'a> {
 }
 
 impl Sheet<'_> {
-    /// A room centred at `percent` of the height, `h` percent tall.
+    /// Returns a text box centred at `percent` of the height, `h` percent tall.
     fn room(&self, percent: i32, h: i32, size: i32) -> Room {
         Room {
             x: self.area.middle(),

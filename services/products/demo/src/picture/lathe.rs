@@ -1,4 +1,4 @@
-//! Shapes turned on a lathe: a profile of half widths, mirrored around an axis.
+//! Outlines of round objects, defined by a profile of half widths that is mirrored around an axis.
 
 /// One step down the profile; x is the distance from the axis.
 #[derive(Debug, Clone, Copy)]

@@ -1,4 +1,4 @@
-//! Pictures of products, drawn as SVG: one light from the left, one table, one viewpoint.
+//! SVG rendering of demo product images. All share one viewpoint, one table and light from the left.
 
 mod bottle;
 mod canvas;
@@ -20,7 +20,7 @@ use label::Print;
 use crate::View;
 use crate::look::{Form, Look};
 
-/// The picture of a product called `name`: the same bytes for the same product and view.
+/// Renders the image of a product called `name`. The output is the same for the same product and view.
 pub(crate) fn draw(name: &str, look: &Look, view: View) -> String {
     let mut canvas = Canvas::default();
     let sheet = Print { name, look, colours: look.palette.colours() };

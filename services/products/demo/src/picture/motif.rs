@@ -1,4 +1,4 @@
-//! The emblems, each drawn about the origin in a square of side 100.
+//! Label emblems, each drawn around the origin in a square of side 100.
 
 use super::canvas::factor;
 use crate::look::Motif;

@@ -1,4 +1,4 @@
-//! Packs of paper and board: coffee bags, cartons, tea boxes.
+//! Drawing of paper and cardboard packs: coffee bags, cartons and tea boxes.
 
 use super::bottle::cap;
 use super::canvas::{Area, Canvas, Run};

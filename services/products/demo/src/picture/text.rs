@@ -1,6 +1,6 @@
-//! Text on labels: escaped, measured, wrapped to fit.
+//! Label text layout: escaping, measuring and wrapping.
 
-/// A typeface as every system has one.
+/// A typeface that is available on every system.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Face {
     Serif,
@@ -18,7 +18,7 @@ impl Face {
     }
 }
 
-/// The room a text may take: centred on (`x`, `y`), at most `w` by `h`, at most `size` tall.
+/// A text box: centred on (`x`, `y`), at most `w` by `h`, with a font size of at most `size`.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Room {
     pub(super) x: i32,
@@ -76,7 +76,7 @@ fn fit(text: &str, room: Room) -> (i32, Vec<String>) {
     (9, vec![text.to_owned()])
 }
 
-/// A text in its room, in one colour.
+/// Renders a text in its box, in one colour.
 pub(super) fn set(text: &str, room: Room, face: Face, colour: &str) -> String {
     let (size, lines) = fit(text, room);
     let leading = size * 115 / 100;
