@@ -16,7 +16,7 @@ use crate::{
     arguments,
     data_folder::DataFolder,
     error::{Error, Result},
-    operator::{self, Deed, Reason, Scope, counted, shortened, time},
+    operator::{self, Reason, Resolution, Scope, counted, shortened, time},
     service_name::ServiceName,
     session::{self, Needs},
     terminal, wire,
@@ -57,12 +57,12 @@ enum Action {
     /// Requeue dead letters with their original event ids; fix the code or data first
     Replay {
         #[command(flatten)]
-        which: Letters,
+        which: DeadLetterSelection,
     },
     /// Delete dead letters
     Discard {
         #[command(flatten)]
-        which: Letters,
+        which: DeadLetterSelection,
         #[command(flatten)]
         why: Reason,
     },
@@ -79,7 +79,7 @@ enum Action {
 
 /// Selects the dead letters to replay or discard.
 #[derive(Debug, Clone, clap::Args)]
-struct Letters {
+struct DeadLetterSelection {
     #[command(flatten)]
     those: operator::Which,
     /// Filter by queue
@@ -113,8 +113,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
                 list(&all, &DeadLetterFilter { queue, about }, limit, json).await
             }
             Action::Show { id } => show(&all, id, json).await,
-            Action::Replay { which } => act(&all, &which, Deed::Again, progress, json).await,
-            Action::Discard { which, why } => act(&all, &which, Deed::Discard(why.reason), progress, json).await,
+            Action::Replay { which } => resolve(&all, &which, Resolution::Retry, progress, json).await,
+            Action::Discard { which, why } => {
+                resolve(&all, &which, Resolution::Discard(why.reason), progress, json).await
+            }
             Action::Audit { about, limit } => audit(&all, about, limit, json).await,
         }
     })
@@ -170,7 +172,7 @@ async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, 
     let caller = operator::caller()?;
     let (mut items, mut total) = (Vec::new(), 0);
     for operations in all {
-        let (found, of_service) = letters(operations, &caller, filter, limit).await?;
+        let (found, of_service) = fetch_dead_letters(operations, &caller, filter, limit).await?;
         items.extend(found);
         total += of_service;
     }
@@ -195,7 +197,7 @@ async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, 
 }
 
 /// Returns up to `limit` dead letters of a service, and its total count.
-async fn letters(
+async fn fetch_dead_letters(
     operations: &Operations,
     caller: &Caller,
     filter: &DeadLetterFilter,
@@ -260,17 +262,23 @@ fn unknown(ids: &[Uuid]) -> Error {
     Error::failed(format!("no dead letter has the id {}", names.join(", ")), "List dead letters with ./prost dlq list")
 }
 
-async fn act(all: &[Arc<Operations>], which: &Letters, deed: Deed, progress: &Progress, json: bool) -> Result<()> {
+async fn resolve(
+    all: &[Arc<Operations>],
+    which: &DeadLetterSelection,
+    resolution: Resolution,
+    progress: &Progress,
+    json: bool,
+) -> Result<()> {
     let (tally, missing) = match which.those.all {
-        true => (handle_all(all, which, &deed, progress).await?, Vec::new()),
-        false => handle_named(all, which, &deed).await?,
+        true => (handle_all(all, which, &resolution, progress).await?, Vec::new()),
+        false => handle_named(all, which, &resolution).await?,
     };
     terminal::finish(progress);
-    let done = match (&deed, which.dry_run) {
-        (Deed::Again, false) => "replayed",
-        (Deed::Again, true) => "would be replayed",
-        (Deed::Discard(_), false) => "discarded",
-        (Deed::Discard(_), true) => "would be discarded",
+    let done = match (&resolution, which.dry_run) {
+        (Resolution::Retry, false) => "replayed",
+        (Resolution::Retry, true) => "would be replayed",
+        (Resolution::Discard(_), false) => "discarded",
+        (Resolution::Discard(_), true) => "would be discarded",
     };
     if json {
         let (items, left) = (&tally.items, tally.left);
@@ -289,13 +297,17 @@ async fn act(all: &[Arc<Operations>], which: &Letters, deed: Deed, progress: &Pr
 }
 
 /// Handles the given ids, looking for each in every service.
-async fn handle_named(all: &[Arc<Operations>], which: &Letters, deed: &Deed) -> Result<(Tally, Vec<Uuid>)> {
+async fn handle_named(
+    all: &[Arc<Operations>],
+    which: &DeadLetterSelection,
+    resolution: &Resolution,
+) -> Result<(Tally, Vec<Uuid>)> {
     let caller = operator::caller()?;
     let mut tally = Tally::default();
     for ids in which.those.ids.chunks(IDS) {
         for operations in all {
             let selection = Selection { ids: Some(ids.to_vec()), ..selection(which) };
-            tally.items.extend(once(operations, &caller, deed, selection).await?.items);
+            tally.items.extend(once(operations, &caller, resolution, selection).await?.items);
         }
     }
     let is_handled = |id: &Uuid| tally.items.iter().any(|letter| letter.id == *id || letter.event_id == Some(*id));
@@ -304,13 +316,18 @@ async fn handle_named(all: &[Arc<Operations>], which: &Letters, deed: &Deed) -> 
 }
 
 /// Handles all dead letters in batches, until none remain or the command is interrupted.
-async fn handle_all(all: &[Arc<Operations>], which: &Letters, deed: &Deed, progress: &Progress) -> Result<Tally> {
+async fn handle_all(
+    all: &[Arc<Operations>],
+    which: &DeadLetterSelection,
+    resolution: &Resolution,
+    progress: &Progress,
+) -> Result<Tally> {
     let caller = operator::caller()?;
     let mut tally = Tally::default();
     if which.dry_run {
         let filter = DeadLetterFilter { queue: which.queue.clone(), about: None };
         for operations in all {
-            tally.items.extend(letters(operations, &caller, &filter, usize::MAX).await?.0);
+            tally.items.extend(fetch_dead_letters(operations, &caller, &filter, usize::MAX).await?.0);
         }
         return Ok(tally);
     }
@@ -329,7 +346,8 @@ async fn handle_all(all: &[Arc<Operations>], which: &Letters, deed: &Deed, progr
                 tally.stopped = true;
                 break 'services;
             }
-            let round = once(operations, &caller, deed, Selection { all: true, until, ..selection(which) }).await?;
+            let round =
+                once(operations, &caller, resolution, Selection { all: true, until, ..selection(which) }).await?;
             tally.items.extend(round.items);
             if !round.more {
                 break;
@@ -342,14 +360,19 @@ async fn handle_all(all: &[Arc<Operations>], which: &Letters, deed: &Deed, progr
     Ok(tally)
 }
 
-fn selection(which: &Letters) -> Selection {
+fn selection(which: &DeadLetterSelection) -> Selection {
     Selection { queue: which.queue.clone(), dry_run: which.dry_run, ..Selection::default() }
 }
 
-async fn once(operations: &Operations, caller: &Caller, deed: &Deed, selection: Selection) -> Result<Handled> {
-    let handled = match deed {
-        Deed::Again => operations.replay(caller, selection).await,
-        Deed::Discard(reason) => {
+async fn once(
+    operations: &Operations,
+    caller: &Caller,
+    resolution: &Resolution,
+    selection: Selection,
+) -> Result<Handled> {
+    let handled = match resolution {
+        Resolution::Retry => operations.replay(caller, selection).await,
+        Resolution::Discard(reason) => {
             let Selection { queue, ids, all, until, dry_run } = selection;
             let reason = reason.clone();
             operations.discard(caller, DiscardDeadLetters { queue, ids, all, until, dry_run, reason }).await

@@ -51,7 +51,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     })
     .await?;
     if let Some(path) = &options.file {
-        terminal::tell(&format!("Exported {} to {}.", operator::counted(variants, "variant"), path.display()));
+        terminal::print_stderr(&format!("Exported {} to {}.", operator::counted(variants, "variant"), path.display()));
     }
     Ok(())
 }

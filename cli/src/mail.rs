@@ -59,7 +59,7 @@ enum State {
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     let Options { action, scope: Scope { service, json } } = options;
     session::run(&folder, Needs::Messages, async |settings, _| {
-        let all = wire::letters(settings, service).await?;
+        let all = wire::mail_databases(settings, service).await?;
         match action {
             Action::List { status, about, limit } => {
                 let status = status.map(|status| match status {

@@ -45,9 +45,9 @@ pub struct Reason {
 }
 
 /// Action on dead letters or failed events.
-pub enum Deed {
+pub enum Resolution {
     /// Replay or retry.
-    Again,
+    Retry,
     /// Discard, with a reason for the audit log.
     Discard(String),
 }

@@ -13,7 +13,7 @@ use crate::{
     arguments,
     data_folder::DataFolder,
     error::{Error, Result},
-    operator::{self, Deed, Reason, Scope, Which, counted, shortened, time},
+    operator::{self, Reason, Resolution, Scope, Which, counted, shortened, time},
     session::{self, Needs},
     terminal, wire,
 };
@@ -82,8 +82,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
                 });
                 list(&all, OutboxFilter { status, about }, limit, json).await
             }
-            Action::Retry { which } => act(&all, which, Deed::Again, progress, json).await,
-            Action::Discard { which, why } => act(&all, which, Deed::Discard(why.reason), progress, json).await,
+            Action::Retry { which } => resolve(&all, which, Resolution::Retry, progress, json).await,
+            Action::Discard { which, why } => {
+                resolve(&all, which, Resolution::Discard(why.reason), progress, json).await
+            }
         }
     })
     .await
@@ -162,7 +164,13 @@ async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json:
     terminal::print(&terminal::headed(head, items.iter().map(row)))
 }
 
-async fn act(all: &[Arc<Operations>], which: Which, deed: Deed, progress: &Progress, json: bool) -> Result<()> {
+async fn resolve(
+    all: &[Arc<Operations>],
+    which: Which,
+    resolution: Resolution,
+    progress: &Progress,
+    json: bool,
+) -> Result<()> {
     let caller = operator::caller()?;
     let stop = operator::stop_on_signal()?;
     let mut done: Vec<Uuid> = Vec::new();
@@ -180,9 +188,9 @@ async fn act(all: &[Arc<Operations>], which: Which, deed: Deed, progress: &Progr
                 break 'services;
             }
             let events: Vec<EventId> = round.iter().copied().map(EventId).collect();
-            let settled = match &deed {
-                Deed::Again => operations.retry_unsent(&caller, events).await,
-                Deed::Discard(reason) => operations.discard_unsent(&caller, events, reason).await,
+            let settled = match &resolution {
+                Resolution::Retry => operations.retry_unsent(&caller, events).await,
+                Resolution::Discard(reason) => operations.discard_unsent(&caller, events, reason).await,
             };
             done.extend(settled?.into_iter().map(EventId::uuid));
             if which.all {
@@ -195,9 +203,9 @@ async fn act(all: &[Arc<Operations>], which: Which, deed: Deed, progress: &Progr
     if json {
         terminal::print_json(&json!({ "events": done, "missing": missing }))?;
     } else {
-        let said = match deed {
-            Deed::Again => "will be sent again",
-            Deed::Discard(_) => "discarded",
+        let said = match resolution {
+            Resolution::Retry => "will be sent again",
+            Resolution::Discard(_) => "discarded",
         };
         if !done.is_empty() || which.all {
             terminal::print(&format!("{} {said}.\n", counted(done.len(), "event")))?;

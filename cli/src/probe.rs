@@ -10,7 +10,7 @@ use crate::{
     wire::Settings,
 };
 
-const PATIENCE: Duration = Duration::from_secs(4);
+const TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Options of `probe`.
 #[derive(Debug, Clone, clap::Args)]
@@ -30,7 +30,7 @@ pub async fn run(options: Options) -> Result<()> {
             format!("Check that {} is running, and see its log for why it is not ready", options.service),
         )
     };
-    let answer = servers::local_http_client(PATIENCE)?.get(&url).send().await;
+    let answer = servers::local_http_client(TIMEOUT)?.get(&url).send().await;
     let answer = answer.map_err(|error| {
         let silent = if error.is_timeout() { "request timed out" } else { "connection failed" };
         failed(silent.to_owned())

@@ -97,13 +97,13 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
                 let id = id_of(&orders, &caller, id).await?;
                 let detail = orders.saga(&caller, id).await.map_err(|error| unknown(error, id))?;
                 let trace = follow(settings, &caller, &detail).await?;
-                tell(&detail, &trace, json)
+                print_saga(&detail, &trace, json)
             }
             Action::Retry { id } => {
                 let id = id_of(&orders, &caller, id).await?;
                 let detail = orders.retry_saga(&caller, id).await.map_err(|error| unknown(error, id))?;
                 let trace = follow(settings, &caller, &detail).await?;
-                tell(&detail, &trace, json)
+                print_saga(&detail, &trace, json)
             }
         }
     })
@@ -209,7 +209,7 @@ async fn list(
     terminal::print(&text)
 }
 
-fn tell(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
+fn print_saga(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
     if json {
         let SagaDetail { saga, timeline, compensations } = detail;
         return terminal::print_json(&json!({ "saga": saga, "timeline": timeline, "compensations": compensations,

@@ -26,7 +26,7 @@ pub fn print(text: &str) -> Result<()> {
 }
 
 /// Writes a line to stderr. Ignores errors, so that work continues if the terminal was closed.
-pub fn tell(line: &str) {
+pub fn print_stderr(line: &str) {
     drop(writeln!(std::io::stderr().lock(), "{line}"));
 }
 
@@ -42,7 +42,7 @@ pub fn progress() -> Progress {
     if !std::io::stderr().is_terminal() || is_dumb() {
         return Progress::new(|step| {
             if !step.is_empty() {
-                tell(&format!("{MARK}{step}"));
+                print_stderr(&format!("{MARK}{step}"));
             }
         });
     }
@@ -80,9 +80,9 @@ impl Drop for Spinner {
         let seconds = self.0.elapsed().as_secs_f32();
         self.0.finish_and_clear();
         if seconds >= 0.1 {
-            tell(&format!("· {step} ({seconds:.1} s)"));
+            print_stderr(&format!("· {step} ({seconds:.1} s)"));
         } else {
-            tell(&format!("· {step}"));
+            print_stderr(&format!("· {step}"));
         }
     }
 }

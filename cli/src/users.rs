@@ -31,12 +31,12 @@ enum Action {
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     let told =
-        session::run(&folder, Needs::Databases, async |settings, _| act(settings, &options.action).await).await?;
+        session::run(&folder, Needs::Databases, async |settings, _| apply(settings, &options.action).await).await?;
     terminal::print(&told)
 }
 
 /// Runs the action and returns the text to print.
-async fn act(settings: &wire::Settings, action: &Action) -> Result<String> {
+async fn apply(settings: &wire::Settings, action: &Action) -> Result<String> {
     match action {
         Action::Promote { email } => {
             wire::promote(settings, email).await.map_err(|error| without_account(error, email))?;

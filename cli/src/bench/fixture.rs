@@ -40,7 +40,7 @@ pub struct Buyer {
 }
 
 /// A product.
-pub struct Ware {
+pub struct Product {
     /// Its id.
     pub id: String,
     /// Price in euros, formatted as the API returns it.
@@ -48,31 +48,31 @@ pub struct Ware {
 }
 
 /// The users and products of a benchmark shop.
-pub struct Market {
+pub struct Fixture {
     /// Registered users.
     pub buyers: Vec<Buyer>,
     /// Password shared by all users.
     pub password: String,
     /// Products on sale.
-    pub wares: Vec<Ware>,
+    pub wares: Vec<Product>,
     next: AtomicUsize,
 }
 
-impl Market {
+impl Fixture {
     /// Registers the users and creates the products.
-    pub async fn open(shop: &Shop, progress: &Progress) -> Result<Arc<Market>> {
+    pub async fn open(shop: &Shop, progress: &Progress) -> Result<Arc<Fixture>> {
         progress.step(format!("registering {USERS} users"));
         let password = uuid::Uuid::new_v4().to_string();
         let accounts = wire::bulk_register(&shop.settings, USERS, Secret::new(password.clone())).await?;
         let buyers = accounts.into_iter().map(|account| Buyer { email: account.email, token: account.token }).collect();
         progress.step(format!("creating {PRODUCTS} products"));
         let wares = make_products(shop).await?;
-        Ok(Arc::new(Market { buyers, password, wares, next: AtomicUsize::new(0) }))
+        Ok(Arc::new(Fixture { buyers, password, wares, next: AtomicUsize::new(0) }))
     }
 
     /// Samples users and products from a shop preloaded with `orders` orders. The users have tokens but no known
     /// password.
-    pub async fn of_grown(shop: &Shop, orders: u32) -> Result<Arc<Market>> {
+    pub async fn of_grown(shop: &Shop, orders: u32) -> Result<Arc<Fixture>> {
         let owner = shop.owner().await?;
         let size = f64::from(orders.min(MOST_GROWN));
         let users = owner.query(SOME_USERS, &[&size]).await?;
@@ -84,11 +84,11 @@ impl Market {
             let token = keys.sign(&claims)?.reveal().to_owned();
             Ok(Buyer { email, token })
         };
-        let ware = |row: &tokio_postgres::Row| Ware {
+        let ware = |row: &tokio_postgres::Row| Product {
             id: row.get::<_, uuid::Uuid>("id").to_string(),
             price: row.get("price"),
         };
-        Ok(Arc::new(Market {
+        Ok(Arc::new(Fixture {
             buyers: users.iter().map(buyer).collect::<Result<_>>()?,
             password: String::new(),
             wares: products.iter().map(ware).collect(),
@@ -97,7 +97,7 @@ impl Market {
     }
 
     /// Returns products round-robin, so that no row is hotter than another.
-    pub fn next_ware(&self) -> &Ware {
+    pub fn next_product(&self) -> &Product {
         &self.wares[self.next.fetch_add(1, Ordering::Relaxed) % self.wares.len()]
     }
 
@@ -108,13 +108,13 @@ impl Market {
 }
 
 /// Creates a separate product with the given stock.
-pub async fn make_product(shop: &Shop, stock: u32) -> Result<Ware> {
+pub async fn make_product(shop: &Shop, stock: u32) -> Result<Product> {
     let sku = format!("FLASH-{}", uuid::Uuid::new_v4().simple());
     let wanted = CreateProduct { sku, stock_quantity: stock.cast_signed(), ..product(0)? };
     Ok(Supplier::new(shop)?.bring(wanted).await?)
 }
 
-async fn make_products(shop: &Shop) -> Result<Vec<Ware>> {
+async fn make_products(shop: &Shop) -> Result<Vec<Product>> {
     let supplier = Supplier::new(shop)?;
     let mut workers = JoinSet::new();
     for worker in 0..WORKERS {
@@ -151,9 +151,9 @@ impl Supplier {
         Ok(Supplier { products, admin })
     }
 
-    async fn bring(&self, wanted: CreateProduct) -> Result<Ware, service::Error> {
+    async fn bring(&self, wanted: CreateProduct) -> Result<Product, service::Error> {
         let made = self.products.create_product(&self.admin, wanted).await?;
-        Ok(Ware { id: made.id.to_string(), price: made.price.amount() })
+        Ok(Product { id: made.id.to_string(), price: made.price.amount() })
     }
 }
 

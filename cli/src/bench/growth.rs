@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use servers::Progress;
 
-use super::fixture::Market;
+use super::fixture::Fixture;
 use super::shop::Shop;
 use crate::error::Result;
 
@@ -23,7 +23,7 @@ const TRACES: &str = include_str!("growth/traces.sql");
 const INDEXES: &str = include_str!("growth/indexes.sql");
 
 /// Preloads a new shop with `size` orders, and returns a sample of its users and products.
-pub async fn grow(shop: &Shop, size: u32, progress: &Progress) -> Result<Arc<Market>> {
+pub async fn grow(shop: &Shop, size: u32, progress: &Progress) -> Result<Arc<Fixture>> {
     progress.step(format!("loading {size} orders with their products and users"));
     shop.execute(WITHOUT_INDEXES).await?;
     load(shop, BEGIN, size).await?;
@@ -36,7 +36,7 @@ pub async fn grow(shop: &Shop, size: u32, progress: &Progress) -> Result<Arc<Mar
     }
     progress.step("analyzing the loaded tables");
     shop.execute("VACUUM ANALYZE").await?;
-    Market::of_grown(shop, size).await
+    Fixture::of_grown(shop, size).await
 }
 
 async fn load(shop: &Shop, sql: &str, size: u32) -> Result<()> {

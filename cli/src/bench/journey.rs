@@ -11,20 +11,20 @@ use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async_with_config};
 use uuid::Uuid;
 
-use super::line::{Failure, Line, PATIENCE, failed};
+use super::connection::{Connection, Failure, TIMEOUT, failed};
 
 const ADD: &str = "mutation A($i: AddToCartInput!) { addToCart(input: $i) { cart { id } userErrors { code } } }";
 const CHECKOUT: &str = "mutation C($i: CheckoutInput!) { checkout(input: $i) { order { id } userErrors { code } } }";
 const WATCH: &str = "subscription S($id: ID!) { orderStatus(orderId: $id) { status } }";
 
 /// Creates a cart with one unit of `product`, and returns its id.
-pub async fn fill_cart(line: &mut Line, product: &str) -> Result<String, Failure> {
+pub async fn fill_cart(line: &mut Connection, product: &str) -> Result<String, Failure> {
     let data = line.ask(ADD, &json!({"i": {"productId": product, "quantity": 1, "idempotencyKey": key()}})).await?;
     text(&data["addToCart"]["cart"]["id"]).ok_or_else(|| data.to_string())
 }
 
 /// Checks out a cart, and returns the order id.
-pub async fn check_out(line: &mut Line, cart: &str) -> Result<String, Failure> {
+pub async fn check_out(line: &mut Connection, cart: &str) -> Result<String, Failure> {
     let input = json!({"i": {"cartId": cart, "paymentMethod": "pm_card_visa", "idempotencyKey": key(), "shippingAddress": {
         "fullName": "Load Test", "line1": "1 Bench Road", "city": "Berlin", "postalCode": "10115", "countryCode": "DE"}}});
     let data = line.ask(CHECKOUT, &input).await?;
@@ -38,7 +38,7 @@ fn key() -> Uuid {
 
 /// A signed-in shopper with an HTTP connection and a WebSocket.
 pub struct Shopper {
-    line: Line,
+    line: Connection,
     socket: WebSocketStream<MaybeTlsStream<TcpStream>>,
     subscriptions: u64,
 }
@@ -55,7 +55,7 @@ impl Shopper {
         let (mut socket, _) = connect_async_with_config(request, Some(config), false).await.map_err(failed)?;
         let init = json!({"type": "connection_init", "payload": {"authorization": format!("Bearer {token}")}});
         socket.send(Message::text(init.to_string())).await.map_err(failed)?;
-        let line = Line::open(gateway, Some(token)).await?;
+        let line = Connection::open(gateway, Some(token)).await?;
         let mut shopper = Shopper { line, socket, subscriptions: 0 };
         match shopper.message().await? {
             message if message["type"] == "connection_ack" => Ok(shopper),
@@ -71,9 +71,9 @@ impl Shopper {
     /// Checks out and waits until CONFIRMED. Returns how long that took since `due`.
     pub async fn buy(&mut self, cart: &str, due: Instant) -> Result<Duration, Failure> {
         let order = check_out(&mut self.line, cart).await?;
-        tokio::time::timeout(PATIENCE, self.until_confirmed(&order))
+        tokio::time::timeout(TIMEOUT, self.until_confirmed(&order))
             .await
-            .map_err(|_| format!("order {order} was not confirmed in {PATIENCE:?}"))??;
+            .map_err(|_| format!("order {order} was not confirmed in {TIMEOUT:?}"))??;
         Ok(due.elapsed())
     }
 

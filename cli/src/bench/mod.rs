@@ -4,10 +4,10 @@
 //! when a request was due, not from when it was sent. Every scenario verifies its responses, and `bench` fails if any
 //! is wrong.
 
+mod connection;
 mod fixture;
 mod growth;
 mod journey;
-mod line;
 mod pgbench;
 mod profile;
 mod reference;
@@ -24,7 +24,7 @@ use clap::ValueEnum;
 use serde::Serialize;
 use servers::Progress;
 
-use self::fixture::Market;
+use self::fixture::Fixture;
 use self::pgbench::Pgbench;
 use self::report::Report;
 use self::shop::{Profiling, Shop};
@@ -153,7 +153,7 @@ impl Bench<'_> {
 
     async fn measure(&self) -> Result<Report> {
         let shop = &mut self.start(NEW, self.options.profile.into()).await?;
-        let market = Market::open(shop, self.progress).await?;
+        let market = Fixture::open(shop, self.progress).await?;
         let mut report = Report::new(self.options.transport);
         if self.options.profile {
             profile::begin(shop).await?;
@@ -175,17 +175,17 @@ impl Bench<'_> {
         Ok(report)
     }
 
-    async fn repeat(&self, shop: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
+    async fn repeat(&self, shop: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
         let mut runs = Vec::new();
         for run in 1..=self.options.runs {
-            self.tell(load, run);
+            self.report_progress(load, run);
             runs.push(scenarios::run(shop, market, load, self.options.length()).await?);
         }
         Ok(runs)
     }
 
     /// Alternates runs with the pgbench baseline, because a shared machine's speed varies from minute to minute.
-    async fn beside_pgbench(&self, shop: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
+    async fn beside_pgbench(&self, shop: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
         self.progress.step("preparing the pgbench baseline");
         let Some(pgbench) = Pgbench::prepare(&shop.postgres()).await? else {
             self.progress.step("skipping the baseline: pgbench is not installed");
@@ -195,7 +195,7 @@ impl Bench<'_> {
         shop.execute("CHECKPOINT").await?;
         let mut runs = Vec::new();
         for run in 1..=self.options.runs {
-            self.tell(load, run);
+            self.report_progress(load, run);
             let reference_rate = Some(pgbench.rate().await?);
             runs.push(Measured { reference_rate, ..scenarios::run(shop, market, load, self.options.length()).await? });
             shop.rest().await;
@@ -204,7 +204,7 @@ impl Bench<'_> {
     }
 
     /// Alternates runs on a new shop and a preloaded one, so that noise affects both alike.
-    async fn compare(&self, new: &Shop, market: &Arc<Market>, load: &Load) -> Result<Vec<Measured>> {
+    async fn compare(&self, new: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
         let grown = self.start(GROWN, Profiling::Off).await?;
         let grown_market = growth::grow(&grown, self.options.grown, self.progress).await?;
         for shop in [new, &grown] {
@@ -213,7 +213,7 @@ impl Bench<'_> {
         }
         let mut runs = Vec::new();
         for run in 1..=self.options.runs {
-            self.tell(load, run);
+            self.report_progress(load, run);
             let reference = scenarios::run(new, market, load, self.options.length()).await?;
             new.rest().await;
             let measured = scenarios::run(&grown, &grown_market, load, self.options.length()).await?;
@@ -225,7 +225,7 @@ impl Bench<'_> {
         Ok(runs)
     }
 
-    fn tell(&self, load: &Load, run: u32) {
+    fn report_progress(&self, load: &Load, run: u32) {
         self.progress.step(format!("{load}: run {run} of {}", self.options.runs));
     }
 }

@@ -14,7 +14,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use tokio::runtime::Runtime;
 
-use super::line::{Failure, failed};
+use super::connection::{Failure, failed};
 
 /// Products per page.
 pub const PAGE: usize = 20;
@@ -23,14 +23,14 @@ pub const CATALOG: &str = "query C { products(first: 20) { edges { node { id nam
     stockQuantity inStock imageUrl } cursor } pageInfo { hasNextPage endCursor } } }";
 
 /// Server that returns one fixed response, on its own runtime.
-pub struct StaticAnswer {
+pub struct StaticServer {
     url: String,
     runtime: Runtime,
 }
 
-impl StaticAnswer {
+impl StaticServer {
     /// Starts a server that responds to [`CATALOG`] with `page`.
-    pub async fn serve(page: &Value) -> Result<StaticAnswer, Failure> {
+    pub async fn serve(page: &Value) -> Result<StaticServer, Failure> {
         let page: Page = serde_json::from_value(page["products"].clone()).map_err(failed)?;
         let schema = Schema::new(Query { page }, EmptyMutation, EmptySubscription);
         let service = Router::new().route("/graphql", post(answer)).with_state(Arc::new(schema));
@@ -44,7 +44,7 @@ impl StaticAnswer {
                 tracing::error!(%error, "the static baseline server failed");
             }
         });
-        Ok(StaticAnswer { url, runtime })
+        Ok(StaticServer { url, runtime })
     }
 
     /// Returns the server's base URL.

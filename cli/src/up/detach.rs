@@ -44,9 +44,9 @@ pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progre
     servers::rotate_log(&folder.log())?;
     let begin = fs::metadata(folder.log()).map_or(0, |meta| meta.len());
     let child = spawn(&folder, &plan.shop, options)?;
-    let news = News { log: folder.log(), begin, offset: begin };
+    let follower = LogFollower { log: folder.log(), begin, offset: begin };
     let ready = tokio::select! {
-        ready = wait_ready(child, &plan, news, progress) => ready,
+        ready = wait_ready(child, &plan, follower, progress) => ready,
         Ok(()) = tokio::signal::ctrl_c() => Err(Error::failed("interrupted while waiting for the shop to become ready", GOES_ON)),
     };
     terminal::finish(progress);
@@ -124,15 +124,15 @@ fn spawn(folder: &DataFolder, shop: &Shop, options: &Options) -> Result<Child> {
     command.spawn().map_err(Error::system("starting the shop"))
 }
 
-async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Progress) -> Result<()> {
+async fn wait_ready(mut child: Child, plan: &Plan, mut follower: LogFollower, progress: &Progress) -> Result<()> {
     let end = Instant::now() + READY_LIMIT;
     loop {
-        news.tell(progress)?;
+        follower.forward_progress(progress)?;
         let ended = child.try_wait().map_err(Error::system("waiting for the shop"))?;
         if let Some(status) = ended {
-            let log = &news.log;
+            let log = &follower.log;
             return Err(Error::failed(
-                format!("the shop did not start ({status}):\n{}", news.complaint()?),
+                format!("the shop did not start ({status}):\n{}", follower.error_tail()?),
                 format!("Full log: {}", log.display()),
             ));
         }
@@ -142,7 +142,7 @@ async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Pr
         if Instant::now() > end {
             return Err(Error::failed(
                 format!("the shop is not ready after {} minutes", READY_LIMIT.as_secs() / 60),
-                format!("See {}. Stop the shop with ./prost down", news.log.display()),
+                format!("See {}. Stop the shop with ./prost down", follower.log.display()),
             ));
         }
         sleep(POLL).await;
@@ -150,13 +150,13 @@ async fn wait_ready(mut child: Child, plan: &Plan, mut news: News, progress: &Pr
 }
 
 /// Reader that follows the child's log.
-struct News {
+struct LogFollower {
     log: PathBuf,
     begin: u64,
     offset: u64,
 }
 
-impl News {
+impl LogFollower {
     fn read_from(&self, offset: u64) -> Result<String> {
         let failed = || Error::system(format!("reading {}", self.log.display()));
         let mut file = fs::File::open(&self.log).map_err(failed())?;
@@ -167,7 +167,7 @@ impl News {
     }
 
     /// The last lines that are not progress, indented.
-    fn complaint(&self) -> Result<String> {
+    fn error_tail(&self) -> Result<String> {
         const LINES: usize = 12;
         let text = self.read_from(self.begin)?;
         let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with(MARK) && !line.trim().is_empty()).collect();
@@ -176,7 +176,7 @@ impl News {
     }
 
     /// Forwards the child's new progress lines.
-    fn tell(&mut self, progress: &Progress) -> Result<()> {
+    fn forward_progress(&mut self, progress: &Progress) -> Result<()> {
         let text = self.read_from(self.offset)?;
         let Some(complete) = text.rfind('\n') else {
             return Ok(());

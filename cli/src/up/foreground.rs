@@ -240,11 +240,14 @@ impl Signals {
         signals::listen(&kinds, move |nth| match nth {
             1 => {
                 stop.cancel();
-                terminal::tell(&format!("{}shutting down gracefully; press Ctrl-C again to force", terminal::MARK));
+                terminal::print_stderr(&format!(
+                    "{}shutting down gracefully; press Ctrl-C again to force",
+                    terminal::MARK
+                ));
             }
             2 => {
                 forced.cancel();
-                terminal::tell(&format!("{}stopping without draining", terminal::MARK));
+                terminal::print_stderr(&format!("{}stopping without draining", terminal::MARK));
             }
             _ => std::process::exit(130),
         })?;

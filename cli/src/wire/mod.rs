@@ -14,7 +14,7 @@ use tokio_postgres::error::SqlState;
 
 pub use demo::{bulk_register, is_no_demo, lock_demo_logins, promote, renew_password, seed};
 pub use imports::{exporter, with_importer};
-pub use operators::{accounts, letters, operators, reports, sagas};
+pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use schemas::{check_schemas, connect, migrate_down, migrate_status, migrate_up};
 pub use serve::serve;
 pub use settings::{Messages, Settings};

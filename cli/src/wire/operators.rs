@@ -27,7 +27,7 @@ pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result
 }
 
 /// Opens the databases of the services that send emails, or only that of `only`.
-pub async fn letters(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Database>, Error> {
+pub async fn mail_databases(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Database>, Error> {
     let mut all = Vec::new();
     for service in Settings::with_database().filter(|service| only.is_none_or(|only| only == *service)) {
         if tables(service).contains(&mail::TABLE) {

@@ -10,19 +10,19 @@ use tokio_postgres::Client;
 use uuid::Uuid;
 
 use super::loops::Used;
-use super::{Outcome, not_begun};
-use crate::bench::fixture::{self, Market};
+use super::{Outcome, setup_failed};
+use crate::bench::connection::{Connection, Failure, TIMEOUT};
+use crate::bench::fixture::{self, Fixture};
 use crate::bench::journey::{check_out, fill_cart};
-use crate::bench::line::{Failure, Line, PATIENCE};
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
 /// Number of connections that send the checkouts.
-const LINES: usize = 250;
+const CONNECTIONS: usize = 250;
 /// Carts for each unit.
 const CARTS_PER_UNIT: u32 = 5;
 /// Interval between polls for whether all orders have finished.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 const NOW: &str = "SELECT extract(epoch FROM clock_timestamp())::float8 AS now";
 const OPEN: &str = "SELECT count(*) AS open FROM orders.orders
@@ -39,21 +39,21 @@ const BOOKS: &str = "SELECT json_build_object(
     'charged', (SELECT count(*) FROM payments.payments WHERE order_id = ANY ($1) AND status = 'captured'))::text AS books";
 
 /// Runs one flash sale.
-pub async fn run(shop: &Shop, market: &Arc<Market>, carts: u32) -> Result<Outcome> {
+pub async fn run(shop: &Shop, market: &Arc<Fixture>, carts: u32) -> Result<Outcome> {
     let units = carts / CARTS_PER_UNIT;
     let ware = fixture::make_product(shop, units).await?;
     let owner = shop.owner().await?;
-    let queues = fill(shop, market, &ware.id, carts).await.map_err(not_begun)?;
+    let queues = fill(shop, market, &ware.id, carts).await.map_err(setup_failed)?;
 
     let (before, released) = (shop.cpu_seconds(), now(&owner).await?);
     let (orders, mut failures) = release(queues).await;
     let began = Instant::now();
     while count(&owner, OPEN, &orders).await? > 0 {
-        if began.elapsed() > PATIENCE {
-            failures.push(format!("orders did not finish within {PATIENCE:?}"));
+        if began.elapsed() > TIMEOUT {
+            failures.push(format!("orders did not finish within {TIMEOUT:?}"));
             break;
         }
-        tokio::time::sleep(LOOK_EVERY).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
     let used = Used::since(shop, before);
 
@@ -61,24 +61,24 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, carts: u32) -> Result<Outcom
     let latency = |row: &tokio_postgres::Row| Duration::from_secs_f64((row.get::<_, f64>("at") - released).max(0.0));
     let latencies: Vec<Duration> = decisions.iter().map(latency).collect();
     failures.extend(wrong(&owner, &orders, &ware.id, units, carts).await?);
-    let last = latencies.iter().max().copied().unwrap_or(PATIENCE);
+    let last = latencies.iter().max().copied().unwrap_or(TIMEOUT);
     Ok(used.with(latencies, failures, last))
 }
 
 /// A connection and the carts to check out over it.
 struct Queue {
-    line: Line,
+    line: Connection,
     carts: Vec<String>,
 }
 
-async fn fill(shop: &Shop, market: &Arc<Market>, product: &str, carts: u32) -> Result<Vec<Queue>, Failure> {
-    let lines = LINES.min(carts as usize);
+async fn fill(shop: &Shop, market: &Arc<Fixture>, product: &str, carts: u32) -> Result<Vec<Queue>, Failure> {
+    let lines = CONNECTIONS.min(carts as usize);
     let mut filling = JoinSet::new();
     for number in 0..lines {
         let (market, gateway, product) = (Arc::clone(market), shop.gateway.clone(), product.to_owned());
         let share = (carts as usize + lines - 1 - number) / lines;
         filling.spawn(async move {
-            let mut line = Line::open(&gateway, Some(&market.next_buyer().token)).await?;
+            let mut line = Connection::open(&gateway, Some(&market.next_buyer().token)).await?;
             let mut carts = Vec::with_capacity(share);
             for _ in 0..share {
                 carts.push(fill_cart(&mut line, &product).await?);
@@ -114,7 +114,7 @@ async fn release(queues: Vec<Queue>) -> (Vec<Uuid>, Vec<Failure>) {
 
 /// Compares orders, stock and payments with the expected totals, and describes any mismatch.
 async fn wrong(owner: &Client, orders: &[Uuid], product: &str, units: u32, carts: u32) -> Result<Option<Failure>> {
-    let product: Uuid = product.parse().map_err(|error| not_begun(format!("{product}: {error}")))?;
+    let product: Uuid = product.parse().map_err(|error| setup_failed(format!("{product}: {error}")))?;
     let row = owner.query_one(BOOKS, &[&orders, &product]).await?;
     let books: &str = row.get("books");
     let wanted = json!({"confirmed": units, "refused": carts - units, "sold": units, "available": 0, "charged": units});

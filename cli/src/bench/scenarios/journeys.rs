@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 
 use tokio::task::JoinSet;
 
-use super::loops::{self, Customer, Patron};
-use super::{Outcome, not_begun};
-use crate::bench::fixture::Market;
+use super::loops::{self, ClosedLoopClient, OpenLoopClient};
+use super::{Outcome, setup_failed};
+use crate::bench::connection::Failure;
+use crate::bench::fixture::Fixture;
 use crate::bench::journey::Shopper;
-use crate::bench::line::Failure;
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
@@ -17,7 +17,7 @@ use crate::error::Result;
 const MOST_SHOPPERS: u32 = 256;
 
 /// Runs purchases in a closed loop with `clients` shoppers.
-pub async fn checkout(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
+pub async fn checkout(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
     let journeyers = enter(shop, market, clients).await?.into_iter();
     let journeyers = journeyers.map(|shopper| Journeyer { shopper, market: Arc::clone(market) }).collect();
     Ok(loops::closed(shop, journeyers, length).await)
@@ -25,19 +25,19 @@ pub async fn checkout(shop: &Shop, market: &Arc<Market>, clients: u32, length: D
 
 struct Journeyer {
     shopper: Shopper,
-    market: Arc<Market>,
+    market: Arc<Fixture>,
 }
 
-impl Customer for Journeyer {
+impl ClosedLoopClient for Journeyer {
     async fn turn(&mut self) -> Result<(), Failure> {
-        let cart = self.shopper.fill_cart(&self.market.next_ware().id).await?;
+        let cart = self.shopper.fill_cart(&self.market.next_product().id).await?;
         self.shopper.buy(&cart, Instant::now()).await?;
         Ok(())
     }
 }
 
 /// Checks out prefilled carts in an open loop, `rate` per second.
-pub async fn latency(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration) -> Result<Outcome> {
+pub async fn latency(shop: &Shop, market: &Arc<Fixture>, rate: u32, length: Duration) -> Result<Outcome> {
     let checkouts = loops::turns(rate, length);
     // Enough shoppers that one is always idle, unless the shop is more than a second behind.
     let shoppers = enter(shop, market, checkouts.min(MOST_SHOPPERS.max(rate))).await?;
@@ -48,13 +48,13 @@ pub async fn latency(shop: &Shop, market: &Arc<Market>, rate: u32, length: Durat
         filling.spawn(async move {
             let mut carts = Vec::with_capacity(each);
             for _ in 0..each {
-                carts.push(shopper.fill_cart(&market.next_ware().id).await?);
+                carts.push(shopper.fill_cart(&market.next_product().id).await?);
             }
             Ok::<_, Failure>(Prepared { shopper, carts })
         });
     }
     let prepared: Result<Vec<Prepared>, Failure> = filling.join_all().await.into_iter().collect();
-    Ok(loops::open(shop, prepared.map_err(not_begun)?, rate, length).await)
+    Ok(loops::open(shop, prepared.map_err(setup_failed)?, rate, length).await)
 }
 
 /// A shopper with full carts.
@@ -63,17 +63,17 @@ struct Prepared {
     carts: Vec<String>,
 }
 
-impl Patron for Prepared {
+impl OpenLoopClient for Prepared {
     async fn serve(&mut self, due: Instant) -> Result<Duration, Failure> {
         let cart = self.carts.pop().ok_or("a shopper has no cart left")?;
         self.shopper.buy(&cart, due).await
     }
 }
 
-async fn enter(shop: &Shop, market: &Market, count: u32) -> Result<Vec<Shopper>> {
+async fn enter(shop: &Shop, market: &Fixture, count: u32) -> Result<Vec<Shopper>> {
     let mut shoppers = Vec::with_capacity(count as usize);
     for _ in 0..count {
-        shoppers.push(Shopper::enter(&shop.gateway, &market.next_buyer().token).await.map_err(not_begun)?);
+        shoppers.push(Shopper::enter(&shop.gateway, &market.next_buyer().token).await.map_err(setup_failed)?);
     }
     Ok(shoppers)
 }

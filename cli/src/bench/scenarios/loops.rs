@@ -9,12 +9,12 @@ use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
 use super::Outcome;
-use crate::bench::line::Failure;
+use crate::bench::connection::Failure;
 use crate::bench::resources::Parts;
 use crate::bench::shop::Shop;
 
 /// A client of a closed loop.
-pub trait Customer: Send + 'static {
+pub trait ClosedLoopClient: Send + 'static {
     /// Performs one iteration.
     fn turn(&mut self) -> impl Future<Output = Result<(), Failure>> + Send;
 }
@@ -28,7 +28,7 @@ struct Part {
 }
 
 /// Runs a closed loop for `length`. Iterations that end during the warm-up, a quarter of `length`, are not measured.
-pub async fn closed<C: Customer>(shop: &Shop, customers: Vec<C>, length: Duration) -> Outcome {
+pub async fn closed<C: ClosedLoopClient>(shop: &Shop, customers: Vec<C>, length: Duration) -> Outcome {
     let begin = Instant::now() + length / 4;
     let end = begin + length;
     let mut running = JoinSet::new();
@@ -54,18 +54,18 @@ pub async fn closed<C: Customer>(shop: &Shop, customers: Vec<C>, length: Duratio
     let before = shop.cpu_seconds();
     tokio::time::sleep_until(end.into()).await;
     let used = Used::since(shop, before);
-    used.outcome(gather(running).await, length)
+    used.outcome(join_parts(running).await, length)
 }
 
 /// A client of an open loop. Each tick takes an idle client from the pool and returns it afterwards.
-pub trait Patron: Send + 'static {
+pub trait OpenLoopClient: Send + 'static {
     /// Performs one operation, and returns the time since `due`.
     fn serve(&mut self, due: Instant) -> impl Future<Output = Result<Duration, Failure>> + Send;
 }
 
 /// Runs an open loop: starts `rate` operations per second for `length`, after a warm-up of a quarter of that. Latency
 /// counts from when an operation was due, which avoids coordinated omission.
-pub async fn open<P: Patron>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Duration) -> Outcome {
+pub async fn open<P: OpenLoopClient>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Duration) -> Outcome {
     let total = turns(rate, length);
     let warm_up = total / 5;
     let idle = Arc::new(Mutex::new(VecDeque::from(patrons)));
@@ -96,7 +96,7 @@ pub async fn open<P: Patron>(shop: &Shop, patrons: Vec<P>, rate: u32, length: Du
             part
         });
     }
-    let part = gather(running).await;
+    let part = join_parts(running).await;
     Used::since(shop, before).outcome(part, length)
 }
 
@@ -130,7 +130,7 @@ impl Used {
     }
 }
 
-async fn gather(mut running: JoinSet<Part>) -> Part {
+async fn join_parts(mut running: JoinSet<Part>) -> Part {
     let mut all = Part::default();
     while let Some(ended) = running.join_next().await {
         match ended {

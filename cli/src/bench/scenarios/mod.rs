@@ -9,8 +9,8 @@ mod requests;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::fixture::Market;
-use super::line::Failure;
+use super::connection::Failure;
+use super::fixture::Fixture;
 use super::resources::Parts;
 use super::shop::Shop;
 use super::statistics::{Measured, percentile};
@@ -36,7 +36,7 @@ pub struct Outcome {
 }
 
 /// Runs one load once.
-pub async fn run(shop: &Shop, market: &Arc<Market>, load: &Load, length: Duration) -> Result<Measured> {
+pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Duration) -> Result<Measured> {
     let outcome = match load.scenario {
         Scenario::Checkout | Scenario::Growth => journeys::checkout(shop, market, load.size, length).await?,
         Scenario::Latency => journeys::latency(shop, market, load.size, length).await?,
@@ -75,7 +75,7 @@ impl Outcome {
 }
 
 /// Builds the error for a scenario whose setup failed.
-fn not_begun(failure: Failure) -> Error {
+fn setup_failed(failure: Failure) -> Error {
     Error::failed(
         format!("the scenario could not start: {failure}"),
         "The benchmark shop returned an unexpected response. Please report this bug",

@@ -14,13 +14,13 @@ use events::topology::QUEUES;
 use tokio_postgres::{Client, Row};
 
 use super::{Outcome, journeys};
-use crate::bench::fixture::Market;
-use crate::bench::line::PATIENCE;
+use crate::bench::connection::TIMEOUT;
+use crate::bench::fixture::Fixture;
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
 /// Interval between polls for whether all events are handled.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// The consumers that are timed.
 const SERVICES: [&str; 4] = ["products", "cart", "orders", "payments"];
 
@@ -50,7 +50,7 @@ const DELIVERIES: &str = "
     FROM recorded JOIN handled USING (event_id)";
 
 /// Runs checkouts at `rate` per second, and measures the delivery of their events.
-pub async fn run(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration) -> Result<Outcome> {
+pub async fn run(shop: &Shop, market: &Arc<Fixture>, rate: u32, length: Duration) -> Result<Outcome> {
     let owner = shop.owner().await?;
     let begin = before(&owner, Duration::ZERO).await?;
     let mut outcome = journeys::latency(shop, market, rate, length).await?;
@@ -62,7 +62,7 @@ pub async fn run(shop: &Shop, market: &Arc<Market>, rate: u32, length: Duration)
         deliveries = owner.query(DELIVERIES, &[&begin, &measured_from]).await?;
         match deliveries.len().cmp(&wanted) {
             Ordering::Equal => break,
-            Ordering::Less if started.elapsed() < PATIENCE => tokio::time::sleep(LOOK_EVERY).await,
+            Ordering::Less if started.elapsed() < TIMEOUT => tokio::time::sleep(POLL_INTERVAL).await,
             _ => outcome.failures.push(format!("expected {wanted} deliveries, found {}", deliveries.len())),
         }
     }

@@ -6,11 +6,11 @@ use std::time::Duration;
 use hyper::body::Bytes;
 use serde_json::{Value, json};
 
-use super::loops::{self, Customer};
-use super::{Outcome, not_begun};
-use crate::bench::fixture::{Buyer, Market};
-use crate::bench::line::{Failure, Line, data, question};
-use crate::bench::reference::{self, StaticAnswer};
+use super::loops::{self, ClosedLoopClient};
+use super::{Outcome, setup_failed};
+use crate::bench::connection::{Connection, Failure, data, question};
+use crate::bench::fixture::{Buyer, Fixture};
+use crate::bench::reference::{self, StaticServer};
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
@@ -29,12 +29,12 @@ struct Known {
 
 /// Sends known requests round-robin. Comparing bytes keeps the load generator cheap.
 struct Reader {
-    line: Line,
+    line: Connection,
     known: Arc<[Known]>,
     next: usize,
 }
 
-impl Customer for Reader {
+impl ClosedLoopClient for Reader {
     async fn turn(&mut self) -> Result<(), Failure> {
         self.next = (self.next + 1) % self.known.len();
         let Known { question, answer } = &self.known[self.next];
@@ -46,7 +46,7 @@ impl Customer for Reader {
 async fn readers(gateway: &str, reader: Option<&Buyer>, count: u32, known: &Arc<[Known]>) -> Result<Vec<Reader>> {
     let mut readers = Vec::with_capacity(count as usize);
     for number in 0..count as usize {
-        let line = Line::open(gateway, reader.map(|reader| reader.token.as_str())).await.map_err(not_begun)?;
+        let line = Connection::open(gateway, reader.map(|reader| reader.token.as_str())).await.map_err(setup_failed)?;
         // Each client starts at a different offset.
         let next = number * known.len() / count as usize;
         readers.push(Reader { line, known: Arc::clone(known), next });
@@ -58,18 +58,19 @@ async fn readers(gateway: &str, reader: Option<&Buyer>, count: u32, known: &Arc<
 /// the requests are signed in, so they bypass the gateway's response cache.
 pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: Duration) -> Result<Outcome> {
     let question = question(reference::CATALOG, &json!({}));
-    let mut line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
-    let answer = line.post(question.clone()).await.map_err(not_begun)?;
-    let page = data(&answer).map_err(not_begun)?;
+    let mut line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
+    let answer = line.post(question.clone()).await.map_err(setup_failed)?;
+    let page = data(&answer).map_err(setup_failed)?;
     if page["products"]["edges"].as_array().is_none_or(|edges| edges.len() != reference::PAGE) {
-        return Err(not_begun(page.to_string()));
+        return Err(setup_failed(page.to_string()));
     }
     let known: Arc<[Known]> = Arc::from([Known { question: question.clone(), answer: answer.clone() }]);
 
-    let fixed = StaticAnswer::serve(&page).await.map_err(not_begun)?;
-    let told = Line::open(fixed.url(), None).await.map_err(not_begun)?.post(question).await.map_err(not_begun)?;
+    let fixed = StaticServer::serve(&page).await.map_err(setup_failed)?;
+    let told =
+        Connection::open(fixed.url(), None).await.map_err(setup_failed)?.post(question).await.map_err(setup_failed)?;
     if told != answer {
-        return Err(not_begun(format!(
+        return Err(setup_failed(format!(
             "the static response differs from the shop's: {}",
             String::from_utf8_lossy(&told)
         )));
@@ -84,16 +85,16 @@ pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: 
 }
 
 /// Benchmarks the product page query.
-pub async fn product(shop: &Shop, market: &Market, clients: u32, length: Duration) -> Result<Outcome> {
-    let mut line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
+pub async fn product(shop: &Shop, market: &Fixture, clients: u32, length: Duration) -> Result<Outcome> {
+    let mut line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
     let mut known = Vec::with_capacity(market.wares.len());
     for ware in &market.wares {
         let question = question(PRODUCT, &json!({"id": ware.id}));
-        let answer = line.post(question.clone()).await.map_err(not_begun)?;
-        let product = data(&answer).map_err(not_begun)?;
+        let answer = line.post(question.clone()).await.map_err(setup_failed)?;
+        let product = data(&answer).map_err(setup_failed)?;
         if product["product"]["id"] != ware.id.as_str() || product["product"]["price"]["amount"] != ware.price.as_str()
         {
-            return Err(not_begun(product.to_string()));
+            return Err(setup_failed(product.to_string()));
         }
         known.push(Known { question, answer });
     }
@@ -101,10 +102,10 @@ pub async fn product(shop: &Shop, market: &Market, clients: u32, length: Duratio
 }
 
 /// Benchmarks adding a product to a new cart.
-pub async fn cart(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
+pub async fn cart(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
     let mut collectors = Vec::with_capacity(clients as usize);
     for _ in 0..clients {
-        let line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
+        let line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
         collectors.push(Collector { line, market: Arc::clone(market) });
     }
     let before = carts(shop).await?;
@@ -122,13 +123,13 @@ async fn carts(shop: &Shop) -> Result<i64> {
 }
 
 struct Collector {
-    line: Line,
-    market: Arc<Market>,
+    line: Connection,
+    market: Arc<Fixture>,
 }
 
-impl Customer for Collector {
+impl ClosedLoopClient for Collector {
     async fn turn(&mut self) -> Result<(), Failure> {
-        let ware = self.market.next_ware();
+        let ware = self.market.next_product();
         let told = self.line.ask(ADD, &json!({"i": {"productId": ware.id, "quantity": 1}})).await?;
         let cart = &told["addToCart"]["cart"];
         let price = Value::from(ware.price.as_str());
@@ -142,21 +143,21 @@ impl Customer for Collector {
 }
 
 /// Benchmarks logins, including bcrypt verification.
-pub async fn login(shop: &Shop, market: &Arc<Market>, clients: u32, length: Duration) -> Result<Outcome> {
+pub async fn login(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
     let mut visitors = Vec::with_capacity(clients as usize);
     for _ in 0..clients {
-        let line = Line::open(&shop.gateway, None).await.map_err(not_begun)?;
+        let line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
         visitors.push(Visitor { line, market: Arc::clone(market) });
     }
     Ok(loops::closed(shop, visitors, length).await)
 }
 
 struct Visitor {
-    line: Line,
-    market: Arc<Market>,
+    line: Connection,
+    market: Arc<Fixture>,
 }
 
-impl Customer for Visitor {
+impl ClosedLoopClient for Visitor {
     async fn turn(&mut self) -> Result<(), Failure> {
         let buyer = self.market.next_buyer();
         let input = json!({"i": {"email": buyer.email, "password": self.market.password}});

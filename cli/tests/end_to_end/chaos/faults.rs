@@ -162,7 +162,7 @@ pub struct Weather {
     pub shop: Shop,
     wires: Wires,
     /// Expected dead letters.
-    pub poison: Vec<oracle::Letter>,
+    pub poison: Vec<oracle::DeadLetter>,
     /// Transactions that stay open.
     idle: Vec<Client>,
     /// Extra infrastructure of a long storm.

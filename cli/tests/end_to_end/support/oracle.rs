@@ -185,15 +185,15 @@ pub async fn interrupted_orders_end(shop: &Shop, limit: Duration) {
 }
 
 /// A dead letter's queue and the start of its message. Long messages are truncated.
-pub type Letter = (String, String);
+pub type DeadLetter = (String, String);
 
 /// Returns the dead letter that this message becomes in this queue.
-pub fn letter(queue: &str, body: &str) -> Letter {
+pub fn letter(queue: &str, body: &str) -> DeadLetter {
     (queue.to_owned(), body.chars().take(1_000).collect())
 }
 
 /// Like `holds`, but expects exactly these dead letters.
-pub async fn holds_but_for(shop: &Shop, poison: &[Letter], limit: Duration) {
+pub async fn holds_but_for(shop: &Shop, poison: &[DeadLetter], limit: Duration) {
     holds(shop, i64::try_from(poison.len()).expect("a few"), limit).await;
     let mut poison = poison.to_vec();
     poison.sort_unstable();
@@ -201,7 +201,7 @@ pub async fn holds_but_for(shop: &Shop, poison: &[Letter], limit: Duration) {
 }
 
 /// All dead letters, in order.
-pub async fn letters(shop: &Shop) -> Vec<Letter> {
+pub async fn letters(shop: &Shop) -> Vec<DeadLetter> {
     let mut letters = Vec::new();
     match &shop.broker {
         Some(broker) => {

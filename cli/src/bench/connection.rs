@@ -16,18 +16,18 @@ use tokio::net::TcpStream;
 pub type Failure = String;
 
 /// Timeout for a response.
-pub const PATIENCE: Duration = Duration::from_secs(60);
+pub const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A connection to a gateway.
-pub struct Line {
+pub struct Connection {
     requests: SendRequest<Full<Bytes>>,
     host: HeaderValue,
     authorization: Option<HeaderValue>,
 }
 
-impl Line {
+impl Connection {
     /// Connects to the gateway. Requests carry `token` as their bearer token, if given.
-    pub async fn open(gateway: &str, token: Option<&str>) -> Result<Line, Failure> {
+    pub async fn open(gateway: &str, token: Option<&str>) -> Result<Connection, Failure> {
         let host = gateway.trim_start_matches("http://");
         let stream = TcpStream::connect(host).await.map_err(failed)?;
         stream.set_nodelay(true).map_err(failed)?;
@@ -38,14 +38,14 @@ impl Line {
             }
         });
         let authorization = token.map(|token| format!("Bearer {token}").parse()).transpose().map_err(failed)?;
-        Ok(Line { requests, host: host.parse().map_err(failed)?, authorization })
+        Ok(Connection { requests, host: host.parse().map_err(failed)?, authorization })
     }
 
     /// Posts to `/graphql` and returns the response body. Any status other than 200 is a failure.
     pub async fn post(&mut self, body: Bytes) -> Result<Bytes, Failure> {
-        tokio::time::timeout(PATIENCE, self.exchange(body))
+        tokio::time::timeout(TIMEOUT, self.exchange(body))
             .await
-            .map_err(|_| format!("no response within {PATIENCE:?}"))?
+            .map_err(|_| format!("no response within {TIMEOUT:?}"))?
     }
 
     async fn exchange(&mut self, body: Bytes) -> Result<Bytes, Failure> {
