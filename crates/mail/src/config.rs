@@ -34,7 +34,7 @@ impl MailConfig {
         let (from, shop_url) = (from?, shop_url?);
         let folder = templates.as_ref().map(PathBuf::from);
         let texts = Texts::load(letters, folder.as_deref(), &shop_url).map_err(|wrong| {
-            let expected = format!("a folder of texts that can be sent; {wrong}");
+            let expected = format!("a directory of valid email templates; {wrong}");
             ConfigError::invalid("MAIL_TEMPLATES", templates.unwrap_or_default(), expected)
         })?;
         Ok(Some(MailConfig { server, from, texts }))
@@ -42,13 +42,13 @@ impl MailConfig {
 }
 
 fn from(env: &Env) -> Result<Mailbox, ConfigError> {
-    let expected = "whom letters come from, e.g. Teahouse <orders@example.org>";
+    let expected = "the sender address of emails, e.g. Teahouse <orders@example.org>";
     let from = env.required("MAIL_FROM", expected)?;
     from.parse().map_err(|_| ConfigError::invalid("MAIL_FROM", from, expected))
 }
 
 fn shop_url(env: &Env) -> Result<String, ConfigError> {
-    let expected = "where shoppers find the shop, e.g. https://shop.example.org";
+    let expected = "the public URL of the storefront, e.g. https://shop.example.org";
     let url = env.required("SHOP_URL", expected)?;
     let host = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     match host {

@@ -46,7 +46,7 @@ pub struct Mailer {
 type Server = AsyncSmtpTransport<Tokio1Executor>;
 
 fn too_slow() -> String {
-    format!("there was no answer within {} s", PATIENCE.as_secs())
+    format!("timed out after {} s", PATIENCE.as_secs())
 }
 
 /// Reason why an email was not sent.
@@ -102,7 +102,7 @@ impl Mailer {
     /// Sends an email. Returns `false` if it was skipped: no recipient, no data or an empty template.
     async fn send(&self, server: &Server, claimed: &Claimed, recipients: &dyn Recipients) -> Result<bool, Fault> {
         let letter = &claimed.letter;
-        let unasked = |error: service::Error| Fault::Deferred(format!("nobody could say to whom it goes: {error:?}"));
+        let unasked = |error: service::Error| Fault::Deferred(format!("recipient lookup failed: {error:?}"));
         let Some(recipient) = recipients.recipient(letter.user_id).await.map_err(unasked)? else { return Ok(false) };
         let Some(data) = recipients.data(letter).await.map_err(unasked)? else { return Ok(false) };
         let refused = |error: &dyn std::fmt::Display| Fault::Refused(error.to_string());
@@ -140,11 +140,11 @@ pub async fn deliver(
     let mut kept_up_at = None;
     while !shutdown.is_cancelled() {
         if let Err(error) = delivery.round(&shutdown).await {
-            tracing::warn!(service, %error, "letters could not be looked at; they are looked at again");
+            tracing::warn!(service, %error, "cannot process the email queue; will retry");
         }
         if kept_up_at.is_none_or(|at: Instant| at.elapsed() >= UPKEEP) {
             if let Err(error) = delivery.keep_up().await {
-                tracing::debug!(service, %error, "letters could not be counted; they are counted again");
+                tracing::debug!(service, %error, "email queue upkeep failed; will retry");
             }
             kept_up_at = Some(Instant::now());
         }
@@ -171,7 +171,7 @@ impl Delivery {
                 return Ok(());
             }
             if let Err(reason) = self.send_all(&claimed, lease, shutdown).await? {
-                tracing::warn!(service = self.service, reason, "the mail server takes no letters; they wait");
+                tracing::warn!(service = self.service, reason, "mail server unavailable; emails postponed");
                 table::postponed(&self.database.read().await?, lease, &reason, self.pause).await?;
                 self.pause = (self.pause * 2).min(LONGEST_PAUSE);
                 return Ok(());
@@ -237,12 +237,12 @@ impl Delivery {
                 "void"
             }
             Err(Fault::Refused(reason)) => {
-                tracing::warn!(service = self.service, %id, template, reason, "a letter is refused, and given up");
+                tracing::warn!(service = self.service, %id, template, reason, "email failed permanently");
                 table::refused(&db, id, lease, &reason).await?;
                 "refused"
             }
             Err(Fault::Deferred(reason) | Fault::NobodyThere(reason)) => {
-                tracing::info!(service = self.service, %id, template, reason, "a letter waits for its next attempt");
+                tracing::info!(service = self.service, %id, template, reason, "email deferred; will retry");
                 table::deferred(&db, id, lease, &reason).await?;
                 "deferred"
             }

@@ -78,7 +78,7 @@ impl Texts {
         let (subject, text) = whole.trim().split_once('\n').unwrap_or_default();
         let (subject, text) = (subject.trim(), text.trim());
         if subject.is_empty() || text.is_empty() {
-            let message = format!("{name} needs a subject in its first line, and a text below");
+            let message = format!("{name} must have a subject on its first line and a body below it");
             return Err(Error::new(ErrorKind::InvalidOperation, message));
         }
         let is_link = |line: &str| (line.starts_with("https://") || line.starts_with("http://")) && !line.contains(' ');
@@ -96,7 +96,7 @@ impl Texts {
 fn examples_of(letters: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
     let name = format!("{template}.json");
     let file = letters.get_file(&name).or_else(|| letters.get_file("examples.json"));
-    let file = file.ok_or_else(|| format!("{name} is missing, with examples of its data"))?;
+    let file = file.ok_or_else(|| format!("{name} is missing; it must list example data for the template"))?;
     serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }
 
@@ -113,7 +113,7 @@ fn replace(sources: &mut BTreeMap<String, String>, own: &Path) -> Result<(), Str
         }
         if !known.contains(&name) {
             let known: Vec<String> = known.into_iter().collect();
-            return Err(format!("no letter has a text {name}; there are {}", known.join(", ")));
+            return Err(format!("unknown template {name}; expected one of {}", known.join(", ")));
         }
         let source = std::fs::read_to_string(&path).map_err(|error| unreadable(&path, error))?;
         sources.insert(name, source);

@@ -133,9 +133,9 @@ impl Operations {
             (Some(ids), false) if ids.len() <= MOST_IDS => Some(ids),
             (None, true) => None,
             (Some(_), false) => {
-                return Err(Error::invalid("ids", "too_many", format!("{MOST_IDS} ids at most")));
+                return Err(Error::invalid("ids", "too_many", format!("at most {MOST_IDS} ids are allowed")));
             }
-            _ => return Err(Error::invalid("ids", "invalid", "give either ids or all")),
+            _ => return Err(Error::invalid("ids", "invalid", "specify exactly one of ids and all")),
         };
         let mut letters = Vec::new();
         for queue in self.own_queues(selection.queue.as_deref())? {
@@ -192,7 +192,7 @@ impl Operations {
                 actor = operator.actor,
                 action = action.as_str(),
                 letters = done.len(),
-                "an operator acted on dead letters"
+                "an admin replayed or discarded dead letters"
             );
             all_done.extend(done);
         }

@@ -158,8 +158,8 @@ pub(crate) fn operator(caller: &Caller, reason: Option<&str>) -> Result<Operator
 fn check_reason(reason: &str) -> Result<String, Error> {
     let reason = reason.trim();
     match reason.chars().count() {
-        0 => Err(Error::invalid("reason", "missing", "say why, for the audit trail")),
+        0 => Err(Error::invalid("reason", "missing", "a reason is required for the audit log")),
         1..=LONGEST_REASON => Ok(reason.to_owned()),
-        _ => Err(Error::invalid("reason", "too_long", format!("a reason has {LONGEST_REASON} characters at most"))),
+        _ => Err(Error::invalid("reason", "too_long", format!("must be at most {LONGEST_REASON} characters"))),
     }
 }

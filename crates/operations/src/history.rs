@@ -44,7 +44,13 @@ impl Operations {
         let (statement, about) = match (filter.correlation_id, filter.event_id) {
             (Some(saga), None) => (RECORDED_OF_SAGA, saga),
             (None, Some(event)) => (RECORDED_ONE, event),
-            _ => return Err(Error::invalid("correlation_id", "missing", "give either correlation_id or event_id")),
+            _ => {
+                return Err(Error::invalid(
+                    "correlation_id",
+                    "missing",
+                    "specify exactly one of correlation_id and event_id",
+                ));
+            }
         };
         let db = self.database.read().await?;
         let rows = db.query(statement, &[&about, &page.after::<Uuid>()?, &page.rows()?]).await?;
@@ -55,7 +61,7 @@ impl Operations {
     /// Returns the delivery status of these events in this service, omitting those that it has not attempted.
     pub(crate) async fn delivered(&self, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
         if ids.len() > MOST_DELIVERIES {
-            return Err(Error::invalid("event_ids", "too_many", format!("{MOST_DELIVERIES} ids at most")));
+            return Err(Error::invalid("event_ids", "too_many", format!("at most {MOST_DELIVERIES} ids are allowed")));
         }
         let db = self.database.read().await?;
         let applied = Command::new(APPLIED).with(ids).with(self.service);

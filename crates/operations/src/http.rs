@@ -63,7 +63,7 @@ impl OperationsApi for Http {
         // The queue name goes into the URL path, so reject any character that a valid name cannot contain.
         let is_name = queue.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'));
         if !is_name {
-            return Err(Error::not_found("queue_not_found", "there is no queue of this name"));
+            return Err(Error::not_found("queue_not_found", "there is no queue with this name"));
         }
         self.http.get(caller, &format!("/admin/dlq/{queue}/{id}")).send().await
     }

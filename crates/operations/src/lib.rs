@@ -110,6 +110,6 @@ impl Operations {
         let found = own.clone().find(|queue| queue.name() == name || queue.dead_letter_queue() == name);
         found
             .map(|queue| vec![queue])
-            .ok_or_else(|| Error::not_found("queue_not_found", format!("{} has no queue of this name", self.service)))
+            .ok_or_else(|| Error::not_found("queue_not_found", format!("{} has no queue with this name", self.service)))
     }
 }

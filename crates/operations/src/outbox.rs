@@ -94,7 +94,7 @@ pub(crate) async fn settle(
         Settle::Discard => outbox::discard(tx, operator, &[id]).await?,
     };
     if settled.is_empty() {
-        let message = "this event is still being sent; only one that failed can be retried or discarded";
+        let message = "this event is still pending; only failed events can be retried or discarded";
         return Err(Error::conflict("event_not_failed", message));
     }
     match how {
@@ -130,5 +130,5 @@ fn unsent(service: &str, row: &Row) -> UnsentEvent {
 }
 
 fn not_found() -> Error {
-    Error::not_found("event_not_found", "the outbox holds no such event: it was sent, or it never was there")
+    Error::not_found("event_not_found", "the event is not in the outbox: it was already published or does not exist")
 }

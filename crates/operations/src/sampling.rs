@@ -15,11 +15,7 @@ const INTERVAL: Duration = Duration::from_secs(15);
 pub async fn sample(operations: Arc<Operations>, shutdown: CancellationToken) {
     loop {
         if let Err(error) = operations.sample_once().await {
-            tracing::debug!(
-                service = operations.service,
-                ?error,
-                "what waits could not be counted; it is counted again"
-            );
+            tracing::debug!(service = operations.service, ?error, "cannot sample outbox and queue metrics; will retry");
         }
         if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
             return;

@@ -112,7 +112,7 @@ fn unless_away<T>(
     match answer {
         Ok(found) => Ok(Some(found)),
         Err(error) if error.status.is_server_error() => {
-            tracing::warn!(service, ?error, "a service is left out of a trace");
+            tracing::warn!(service, ?error, "service unavailable; omitted from the trace");
             unreachable.push(service);
             Ok(None)
         }

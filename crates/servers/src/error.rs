@@ -17,12 +17,12 @@ pub enum Error {
     },
     /// The file system does not support Unix permissions (e.g. a Windows drive), which PostgreSQL requires.
     #[error(
-        "{0} cannot be closed to others: its disk keeps no permissions (is it one of Windows, or of the network?). \
+        "{0} cannot be made private: its file system has no Unix permissions (a Windows or network drive?). \
              Put the data elsewhere, e.g. ./prost --data-dir ~/prost-shop up"
     )]
     Permissions(PathBuf),
     /// The server's binaries are missing and could not be installed.
-    #[error("{what} is not installed, and could not be:{}\n  {fix}", listed(.causes))]
+    #[error("{what} is not installed, and installing it failed:{}\n  {fix}", listed(.causes))]
     NotInstalled {
         /// Name of the server.
         what: &'static str,
@@ -60,7 +60,7 @@ pub enum Error {
         cause: String,
     },
     /// The server is running, but a request to it failed.
-    #[error("{what} answered with an error: {cause}")]
+    #[error("{what} returned an error: {cause}")]
     Refused {
         /// Description of the request.
         what: String,

@@ -34,7 +34,7 @@ impl FolderLock {
                 return Err(Error::TooSlow {
                     what: format!("waiting for another process to release {}", file.display()),
                     seconds: limit.as_secs(),
-                    fix: "Another start or stop of the same folder seems to hang: end it first".to_owned(),
+                    fix: "Another start or stop for this folder seems to hang: terminate it first".to_owned(),
                 });
             }
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -147,7 +147,7 @@ pub(crate) fn give_to(path: &Path, user: RunAs) -> Result<()> {
 pub(crate) fn close(path: &Path) -> Result<()> {
     fs::set_permissions(path, fs::Permissions::from_mode(0o700))
         .map_err(Error::file("set the permissions of", path))?;
-    match fs::metadata(path).map_err(Error::file("look at", path))?.mode() & 0o777 {
+    match fs::metadata(path).map_err(Error::file("inspect", path))?.mode() & 0o777 {
         0o700 => Ok(()),
         _ => Err(Error::Permissions(path.to_owned())),
     }
@@ -157,7 +157,7 @@ pub(crate) fn close(path: &Path) -> Result<()> {
 pub(crate) fn enterable_by(path: &Path, user: RunAs) -> Result<bool> {
     let path = path.canonicalize().map_err(Error::file("find", path))?;
     for folder in path.ancestors() {
-        let meta = fs::metadata(folder).map_err(Error::file("look at", folder))?;
+        let meta = fs::metadata(folder).map_err(Error::file("inspect", folder))?;
         let needed = if meta.uid() == user.uid {
             0o100
         } else if meta.gid() == user.gid {

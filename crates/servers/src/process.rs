@@ -133,7 +133,7 @@ pub(crate) async fn end(what: &'static str, pid: i32, limit: Duration) -> Result
     Err(Error::TooSlow {
         what: format!("stopping {what}"),
         seconds: 2 * limit.as_secs(),
-        fix: format!("End process {pid} by hand"),
+        fix: format!("Kill process {pid} manually"),
     })
 }
 

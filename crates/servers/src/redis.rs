@@ -79,7 +79,7 @@ impl RedisServer {
         }
         find_program("redis-server").ok_or_else(|| Error::NotInstalled {
             what: "Redis",
-            causes: vec!["redis-server is not on the search path even after installing it".to_owned()],
+            causes: vec!["redis-server is not on PATH after installation".to_owned()],
             fix: "Add its folder to PATH".to_owned(),
         })
     }
@@ -123,7 +123,7 @@ impl RedisServer {
         if let Some(pid) = self.pid() {
             match self.wait_ready(remembered.port, pid).await {
                 Ok(()) => return Ok(Started::Adopted),
-                Err(_) if !process::is_running(pid) => progress.step("Redis was just ending"),
+                Err(_) if !process::is_running(pid) => progress.step("Redis was shutting down"),
                 Err(error) => return Err(error),
             }
         }
@@ -165,7 +165,7 @@ impl RedisServer {
         tokio::select! {
             ready = self.wait_ready(port, pid) => ready,
             status = child.wait() => Err(self.failed(&format!(
-                "it ended at once ({}): {}",
+                "it exited during startup ({}): {}",
                 status.map_or_else(|error| error.to_string(), |status| status.to_string()),
                 process::log_tail(&log, 3),
             ))),

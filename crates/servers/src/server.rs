@@ -68,12 +68,12 @@ pub fn watch(server: Arc<dyn Server>, progress: Progress, shutdown: Cancellation
                 continue;
             }
             let name = server.name();
-            progress.step(format!("{name} died: starting it again"));
+            progress.step(format!("{name} died: restarting it"));
             let Some(outcome) = shutdown.run_until_cancelled(server.revive(&progress)).await else {
                 break;
             };
             match outcome {
-                Ok(_) => progress.step(format!("{name} runs again")),
+                Ok(_) => progress.step(format!("{name} is running again")),
                 Err(error) => {
                     progress.step(format!("cannot restart {name}: {error}"));
                     wait = pause;

@@ -63,7 +63,9 @@ impl std::str::FromStr for Role {
         match text {
             "user" => Ok(Role::User),
             "admin" => Ok(Role::Admin),
-            other => Err(Error::invalid("role", "unknown_role", format!("{other:?} is neither user nor admin"))),
+            other => {
+                Err(Error::invalid("role", "unknown_role", format!("{other:?} is not a valid role; use user or admin")))
+            }
         }
     }
 }

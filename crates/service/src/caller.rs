@@ -78,9 +78,9 @@ impl Caller {
 
     /// Returns the claims of a logged-in user; 401 for anonymous callers.
     pub fn user(&self) -> Result<&Claims, Error> {
-        self.claims
-            .as_deref()
-            .ok_or_else(|| Error::unauthenticated("unauthenticated", "please log in: this needs a bearer token"))
+        self.claims.as_deref().ok_or_else(|| {
+            Error::unauthenticated("unauthenticated", "authentication required: log in and send a bearer token")
+        })
     }
 
     /// Returns the claims of an admin; 401 for anonymous callers, 403 for customers.
@@ -88,7 +88,7 @@ impl Caller {
         let claims = self.user()?;
         match claims.role {
             Role::Admin => Ok(claims),
-            Role::User => Err(Error::forbidden("this needs the role admin")),
+            Role::User => Err(Error::forbidden("the admin role is required")),
         }
     }
 
@@ -118,7 +118,9 @@ impl<S: Sync> FromRequestParts<S> for Caller {
             (None, _) => anonymous,
             (Some(value), None) => anonymous.with_token(&origin.keys, bearer(value.as_bytes())?)?,
             // Ambiguous: a proxy in front may have checked a different header than we would.
-            (Some(_), Some(_)) => return Err(Error::unauthenticated("invalid_token", "send one Authorization header")),
+            (Some(_), Some(_)) => {
+                return Err(Error::unauthenticated("invalid_token", "send only one Authorization header"));
+            }
         };
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
         Ok(Caller { idempotency_key, ..caller })

@@ -151,7 +151,7 @@ impl Request<'_> {
         let (_, body) = self.send_raw().await?;
         let json: &[u8] = if body.is_empty() { b"null" } else { &body };
         serde_json::from_slice(json)
-            .map_err(|error| Error::internal(format!("{service} answered with unexpected JSON: {error}")))
+            .map_err(|error| Error::internal(format!("{service} returned unexpected JSON: {error}")))
     }
 
     /// Sends the request like [`Request::send`], but returns the raw headers and body. For responses that are not JSON.
@@ -192,10 +192,10 @@ fn remote_error(service: &str, status: StatusCode, body: &[u8]) -> Error {
     match serde_json::from_slice::<ErrorBody>(body) {
         Ok(body) if body.code == status.as_u16() => {
             let error = Error::from(body);
-            if status.is_server_error() { error.with_source(format!("answered by {service}")) } else { error }
+            if status.is_server_error() { error.with_source(format!("returned by {service}")) } else { error }
         }
-        _ if status.is_server_error() => Error::unavailable(format!("{service} answered {status}")),
-        _ => Error::internal(format!("{service} answered {status}, and not in the shape of an error")),
+        _ if status.is_server_error() => Error::unavailable(format!("{service} returned {status}")),
+        _ => Error::internal(format!("{service} returned {status} without a valid error body")),
     }
 }
 
@@ -218,7 +218,7 @@ pub fn plain_client(url: &Url, timeout: Duration) -> Result<reqwest::Client, Str
         .no_proxy()
         .tcp_nodelay(true)
         .build()
-        .map_err(|error| format!("a URL a client can be built for: {error}"))
+        .map_err(|error| format!("a URL that the HTTP client supports: {error}"))
 }
 
 /// TLS config without root certificates, for plain HTTP. Loading the system's certificates costs time and megabytes.

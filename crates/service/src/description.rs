@@ -10,8 +10,8 @@ use utoipa::{PartialSchema, ToSchema};
 use crate::error::ErrorBody;
 use crate::idempotency;
 
-const OVERVIEW: &str = "Log in with `POST /login` of the users service, and give the token to *Authorize*. Money is an \
-exact decimal string with its currency, a list goes on at its `next_cursor`, and every error is an `ErrorBody`.";
+const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
+exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
 
 /// Tag of the `/admin/` routes.
 const OPERATORS: &str = "operators";
@@ -66,16 +66,16 @@ fn common_operations() -> Vec<(&'static str, OperationBuilder)> {
     let operation = |summary: &str, ok: &str| {
         OperationBuilder::new().tag(PROCESS).summary(Some(summary)).response("200", response(ok))
     };
-    let unwell = response("It is shutting down, or something that it needs is down");
-    let not_ready = response("It is shutting down, or something is down without which it answers nothing");
+    let unwell = response("The service is shutting down, or a dependency is down");
+    let not_ready = response("The service is shutting down, or an essential dependency is down");
     vec![
         (
             "/health",
-            operation("What the service needs, and whether it is there", "All is there").response("503", unwell),
+            operation("Health of the service and its dependencies", "All dependencies are up").response("503", unwell),
         ),
-        ("/readyz", operation("May requests come?", "They may").response("503", not_ready)),
-        ("/livez", operation("Does the process live?", "It does")),
-        ("/metrics", operation("Counters and histograms", "In the format of Prometheus")),
+        ("/readyz", operation("Readiness probe", "The service is ready for requests").response("503", not_ready)),
+        ("/livez", operation("Liveness probe", "The process is running")),
+        ("/metrics", operation("Prometheus metrics", "Metrics in the Prometheus text format")),
     ]
 }
 

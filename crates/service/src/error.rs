@@ -134,7 +134,7 @@ impl Error {
         let message: Text = match fields.as_slice() {
             [only] if only.field.is_empty() => only.message.clone(),
             [only] => format!("{}: {}", only.field, only.message).into(),
-            _ => "some values are not acceptable; see fields".into(),
+            _ => "some values are invalid; see fields".into(),
         };
         Self { fields: fields.into(), ..Self::unprocessable("validation_failed", message) }
     }

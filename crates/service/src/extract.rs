@@ -113,12 +113,12 @@ async fn read<S: Send + Sync>(request: Request, state: &S) -> Result<Bytes, Erro
     match Bytes::from_request(request, state).await {
         Ok(bytes) => Ok(bytes),
         Err(rejection) if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => Err(too_large()),
-        Err(_) => Err(Error::bad_request("incomplete_body", "the body could not be read to its end")),
+        Err(_) => Err(Error::bad_request("incomplete_body", "the request body is incomplete")),
     }
 }
 
 pub(crate) fn too_large() -> Error {
-    Error::new(StatusCode::PAYLOAD_TOO_LARGE, "payload_too_large", "the body is too large")
+    Error::new(StatusCode::PAYLOAD_TOO_LARGE, "payload_too_large", "the request body is too large")
 }
 
 /// Whether a JSON string contains NUL, which PostgreSQL cannot store. JSON always escapes it.
@@ -132,7 +132,8 @@ fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
     if holds_nul(json) {
         return Err(Error::unprocessable("invalid_characters", "the text contains characters that cannot be stored"));
     }
-    let malformed = |error| Error::bad_request("malformed_json", format!("the body is not JSON: {error}"));
+    let malformed =
+        |error| Error::bad_request("malformed_json", format!("the request body is not valid JSON: {error}"));
     serde_json::from_slice(json).map_err(|error| match (error.classify(), serde_json::from_slice::<IgnoredAny>(json)) {
         (Category::Data, Ok(IgnoredAny)) => wrong_field::<T>(json),
         (Category::Data, Err(error)) => malformed(error), // wrong in the end, and not even JSON after it
@@ -143,7 +144,7 @@ fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
 /// Parses again with path tracking, which is slower, to find the invalid field.
 fn wrong_field<T: DeserializeOwned>(json: &[u8]) -> Error {
     match serde_path_to_error::deserialize::<_, T>(&mut serde_json::Deserializer::from_slice(json)) {
-        Ok(_) => Error::bad_request("malformed_json", "something follows the JSON of the body"),
+        Ok(_) => Error::bad_request("malformed_json", "the request body has trailing data after the JSON value"),
         Err(error) => {
             let path = error.path().to_string();
             let reason = error.inner().to_string();

@@ -61,7 +61,7 @@ impl Check {
                 DependencyStatus::Down
             }
             Err(_) => {
-                tracing::warn!(dependency = self.name, "dependency does not answer");
+                tracing::warn!(dependency = self.name, "dependency check timed out");
                 DependencyStatus::Down
             }
         }

@@ -88,7 +88,7 @@ impl IdempotencyKey {
     pub fn new(text: &str) -> Result<Self, Error> {
         let is_printable = text.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
         if text.trim().is_empty() || text.len() > MAX_KEY_BYTES || !is_printable {
-            return Err(invalid_key("an idempotency key is 1 to 255 printable ASCII characters"));
+            return Err(invalid_key("an idempotency key must be 1 to 255 printable ASCII characters"));
         }
         Ok(Self(text.into()))
     }
@@ -123,7 +123,7 @@ pub(crate) fn key_from_headers(headers: &HeaderMap) -> Result<Option<Idempotency
     match (keys.next(), keys.next()) {
         (None, _) => Ok(None),
         (Some(value), None) => IdempotencyKey::new(value.to_str().unwrap_or_default()).map(Some),
-        (Some(_), Some(_)) => Err(invalid_key("send one Idempotency-Key")),
+        (Some(_), Some(_)) => Err(invalid_key("send only one Idempotency-Key header")),
     }
 }
 
@@ -153,8 +153,8 @@ fn header() -> Parameter {
         .parameter_in(ParameterIn::Header)
         .required(Required::False)
         .description(Some(
-            "Makes a repetition have one effect: for 24 hours the same key and request get the same answer, another \
-             request under the same key gets 422 `idempotency_key_reused`. Without a login it has to be a random UUID.",
+            "Makes retries safe: for 24 hours, the same key and request return the original response. A different \
+             request with the same key gets 422 `idempotency_key_reused`. Anonymous callers must use a random UUID.",
         ))
         .schema(Some(key))
         .build()
@@ -270,9 +270,9 @@ fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str
         (None, Some(held)) => Ok(format!("held:{held}")),
         // Not scoped by address: a client that lost the response while switching networks retries from a new one.
         (None, None) if key.is_random() => Ok(format!("anybody {action}")),
-        (None, None) => Err(invalid_key(
-            "without a login, an idempotency key has to be one that nobody else comes up with: send a random UUID",
-        )),
+        (None, None) => {
+            Err(invalid_key("the idempotency key of an anonymous request must be unguessable; send a random UUID"))
+        }
     }
 }
 
@@ -356,7 +356,7 @@ async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<
     .await;
     if let Err(error) = locked {
         if error.sql_state() == Some(&SqlState::LOCK_NOT_AVAILABLE) {
-            let message = "a request with this idempotency key is still being worked on";
+            let message = "a request with this idempotency key is still in progress; retry later";
             return Err(Error::conflict("request_in_flight", message).with_source(error));
         }
         return Err(error.into());
@@ -380,7 +380,7 @@ async fn find_each(db: &Connection, keys: &[RecordKey]) -> Result<HashMap<Record
 
 fn replay<T: DeserializeOwned>(stored: &Stored, keyed: &Keyed) -> Result<Result<T, Error>, Error> {
     if stored.body_hash != keyed.body_hash {
-        let message = "this idempotency key was used for another request";
+        let message = "this idempotency key was already used for a different request; use a new key";
         return Err(Error::unprocessable("idempotency_key_reused", message));
     }
     if stored.status < 400 {

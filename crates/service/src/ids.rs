@@ -21,7 +21,7 @@ pub fn serialize<T: Display, S: Serializer>(ids: &[T], serializer: S) -> Result<
 /// Parses a comma-separated string of ids.
 pub fn deserialize<'de, T: FromStr, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<T>, D::Error> {
     let text = String::deserialize(deserializer)?;
-    let is_not_an_id = |word: &str| serde::de::Error::custom(format!("`{word}` is not an id"));
+    let is_not_an_id = |word: &str| serde::de::Error::custom(format!("`{word}` is not a valid id"));
     text.split(',')
         .map(str::trim)
         .filter(|word| !word.is_empty())

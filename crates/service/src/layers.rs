@@ -83,9 +83,9 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
             tracing::error!(target: "http", method, route, status = status.as_u16(), ?elapsed, error = %error.code, cause = error.causes(), "request failed");
         }
         Some(error) => {
-            tracing::debug!(target: "http", method, route, status = status.as_u16(), ?elapsed, error = %error.code, "request refused");
+            tracing::debug!(target: "http", method, route, status = status.as_u16(), ?elapsed, error = %error.code, "request rejected");
         }
-        None => tracing::debug!(target: "http", method, route, status = status.as_u16(), ?elapsed, "request answered"),
+        None => tracing::debug!(target: "http", method, route, status = status.as_u16(), ?elapsed, "request completed"),
     }
     drop(entered);
     metrics::histogram!("http_request_duration_seconds", "service" => config.service, "method" => method,
@@ -104,9 +104,9 @@ pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request
     match tokio::time::timeout(config.request_timeout, answer).await {
         Ok(Ok(response)) => response,
         Ok(Err(panic)) => Error::internal(format!("panic: {}", panic_text(panic.as_ref()))).into_response(),
-        Err(_) => Error::new(StatusCode::SERVICE_UNAVAILABLE, "timed_out", "this took too long, please try again")
+        Err(_) => Error::new(StatusCode::SERVICE_UNAVAILABLE, "timed_out", "the request timed out, please try again")
             .with_retry_after(Duration::from_secs(1))
-            .with_source(format!("no answer within {:?}", config.request_timeout))
+            .with_source(format!("no response within {:?}", config.request_timeout))
             .into_response(),
     }
 }
@@ -155,12 +155,12 @@ fn framework_error(status: StatusCode, headers: &HeaderMap) -> Option<Error> {
         return None;
     }
     let (code, message) = match status {
-        StatusCode::NOT_FOUND => ("not_found", "there is nothing at this path"),
-        StatusCode::METHOD_NOT_ALLOWED => ("method_not_allowed", "this path does not take this method"),
+        StatusCode::NOT_FOUND => ("not_found", "no endpoint matches this path"),
+        StatusCode::METHOD_NOT_ALLOWED => ("method_not_allowed", "this HTTP method is not allowed for this path"),
         StatusCode::PAYLOAD_TOO_LARGE => return Some(crate::extract::too_large()),
         StatusCode::UNSUPPORTED_MEDIA_TYPE => ("unsupported_media_type", "the body must be JSON"),
-        _ if status.is_server_error() => return Some(Error::internal(format!("answered {status} without a body"))),
-        _ => ("bad_request", "the request cannot be understood"),
+        _ if status.is_server_error() => return Some(Error::internal(format!("returned {status} without a body"))),
+        _ => ("bad_request", "the request is malformed"),
     };
     Some(Error::new(status, code, message))
 }

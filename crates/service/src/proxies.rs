@@ -69,7 +69,7 @@ impl FromStr for TrustedProxies {
 }
 
 fn network(text: &str) -> Result<Network, String> {
-    let wrong = || format!("{text:?} is neither an address nor a network");
+    let wrong = || format!("{text:?} is not an IP address or CIDR network");
     let (address, prefix) = text.split_once('/').map_or((text, None), |(address, prefix)| (address, Some(prefix)));
     let address: IpAddr = address.parse().map_err(|_| wrong())?;
     let whole = if address.is_ipv4() { 32 } else { 128 };

@@ -185,9 +185,9 @@ pub async fn serve(
     drop(listener);
     connections.close();
     let drained = tokio::time::timeout(drain_timeout, connections.wait());
-    let tell = || tracing::info!(%address, connections = connections.len(), "draining: these are not answered yet");
+    let tell = || tracing::info!(%address, connections = connections.len(), "draining: waiting for open connections");
     if telling(drained, tell).await.is_err() {
-        tracing::warn!(%address, connections = connections.len(), "cutting connections that are still busy");
+        tracing::warn!(%address, connections = connections.len(), "drain timeout reached; closing busy connections");
         cut.cancel();
         connections.wait().await;
     }

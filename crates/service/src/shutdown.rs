@@ -67,7 +67,7 @@ impl Shutdown {
         self.begin();
         self.tasks.close();
         let ended = tokio::time::timeout(deadline, self.tasks.wait());
-        let tell = || tracing::info!(tasks = self.running.names(), "draining: these tasks are not done yet");
+        let tell = || tracing::info!(tasks = self.running.names(), "draining: waiting for tasks");
         telling(ended, tell).await.is_ok()
     }
 }

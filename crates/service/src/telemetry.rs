@@ -71,7 +71,7 @@ pub fn init(format: LogFormat, filter: &str) -> Result<(), ConfigError> {
         }
     };
     if let Err(error) = started {
-        tracing::debug!(%error, "logging had been started before");
+        tracing::debug!(%error, "logging was already initialised");
     }
     Ok(())
 }
@@ -99,7 +99,7 @@ pub fn metrics() -> &'static PrometheusHandle {
         metrics::describe_histogram!(
             "http_request_duration_seconds",
             metrics::Unit::Seconds,
-            "Time to answer a request, by service, method, route and status"
+            "HTTP request duration, by service, method, route and status"
         );
         handle
     })

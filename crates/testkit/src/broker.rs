@@ -83,8 +83,8 @@ impl Drop for TestBroker {
         });
         match deleting.join() {
             Ok(Ok(())) => {}
-            Ok(Err(error)) => eprintln!("testkit: virtual host {} stays: {error}", self.vhost),
-            Err(_) => eprintln!("testkit: virtual host {} stays", self.vhost),
+            Ok(Err(error)) => eprintln!("testkit: cannot delete virtual host {}: {error}", self.vhost),
+            Err(_) => eprintln!("testkit: cannot delete virtual host {}", self.vhost),
         }
     }
 }

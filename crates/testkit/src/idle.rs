@@ -39,7 +39,7 @@ pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, co
         let mut open = unsent(&owner).await;
         let depths = match transport.depths().await {
             Ok(depths) => depths,
-            Err(error) => return Err(format!("the queues cannot be asked: {error}")),
+            Err(error) => return Err(format!("cannot read the queue depths: {error}")),
         };
         // RabbitMQ's retry queues are shared by all services and listed under `prost`.
         let concerned = |service: &str| service == "prost" || consumers.contains(&service);

@@ -47,7 +47,7 @@ impl MailServer {
     /// Starts a server, installing aiosmtpd from PyPI if needed.
     pub async fn start() -> MailServer {
         let packages = python::package("aiosmtpd", PACKAGE, &shared::progress()).await;
-        let packages = packages.unwrap_or_else(|error| panic!("testkit cannot get a mail server: {error}"));
+        let packages = packages.unwrap_or_else(|error| panic!("testkit cannot install aiosmtpd: {error}"));
         let mut process = Command::new("python3")
             .args(["-c", PROGRAM])
             .env("PYTHONPATH", packages)
@@ -68,8 +68,8 @@ impl MailServer {
 
     /// Waits for the next accepted email.
     pub async fn letter(&mut self) -> ReceivedLetter {
-        let line = tokio::time::timeout(PATIENCE, self.letters.next_line()).await.expect("no letter came");
-        let line = line.expect("read a letter").expect("the mail server ended");
-        serde_json::from_str(&line).expect("a letter as mail.py writes it")
+        let line = tokio::time::timeout(PATIENCE, self.letters.next_line()).await.expect("no email arrived");
+        let line = line.expect("read an email").expect("the mail server ended");
+        serde_json::from_str(&line).expect("an email in mail.py's format")
     }
 }

@@ -28,8 +28,8 @@ fn destroy(what: &'static str, work: impl Future<Output = servers::Result<()>> +
     });
     match ending.join() {
         Ok(Ok(())) => {}
-        Ok(Err(error)) => eprintln!("testkit: cannot end {what}: {error}"),
-        Err(_) => eprintln!("testkit: cannot end {what}"),
+        Ok(Err(error)) => eprintln!("testkit: cannot destroy {what}: {error}"),
+        Err(_) => eprintln!("testkit: cannot destroy {what}"),
     }
 }
 

@@ -30,7 +30,7 @@ impl StripePeer {
     /// Starts a server in about a second, installing localstripe from PyPI if needed.
     pub async fn start() -> StripePeer {
         let packages = python::package("localstripe", PACKAGE, &shared::progress()).await;
-        let packages = packages.unwrap_or_else(|error| panic!("testkit cannot get a Stripe: {error}"));
+        let packages = packages.unwrap_or_else(|error| panic!("testkit cannot install localstripe: {error}"));
         let mut process = Command::new("python3")
             .args(["-c", PROGRAM])
             .env("PYTHONPATH", packages)

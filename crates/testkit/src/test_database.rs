@@ -101,7 +101,7 @@ impl TestDatabase {
 impl Drop for TestDatabase {
     fn drop(&mut self) {
         if std::thread::panicking() {
-            eprintln!("testkit: the database stays for an hour: {}", self.url);
+            eprintln!("testkit: the database is kept for an hour: {}", self.url);
             return;
         }
         let (url, drop) = (self.maintenance_url.clone(), format!("DROP DATABASE {} WITH (FORCE)", self.name));

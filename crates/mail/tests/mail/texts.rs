@@ -29,7 +29,7 @@ fn a_text_that_could_not_be_sent_is_refused_at_the_start() {
         ("greeting.de.txt", "Gruß\nHallo\n{{ guests | money }}\n", "greeting.de.txt, line 3: "),
         ("greeting.en.txt", "Only a subject", "greeting.en.txt"),
         ("letter.html", "{{ words }}", "letter.html, line 1: "),
-        ("greetings.de.txt", "Gruß\nHallo", "no letter has a text greetings.de.txt; there are greeting.de.txt"),
+        ("greetings.de.txt", "Gruß\nHallo", "unknown template greetings.de.txt; expected one of greeting.de.txt"),
     ] {
         let error = load(&[(name, text)]).expect_err(name);
         assert!(error.starts_with("MAIL_TEMPLATES=") && error.contains(reason), "{error}");

@@ -60,8 +60,8 @@ pub async fn install(what: &'static str, packages: &[&str], progress: &Progress)
     if !is_available() {
         return Err(Error::NotInstalled {
             what,
-            causes: vec!["neither root nor sudo with apt-get is at hand".to_owned()],
-            fix: format!("Let an administrator run: {by_hand}"),
+            causes: vec!["apt-get with root or sudo is not available".to_owned()],
+            fix: format!("Ask an administrator to run: {by_hand}"),
         });
     }
     let step = format!("installing {what} ({})", packages.join(", "));
@@ -80,7 +80,7 @@ pub async fn install(what: &'static str, packages: &[&str], progress: &Progress)
     let not_installed = |cause: String| Error::NotInstalled {
         what,
         causes: vec![format!("apt-get: {cause}")],
-        fix: format!("Is there a network? Try it by hand: {by_hand}"),
+        fix: format!("Check the network connection, or run it manually: {by_hand}"),
     };
     let output = command.stdin(Stdio::inherit()).output().await.map_err(|error| not_installed(error.to_string()))?;
     if output.status.success() {

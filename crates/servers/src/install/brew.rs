@@ -19,7 +19,7 @@ pub async fn install(what: &'static str, formula: &str, progress: &Progress) -> 
     progress.step(format!("installing {what} (brew install {formula})"));
     let mut command = Command::new("brew");
     command.args(["install", formula]);
-    let fix = format!("Try it by hand: brew install {formula}");
+    let fix = format!("Run it manually: brew install {formula}");
     let installed = run(what, "brew", &mut command).await;
     installed.map(drop).map_err(|error| Error::NotInstalled { what, causes: causes(error), fix })
 }

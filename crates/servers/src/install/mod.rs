@@ -91,7 +91,7 @@ async fn run(what: &'static str, tool: &'static str, command: &mut Command) -> R
     let failed = |cause: String| Error::NotInstalled {
         what,
         causes: vec![format!("{tool}: {cause}")],
-        fix: "Without network access nothing can be installed".to_owned(),
+        fix: "Check the network connection".to_owned(),
     };
     let output =
         command.stdin(std::process::Stdio::null()).output().await.map_err(|error| failed(error.to_string()))?;
@@ -110,7 +110,7 @@ fn last_words(printed: &str, status: std::process::ExitStatus) -> String {
     let lines = || printed.lines().map(str::trim).filter(|line| !line.is_empty());
     let chosen = |line: &str| line.chars().take(LONGEST).collect::<String>();
     let told = lines().find(complains).or_else(|| lines().next_back()).map(chosen);
-    told.unwrap_or_else(|| format!("it ended with {status}"))
+    told.unwrap_or_else(|| format!("it failed with {status}"))
 }
 
 /// Extracts the reasons why an installation method failed.

@@ -105,7 +105,7 @@ fn make_links(package: &Path) -> Result<()> {
     for Link { source, target } in links.unwrap_or_default() {
         let link = package.join(target);
         std::os::unix::fs::symlink(source.file_name().unwrap_or_default(), &link)
-            .map_err(Error::file("make the link", &link))?;
+            .map_err(Error::file("create the link", &link))?;
     }
     Ok(())
 }

@@ -39,7 +39,7 @@ async fn python(progress: &Progress) -> Result<PathBuf> {
     apt::install("Python", &["python3", "python3-pip"], progress).await?;
     find_program("python3").ok_or_else(|| Error::NotInstalled {
         what: "Python",
-        causes: vec!["python3 is not on the search path even after installing it".to_owned()],
+        causes: vec!["python3 is not on PATH after installation".to_owned()],
         fix: "Add its folder to PATH".to_owned(),
     })
 }

@@ -59,8 +59,7 @@ impl PostgresBinaries {
         }
         if let Some(version) = wanted {
             let here = usable(None, user).map_or("none".to_owned(), |newest| newest.version.to_string());
-            progress
-                .step(format!("the data is of PostgreSQL {version}, and this machine has {here}: fetching {version}"));
+            progress.step(format!("the data needs PostgreSQL {version} (installed: {here}): downloading {version}"));
         }
         let unfit = |place: &str| format!("{place}: the package does not run here");
         let mut causes = Vec::new();
@@ -104,17 +103,17 @@ fn usable(wanted: Option<u32>, user: Option<RunAs>) -> Option<PostgresBinaries> 
 
 fn not_installed(wanted: Option<u32>, causes: Vec<String>) -> Error {
     let Some(version) = wanted else {
-        let fix = format!("Is there a network? Else install PostgreSQL {OLDEST} or later, and start again");
+        let fix = format!("Check the network connection, or install PostgreSQL {OLDEST} or later and start again");
         return Error::NotInstalled { what: "PostgreSQL", causes, fix };
     };
     let fix = format!(
-        "The data is of PostgreSQL {version}, which no other version reads; it was left as it is. Is there a network? Else install \
-         PostgreSQL {version}, and start again. Debian and Ubuntu get each version so:\n    \
+        "Only PostgreSQL {version} can read the data, which is unchanged. Check the network connection, or install \
+         PostgreSQL {version} and start again. On Debian and Ubuntu:\n    \
          sudo apt-get install postgresql-common ca-certificates\n    \
          sudo /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y\n    \
          sudo apt-get install postgresql-{version}"
     );
-    Error::NotInstalled { what: "The PostgreSQL that made the data", causes, fix }
+    Error::NotInstalled { what: "The PostgreSQL version that created the data", causes, fix }
 }
 
 fn candidate_folders() -> Vec<PathBuf> {

@@ -67,8 +67,8 @@ impl PostgresServer {
             return Err(Error::Damaged {
                 path: self.settings_file(),
                 cause: format!(
-                    "the database's files in {} are gone, so what was stored is lost; \
-                     delete the data folder to begin anew",
+                    "the database's files in {} are missing, so the stored data is lost; \
+                     delete the data folder to start over",
                     remembered.data.display()
                 ),
             });
@@ -106,7 +106,7 @@ impl PostgresServer {
                     owner.display(),
                     data.display()
                 ),
-                fix: "Use the original; to be rid of the copy, delete its folder".to_owned(),
+                fix: "Use the original folder. To remove the copy, delete its folder".to_owned(),
             }),
             None => folder::write_secret(&data.with_file_name("owner"), &here.to_string_lossy()),
         }
@@ -149,7 +149,7 @@ impl PostgresServer {
         user: Option<RunAs>,
         progress: &Progress,
     ) -> Result<()> {
-        progress.step(format!("making a PostgreSQL {} database cluster", binaries.version));
+        progress.step(format!("creating a PostgreSQL {} database cluster", binaries.version));
         // Existing data was never used: the settings file, which is written last, does not exist.
         folder::remove(data)?;
         remove_unfinished(data).await?;

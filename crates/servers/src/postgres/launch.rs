@@ -60,7 +60,7 @@ impl PostgresServer {
         if let Some(pid) = live_postmaster(&remembered.data) {
             match self.wait_ready(&remembered, pid, progress).await {
                 Ok(()) => return Ok(Started::Adopted),
-                Err(_) if !process::is_running(pid) => progress.step("PostgreSQL was just ending"),
+                Err(_) if !process::is_running(pid) => progress.step("PostgreSQL was shutting down"),
                 Err(error) => return Err(error),
             }
         }
@@ -102,7 +102,7 @@ impl PostgresServer {
         if process::wait_until_gone(pid, STOP_LIMIT).await {
             return Ok(true);
         }
-        progress.step("PostgreSQL does not stop in order: forcing it");
+        progress.step("PostgreSQL did not stop gracefully: forcing it");
         process::signal(pid, Signal::SIGQUIT)?;
         if process::wait_until_gone(pid, STOP_LIMIT).await {
             return Ok(true);
@@ -110,7 +110,7 @@ impl PostgresServer {
         Err(Error::TooSlow {
             what: "stopping PostgreSQL".to_owned(),
             seconds: 2 * STOP_LIMIT.as_secs(),
-            fix: format!("Look at {} and end process {pid} by hand", self.log().display()),
+            fix: format!("See {} and kill process {pid} manually", self.log().display()),
         })
     }
 
@@ -122,7 +122,7 @@ impl PostgresServer {
             return Err(Error::Failed {
                 what: "PostgreSQL",
                 cause: format!("another program took its port {}", remembered.port),
-                fix: "End that program, or stop everything and start again".to_owned(),
+                fix: "Stop that program, or stop everything and start again".to_owned(),
             });
         }
         let other = free_port()?;
@@ -227,7 +227,7 @@ impl PostgresServer {
             }
             if begin.elapsed() > Duration::from_secs(3) && !announced {
                 announced = true;
-                progress.step("waiting for PostgreSQL (it recovers from a crash)");
+                progress.step("waiting for PostgreSQL (recovering from a crash)");
             }
             tokio::time::sleep(process::POLL).await;
         }
@@ -289,7 +289,7 @@ async fn end_orphans(data: &Path, progress: &Progress) -> Result<()> {
     if orphans.is_empty() {
         return Ok(());
     }
-    progress.step("waiting for what a killed PostgreSQL left behind");
+    progress.step("waiting for leftover PostgreSQL processes to exit");
     for (limit, then) in [(ORPHAN_LIMIT, Signal::SIGTERM), (ORPHAN_LIMIT, Signal::SIGKILL)] {
         let end = Instant::now() + limit;
         while !orphans.is_empty() && Instant::now() < end {

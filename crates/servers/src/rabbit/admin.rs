@@ -57,7 +57,7 @@ impl Admin {
     }
 
     async fn call(&self, method: Method, path: &str, body: Option<serde_json::Value>) -> Result<Vec<u8>> {
-        let what = format!("RabbitMQ's management ({method} {path})");
+        let what = format!("RabbitMQ management API ({method} {path})");
         let refused = |cause: String| Error::Refused { what: what.clone(), cause };
         let deleting = method == Method::DELETE;
         let mut request =

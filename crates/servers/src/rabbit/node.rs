@@ -52,7 +52,7 @@ pub(super) async fn find_or_install(progress: &Progress) -> Result<PathBuf> {
     install::package("RabbitMQ", "rabbitmq-server", "rabbitmq", progress).await?;
     find().ok_or_else(|| Error::NotInstalled {
         what: "RabbitMQ",
-        causes: vec!["its package did not bring /usr/lib/rabbitmq/bin/rabbitmq-server".to_owned()],
+        causes: vec!["its package does not contain /usr/lib/rabbitmq/bin/rabbitmq-server".to_owned()],
         fix: "Install rabbitmq-server 3.10 or later from Debian, Ubuntu or Homebrew".to_owned(),
     })
 }
@@ -73,7 +73,7 @@ impl RabbitServer {
         {
             match self.wait_ready(&remembered, pid, progress).await {
                 Ok(()) => return Ok(Started::Adopted),
-                Err(_) if !process::is_running(pid) => progress.step("RabbitMQ was just ending"),
+                Err(_) if !process::is_running(pid) => progress.step("RabbitMQ was shutting down"),
                 Err(error) => return Err(error),
             }
         }
@@ -189,7 +189,7 @@ impl RabbitServer {
         tokio::select! {
             ready = self.wait_ready(remembered, pid, progress) => ready,
             status = child.wait() => Err(self.failed(&format!(
-                "it ended while starting ({}): {}",
+                "it exited during startup ({}): {}",
                 status.map_or_else(|error| error.to_string(), |status| status.to_string()),
                 process::log_tail(&log, 8),
             ))),
