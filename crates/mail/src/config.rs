@@ -8,13 +8,13 @@ use lettre::transport::smtp::AsyncSmtpTransportBuilder;
 use lettre::{AsyncSmtpTransport, Tokio1Executor};
 use service::{ConfigError, Env};
 
-use crate::texts::Texts;
+use crate::templates::Templates;
 
 /// Email configuration: SMTP server, sender and templates.
 pub struct MailConfig {
     pub(crate) server: AsyncSmtpTransportBuilder,
     pub(crate) from: Mailbox,
-    pub(crate) texts: Texts,
+    pub(crate) texts: Templates,
 }
 
 impl MailConfig {
@@ -33,7 +33,7 @@ impl MailConfig {
             .map_err(|error| ConfigError::secret("SMTP_URL", format!("{expected} ({error})")))?;
         let (from, shop_url) = (from?, shop_url?);
         let folder = templates.as_ref().map(PathBuf::from);
-        let texts = Texts::load(letters, folder.as_deref(), &shop_url).map_err(|wrong| {
+        let texts = Templates::load(letters, folder.as_deref(), &shop_url).map_err(|wrong| {
             let expected = format!("a directory of valid email templates; {wrong}");
             ConfigError::invalid("MAIL_TEMPLATES", templates.unwrap_or_default(), expected)
         })?;

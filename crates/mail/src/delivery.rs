@@ -14,19 +14,19 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::table::{self, Claimed};
-use crate::texts::Texts;
+use crate::templates::Templates;
 use crate::{MailConfig, Recipients};
 
 /// Emails claimed per batch.
 const BATCH: i64 = 10;
 /// Timeout for sending one email, including the recipient lookup. Connecting has the same timeout again.
-const PATIENCE: Duration = Duration::from_secs(15);
+const SEND_TIMEOUT: Duration = Duration::from_secs(15);
 /// Lease on a batch. Longer than a batch can take, so that no other process sends it; expires after a crash.
 const LEASE: Duration = Duration::from_secs(6 * 60);
 /// Pause between emails. Most providers allow no higher rate, and lettre needs a moment to return its connection.
-const BETWEEN_LETTERS: Duration = Duration::from_millis(100);
+const SEND_INTERVAL: Duration = Duration::from_millis(100);
 /// Interval between polls of the table.
-const SWEEP: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between updates of the backlog metrics and deletions of old emails.
 const UPKEEP: Duration = Duration::from_secs(15);
 /// Retention of sent and failed emails.
@@ -40,13 +40,13 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(5 * 60);
 pub struct Mailer {
     server: AsyncSmtpTransportBuilder,
     from: Mailbox,
-    texts: Texts,
+    texts: Templates,
 }
 
 type Server = AsyncSmtpTransport<Tokio1Executor>;
 
 fn too_slow() -> String {
-    format!("timed out after {} s", PATIENCE.as_secs())
+    format!("timed out after {} s", SEND_TIMEOUT.as_secs())
 }
 
 /// Reason why an email was not sent.
@@ -56,7 +56,7 @@ enum Fault {
     /// Temporary failure of this email.
     Deferred(String),
     /// The server is unavailable for all emails.
-    NobodyThere(String),
+    ServerUnavailable(String),
 }
 
 impl Fault {
@@ -70,7 +70,7 @@ impl Fault {
         } else if error.is_transient() || error.is_permanent() {
             Fault::Deferred(said)
         } else {
-            Fault::NobodyThere(said)
+            Fault::ServerUnavailable(said)
         }
     }
 }
@@ -79,7 +79,7 @@ impl Mailer {
     /// Creates a mailer. It connects only when there is something to send.
     pub fn new(config: MailConfig) -> Arc<Mailer> {
         let MailConfig { server, from, texts } = config;
-        let server = server.timeout(Some(PATIENCE)).pool_config(PoolConfig::new().max_size(1));
+        let server = server.timeout(Some(SEND_TIMEOUT)).pool_config(PoolConfig::new().max_size(1));
         Arc::new(Mailer { server, from, texts })
     }
 
@@ -87,7 +87,7 @@ impl Mailer {
     /// attributed to the next email.
     async fn connect(&self) -> Result<Server, String> {
         let server: Server = self.server.clone().build();
-        match timeout(PATIENCE, server.test_connection()).await {
+        match timeout(SEND_TIMEOUT, server.test_connection()).await {
             Ok(Ok(_)) => Ok(server),
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(too_slow()),
@@ -148,7 +148,7 @@ pub async fn deliver(
             }
             kept_up_at = Some(Instant::now());
         }
-        shutdown.run_until_cancelled(tokio::time::sleep(SWEEP)).await;
+        shutdown.run_until_cancelled(tokio::time::sleep(POLL_INTERVAL)).await;
     }
 }
 
@@ -203,9 +203,9 @@ impl Delivery {
                     Err(reason) => return Ok(Err(reason)),
                 },
             };
-            tokio::time::sleep(BETWEEN_LETTERS).await;
-            match timeout(PATIENCE, self.mailer.send(&server, claimed, &*self.recipients)).await {
-                Ok(Err(Fault::NobodyThere(reason))) => {
+            tokio::time::sleep(SEND_INTERVAL).await;
+            match timeout(SEND_TIMEOUT, self.mailer.send(&server, claimed, &*self.recipients)).await {
+                Ok(Err(Fault::ServerUnavailable(reason))) => {
                     // The server was just reachable. Defer this email separately, so it cannot keep blocking the rest.
                     self.note(claimed, lease, Err(Fault::Deferred(reason.clone()))).await?;
                     return Ok(Err(reason));
@@ -241,7 +241,7 @@ impl Delivery {
                 table::refused(&db, id, lease, &reason).await?;
                 "refused"
             }
-            Err(Fault::Deferred(reason) | Fault::NobodyThere(reason)) => {
+            Err(Fault::Deferred(reason) | Fault::ServerUnavailable(reason)) => {
                 tracing::info!(service = self.service, %id, template, reason, "email deferred; will retry");
                 table::deferred(&db, id, lease, &reason).await?;
                 "deferred"

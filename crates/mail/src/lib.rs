@@ -13,7 +13,7 @@ mod config;
 mod delivery;
 mod operators;
 mod table;
-mod texts;
+mod templates;
 
 use async_trait::async_trait;
 use events::UserId;

@@ -32,13 +32,13 @@ pub fn router(operations: Arc<Operations>) -> OpenApiRouter {
         .with_state(operations)
 }
 
-type Hand = State<Arc<Operations>>;
+type OperationsState = State<Arc<Operations>>;
 
 /// Get the outbox status and list unsent events (admin).
 #[utoipa::path(get, path = "/admin/outbox", params(OutboxFilter, PageQuery), responses(
     (status = 200, body = Outbox), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
 async fn outbox(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Query(filter): Query<OutboxFilter>,
     Query(page): Query<PageQuery>,
@@ -50,7 +50,7 @@ async fn outbox(
 #[utoipa::path(get, path = "/admin/outbox/{event_id}", params(("event_id" = Uuid, Path)), responses(
     (status = 200, body = UnsentDetail), (status = 404, body = ErrorBody)))]
 async fn unsent_event(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Path(event_id): Path<Uuid>,
 ) -> Result<Json<UnsentDetail>, Error> {
@@ -61,7 +61,7 @@ async fn unsent_event(
 #[utoipa::path(post, path = "/admin/outbox/{event_id}/retry", params(("event_id" = Uuid, Path)), responses(
     (status = 200, body = UnsentEvent), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn retry_event(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Path(event_id): Path<Uuid>,
 ) -> Result<Json<UnsentEvent>, Error> {
@@ -73,7 +73,7 @@ async fn retry_event(
     request_body = DiscardEvent, responses((status = 200, body = UnsentEvent), (status = 404, body = ErrorBody),
     (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn discard_event(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Path(event_id): Path<Uuid>,
     Json(input): Json<DiscardEvent>,
@@ -85,7 +85,7 @@ async fn discard_event(
 #[utoipa::path(get, path = "/admin/dlq", params(DeadLetterFilter, PageQuery), responses(
     (status = 200, body = DeadLetters), (status = 404, body = ErrorBody)))]
 async fn dead_letters(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Query(filter): Query<DeadLetterFilter>,
     Query(page): Query<PageQuery>,
@@ -97,7 +97,7 @@ async fn dead_letters(
 #[utoipa::path(get, path = "/admin/dlq/{queue}/{id}", params(("queue" = String, Path), ("id" = Uuid, Path)), responses(
     (status = 200, body = DeadLetterDetail), (status = 404, body = ErrorBody)))]
 async fn dead_letter(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Path((queue, id)): Path<(String, Uuid)>,
 ) -> Result<Json<DeadLetterDetail>, Error> {
@@ -108,7 +108,7 @@ async fn dead_letter(
 #[utoipa::path(post, path = "/admin/dlq/replay", request_body = Selection, responses(
     (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn replay(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Json(selection): Json<Selection>,
 ) -> Result<Json<Handled>, Error> {
@@ -119,7 +119,7 @@ async fn replay(
 #[utoipa::path(post, path = "/admin/dlq/discard", request_body = DiscardDeadLetters, responses(
     (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
 async fn discard(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Json(input): Json<DiscardDeadLetters>,
 ) -> Result<Json<Handled>, Error> {
@@ -129,7 +129,7 @@ async fn discard(
 /// List audit log entries, newest first (admin).
 #[utoipa::path(get, path = "/admin/audit", params(ActFilter, PageQuery), responses((status = 200, body = Page<Act>)))]
 async fn acts(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Query(filter): Query<ActFilter>,
     Query(page): Query<PageQuery>,
@@ -141,7 +141,7 @@ async fn acts(
 #[utoipa::path(get, path = "/admin/events", params(EventFilter, PageQuery), responses(
     (status = 200, body = Page<RecordedEvent>), (status = 422, body = ErrorBody)))]
 async fn events(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Query(filter): Query<EventFilter>,
     Query(page): Query<PageQuery>,
@@ -153,7 +153,7 @@ async fn events(
 #[utoipa::path(get, path = "/admin/deliveries", params(DeliveryFilter), responses(
     (status = 200, body = Vec<Delivery>), (status = 422, body = ErrorBody)))]
 async fn deliveries(
-    State(operations): Hand,
+    State(operations): OperationsState,
     Admin(caller): Admin,
     Query(filter): Query<DeliveryFilter>,
 ) -> Result<Json<Vec<Delivery>>, Error> {
@@ -162,6 +162,6 @@ async fn deliveries(
 
 /// Get message counts for this service's queues (admin).
 #[utoipa::path(get, path = "/admin/queues", responses((status = 200, body = Vec<Queue>)))]
-async fn queues(State(operations): Hand, Admin(caller): Admin) -> Result<Json<Vec<Queue>>, Error> {
+async fn queues(State(operations): OperationsState, Admin(caller): Admin) -> Result<Json<Vec<Queue>>, Error> {
     operations.queues(&caller).await.map(Json)
 }

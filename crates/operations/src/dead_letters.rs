@@ -13,7 +13,7 @@ use crate::{DeadLetter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Handled
 /// Maximum number of dead letters that one request with `all` handles.
 const ROUND: usize = 200;
 /// Maximum number of ids in one request.
-const MOST_IDS: usize = 500;
+const MAX_IDS: usize = 500;
 
 /// Action to take on dead letters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,7 +26,11 @@ pub(crate) enum Dispose {
 
 impl Operations {
     /// Returns a page of dead letters across the selected queues, oldest first.
-    pub(crate) async fn letters(&self, filter: &DeadLetterFilter, page: &PageQuery) -> Result<DeadLetters, Error> {
+    pub(crate) async fn list_dead_letters(
+        &self,
+        filter: &DeadLetterFilter,
+        page: &PageQuery,
+    ) -> Result<DeadLetters, Error> {
         let limit = usize::from(page.limit()?);
         let wanted = messaging::DeadLetterFilter { about: filter.about.clone(), until: None, after: page.after()? };
         let mut found = Vec::new();
@@ -35,7 +39,7 @@ impl Operations {
         }
         // The text search covers only the message, which does not contain the dead letter's own id.
         if let Some(id) = filter.about.as_deref().and_then(|about| about.parse().ok()) {
-            found.extend(self.letters_named(filter.queue.as_deref(), id, &wanted).await?);
+            found.extend(self.dead_letters_by_id(filter.queue.as_deref(), id, &wanted).await?);
         }
         found.sort_by_key(messaging::DeadLetter::place);
         found.dedup_by_key(|letter| letter.id);
@@ -47,7 +51,7 @@ impl Operations {
         Ok(DeadLetters { items, next_cursor, total: self.dead(filter.queue.as_deref()).await? })
     }
 
-    async fn letters_named(
+    async fn dead_letters_by_id(
         &self,
         queue: Option<&str>,
         id: Uuid,
@@ -77,10 +81,14 @@ impl Operations {
     /// Finds a dead letter by its own id or its event id, in any of the service's queues.
     pub async fn find_dead_letter(&self, caller: &Caller, id: Uuid) -> Result<Option<DeadLetterDetail>, Error> {
         caller.admin()?;
-        self.letter(None, id).await
+        self.dead_letter_detail(None, id).await
     }
 
-    pub(crate) async fn letter(&self, queue: Option<&str>, id: Uuid) -> Result<Option<DeadLetterDetail>, Error> {
+    pub(crate) async fn dead_letter_detail(
+        &self,
+        queue: Option<&str>,
+        id: Uuid,
+    ) -> Result<Option<DeadLetterDetail>, Error> {
         for queue in self.own_queues(queue)? {
             if let Some(found) =
                 self.transport.dead_letters_named(queue, &[id]).await.map_err(failed)?.into_iter().next()
@@ -109,7 +117,7 @@ impl Operations {
         if selection.dry_run {
             items.extend(letters.iter().map(|letter| DeadLetter::of(self.service, letter)));
         } else {
-            let done = self.act_on(operator, how, &letters).await?;
+            let done = self.dispose_audited(operator, how, &letters).await?;
             for letter in letters {
                 if done.contains(&letter.id) {
                     items.push(DeadLetter::of(self.service, &letter));
@@ -130,10 +138,10 @@ impl Operations {
         until: DateTime<Utc>,
     ) -> Result<(Vec<messaging::DeadLetter>, Vec<Uuid>), Error> {
         let ids = match (&selection.ids, selection.all) {
-            (Some(ids), false) if ids.len() <= MOST_IDS => Some(ids),
+            (Some(ids), false) if ids.len() <= MAX_IDS => Some(ids),
             (None, true) => None,
             (Some(_), false) => {
-                return Err(Error::invalid("ids", "too_many", format!("at most {MOST_IDS} ids are allowed")));
+                return Err(Error::invalid("ids", "too_many", format!("at most {MAX_IDS} ids are allowed")));
             }
             _ => return Err(Error::invalid("ids", "invalid", "specify exactly one of ids and all")),
         };
@@ -158,7 +166,7 @@ impl Operations {
     }
 
     /// Writes audit entries, performs the action, then completes them. An interrupted action stays `begun`.
-    async fn act_on(
+    async fn dispose_audited(
         &self,
         operator: &Operator,
         how: Dispose,

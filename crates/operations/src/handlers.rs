@@ -48,12 +48,12 @@ impl OperationsApi for Operations {
         page: PageQuery,
     ) -> Result<DeadLetters, Error> {
         caller.admin()?;
-        self.letters(&filter, &page).await
+        self.list_dead_letters(&filter, &page).await
     }
 
     async fn dead_letter(&self, caller: &Caller, queue: &str, id: Uuid) -> Result<DeadLetterDetail, Error> {
         caller.admin()?;
-        let found = self.letter(Some(queue), id).await?;
+        let found = self.dead_letter_detail(Some(queue), id).await?;
         found.ok_or_else(|| Error::not_found("dead_letter_not_found", "there is no dead letter with this id"))
     }
 
@@ -69,7 +69,7 @@ impl OperationsApi for Operations {
 
     async fn acts(&self, caller: &Caller, filter: ActFilter, page: PageQuery) -> Result<Page<Act>, Error> {
         caller.admin()?;
-        self.trail(&filter, &page).await
+        self.audit_log(&filter, &page).await
     }
 
     async fn events(

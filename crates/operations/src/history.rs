@@ -37,7 +37,7 @@ database::statements! {
 }
 
 /// Maximum number of event ids in one request for deliveries.
-pub const MOST_DELIVERIES: usize = 100;
+pub const MAX_DELIVERIES: usize = 100;
 
 impl Operations {
     pub(crate) async fn recorded(&self, filter: &EventFilter, page: &PageQuery) -> Result<Page<RecordedEvent>, Error> {
@@ -60,8 +60,8 @@ impl Operations {
 
     /// Returns the delivery status of these events in this service, omitting those that it has not attempted.
     pub(crate) async fn delivered(&self, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
-        if ids.len() > MOST_DELIVERIES {
-            return Err(Error::invalid("event_ids", "too_many", format!("at most {MOST_DELIVERIES} ids are allowed")));
+        if ids.len() > MAX_DELIVERIES {
+            return Err(Error::invalid("event_ids", "too_many", format!("at most {MAX_DELIVERIES} ids are allowed")));
         }
         let db = self.database.read().await?;
         let applied = Command::new(APPLIED).with(ids).with(self.service);

@@ -24,7 +24,7 @@ use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 
 pub use api::router;
-pub use history::MOST_DELIVERIES;
+pub use history::MAX_DELIVERIES;
 pub use http::Http;
 pub use sampling::sample;
 pub use trace::trace;
@@ -77,7 +77,7 @@ pub trait OperationsApi: Send + Sync {
     async fn events(&self, caller: &Caller, filter: EventFilter, page: PageQuery)
     -> Result<Page<RecordedEvent>, Error>;
 
-    /// Returns the delivery status of up to [`MOST_DELIVERIES`] events in this service's queues, omitting those that it
+    /// Returns the delivery status of up to [`MAX_DELIVERIES`] events in this service's queues, omitting those that it
     /// has not attempted.
     async fn deliveries(&self, caller: &Caller, events: &[Uuid]) -> Result<Vec<Delivery>, Error>;
 

@@ -72,7 +72,7 @@ impl Operations {
     }
 
     /// Lists audit log entries, newest first.
-    pub async fn trail(&self, filter: &ActFilter, page: &PageQuery) -> Result<Page<Act>, Error> {
+    pub async fn audit_log(&self, filter: &ActFilter, page: &PageQuery) -> Result<Page<Act>, Error> {
         let db = self.database.read().await?;
         let rows = audit::list(&db, filter.about, page.after()?, page.rows()?).await?;
         Ok(Page::new(page, rows, |act| act.id)?.map(|act| Act::of(self.service, act)))

@@ -8,11 +8,11 @@ use futures_util::future::join_all;
 use service::{Caller, Error, PageQuery};
 use uuid::Uuid;
 
-use crate::history::MOST_DELIVERIES;
+use crate::history::MAX_DELIVERIES;
 use crate::{Delivery, DeliveryOutcome, EventFilter, OperationsApi, RecordedEvent, Trace, TracedEvent};
 
 /// Maximum number of events read per service; a saga has a few dozen.
-const MOST_EVENTS: usize = 1_000;
+const MAX_EVENTS: usize = 1_000;
 
 /// Returns a saga's events and deliveries, oldest first. Unavailable services are skipped and listed in the result.
 ///
@@ -26,7 +26,7 @@ pub async fn trace(
     let asked = services.iter().map(async |(name, api)| (*name, events_of(*api, caller, correlation_id).await));
     let mut events = Vec::new();
     for (name, answer) in join_all(asked).await {
-        events.extend(unless_away(name, answer, &mut unreachable)?.unwrap_or_default());
+        events.extend(skip_unavailable(name, answer, &mut unreachable)?.unwrap_or_default());
     }
     events.sort_by_key(|event| (event.recorded_at, event.event_id));
 
@@ -34,7 +34,7 @@ pub async fn trace(
         services.iter().map(async |(name, api)| (*name, deliveries_of(*api, caller, &wanted_by(name, &events)).await));
     let mut known: HashMap<(Uuid, String), Delivery> = HashMap::new();
     for (name, answer) in join_all(asked).await {
-        let deliveries = unless_away(name, answer, &mut unreachable)?.unwrap_or_default();
+        let deliveries = skip_unavailable(name, answer, &mut unreachable)?.unwrap_or_default();
         known.extend(deliveries.into_iter().map(|delivery| ((delivery.event_id, delivery.queue.clone()), delivery)));
     }
     unreachable.sort_unstable();
@@ -90,7 +90,7 @@ async fn events_of(
         let found = api.events(caller, filter, page.clone()).await?;
         events.extend(found.items);
         match found.next_cursor {
-            Some(cursor) if events.len() < MOST_EVENTS => page.cursor = Some(cursor),
+            Some(cursor) if events.len() < MAX_EVENTS => page.cursor = Some(cursor),
             _ => return Ok(events),
         }
     }
@@ -98,13 +98,13 @@ async fn events_of(
 
 async fn deliveries_of(api: &dyn OperationsApi, caller: &Caller, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
     let mut deliveries = Vec::new();
-    for ids in ids.chunks(MOST_DELIVERIES) {
+    for ids in ids.chunks(MAX_DELIVERIES) {
         deliveries.extend(api.deliveries(caller, ids).await?);
     }
     Ok(deliveries)
 }
 
-fn unless_away<T>(
+fn skip_unavailable<T>(
     service: &'static str,
     answer: Result<T, Error>,
     unreachable: &mut Vec<&'static str>,

@@ -106,7 +106,7 @@ pub(crate) fn secret(path: &Path) -> Result<String> {
 }
 
 /// Loads a server's saved settings; `None` before its first run.
-pub(crate) fn remembered<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> {
+pub(crate) fn load_state<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> {
     let Some(text) = read_secret(path)? else {
         return Ok(None);
     };
@@ -116,7 +116,7 @@ pub(crate) fn remembered<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> 
 }
 
 /// Saves settings for the next run.
-pub(crate) fn remember<T: Serialize>(path: &Path, settings: &T) -> Result<()> {
+pub(crate) fn save_state<T: Serialize>(path: &Path, settings: &T) -> Result<()> {
     let text = serde_json::to_string_pretty(settings)
         .map_err(|error| Error::Damaged { path: path.to_owned(), cause: error.to_string() })?;
     write_secret(path, &text)

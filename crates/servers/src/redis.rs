@@ -26,7 +26,7 @@ const READY_LIMIT: Duration = Duration::from_secs(20);
 const STOP_LIMIT: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
-struct Remembered {
+struct SavedState {
     port: u16,
 }
 
@@ -47,10 +47,10 @@ impl RedisServer {
     /// # Errors
     /// [`Error`] when the server was never started.
     pub fn url(&self) -> Result<String> {
-        let remembered: Remembered =
-            folder::remembered(&self.file("server.json"))?.ok_or_else(|| self.failed("it was never started"))?;
+        let saved: SavedState =
+            folder::load_state(&self.file("server.json"))?.ok_or_else(|| self.failed("it was never started"))?;
         let password = folder::secret(&self.file("password"))?;
-        Ok(format!("redis://:{password}@127.0.0.1:{}/", remembered.port))
+        Ok(format!("redis://:{password}@127.0.0.1:{}/", saved.port))
     }
 
     /// The running server's process id.
@@ -65,8 +65,8 @@ impl RedisServer {
 
     /// The port, if the server was ever started.
     pub fn port(&self) -> Option<u16> {
-        let remembered: Option<Remembered> = folder::remembered(&self.file("server.json")).ok()?;
-        Some(remembered?.port)
+        let saved: Option<SavedState> = folder::load_state(&self.file("server.json")).ok()?;
+        Some(saved?.port)
     }
 
     /// Installs Redis if it is missing.
@@ -116,27 +116,27 @@ impl RedisServer {
         folder::close(&self.folder)?;
         let _lock = FolderLock::acquire(&self.file("lock"), LOCK_LIMIT).await?;
         let settings = self.file("server.json");
-        let mut remembered: Remembered = match folder::remembered(&settings)? {
+        let mut saved: SavedState = match folder::load_state(&settings)? {
             Some(known) => known,
-            None => Remembered { port: free_port()? },
+            None => SavedState { port: free_port()? },
         };
         if let Some(pid) = self.pid() {
-            match self.wait_ready(remembered.port, pid).await {
+            match self.wait_ready(saved.port, pid).await {
                 Ok(()) => return Ok(Started::Adopted),
                 Err(_) if !process::is_running(pid) => progress.step("Redis was shutting down"),
                 Err(error) => return Err(error),
             }
         }
         let program = RedisServer::install(progress).await?;
-        if !gets_free(remembered.port).await {
+        if !gets_free(saved.port).await {
             if matches!(keep_port, KeepPort::Yes) {
-                return Err(self.failed(&format!("another program took port {}", remembered.port)));
+                return Err(self.failed(&format!("another program took port {}", saved.port)));
             }
-            remembered.port = free_port()?;
+            saved.port = free_port()?;
         }
-        folder::remember(&settings, &remembered)?;
+        folder::save_state(&settings, &saved)?;
         progress.step("starting Redis");
-        self.spawn(&program, remembered.port).await?;
+        self.spawn(&program, saved.port).await?;
         Ok(Started::Fresh)
     }
 

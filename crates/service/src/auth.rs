@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 use crate::config::{ConfigError, Env};
 use crate::error::Error;
-use crate::vouching::{Voucher, keyed, sign};
+use crate::signed_address::{AddressSigner, keyed, sign};
 
 mod hs256;
 
@@ -129,7 +129,7 @@ struct Keys {
     /// The current key first, then the previous one.
     verify: Vec<DecodingKey>,
     validation: Validation,
-    voucher: Voucher,
+    address_signer: AddressSigner,
     derive: Hmac<Sha256>,
 }
 
@@ -148,10 +148,10 @@ impl TokenKeys {
         validation.set_required_spec_claims(&["exp", "iss"]);
         let secrets = || std::iter::once(secret).chain(previous);
         let verify = secrets().map(|text| DecodingKey::from_secret(text.as_bytes())).collect();
-        let voucher = Voucher::new(secrets());
+        let address_signer = AddressSigner::new(secrets());
         let derive = keyed(&sign(keyed(secret.as_bytes()), "prost: derived secrets"));
         let sign = EncodingKey::from_secret(secret.as_bytes());
-        Ok(Self(Arc::new(Keys { sign, verify, validation, voucher, derive })))
+        Ok(Self(Arc::new(Keys { sign, verify, validation, address_signer, derive })))
     }
 
     /// Reads `JWT_SECRET` and `JWT_SECRET_PREVIOUS`.
@@ -160,8 +160,8 @@ impl TokenKeys {
     }
 
     /// Returns the signer for client addresses, whose key is derived from the same secret.
-    pub(crate) fn voucher(&self) -> &Voucher {
-        &self.0.voucher
+    pub(crate) fn address_signer(&self) -> &AddressSigner {
+        &self.0.address_signer
     }
 
     /// Derives a 32-byte secret from the current `JWT_SECRET` and `text`. The same text always gives the same secret,

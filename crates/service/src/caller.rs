@@ -12,7 +12,7 @@ use crate::auth::{Claims, Role, Token, TokenKeys};
 use crate::error::Error;
 use crate::idempotency::{self, IdempotencyKey};
 use crate::layers::Origin;
-use crate::vouching::Voucher;
+use crate::signed_address::AddressSigner;
 
 /// The caller of an operation: verified token claims, if any, and the request context. It is the first argument of
 /// every operation and is cheap to clone.
@@ -31,13 +31,13 @@ pub struct Caller {
     /// The client's IP address: the peer's, or the one forwarded by another Prost process or a trusted proxy.
     pub address: Option<IpAddr>,
     /// Signs `address` in calls to other Prost processes. Set only on callers extracted from an HTTP request.
-    pub voucher: Option<Voucher>,
+    pub address_signer: Option<AddressSigner>,
 }
 
 impl Caller {
     /// Creates an anonymous caller.
     pub fn anonymous(correlation_id: CorrelationId) -> Self {
-        Self { claims: None, token: None, correlation_id, idempotency_key: None, address: None, voucher: None }
+        Self { claims: None, token: None, correlation_id, idempotency_key: None, address: None, address_signer: None }
     }
 
     /// Creates the caller for a CLI command: an admin without an account, since anyone who can run the CLI already has
@@ -111,8 +111,8 @@ impl<S: Sync> FromRequestParts<S> for Caller {
             .extensions
             .get::<Origin>()
             .ok_or_else(|| Error::internal("the router was not passed through service::server::app"))?;
-        let voucher = Some(origin.keys.voucher().clone());
-        let anonymous = Caller { address: origin.address, voucher, ..Caller::anonymous(origin.correlation_id) };
+        let address_signer = Some(origin.keys.address_signer().clone());
+        let anonymous = Caller { address: origin.address, address_signer, ..Caller::anonymous(origin.correlation_id) };
         let mut authorizations = parts.headers.get_all(AUTHORIZATION).iter();
         let caller = match (authorizations.next(), authorizations.next()) {
             (None, _) => anonymous,

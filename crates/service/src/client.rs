@@ -18,8 +18,8 @@ use crate::error::{Error, ErrorBody};
 use crate::idempotency::IDEMPOTENCY_KEY;
 use crate::layers::{CORRELATION_ID, TRACEPARENT};
 use crate::proxies::FORWARDED_FOR;
+use crate::signed_address::CLIENT;
 use crate::spans;
-use crate::vouching::CLIENT;
 
 /// Request timeout. Longer than the server's wait for an in-flight request with the same idempotency key, so that the
 /// resulting 409 still arrives.
@@ -93,8 +93,8 @@ impl HttpClient {
         }
         if let Some(address) = caller.address {
             builder = builder.header(FORWARDED_FOR, address.to_string());
-            if let Some(voucher) = &caller.voucher {
-                builder = builder.header(CLIENT, voucher.vouch_for(address, caller.correlation_id));
+            if let Some(address_signer) = &caller.address_signer {
+                builder = builder.header(CLIENT, address_signer.sign_address(address, caller.correlation_id));
             }
         }
         Request { client: self, method, builder: Ok(builder), span }

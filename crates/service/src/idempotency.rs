@@ -14,8 +14,8 @@
 //! would then give one shopper's cart or token to the next. Such requests therefore need a random key
 //! ([`IdempotencyKey::is_random`]). Other keys are rejected rather than ignored, because the client relies on them.
 
+mod batching;
 mod earlier;
-mod gathering;
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
@@ -37,14 +37,14 @@ use uuid::Uuid;
 use crate::caller::Caller;
 use crate::error::{Error, ErrorBody, FieldError};
 
+pub use batching::{Requests, gathering};
 pub use earlier::EarlierAnswers;
-pub use gathering::{Requests, gathering};
 
 /// The `Idempotency-Key` request header.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
 /// OpenAPI extension that marks an operation as ignoring idempotency keys: it runs on every request.
-pub const CARRIED_OUT_ANEW: &str = "x-carried-out-anew";
+pub const IGNORES_KEY: &str = "x-carried-out-anew";
 
 const MAX_KEY_BYTES: usize = 255;
 
@@ -134,16 +134,16 @@ fn invalid_key(message: &'static str) -> Error {
     error
 }
 
-/// Documents the `Idempotency-Key` header on a path's mutating operations, except those marked [`CARRIED_OUT_ANEW`].
+/// Documents the `Idempotency-Key` header on a path's mutating operations, except those marked [`IGNORES_KEY`].
 pub(crate) fn declare(path: &mut PathItem) {
     let changes = [&mut path.post, &mut path.put, &mut path.patch, &mut path.delete].into_iter().flatten();
-    for change in changes.filter(|change| !is_carried_out_anew(change)) {
+    for change in changes.filter(|change| !ignores_key(change)) {
         change.parameters.get_or_insert_default().push(RefOr::T(header()));
     }
 }
 
-fn is_carried_out_anew(operation: &Described) -> bool {
-    operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(CARRIED_OUT_ANEW))
+fn ignores_key(operation: &Described) -> bool {
+    operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(IGNORES_KEY))
 }
 
 fn header() -> Parameter {

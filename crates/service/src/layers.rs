@@ -53,7 +53,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     let peer = request.extensions().get::<ConnectInfo<SocketAddr>>().map(|info| info.0.ip());
     let address = config
         .keys
-        .voucher()
+        .address_signer()
         .address(request.headers(), correlation_id)
         .or_else(|| peer.map(|peer| config.trusted_proxies.client(peer, request.headers())));
     request.extensions_mut().insert(Origin { correlation_id, address, keys: config.keys.clone() });
@@ -99,7 +99,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
 pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request, next: Next) -> Response {
     let limit = config.body_limit_bytes;
     let request = request
-        .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(ReadOn(Some(body)), limit)) });
+        .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(DrainOnDrop(Some(body)), limit)) });
     let answer = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(config.request_timeout, answer).await {
         Ok(Ok(response)) => response,
@@ -191,9 +191,9 @@ fn panic_text(panic: &(dyn Any + Send)) -> &str {
 
 /// A request body that is drained in the background if dropped half-read. Closing the connection while the client is
 /// still sending would reset it before the client has read the response.
-struct ReadOn(Option<Body>);
+struct DrainOnDrop(Option<Body>);
 
-impl HttpBody for ReadOn {
+impl HttpBody for DrainOnDrop {
     type Data = Bytes;
     type Error = axum::Error;
 
@@ -208,7 +208,7 @@ impl HttpBody for ReadOn {
     }
 }
 
-impl Drop for ReadOn {
+impl Drop for DrainOnDrop {
     fn drop(&mut self) {
         let Some(body) = self.0.take().filter(|body| !body.is_end_stream()) else { return };
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {

@@ -31,7 +31,7 @@ use crate::idempotency::IDEMPOTENCY_KEY;
 use crate::layers::{self, CORRELATION_ID, TRACEPARENT};
 use crate::proxies::TrustedProxies;
 use crate::rate_limit::{RateLimit, limit_rate};
-use crate::shutdown::telling;
+use crate::shutdown::with_progress;
 
 /// Maximum number of open connections. Further ones wait in the kernel's backlog.
 pub const MAX_CONNECTIONS: usize = 10_000;
@@ -186,7 +186,7 @@ pub async fn serve(
     connections.close();
     let drained = tokio::time::timeout(drain_timeout, connections.wait());
     let tell = || tracing::info!(%address, connections = connections.len(), "draining: waiting for open connections");
-    if telling(drained, tell).await.is_err() {
+    if with_progress(drained, tell).await.is_err() {
         tracing::warn!(%address, connections = connections.len(), "drain timeout reached; closing busy connections");
         cut.cancel();
         connections.wait().await;

@@ -12,8 +12,8 @@ use tokio_util::task::TaskTracker;
 use tracing::Instrument;
 
 /// Delay before the first progress log line of a shutdown, and the interval between later ones.
-const FIRST_WORD: Duration = Duration::from_secs(1);
-const NEXT_WORD: Duration = Duration::from_secs(5);
+const FIRST_REPORT: Duration = Duration::from_secs(1);
+const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Shutdown signal and task tracker. Clones share the same state.
 #[derive(Clone, Debug, Default)]
@@ -68,14 +68,14 @@ impl Shutdown {
         self.tasks.close();
         let ended = tokio::time::timeout(deadline, self.tasks.wait());
         let tell = || tracing::info!(tasks = self.running.names(), "draining: waiting for tasks");
-        telling(ended, tell).await.is_ok()
+        with_progress(ended, tell).await.is_ok()
     }
 }
 
 /// Awaits `waiting`, calling `tell` periodically to log progress.
-pub(crate) async fn telling<F: Future>(waiting: F, tell: impl Fn()) -> F::Output {
+pub(crate) async fn with_progress<F: Future>(waiting: F, tell: impl Fn()) -> F::Output {
     let mut waiting = pin!(waiting);
-    let mut words = tokio::time::interval_at(tokio::time::Instant::now() + FIRST_WORD, NEXT_WORD);
+    let mut words = tokio::time::interval_at(tokio::time::Instant::now() + FIRST_REPORT, REPORT_INTERVAL);
     loop {
         tokio::select! {
             biased;

@@ -33,7 +33,7 @@ const COUNT_BUCKETS: [f64; 10] = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 200.0,
 
 /// Libraries that log payloads (SQL parameters, frames) below `info`. These include password hashes, addresses and
 /// tokens, so such lines are dropped whatever the log filter says.
-const TALKATIVE: [&str; 5] = ["tokio_postgres", "tungstenite", "tokio_tungstenite", "lapin", "html5ever"];
+const PAYLOAD_LOGGERS: [&str; 5] = ["tokio_postgres", "tungstenite", "tokio_tungstenite", "lapin", "html5ever"];
 
 /// Format of log lines.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -78,7 +78,7 @@ pub fn init(format: LogFormat, filter: &str) -> Result<(), ConfigError> {
 
 fn is_fit_for_logs(metadata: &Metadata<'_>) -> bool {
     let library = metadata.target().split("::").next().unwrap_or_default();
-    *metadata.level() <= Level::INFO || !TALKATIVE.contains(&library)
+    *metadata.level() <= Level::INFO || !PAYLOAD_LOGGERS.contains(&library)
 }
 
 /// Returns the process's metrics recorder, installing it on first use. Services in one process share it and are

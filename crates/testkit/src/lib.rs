@@ -34,7 +34,7 @@ pub use encrypted::{Identity, TlsFront};
 pub use hang_up::polled;
 pub use idle::{drain_until_idle, eventually};
 pub use ids::id_of_days_ago;
-pub use mail::{MailServer, ReceivedLetter};
+pub use mail::{MailServer, ReceivedEmail};
 pub use outsider::{Heard, Outsider};
 pub use paging::{NewIds, PageOfIds, copy_row, pages_survive_writes};
 pub use ports::reserve_ports;

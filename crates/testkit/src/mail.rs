@@ -13,7 +13,7 @@ use crate::shared;
 const PROGRAM: &str = include_str!("mail.py");
 const PACKAGE: &str = "aiosmtpd==1.4.6";
 /// Timeout for the next email.
-const PATIENCE: Duration = Duration::from_secs(30);
+const RECEIVE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A per-test SMTP server. It rejects `nobody@…` permanently and `later@…` temporarily, once. It accepts the first
 /// email to `silence@…` without replying. All other emails are accepted.
@@ -26,7 +26,7 @@ pub struct MailServer {
 
 /// An email that the server received.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-pub struct ReceivedLetter {
+pub struct ReceivedEmail {
     /// Recipient addresses.
     pub to: Vec<String>,
     /// The `From` header.
@@ -67,8 +67,8 @@ impl MailServer {
     }
 
     /// Waits for the next accepted email.
-    pub async fn letter(&mut self) -> ReceivedLetter {
-        let line = tokio::time::timeout(PATIENCE, self.letters.next_line()).await.expect("no email arrived");
+    pub async fn letter(&mut self) -> ReceivedEmail {
+        let line = tokio::time::timeout(RECEIVE_TIMEOUT, self.letters.next_line()).await.expect("no email arrived");
         let line = line.expect("read an email").expect("the mail server ended");
         serde_json::from_str(&line).expect("an email in mail.py's format")
     }

@@ -6,7 +6,7 @@ use tokio::process::Command;
 
 use crate::{Error, Progress, Result, process::find_program};
 
-use super::last_words;
+use super::error_line;
 
 /// Script that installs the packages given as arguments without starting any service: a temporary `policy-rc.d` forbids
 /// that (an existing one is respected), and PostgreSQL's packages are told not to create a cluster. The caller may exit
@@ -86,5 +86,5 @@ pub async fn install(what: &'static str, packages: &[&str], progress: &Progress)
     if output.status.success() {
         return Ok(());
     }
-    Err(not_installed(last_words(&String::from_utf8_lossy(&output.stderr), output.status)))
+    Err(not_installed(error_line(&String::from_utf8_lossy(&output.stderr), output.status)))
 }

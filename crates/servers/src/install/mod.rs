@@ -100,11 +100,11 @@ async fn run(what: &'static str, tool: &'static str, command: &mut Command) -> R
         return Ok(text(&output.stdout));
     }
     let told = if output.stderr.is_empty() { &output.stdout } else { &output.stderr };
-    Err(failed(last_words(&text(told), output.status)))
+    Err(failed(error_line(&text(told), output.status)))
 }
 
 /// Picks one error line from a tool's output: package managers repeat errors for each file and retry.
-fn last_words(printed: &str, status: std::process::ExitStatus) -> String {
+fn error_line(printed: &str, status: std::process::ExitStatus) -> String {
     const LONGEST: usize = 200;
     let complains = |line: &&str| line.to_lowercase().contains("err") || line.starts_with("E: ");
     let lines = || printed.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -125,16 +125,16 @@ pub(crate) fn causes(error: Error) -> Vec<String> {
 mod tests {
     use std::{os::unix::process::ExitStatusExt, process::ExitStatus};
 
-    use super::last_words;
+    use super::error_line;
 
     #[test]
     fn of_what_a_tool_prints_the_first_complaint_is_told() {
         let status = ExitStatus::from_raw(1 << 8);
         let pip = "WARNING: Retrying after NewConnectionError: Temporary failure in name resolution\nERROR: No matching distribution";
-        assert!(last_words(pip, status).contains("name resolution"));
+        assert!(error_line(pip, status).contains("name resolution"));
         let apt = "Reading package lists...\nE: Unable to locate package postgresql-99\nE: Unable to locate package postgresql-99";
-        assert_eq!(last_words(apt, status), "E: Unable to locate package postgresql-99");
-        assert_eq!(last_words("first\n\nno room left\n", status), "no room left");
-        assert!(last_words("", status).contains("exit status: 1"));
+        assert_eq!(error_line(apt, status), "E: Unable to locate package postgresql-99");
+        assert_eq!(error_line("first\n\nno room left\n", status), "no room left");
+        assert!(error_line("", status).contains("exit status: 1"));
     }
 }

@@ -101,7 +101,7 @@ struct Link {
 /// Creates the symbolic links listed in the package's manifest. An npm package cannot contain links, and npm may refuse
 /// to run the install script that normally creates them.
 fn make_links(package: &Path) -> Result<()> {
-    let links: Option<Vec<Link>> = folder::remembered(&package.join("native/pg-symlinks.json"))?;
+    let links: Option<Vec<Link>> = folder::load_state(&package.join("native/pg-symlinks.json"))?;
     for Link { source, target } in links.unwrap_or_default() {
         let link = package.join(target);
         std::os::unix::fs::symlink(source.file_name().unwrap_or_default(), &link)

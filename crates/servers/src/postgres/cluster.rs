@@ -17,7 +17,7 @@ use crate::{
     process::RunAs,
 };
 
-use super::{PostgresBinaries, PostgresServer, Remembered};
+use super::{PostgresBinaries, PostgresServer, SavedState};
 
 /// Extension prefix of a data folder that is still being initialised.
 const UNFINISHED: &str = "new";
@@ -57,29 +57,29 @@ impl PostgresServer {
         _lock: &FolderLock,
         user: Option<RunAs>,
         progress: &Progress,
-    ) -> Result<(Remembered, PostgresBinaries)> {
-        if let Some(remembered) = self.remembered()? {
-            self.claim(&remembered.data)?;
-            if let Some(version) = data_version(&remembered.data) {
+    ) -> Result<(SavedState, PostgresBinaries)> {
+        if let Some(saved) = self.saved_state()? {
+            self.claim(&saved.data)?;
+            if let Some(version) = data_version(&saved.data) {
                 let binaries = PostgresBinaries::find_or_install(Some(version), user, progress).await?;
-                return Ok((remembered, binaries));
+                return Ok((saved, binaries));
             }
             return Err(Error::Damaged {
                 path: self.settings_file(),
                 cause: format!(
                     "the database's files in {} are missing, so the stored data is lost; \
                      delete the data folder to start over",
-                    remembered.data.display()
+                    saved.data.display()
                 ),
             });
         }
         let binaries = PostgresBinaries::find_or_install(None, user, progress).await?;
         let data = self.place_for_data(user, progress)?;
         self.make_data(&binaries, &data, user, progress).await?;
-        let remembered = Remembered { port: free_port()?, data };
-        folder::remember(&self.settings_file(), &remembered)?;
-        self.claim(&remembered.data)?;
-        Ok((remembered, binaries))
+        let saved = SavedState { port: free_port()?, data };
+        folder::save_state(&self.settings_file(), &saved)?;
+        self.claim(&saved.data)?;
+        Ok((saved, binaries))
     }
 
     /// Whether the data is stored outside the server folder, under [`ELSEWHERE`].

@@ -16,7 +16,7 @@ use crate::{
     process::{self, RunAs},
 };
 
-use super::{PostgresBinaries, PostgresServer, Remembered, cluster, describe};
+use super::{PostgresBinaries, PostgresServer, SavedState, cluster, describe};
 
 const LOCK_LIMIT: Duration = Duration::from_secs(300);
 /// Startup timeout; long, because crash recovery of a large database is slow.
@@ -39,7 +39,7 @@ pub(super) enum Port {
     /// The saved port if it is free, otherwise another.
     AnyFree,
     /// Only the saved port, because clients already use it.
-    Remembered,
+    Saved,
 }
 
 /// Why a newly started postmaster did not become ready.
@@ -56,20 +56,20 @@ impl PostgresServer {
         folder::create(self.folder())?;
         let lock = FolderLock::acquire(&self.lock_file(), LOCK_LIMIT).await?;
         let user = cluster::run_as()?;
-        let (mut remembered, binaries) = self.cluster(&lock, user, progress).await?;
-        if let Some(pid) = live_postmaster(&remembered.data) {
-            match self.wait_ready(&remembered, pid, progress).await {
+        let (mut saved, binaries) = self.cluster(&lock, user, progress).await?;
+        if let Some(pid) = live_postmaster(&saved.data) {
+            match self.wait_ready(&saved, pid, progress).await {
                 Ok(()) => return Ok(Started::Adopted),
                 Err(_) if !process::is_running(pid) => progress.step("PostgreSQL was shutting down"),
                 Err(error) => return Err(error),
             }
         }
-        end_orphans(&remembered.data, progress).await?;
-        remove_stale_files(&remembered.data)?;
+        end_orphans(&saved.data, progress).await?;
+        remove_stale_files(&saved.data)?;
         let end = Instant::now() + Duration::from_secs(30);
         loop {
-            self.settle_port(&mut remembered, port, progress).await?;
-            match self.try_start(&remembered, &binaries, user, progress).await {
+            self.settle_port(&mut saved, port, progress).await?;
+            match self.try_start(&saved, &binaries, user, progress).await {
                 Ok(()) => return Ok(Started::Fresh),
                 Err(NotReady::Failed(error)) => return Err(error),
                 Err(NotReady::SharedMemoryInUse | NotReady::PortTaken) if Instant::now() < end => {
@@ -87,14 +87,14 @@ impl PostgresServer {
             return Ok(false);
         }
         let _lock = FolderLock::acquire(&self.lock_file(), LOCK_LIMIT).await?;
-        let Some(remembered) = self.remembered()? else {
+        let Some(saved) = self.saved_state()? else {
             return Ok(false);
         };
-        if self.original(&remembered.data)?.is_some() {
+        if self.original(&saved.data)?.is_some() {
             return Ok(false);
         }
-        let Some(pid) = live_postmaster(&remembered.data) else {
-            end_orphans(&remembered.data, progress).await?;
+        let Some(pid) = live_postmaster(&saved.data) else {
+            end_orphans(&saved.data, progress).await?;
             return Ok(false);
         };
         progress.step("stopping PostgreSQL");
@@ -114,26 +114,26 @@ impl PostgresServer {
         })
     }
 
-    async fn settle_port(&self, remembered: &mut Remembered, port: Port, progress: &Progress) -> Result<()> {
-        if gets_free(remembered.port).await {
+    async fn settle_port(&self, saved: &mut SavedState, port: Port, progress: &Progress) -> Result<()> {
+        if gets_free(saved.port).await {
             return Ok(());
         }
-        if port == Port::Remembered {
+        if port == Port::Saved {
             return Err(Error::Failed {
                 what: "PostgreSQL",
-                cause: format!("another program took its port {}", remembered.port),
+                cause: format!("another program took its port {}", saved.port),
                 fix: "Stop that program, or stop everything and start again".to_owned(),
             });
         }
         let other = free_port()?;
-        progress.step(format!("port {} is taken by another program: PostgreSQL moves to {other}", remembered.port));
-        remembered.port = other;
-        folder::remember(&self.settings_file(), remembered)
+        progress.step(format!("port {} is taken by another program: PostgreSQL moves to {other}", saved.port));
+        saved.port = other;
+        folder::save_state(&self.settings_file(), saved)
     }
 
     async fn try_start(
         &self,
-        remembered: &Remembered,
+        saved: &SavedState,
         binaries: &PostgresBinaries,
         user: Option<RunAs>,
         progress: &Progress,
@@ -143,11 +143,11 @@ impl PostgresServer {
         process::rotate_log(&log).map_err(NotReady::Failed)?;
         let before = std::fs::metadata(&log).map_or(0, |meta| meta.len());
         let mut command = process::detached(&binaries.program("postgres"), &log, user).map_err(NotReady::Failed)?;
-        command.arg("-D").arg(&remembered.data).args(self.arguments(remembered)).current_dir("/");
+        command.arg("-D").arg(&saved.data).args(self.arguments(saved)).current_dir("/");
         let mut child = command.spawn().map_err(|error| NotReady::Failed(self.failed(&error.to_string())))?;
         let pid = child.id().map_or(0, u32::cast_signed);
         let ready = tokio::select! {
-            ready = self.wait_ready(remembered, pid, progress) => ready,
+            ready = self.wait_ready(saved, pid, progress) => ready,
             status = child.wait() => Err(self.failed(&match status {
                 Ok(status) => status.to_string(),
                 Err(error) => error.to_string(),
@@ -156,14 +156,14 @@ impl PostgresServer {
         ready.map_err(|error| {
             let text = std::fs::read(&log).unwrap_or_default();
             let from = usize::try_from(before).unwrap_or(0).min(text.len());
-            let news = String::from_utf8_lossy(&text[from..]).into_owned();
-            if news.contains("shared memory block") {
+            let new_lines = String::from_utf8_lossy(&text[from..]).into_owned();
+            if new_lines.contains("shared memory block") {
                 NotReady::SharedMemoryInUse
-            } else if news.contains("could not bind") {
+            } else if new_lines.contains("could not bind") {
                 NotReady::PortTaken
             } else {
                 match error {
-                    Error::Failed { .. } => NotReady::Failed(self.failed(&complaints(&news))),
+                    Error::Failed { .. } => NotReady::Failed(self.failed(&complaints(&new_lines))),
                     other => NotReady::Failed(other),
                 }
             }
@@ -171,10 +171,10 @@ impl PostgresServer {
     }
 
     /// Passes settings on the command line, which overrides config files, so that they also apply to older clusters.
-    fn arguments(&self, remembered: &Remembered) -> Vec<String> {
-        let socket = socket_folder(remembered).map(|folder| folder.to_string_lossy().into_owned()).unwrap_or_default();
+    fn arguments(&self, saved: &SavedState) -> Vec<String> {
+        let socket = socket_folder(saved).map(|folder| folder.to_string_lossy().into_owned()).unwrap_or_default();
         let shared_buffers = format!("{}MB", shared_buffers_megabytes());
-        let port = remembered.port.to_string();
+        let port = saved.port.to_string();
         let own = [
             ("port", port.as_str()),
             ("listen_addresses", "127.0.0.1"),
@@ -198,7 +198,7 @@ impl PostgresServer {
         own.into_iter().chain(chosen).flat_map(|setting| ["-c".to_owned(), setting]).collect()
     }
 
-    async fn wait_ready(&self, remembered: &Remembered, pid: i32, progress: &Progress) -> Result<()> {
+    async fn wait_ready(&self, saved: &SavedState, pid: i32, progress: &Progress) -> Result<()> {
         let url = self.url("postgres")?;
         let begin = Instant::now();
         let mut announced = false;
@@ -220,7 +220,7 @@ impl PostgresServer {
             }
             if begin.elapsed() > READY_LIMIT {
                 return Err(Error::TooSlow {
-                    what: format!("PostgreSQL on port {}", remembered.port),
+                    what: format!("PostgreSQL on port {}", saved.port),
                     seconds: READY_LIMIT.as_secs(),
                     fix: format!("Look at {}", self.log().display()),
                 });
@@ -243,11 +243,11 @@ impl PostgresServer {
 }
 
 /// Returns the folder of the Unix socket: the data folder, or `None` if the path would exceed 107 bytes.
-pub(super) fn socket_folder(remembered: &Remembered) -> Option<PathBuf> {
+pub(super) fn socket_folder(saved: &SavedState) -> Option<PathBuf> {
     const LONGEST: usize = 107;
-    let name = format!(".s.PGSQL.{}", remembered.port);
-    let path = remembered.data.join(name);
-    (path.as_os_str().len() <= LONGEST).then(|| remembered.data.clone())
+    let name = format!(".s.PGSQL.{}", saved.port);
+    let path = saved.data.join(name);
+    (path.as_os_str().len() <= LONGEST).then(|| saved.data.clone())
 }
 
 /// Returns the pid in `postmaster.pid`, if that process is a running postmaster of this data folder.

@@ -20,7 +20,7 @@ pub use binaries::PostgresBinaries;
 
 /// Settings saved between runs, in `server.json`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-struct Remembered {
+struct SavedState {
     port: u16,
     /// Original location of the data: inside the folder, or elsewhere if the server's system user cannot enter it.
     data: PathBuf,
@@ -55,13 +55,13 @@ impl PostgresServer {
     /// Returns the data folder, if it has been created. It is outside the server folder if PostgreSQL's system user
     /// cannot enter that.
     pub fn data_folder(&self) -> Option<PathBuf> {
-        let remembered = self.remembered().ok().flatten()?;
-        Some(remembered.data)
+        let saved = self.saved_state().ok().flatten()?;
+        Some(saved.data)
     }
 
     /// The port, if the server was ever started.
     pub fn port(&self) -> Option<u16> {
-        Some(self.remembered().ok().flatten()?.port)
+        Some(self.saved_state().ok().flatten()?.port)
     }
 
     /// The running server's process id.
@@ -76,9 +76,9 @@ impl PostgresServer {
     /// # Errors
     /// [`Error`] when the server was never started.
     pub fn url(&self, database: &str) -> Result<String> {
-        let remembered = self.known()?;
+        let saved = self.known()?;
         let password = folder::secret(&self.password_file())?;
-        Ok(format!("postgresql://{}:{password}@127.0.0.1:{}/{database}", self.superuser, remembered.port))
+        Ok(format!("postgresql://{}:{password}@127.0.0.1:{}/{database}", self.superuser, saved.port))
     }
 
     /// Returns the superuser's Unix socket URL for a database, which is cheaper per statement than TCP; `None` if the
@@ -87,9 +87,9 @@ impl PostgresServer {
     /// # Errors
     /// [`Error`] when the server was never started.
     pub fn socket_url(&self, database: &str) -> Result<Option<String>> {
-        let remembered = self.known()?;
+        let saved = self.known()?;
         let password = folder::secret(&self.password_file())?;
-        let Some(socket) = launch::socket_folder(&remembered) else {
+        let Some(socket) = launch::socket_folder(&saved) else {
             return Ok(None);
         };
         let host: String = socket
@@ -100,7 +100,7 @@ impl PostgresServer {
                 other => format!("%{other:02X}"),
             })
             .collect();
-        Ok(Some(format!("postgresql://{}:{password}@{host}:{}/{database}", self.superuser, remembered.port)))
+        Ok(Some(format!("postgresql://{}:{password}@{host}:{}/{database}", self.superuser, saved.port)))
     }
 
     /// Creates a database if it does not exist.
@@ -185,14 +185,14 @@ impl PostgresServer {
 
     /// Loads the saved settings. The path of data inside the folder is recomputed, because the folder may have been
     /// moved or copied since it was saved.
-    fn remembered(&self) -> Result<Option<Remembered>> {
-        let Some(known) = folder::remembered::<Remembered>(&self.settings_file())? else { return Ok(None) };
+    fn saved_state(&self) -> Result<Option<SavedState>> {
+        let Some(known) = folder::load_state::<SavedState>(&self.settings_file())? else { return Ok(None) };
         let data = if self.is_elsewhere(&known.data) { known.data } else { self.absolute_folder()?.join("data") };
-        Ok(Some(Remembered { data, ..known }))
+        Ok(Some(SavedState { data, ..known }))
     }
 
-    fn known(&self) -> Result<Remembered> {
-        self.remembered()?.ok_or_else(|| Error::Failed {
+    fn known(&self) -> Result<SavedState> {
+        self.saved_state()?.ok_or_else(|| Error::Failed {
             what: "PostgreSQL",
             cause: format!("there is no server in {} yet", self.folder.display()),
             fix: "Start it first".to_owned(),
@@ -224,7 +224,7 @@ impl Server for PostgresServer {
     }
 
     async fn revive(&self, progress: &Progress) -> Result<Started> {
-        self.launch(launch::Port::Remembered, progress).await
+        self.launch(launch::Port::Saved, progress).await
     }
 
     async fn stop(&self, progress: &Progress) -> Result<bool> {

@@ -22,7 +22,7 @@ const USER: &str = "prost";
 
 /// Settings saved between runs, in `server.json`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-struct Remembered {
+struct SavedState {
     /// Erlang node name; random, so that it identifies the node's process.
     node: String,
     amqp_port: u16,
@@ -58,20 +58,20 @@ impl RabbitServer {
     /// # Errors
     /// [`Error`] when the node was never started.
     pub fn url_of(&self, vhost: &str) -> Result<String> {
-        let remembered = self.known()?;
+        let saved = self.known()?;
         let password = folder::secret(&self.file("password"))?;
-        Ok(format!("amqp://{USER}:{password}@127.0.0.1:{}/{}", remembered.amqp_port, admin::encoded(vhost)))
+        Ok(format!("amqp://{USER}:{password}@127.0.0.1:{}/{}", saved.amqp_port, admin::encoded(vhost)))
     }
 
     /// The AMQP port, if the node was ever started.
     pub fn port(&self) -> Option<u16> {
-        Some(self.remembered().ok().flatten()?.amqp_port)
+        Some(self.saved_state().ok().flatten()?.amqp_port)
     }
 
     /// The running node's process id.
     pub fn pid(&self) -> Option<i32> {
-        let remembered = self.remembered().ok().flatten()?;
-        self.pid_file(&remembered).live()
+        let saved = self.saved_state().ok().flatten()?;
+        self.pid_file(&saved).live()
     }
 
     /// Returns the path of the node's log.
@@ -142,25 +142,25 @@ impl RabbitServer {
     }
 
     fn admin(&self) -> Result<admin::Admin> {
-        let remembered = self.known()?;
+        let saved = self.known()?;
         let password = folder::secret(&self.file("password"))?;
-        admin::Admin::new(remembered.management_port, USER, password)
+        admin::Admin::new(saved.management_port, USER, password)
     }
 
     fn file(&self, name: &str) -> PathBuf {
         self.folder.join(name)
     }
 
-    fn pid_file(&self, remembered: &Remembered) -> PidFile {
-        PidFile { path: self.file("pid"), marker: node::marker(remembered) }
+    fn pid_file(&self, saved: &SavedState) -> PidFile {
+        PidFile { path: self.file("pid"), marker: node::marker(saved) }
     }
 
-    fn remembered(&self) -> Result<Option<Remembered>> {
-        folder::remembered(&self.file("server.json"))
+    fn saved_state(&self) -> Result<Option<SavedState>> {
+        folder::load_state(&self.file("server.json"))
     }
 
-    fn known(&self) -> Result<Remembered> {
-        self.remembered()?.ok_or_else(|| self.failed("it was never started"))
+    fn known(&self) -> Result<SavedState> {
+        self.saved_state()?.ok_or_else(|| self.failed("it was never started"))
     }
 
     async fn lock(&self) -> Result<FolderLock> {
@@ -195,7 +195,7 @@ impl Server for RabbitServer {
     }
 
     async fn revive(&self, progress: &Progress) -> Result<Started> {
-        self.launch(node::Port::Remembered, progress).await
+        self.launch(node::Port::Saved, progress).await
     }
 
     async fn stop(&self, progress: &Progress) -> Result<bool> {

@@ -18,7 +18,7 @@ use crate::{
     process::{self, find_program},
 };
 
-use super::{RabbitServer, Remembered, USER};
+use super::{RabbitServer, SavedState, USER};
 
 pub(super) const LOCK_LIMIT: Duration = Duration::from_secs(300);
 const READY_LIMIT: Duration = Duration::from_secs(120);
@@ -30,7 +30,7 @@ pub(super) enum Port {
     /// The saved port if it is free, otherwise another.
     AnyFree,
     /// Only the saved port, because clients already use it.
-    Remembered,
+    Saved,
 }
 
 /// Finds the real `rabbitmq-server`, not Debian's wrapper in `/usr/sbin`, which switches user.
@@ -63,15 +63,15 @@ impl RabbitServer {
         folder::close(&self.folder)?;
         let _lock = self.lock().await?;
         let program = find_or_install(progress).await?;
-        let mut remembered = match self.remembered()? {
+        let mut saved = match self.saved_state()? {
             Some(known) => known,
             None => new_node()?,
         };
-        let running = self.pid_file(&remembered).live();
+        let running = self.pid_file(&saved).live();
         if let Some(pid) = running
-            && remembered.complete
+            && saved.complete
         {
-            match self.wait_ready(&remembered, pid, progress).await {
+            match self.wait_ready(&saved, pid, progress).await {
                 Ok(()) => return Ok(Started::Adopted),
                 Err(_) if !process::is_running(pid) => progress.step("RabbitMQ was shutting down"),
                 Err(error) => return Err(error),
@@ -80,16 +80,16 @@ impl RabbitServer {
         if let Some(half_made) = running {
             process::end("RabbitMQ", half_made, STOP_LIMIT).await?;
         }
-        if !remembered.complete {
+        if !saved.complete {
             folder::remove(&self.file("data"))?;
         }
-        self.settle_ports(&mut remembered, port, progress).await?;
-        self.write_files(&remembered)?;
-        folder::remember(&self.file("server.json"), &remembered)?;
+        self.settle_ports(&mut saved, port, progress).await?;
+        self.write_files(&saved)?;
+        folder::save_state(&self.file("server.json"), &saved)?;
         progress.step("starting RabbitMQ (a few seconds)");
-        self.spawn(&program, &remembered, progress).await?;
-        remembered.complete = true;
-        folder::remember(&self.file("server.json"), &remembered)?;
+        self.spawn(&program, &saved, progress).await?;
+        saved.complete = true;
+        folder::save_state(&self.file("server.json"), &saved)?;
         Ok(Started::Fresh)
     }
 
@@ -98,15 +98,15 @@ impl RabbitServer {
             return Ok(false);
         }
         let _lock = self.lock().await?;
-        let Some(remembered) = self.remembered()? else {
+        let Some(saved) = self.saved_state()? else {
             return Ok(false);
         };
-        let running = self.pid_file(&remembered).live();
+        let running = self.pid_file(&saved).live();
         if let Some(pid) = running {
             progress.step("stopping RabbitMQ");
             process::end("RabbitMQ", pid, STOP_LIMIT).await?;
         }
-        self.end_epmd(&remembered).await?;
+        self.end_epmd(&saved).await?;
         Ok(running.is_some())
     }
 
@@ -134,28 +134,27 @@ impl RabbitServer {
     }
 
     /// Replaces ports that are in use: internal ports at any start, the AMQP port only with `Port::AnyFree`.
-    async fn settle_ports(&self, remembered: &mut Remembered, port: Port, progress: &Progress) -> Result<()> {
-        self.end_epmd(remembered).await?;
-        for internal in [&mut remembered.distribution_port, &mut remembered.epmd_port, &mut remembered.management_port]
-        {
+    async fn settle_ports(&self, saved: &mut SavedState, port: Port, progress: &Progress) -> Result<()> {
+        self.end_epmd(saved).await?;
+        for internal in [&mut saved.distribution_port, &mut saved.epmd_port, &mut saved.management_port] {
             if !gets_free(*internal).await {
                 *internal = free_port()?;
             }
         }
-        if gets_free(remembered.amqp_port).await {
+        if gets_free(saved.amqp_port).await {
             return Ok(());
         }
-        if port == Port::Remembered {
-            let taken = format!("another program took its port {}", remembered.amqp_port);
+        if port == Port::Saved {
+            let taken = format!("another program took its port {}", saved.amqp_port);
             return Err(self.failed(&taken));
         }
         let other = free_port()?;
-        progress.step(format!("port {} is taken by another program: RabbitMQ moves to {other}", remembered.amqp_port));
-        remembered.amqp_port = other;
+        progress.step(format!("port {} is taken by another program: RabbitMQ moves to {other}", saved.amqp_port));
+        saved.amqp_port = other;
         Ok(())
     }
 
-    fn write_files(&self, remembered: &Remembered) -> Result<()> {
+    fn write_files(&self, saved: &SavedState) -> Result<()> {
         for inner in ["home", "data", "log", "generated", "conf.d"] {
             folder::create(&self.file(inner))?;
         }
@@ -168,7 +167,7 @@ impl RabbitServer {
              default_user = {USER}\n\
              default_pass = {password}\n\
              log.file.level = warning\n",
-            remembered.amqp_port, remembered.management_port
+            saved.amqp_port, saved.management_port
         );
         folder::write_secret(&self.file("rabbitmq.conf"), &conf)?;
         folder::write_secret(&self.file("advanced.config"), "[].\n")?;
@@ -177,17 +176,17 @@ impl RabbitServer {
         folder::write_secret(&self.file("rabbitmq-env.conf"), "")
     }
 
-    async fn spawn(&self, program: &Path, remembered: &Remembered, progress: &Progress) -> Result<()> {
+    async fn spawn(&self, program: &Path, saved: &SavedState, progress: &Progress) -> Result<()> {
         let log = self.log();
         process::rotate_log(&log)?;
         let folder = self.folder.canonicalize().map_err(Error::file("find", &self.folder))?;
         let mut command = process::detached(program, &log, None)?;
-        self.environment(&mut command, &folder, remembered);
+        self.environment(&mut command, &folder, saved);
         let mut child = command.current_dir(&folder).spawn().map_err(|error| self.failed(&error.to_string()))?;
         let pid = child.id().map_or(0, u32::cast_signed);
-        self.pid_file(remembered).write(pid)?;
+        self.pid_file(saved).write(pid)?;
         tokio::select! {
-            ready = self.wait_ready(remembered, pid, progress) => ready,
+            ready = self.wait_ready(saved, pid, progress) => ready,
             status = child.wait() => Err(self.failed(&format!(
                 "it exited during startup ({}): {}",
                 status.map_or_else(|error| error.to_string(), |status| status.to_string()),
@@ -196,19 +195,19 @@ impl RabbitServer {
         }
     }
 
-    fn environment(&self, command: &mut Command, folder: &Path, remembered: &Remembered) {
-        let erlang = format!("-kernel inet_dist_use_interface {{127,0,0,1}} {}", marker(remembered));
+    fn environment(&self, command: &mut Command, folder: &Path, saved: &SavedState) {
+        let erlang = format!("-kernel inet_dist_use_interface {{127,0,0,1}} {}", marker(saved));
         command
             .env_clear()
             .env("PATH", std::env::var_os("PATH").unwrap_or_default())
             .env("LANG", "C.UTF-8")
             .env("HOME", folder.join("home"))
-            .env("RABBITMQ_NODENAME", &remembered.node)
+            .env("RABBITMQ_NODENAME", &saved.node)
             .env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1")
-            .env("RABBITMQ_NODE_PORT", remembered.amqp_port.to_string())
-            .env("RABBITMQ_DIST_PORT", remembered.distribution_port.to_string())
+            .env("RABBITMQ_NODE_PORT", saved.amqp_port.to_string())
+            .env("RABBITMQ_DIST_PORT", saved.distribution_port.to_string())
             .env("ERL_EPMD_ADDRESS", "127.0.0.1")
-            .env("ERL_EPMD_PORT", remembered.epmd_port.to_string())
+            .env("ERL_EPMD_PORT", saved.epmd_port.to_string())
             .env("ERL_CRASH_DUMP_SECONDS", "0")
             .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", erlang)
             // Makes the script exec the node instead of forking it, which leaves one process to watch.
@@ -228,12 +227,12 @@ impl RabbitServer {
         }
     }
 
-    async fn wait_ready(&self, remembered: &Remembered, pid: i32, progress: &Progress) -> Result<()> {
+    async fn wait_ready(&self, saved: &SavedState, pid: i32, progress: &Progress) -> Result<()> {
         let admin = self.admin()?;
         let begin = Instant::now();
         let mut announced = false;
         loop {
-            let amqp = timeout(Duration::from_secs(2), greets(remembered.amqp_port)).await;
+            let amqp = timeout(Duration::from_secs(2), greets(saved.amqp_port)).await;
             if matches!(amqp, Ok(Ok(true))) && admin.vhosts().await.is_ok() {
                 return Ok(());
             }
@@ -256,15 +255,15 @@ impl RabbitServer {
     }
 
     /// Stops epmd, Erlang's name server, which outlives its node. It refuses to stop while any node is registered.
-    async fn end_epmd(&self, remembered: &Remembered) -> Result<()> {
-        if is_port_free([127, 0, 0, 1].into(), remembered.epmd_port) {
+    async fn end_epmd(&self, saved: &SavedState) -> Result<()> {
+        if is_port_free([127, 0, 0, 1].into(), saved.epmd_port) {
             return Ok(());
         }
         let Some(epmd) = find_program("epmd") else {
             return Ok(());
         };
         Command::new(epmd)
-            .args(["-port", &remembered.epmd_port.to_string(), "-kill"])
+            .args(["-port", &saved.epmd_port.to_string(), "-kill"])
             .stdin(std::process::Stdio::null())
             .output()
             .await
@@ -274,18 +273,18 @@ impl RabbitServer {
 }
 
 /// Returns a flag that Erlang ignores and that makes the node's command line unique.
-pub(super) fn marker(remembered: &Remembered) -> String {
-    format!("-private_node {}", remembered.node)
+pub(super) fn marker(saved: &SavedState) -> String {
+    format!("-private_node {}", saved.node)
 }
 
-fn new_node() -> Result<Remembered> {
+fn new_node() -> Result<SavedState> {
     let mut ports = std::collections::BTreeSet::new();
     while ports.len() < 4 {
         ports.insert(free_port()?);
     }
     let ports: Vec<u16> = ports.into_iter().collect();
     let random = folder::new_secret();
-    Ok(Remembered {
+    Ok(SavedState {
         node: format!("private-{}@localhost", &random[..12]),
         amqp_port: ports[0],
         distribution_port: ports[1],

@@ -8,7 +8,7 @@ use jsonwebtoken::errors::{ErrorKind, Result};
 use jsonwebtoken::{Algorithm, signature};
 use sha2::Sha256;
 
-use crate::vouching::keyed;
+use crate::signed_address::keyed;
 
 static PROVIDER: CryptoProvider = CryptoProvider {
     signer_factory: |algorithm, key| Ok(Box::new(Hs256::new(*algorithm, key.as_bytes())?)),

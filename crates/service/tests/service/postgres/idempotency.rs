@@ -1,6 +1,6 @@
 //! Tests of idempotency keys on PostgreSQL: one effect and one response despite retries, errors and disconnects.
 
-mod gathering;
+mod batching;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};

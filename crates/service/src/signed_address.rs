@@ -24,20 +24,22 @@ const VALID_S: i64 = 120;
 
 /// Signs and verifies forwarded client addresses. Cheap to clone; `Debug` does not print the keys.
 #[derive(Clone)]
-pub struct Voucher(Arc<[Hmac<Sha256>]>);
+pub struct AddressSigner(Arc<[Hmac<Sha256>]>);
 
-impl Voucher {
+impl AddressSigner {
     /// Creates a signer that signs with the first secret and accepts any of them.
-    pub(crate) fn new<'a>(secrets: impl Iterator<Item = &'a str>) -> Voucher {
-        Voucher(secrets.map(|secret| keyed(&sign(keyed(secret.as_bytes()), "prost: the client's address"))).collect())
+    pub(crate) fn new<'a>(secrets: impl Iterator<Item = &'a str>) -> AddressSigner {
+        AddressSigner(
+            secrets.map(|secret| keyed(&sign(keyed(secret.as_bytes()), "prost: the client's address"))).collect(),
+        )
     }
 
     /// Returns the signed header value.
-    pub(crate) fn vouch_for(&self, address: IpAddr, request: CorrelationId) -> String {
-        self.vouch_at(Utc::now().timestamp(), address, request)
+    pub(crate) fn sign_address(&self, address: IpAddr, request: CorrelationId) -> String {
+        self.sign_address_at(Utc::now().timestamp(), address, request)
     }
 
-    fn vouch_at(&self, seconds: i64, address: IpAddr, request: CorrelationId) -> String {
+    fn sign_address_at(&self, seconds: i64, address: IpAddr, request: CorrelationId) -> String {
         let said = format!("{address} {seconds}");
         let signature = self.0.first().map(|key| hex::encode(sign(key.clone(), &statement(&said, request))));
         format!("{said} {}", signature.unwrap_or_default())
@@ -72,9 +74,9 @@ pub(crate) fn sign(key: Hmac<Sha256>, text: &str) -> Vec<u8> {
     key.chain_update(text).finalize().into_bytes().to_vec()
 }
 
-impl fmt::Debug for Voucher {
+impl fmt::Debug for AddressSigner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Voucher(…)")
+        f.write_str("AddressSigner(…)")
     }
 }
 
@@ -89,32 +91,36 @@ mod tests {
         [203, 0, 113, 9].into()
     }
 
-    fn heard(voucher: &Voucher, value: &str, request: CorrelationId) -> Option<IpAddr> {
-        voucher.address(&HeaderMap::from_iter([(CLIENT, value.parse().unwrap())]), request)
+    fn heard(address_signer: &AddressSigner, value: &str, request: CorrelationId) -> Option<IpAddr> {
+        address_signer.address(&HeaderMap::from_iter([(CLIENT, value.parse().unwrap())]), request)
     }
 
     #[test]
     fn what_one_of_us_says_is_believed_during_a_rotation_too() {
         let request = CorrelationId::new();
-        let said = Voucher::new([OLD].into_iter()).vouch_for(client(), request);
-        assert_eq!(heard(&Voucher::new([NEW, OLD].into_iter()), &said, request), Some(client()));
-        assert_eq!(heard(&Voucher::new([NEW].into_iter()), &said, request), None);
-        let mapped = Voucher::new([NEW].into_iter()).vouch_for("::ffff:203.0.113.9".parse().unwrap(), request);
-        assert_eq!(heard(&Voucher::new([NEW].into_iter()), &mapped, request), Some(client()));
+        let said = AddressSigner::new([OLD].into_iter()).sign_address(client(), request);
+        assert_eq!(heard(&AddressSigner::new([NEW, OLD].into_iter()), &said, request), Some(client()));
+        assert_eq!(heard(&AddressSigner::new([NEW].into_iter()), &said, request), None);
+        let mapped = AddressSigner::new([NEW].into_iter()).sign_address("::ffff:203.0.113.9".parse().unwrap(), request);
+        assert_eq!(heard(&AddressSigner::new([NEW].into_iter()), &mapped, request), Some(client()));
     }
 
     #[test]
     fn nothing_else_is() {
-        let (voucher, request) = (Voucher::new([NEW].into_iter()), CorrelationId::new());
-        let said = voucher.vouch_for(client(), request);
-        assert_eq!(heard(&voucher, &said, CorrelationId::new()), None, "of another request");
-        assert_eq!(heard(&voucher, &said.replace("113.9", "113.8"), request), None, "another address");
+        let (address_signer, request) = (AddressSigner::new([NEW].into_iter()), CorrelationId::new());
+        let said = address_signer.sign_address(client(), request);
+        assert_eq!(heard(&address_signer, &said, CorrelationId::new()), None, "of another request");
+        assert_eq!(heard(&address_signer, &said.replace("113.9", "113.8"), request), None, "another address");
         let now = Utc::now().timestamp();
         for seconds in [now - VALID_S - 5, now + VALID_S + 5, i64::MIN, i64::MAX] {
-            assert_eq!(heard(&voucher, &voucher.vouch_at(seconds, client(), request), request), None, "{seconds}");
+            assert_eq!(
+                heard(&address_signer, &address_signer.sign_address_at(seconds, client(), request), request),
+                None,
+                "{seconds}"
+            );
         }
         for nonsense in ["", " ", "203.0.113.9", "203.0.113.9 0", "a b c", &format!("203.0.113.9 {now} "), &said[1..]] {
-            assert_eq!(heard(&voucher, nonsense, request), None, "{nonsense}");
+            assert_eq!(heard(&address_signer, nonsense, request), None, "{nonsense}");
         }
     }
 }

@@ -11,26 +11,26 @@ use minijinja::value::{Serde, Value, ValueKind};
 use minijinja::{Environment, Error, ErrorKind, Output, State, UndefinedBehavior, context, escape_formatter};
 
 /// Name of the HTML layout shared by all emails.
-const FRAME: &str = "letter.html";
+const LAYOUT: &str = "letter.html";
 
 /// A rendered email.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Written {
+pub(crate) struct Rendered {
     pub subject: String,
     pub text: String,
     pub html: String,
 }
 
 /// All email templates, in every language.
-pub(crate) struct Texts(Environment<'static>);
+pub(crate) struct Templates(Environment<'static>);
 
-impl Texts {
+impl Templates {
     /// Loads the built-in templates, overrides them with files of the same name in the shop's directory `own`, and
     /// test-renders each with all of its example data.
     ///
     /// Errors: the invalid template, with line and reason.
-    pub fn load(letters: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Texts, String> {
-        let mut sources = BTreeMap::from([(FRAME.to_owned(), include_str!("../texts/letter.html").to_owned())]);
+    pub fn load(letters: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Templates, String> {
+        let mut sources = BTreeMap::from([(LAYOUT.to_owned(), include_str!("../texts/letter.html").to_owned())]);
         let mut examples = BTreeMap::new();
         for letters in letters {
             for file in letters.files() {
@@ -46,7 +46,7 @@ impl Texts {
         if let Some(own) = own {
             replace(&mut sources, own)?;
         }
-        let mut texts = Texts(environment(shop_url));
+        let mut texts = Templates(environment(shop_url));
         for (name, source) in sources {
             texts.0.add_template_owned(name, source).map_err(|error| describe(&error))?;
         }
@@ -68,7 +68,7 @@ impl Texts {
         language: Language,
         recipient: &str,
         data: &serde_json::Value,
-    ) -> Result<Option<Written>, Error> {
+    ) -> Result<Option<Rendered>, Error> {
         let (name, language) = (format!("{template}.{}.txt", language.as_str()), language.as_str());
         let context = context! { recipient, language, ..Value::from(Serde(data)) };
         let whole = self.0.get_template(&name)?.render(context)?;
@@ -85,10 +85,10 @@ impl Texts {
         let line = |text: &str| context! { text, is_link => is_link(text) };
         let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
         let paragraphs: Vec<Vec<Value>> = paragraphs.map(|paragraph| paragraph.lines().map(line).collect()).collect();
-        let html = self.0.get_template(FRAME)?.render(context! { subject, language, paragraphs })?;
+        let html = self.0.get_template(LAYOUT)?.render(context! { subject, language, paragraphs })?;
         // Escaping slashes is unnecessary, and spam filters penalise such links.
         let html = html.replace("&#x2f;", "/");
-        Ok(Some(Written { subject: subject.to_owned(), text: format!("{text}\n"), html }))
+        Ok(Some(Rendered { subject: subject.to_owned(), text: format!("{text}\n"), html }))
     }
 }
 

@@ -14,7 +14,7 @@ use crate::error::Error;
 pub type Requests<I, T> = Gathering<(Operation, I), T, Error>;
 
 /// Idempotency state of one request in a batch.
-enum Standing<T> {
+enum KeyState<T> {
     /// Not seen before: runs in this batch.
     New,
     /// Has a stored response.
@@ -70,7 +70,7 @@ where
     F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, Answers<T, Error>>,
 {
     let standings = standings(tx, operations).await?;
-    let new = items.into_iter().zip(&standings).filter(|(_, standing)| matches!(standing, Standing::New));
+    let new = items.into_iter().zip(&standings).filter(|(_, standing)| matches!(standing, KeyState::New));
     let new: Vec<I> = new.map(|(item, _)| item).collect();
     let mut made = match new.as_slice() {
         [] => Vec::new(),
@@ -81,9 +81,9 @@ where
     let mut records = Vec::new();
     for (operation, standing) in operations.iter().zip(standings) {
         answers.push(match standing {
-            Standing::Answered(answer) => Some(answer),
-            Standing::InFlight => None,
-            Standing::New => {
+            KeyState::Answered(answer) => Some(answer),
+            KeyState::InFlight => None,
+            KeyState::New => {
                 let answer = made.next().flatten().map(|answer| answer.map_err(|error| operation.sign(error)));
                 records.extend(answer.as_ref().map(|answer| operation.record(answer)).transpose()?.flatten());
                 answer
@@ -95,7 +95,7 @@ where
 }
 
 /// Opens the transaction, takes the locks that are free and looks up stored responses, in one round trip.
-async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation]) -> Result<Vec<Standing<T>>, Error> {
+async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation]) -> Result<Vec<KeyState<T>>, Error> {
     let keyed = || operations.iter().filter_map(|operation| Some((operation.service, operation.keyed.as_ref()?)));
     let locks: Vec<i64> = keyed().map(|(_, keyed)| keyed.lock).collect();
     let keys: Vec<RecordKey> = keyed().map(|(service, keyed)| (keyed.event_id, service)).collect();
@@ -107,12 +107,12 @@ async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation
     let mut free: HashSet<i64> = free?.iter().map(|row| row.get("lock")).collect();
     let answers = answers?;
     let standing = |operation: &Operation| {
-        let Some(keyed) = &operation.keyed else { return Standing::New };
+        let Some(keyed) = &operation.keyed else { return KeyState::New };
         match answers.get(&(keyed.event_id, operation.service)) {
-            Some(stored) => Standing::Answered(replay(stored, keyed).flatten()),
+            Some(stored) => KeyState::Answered(replay(stored, keyed).flatten()),
             // A key that occurs twice in a batch gets the lock twice, but must run only once.
-            None if free.remove(&keyed.lock) => Standing::New,
-            None => Standing::InFlight,
+            None if free.remove(&keyed.lock) => KeyState::New,
+            None => KeyState::InFlight,
         }
     };
     Ok(operations.iter().map(standing).collect())

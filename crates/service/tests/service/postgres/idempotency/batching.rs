@@ -9,7 +9,7 @@ use service::idempotency::Requests;
 use super::*;
 
 /// Makes things, all of a batch in one statement. "cracked" cannot be made for now, unless it goes alone.
-fn gathering(shop: &Shop) -> Requests<String, Thing> {
+fn batcher(shop: &Shop) -> Requests<String, Thing> {
     let runs = shop.runs.clone();
     idempotency::gathering(shop.database.clone(), move |tx, names, attempt| {
         runs.fetch_add(1, Ordering::Relaxed);
@@ -37,7 +37,7 @@ async fn ask(things: &Requests<String, Thing>, caller: &Caller, name: &str) -> R
 #[tokio::test]
 async fn requests_with_different_keys_share_a_transaction_and_are_answered_alike_again() {
     let shop = shop().await;
-    let things = gathering(&shop);
+    let things = batcher(&shop);
     let callers: Vec<(Caller, String)> = (0..50).map(|n| (keyed(&user(), "key"), format!("thing {n}"))).collect();
     let all = async || join_all(callers.iter().map(|(caller, name)| ask(&things, caller, name))).await;
     let first = all().await;
@@ -50,7 +50,7 @@ async fn requests_with_different_keys_share_a_transaction_and_are_answered_alike
 #[tokio::test(flavor = "multi_thread")]
 async fn copies_of_one_request_have_one_effect_and_one_answer() {
     let shop = shop().await;
-    let (things, caller) = (gathering(&shop), keyed(&user(), "key"));
+    let (things, caller) = (batcher(&shop), keyed(&user(), "key"));
     let answers = join_all((0..200).map(|_| ask(&things, &caller, "glass"))).await;
     let first = answers[0].clone().unwrap();
     assert!(answers.iter().all(|answer| answer.as_ref() == Ok(&first)), "{answers:?}");
@@ -60,7 +60,7 @@ async fn copies_of_one_request_have_one_effect_and_one_answer() {
 #[tokio::test]
 async fn each_of_a_batch_is_refused_answered_or_put_off_by_itself() {
     let shop = shop().await;
-    let things = gathering(&shop);
+    let things = batcher(&shop);
     shop.make(&user(), "glass").await.unwrap();
     let reused = keyed(&user(), "key");
     let cup = ask(&things, &reused, "cup").await.unwrap();
@@ -87,7 +87,7 @@ async fn each_of_a_batch_is_refused_answered_or_put_off_by_itself() {
 #[tokio::test]
 async fn whoever_is_left_out_of_a_batch_goes_alone_under_the_same_key() {
     let shop = shop().await;
-    let (things, caller, other) = (gathering(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
+    let (things, caller, other) = (batcher(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
     shop.make(&user(), "shy").await.unwrap();
     let (shy, jug) = tokio::join!(ask(&things, &caller, "shy"), ask(&things, &other, "jug"));
     assert_eq!((shy.clone().unwrap_err().code.as_ref(), jug.unwrap().name.as_str()), ("name_already_exists", "jug"));
@@ -97,7 +97,7 @@ async fn whoever_is_left_out_of_a_batch_goes_alone_under_the_same_key() {
 #[tokio::test]
 async fn nobody_waits_for_another_ones_copy_in_flight() {
     let shop = shop().await;
-    let (things, caller, other) = (gathering(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
+    let (things, caller, other) = (batcher(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
     let (entered, leave) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
     let (on_entry, on_leave) = (entered.clone(), leave.clone());
     let (database, first) = (shop.database.clone(), operation(&caller, "glass"));
@@ -128,6 +128,6 @@ async fn an_effect_is_not_kept_without_its_answer() {
     let shop = shop().await;
     let no_answers = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
     shop.test.owner().await.batch_execute(no_answers).await.unwrap();
-    ask(&gathering(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
+    ask(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
     assert_eq!(shop.count("things").await, 0);
 }
