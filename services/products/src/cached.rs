@@ -44,7 +44,7 @@ pub fn product_tag(id: &ProductId) -> Tag {
 
 /// All caches of the service and their shared backend.
 pub struct Cached {
-    /// Announces changes.
+    /// The backend that tracks invalidations.
     pub backend: Backend,
     /// Products by id.
     pub products: Cache<ProductId, Product>,

@@ -1,3 +1,5 @@
+//! Unit tests of the cart rules.
+
 use std::collections::HashSet;
 
 use events::Address;

@@ -1,3 +1,5 @@
+//! Unit and property tests of the stock reservation rules.
+
 use events::Currency;
 use proptest::prelude::*;
 use uuid::Uuid;

@@ -1,3 +1,5 @@
+//! Tests of creating, updating and deleting products and categories.
+
 use std::sync::Arc;
 
 use events::{CategoryId, ProductCreated, ProductId, ProductUpdated};

@@ -1,3 +1,5 @@
+//! Tests of seeding the demo catalogue.
+
 use events::ProductCreated;
 use products_client::{Precondition, ProductFilter, ProductsApi, UpdateCategory, UpdateProduct};
 use service::PageQuery;

@@ -1,3 +1,5 @@
+//! Tests of stock reservations driven by order events.
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 

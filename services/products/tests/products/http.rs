@@ -1,3 +1,5 @@
+//! Tests of the REST API and its HTTP client.
+
 use axum::Router;
 use axum::body::Body;
 use axum::http::{Method, Request, StatusCode};

@@ -1,3 +1,5 @@
+//! Tests of the database schema and the SQL statements.
+
 use database::migrate::{self, DataLoss};
 use testkit::{TestDatabase, prepare_all};
 
