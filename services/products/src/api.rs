@@ -86,8 +86,8 @@ async fn suggestions(
 
 /// Returns related products for each given product: others of its category, those in stock first.
 #[utoipa::path(get, path = "/products/related", tag = "products",
-    params(("ids" = String, Query, description = "ids, separated by commas"),
-        ("limit" = Option<i64>, Query, description = "for each so many at most, 1 to 24; 4 unless told")),
+    params(("ids" = String, Query, description = "Comma-separated ids"),
+        ("limit" = Option<i64>, Query, description = "Maximum per product, 1 to 24. Defaults to 4.")),
     responses((status = 200, body = Vec<RelatedProducts>), (status = 400, body = ErrorBody),
         (status = 422, body = ErrorBody)))]
 async fn related_products(
@@ -100,7 +100,7 @@ async fn related_products(
 
 /// Returns several products by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/products/batch", tag = "products",
-    params(("ids" = String, Query, description = "ids, separated by commas")),
+    params(("ids" = String, Query, description = "Comma-separated ids")),
     responses((status = 200, body = Vec<Product>), (status = 400, body = ErrorBody)))]
 async fn products_by_ids(
     State(service): Service,
@@ -164,7 +164,7 @@ async fn update_product(
 
 fn precondition(headers: &HeaderMap) -> Result<Precondition, Error> {
     let Some(header) = headers.get(IF_MATCH) else {
-        let message = "send If-Match with the ETag of the product as you read it";
+        let message = "the If-Match header is required; send the product's ETag";
         return Err(Error::new(StatusCode::PRECONDITION_REQUIRED, "precondition_required", message));
     };
     header.to_str().ok().and_then(Precondition::parse).ok_or_else(product_changed)
@@ -221,7 +221,7 @@ async fn stock_history(
 
 /// Returns one page of stock history for each of several products (admin).
 #[utoipa::path(get, path = "/products/stock", tag = "stock",
-    params(("ids" = String, Query, description = "ids, separated by commas"), PageQuery),
+    params(("ids" = String, Query, description = "Comma-separated ids"), PageQuery),
     responses((status = 200, body = Vec<StockHistory>), (status = 400, body = ErrorBody),
         (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
 async fn stock_histories(
@@ -257,7 +257,7 @@ async fn get_category(
 
 /// Returns several categories by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/categories/batch", tag = "categories",
-    params(("ids" = String, Query, description = "ids, separated by commas")),
+    params(("ids" = String, Query, description = "Comma-separated ids")),
     responses((status = 200, body = Vec<Category>), (status = 400, body = ErrorBody)))]
 async fn categories_by_ids(
     State(service): Service,
@@ -269,7 +269,7 @@ async fn categories_by_ids(
 
 /// Returns one page of products for each of several categories, sorted by name.
 #[utoipa::path(get, path = "/categories/products", tag = "categories",
-    params(("ids" = String, Query, description = "ids of categories, separated by commas"), PageQuery),
+    params(("ids" = String, Query, description = "Comma-separated category ids"), PageQuery),
     responses((status = 200, body = Vec<CategoryProducts>), (status = 400, body = ErrorBody)))]
 async fn products_by_categories(
     State(service): Service,
@@ -282,7 +282,7 @@ async fn products_by_categories(
 
 /// Returns the product facets of each of several categories.
 #[utoipa::path(get, path = "/categories/facets", tag = "categories",
-    params(("ids" = String, Query, description = "ids of categories, separated by commas")),
+    params(("ids" = String, Query, description = "Comma-separated category ids")),
     responses((status = 200, body = Vec<CategoryFacets>), (status = 400, body = ErrorBody)))]
 async fn facets_by_categories(
     State(service): Service,
@@ -328,7 +328,7 @@ async fn update_category(
     params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
     responses((status = 200, body = Category), (status = 204), (status = 401, body = ErrorBody),
         (status = 403, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "`category_not_empty`: products are in it")))]
+        (status = 409, body = ErrorBody, description = "`category_not_empty`: it has products or subcategories")))]
 async fn delete_category(
     State(service): Service,
     Admin(caller): Admin,

@@ -74,7 +74,7 @@ impl Handler for OrderEvents {
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
         let commands = write.into_iter().chain(forget).collect();
         outbox::record_with(tx, commands, &answers).await.map_err(|error| match error.constraint() {
-            Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica decides about the same order".to_owned()),
+            Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),
         })
     }
@@ -104,9 +104,9 @@ fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, Orde
     let has_stock = |order: &OrderStock| matches!(order.standing, Standing::Held(_) | Standing::Committed(_));
     let mut undone = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
     match undone.find(|id| known.get(id).is_some_and(has_stock)) {
-        Some(id) => {
-            Err(HandlerError::Reject(format!("order {id} was undone, but its stock never came back: count it")))
-        }
+        Some(id) => Err(HandlerError::Reject(format!(
+            "order {id} was compensated, but its stock was never released; recount the stock"
+        ))),
         None => Ok(()),
     }
 }
@@ -116,7 +116,7 @@ fn refuse_revivals(requests: &[Request], known: &BTreeMap<OrderId, OrderStock>) 
     let mut placed = requests.iter().filter(|request| matches!(request, Request::Place(_))).map(Request::order_id);
     match placed.find(|id| !known.contains_key(id) && OrderDeleted::may_have_happened(*id)) {
         Some(id) => {
-            Err(HandlerError::Reject(format!("order {id} is old enough to be deleted: nothing is held for it")))
+            Err(HandlerError::Reject(format!("order {id} is old enough to have been deleted; no stock was reserved")))
         }
         None => Ok(()),
     }

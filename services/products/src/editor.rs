@@ -217,10 +217,10 @@ pub async fn use_categories(tx: &Connection, field: &'static str, ids: &[Categor
     if ids.is_empty() || categories::hold(tx, ids).await? {
         return Ok(());
     }
-    Err(Error::invalid(field, "unknown", "there is no such category"))
+    Err(Error::invalid(field, "unknown", "category not found"))
 }
 
 /// 404.
 pub fn no_product() -> Error {
-    Error::not_found("product_not_found", "there is no such product")
+    Error::not_found("product_not_found", "product not found")
 }

@@ -50,7 +50,7 @@ impl ProductsApi for Products {
         };
         let key = ListKey::Filter(filter.clone(), page.clone());
         let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
-        pages.pop().ok_or_else(|| Error::internal("a list of one page has none"))
+        pages.pop().ok_or_else(|| Error::internal("the product list query returned no page"))
     }
 
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error> {
@@ -63,7 +63,7 @@ impl ProductsApi for Products {
             facets::facets(&db, &[search]).await
         };
         let found = self.cached.facets.get_or_load(FacetsKey::Filter(filter), &FacetsKey::TAGS, count).await?;
-        found.first().cloned().ok_or_else(|| Error::internal("one search has no facets"))
+        found.first().cloned().ok_or_else(|| Error::internal("the facet query returned no row"))
     }
 
     async fn facets_by_categories(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryFacets>, Error> {
@@ -142,7 +142,9 @@ impl ProductsApi for Products {
         let after = match page.after::<Place>()? {
             None => None,
             Some(Place::Name(name, id)) => Some((name, id)),
-            Some(_) => return Err(Error::bad_request("invalid_cursor", "the cursor is of a list in another order")),
+            Some(_) => {
+                return Err(Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order"));
+            }
         };
         let list = || async {
             let db = self.database.read().await?;
@@ -397,12 +399,12 @@ async fn fitting(db: &Connection, words: &Words, visibility: Visibility) -> Resu
 }
 
 fn no_category() -> Error {
-    Error::not_found("category_not_found", "there is no such category")
+    Error::not_found("category_not_found", "category not found")
 }
 
 pub(crate) fn check_count(count: usize, most: usize) -> Result<(), Error> {
     if count <= most {
         return Ok(());
     }
-    Err(Error::invalid("ids", "too_many", format!("at most {most} ids at once")))
+    Err(Error::invalid("ids", "too_many", format!("request at most {most} ids at a time")))
 }

@@ -170,7 +170,7 @@ where
             _ = tick.tick() => {}
         }
         if let Err(error) = work().await {
-            tracing::warn!(?error, "background work failed; it is tried again");
+            tracing::warn!(?error, "background job failed; retrying at the next interval");
         }
     }
 }
@@ -184,7 +184,7 @@ impl Products {
         });
         let pruned = prune.await?;
         if pruned > 0 {
-            tracing::info!(pruned, "took away uploaded pictures that no product shows");
+            tracing::info!(pruned, "deleted unused uploaded images");
         }
         Ok(())
     }
@@ -194,7 +194,7 @@ impl Products {
         let (lines, oldest) = repository::stock::overdue(&db, self.config.overdue_grace).await?;
         metrics::gauge!("products_overdue_hold_lines").set(lines as f64);
         if let Some(order_id) = oldest {
-            tracing::warn!(lines, %order_id, "stock is held past its time; look at the saga of the oldest order");
+            tracing::warn!(lines, %order_id, "stock reservations are overdue; check the saga of the oldest order");
         }
         Ok(())
     }

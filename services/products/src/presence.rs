@@ -69,7 +69,7 @@ pub async fn keep(database: &Database, backend: &Backend, mut held: Option<Prese
         let ended = hold(database, backend, held.take(), shutdown).await;
         backend.distrust();
         if let Err(error) = ended {
-            tracing::warn!(?error, "the session that tells other processes of this one ended; a new one is opened");
+            tracing::warn!(?error, "lost the database session that holds the cache's writer lock; reconnecting");
             shutdown.run_until_cancelled(tokio::time::sleep(TICK)).await;
         }
     }

@@ -180,7 +180,7 @@ impl ProductsApi for Http {
 
     async fn picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error> {
         if !is_picture_name(file) {
-            return Err(Error::not_found("picture_not_found", "there is no such picture"));
+            return Err(Error::not_found("picture_not_found", "image not found"));
         }
         let path = if is_upload_name(file) { format!("{UPLOADS}{file}") } else { format!("/images/{file}") };
         let (headers, bytes) = self.client.get(caller, &path).send_raw().await?;
@@ -190,5 +190,5 @@ impl ProductsApi for Http {
 
 fn text(headers: &HeaderMap, name: HeaderName) -> Result<String, Error> {
     let value = headers.get(&name).and_then(|value| value.to_str().ok());
-    value.map(str::to_owned).ok_or_else(|| Error::internal(format!("a picture came without {name}")))
+    value.map(str::to_owned).ok_or_else(|| Error::internal(format!("the image response has no {name} header")))
 }

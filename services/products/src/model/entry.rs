@@ -30,7 +30,7 @@ impl StockChange {
             }
         };
         if units.unsigned_abs() > MAX_UNITS.unsigned_abs() {
-            return Err(Error::invalid(field, "out_of_range", format!("at most {MAX_UNITS} units")));
+            return Err(Error::invalid(field, "out_of_range", format!("must be at most {MAX_UNITS} units")));
         }
         Ok(change)
     }
@@ -41,7 +41,7 @@ pub fn check_units(stock_quantity: i32) -> Result<(), Error> {
     if (0..=MAX_UNITS).contains(&stock_quantity) {
         return Ok(());
     }
-    Err(Error::invalid("stock_quantity", "out_of_range", format!("between 0 and {MAX_UNITS} units")))
+    Err(Error::invalid("stock_quantity", "out_of_range", format!("must be between 0 and {MAX_UNITS} units")))
 }
 
 /// Checks that the stock is still what the caller read.
@@ -50,7 +50,7 @@ pub fn check_stock(product: &Product, expected: i32) -> Result<(), Error> {
     if units == expected {
         return Ok(());
     }
-    let message = format!("the stock was {expected} when it was read and is {units} now; read it again");
+    let message = format!("the stock has changed from {expected} to {units}; reload it and try again");
     Err(Error::conflict("stock_changed", message))
 }
 
@@ -75,7 +75,7 @@ pub fn product_changed() -> Error {
     Error::new(
         axum::http::StatusCode::PRECONDITION_FAILED,
         "product_changed",
-        "the product was changed in the meantime; read it again",
+        "the product has changed since it was read; reload it and try again",
     )
 }
 
@@ -220,7 +220,7 @@ pub fn changed_category(category: &Category, change: UpdateCategory) -> Category
 /// Checks a new parent, given as the path from it to the top, for a category with `levels_below` levels of its own.
 pub fn check_position(id: CategoryId, ancestors: &[CategoryId], levels_below: usize) -> Result<(), Error> {
     let (code, message) = if ancestors.is_empty() {
-        ("unknown", "there is no such category".to_owned())
+        ("unknown", "category not found".to_owned())
     } else if ancestors.contains(&id) {
         ("cycle", "a category cannot be moved into itself or one of its subcategories".to_owned())
     } else if ancestors.len() + 1 + levels_below > CATEGORY_DEPTH {
@@ -238,7 +238,7 @@ pub fn check_empty(products: i64) -> Result<(), Error> {
         1 => "a product is".to_owned(),
         _ => format!("{products} products are"),
     };
-    let message = format!("{standing} in this category; give every one another category, or none, and delete it then");
+    let message = format!("{standing} in this category; remove all products from it before deleting it");
     Err(Error::conflict("category_not_empty", message))
 }
 

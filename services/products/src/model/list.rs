@@ -154,7 +154,7 @@ impl Search {
         };
         match &search.after {
             Some(place) if place.order() != order => {
-                Err(Error::bad_request("invalid_cursor", "the cursor is of a list in another order"))
+                Err(Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order"))
             }
             Some(_) | None => Ok(search),
         }

@@ -146,10 +146,10 @@ pub struct OrderStock {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Illegal {
     /// The order was confirmed without a reservation.
-    #[error("order {0} is confirmed, but nothing was ever held for it")]
+    #[error("order {0} is confirmed, but no stock was ever reserved for it")]
     NeverHeld(OrderId),
     /// The order has no lines, or a line with quantity zero.
-    #[error("order {0} asks for nothing in one of its lines or in all")]
+    #[error("order {0} has no lines, or a line with quantity zero")]
     AsksForNothing(OrderId),
 }
 

@@ -254,7 +254,7 @@ pub fn changed_in_bulk(variant: &Product, change: &BulkUpdate, repricing: Repric
 
 /// Returns the 404 `product_group_not_found` error.
 pub fn no_group() -> Error {
-    Error::not_found("product_group_not_found", "there is no such product group")
+    Error::not_found("product_group_not_found", "product group not found")
 }
 
 #[cfg(test)]

@@ -137,7 +137,7 @@ fn hold(row: &Row) -> Option<Hold> {
 
 fn broken(row: &Row) -> HandlerError {
     let order_id: OrderId = row.get("order_id");
-    HandlerError::Reject(format!("order_holds has a row that makes no sense: order {order_id}"))
+    HandlerError::Reject(format!("order_holds has an inconsistent row for order {order_id}"))
 }
 
 /// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
