@@ -4,7 +4,9 @@
 fn main() {
     for bundle in ["../web/dist/graphiql", "../web/dist/shop"] {
         if let Err(error) = std::fs::create_dir_all(bundle) {
-            println!("cargo::warning=cannot make {bundle}: {error}; rebuild the gateway after building the web part");
+            println!(
+                "cargo::warning=cannot create {bundle}: {error}; rebuild the gateway after building the web bundle"
+            );
         } else {
             println!("cargo::rerun-if-changed={bundle}");
         }

@@ -74,7 +74,7 @@ impl WebPart {
 
 /// Returns the 404 error for an unknown path.
 pub fn nothing_here() -> Error {
-    Error::not_found("not_found", "there is nothing at this path")
+    Error::not_found("not_found", "path not found")
 }
 
 /// Whether `If-None-Match` matches this ETag. Uses weak comparison, as caches do.

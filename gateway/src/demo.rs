@@ -149,7 +149,10 @@ impl DemoMutations {
         let key = input.and_then(|input| input.idempotency_key);
         let send = async {
             let caller = scope.caller_with_key(key.as_deref())?;
-            let demo = scope.demo.as_ref().ok_or_else(|| Error::not_found("no_demo", "this is no demo shop"))?;
+            let demo = scope
+                .demo
+                .as_ref()
+                .ok_or_else(|| Error::not_found("no_demo", "this mutation is available only in a demo shop"))?;
             demo.poison(&caller).await
         };
         let (poison, user_errors) = settle(send.await)?;

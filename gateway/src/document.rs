@@ -249,11 +249,11 @@ impl<'a> Expansion<'a> {
         // Validation also rejects unused fragments, but only after visiting them.
         let mut fragments = document.fragments.iter();
         if let Some((name, fragment)) = fragments.find(|(name, _)| !self.measured.contains_key(name.as_str())) {
-            let message = format!("the fragment {name} is never spread");
+            let message = format!("the fragment {name} is never used");
             return Err(beyond("GRAPHQL_VALIDATION_FAILED", message, Some(fragment.pos)));
         }
         if whole.introspection_lists > MAX_INTROSPECTION_LISTS {
-            let message = "introspection asks for fields of fields of fields".to_owned();
+            let message = "introspection lists (such as fields) are nested more than 2 levels deep".to_owned();
             return Err(beyond("DEPTH_LIMIT_EXCEEDED", message, None));
         }
         if whole.aliases > limits.max_aliases {
@@ -261,7 +261,7 @@ impl<'a> Expansion<'a> {
             return Err(beyond("ALIAS_LIMIT_EXCEEDED", message, None));
         }
         if whole.fields > MAX_FIELDS {
-            let message = format!("the document stands for more than {MAX_FIELDS} fields");
+            let message = format!("the document expands to more than {MAX_FIELDS} fields");
             return Err(beyond("COMPLEXITY_LIMIT_EXCEEDED", message, None));
         }
         let mut operations = document.operations.iter();

@@ -26,8 +26,8 @@ const POLICY: HeaderValue = HeaderValue::from_static(
 const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>GraphiQL is not built</title>\n\
     <h1>GraphiQL is not part of this build</h1>\n\
     <p>The GraphQL API itself is at <code>POST /graphql</code>, its schema at <a href=\"/schema.graphql\">/schema.graphql</a>.</p>\n\
-    <p>To have GraphiQL here, start the shop with <code>./prost up</code>, which builds it where Node.js is at hand; or \
-    build it yourself, and the shop after it:</p>\n\
+    <p>To enable GraphiQL, start the shop with <code>./prost up</code>, which builds it if Node.js is installed, or \
+    build it yourself, then rebuild the shop:</p>\n\
     <pre>cd web/graphiql\nnpm ci\nnpm run build\ncd ../..\ncargo build</pre>\n</html>\n";
 
 /// `GET /graphiql`: the page.

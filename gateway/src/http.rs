@@ -116,9 +116,9 @@ impl Parameters {
     /// Errors: it is a batch, or a parameter has the wrong type.
     pub fn parse(json: &RawValue) -> Result<Parameters, String> {
         if json.get().starts_with('[') {
-            return Err("batches are not taken: send one operation per request".to_owned());
+            return Err("batched requests are not supported: send one operation per request".to_owned());
         }
-        serde_json::from_str(json.get()).map_err(|error| format!("this is not a GraphQL request: {error}"))
+        serde_json::from_str(json.get()).map_err(|error| format!("invalid GraphQL request: {error}"))
     }
 }
 
@@ -233,19 +233,19 @@ impl Gateway {
         way: Way,
     ) -> Result<Prepared, Refused> {
         let Some(text) = parameters.query.filter(|text| !text.trim().is_empty()) else {
-            let error = ServerError::new("`query` is missing: it holds the GraphQL document", None);
+            let error = ServerError::new("`query` is missing: it must contain the GraphQL document", None);
             return Err(Refused::Malformed(coded(error, "BAD_REQUEST")));
         };
         if holds_nul(&text, &parameters.variables) {
-            let error = ServerError::new("the character NUL cannot be stored", None);
+            let error = ServerError::new("the request must not contain the NUL character", None);
             return Err(Refused::Malformed(coded(error, "BAD_USER_INPUT")));
         }
         let document = self.documents.parse(&text).await.map_err(Refused::Document)?;
         let operation = operation(&document, parameters.operation_name.as_deref());
         if let Some(operation) = operation.filter(|operation| !way.takes(operation.ty)) {
             let message = match operation.ty {
-                OperationType::Query | OperationType::Mutation => "mutations are taken by POST only",
-                OperationType::Subscription => "subscriptions are taken over WebSocket only (graphql-transport-ws)",
+                OperationType::Query | OperationType::Mutation => "mutations must be sent by POST",
+                OperationType::Subscription => "subscriptions must be sent over WebSocket (graphql-transport-ws)",
             };
             return Err(Refused::Way(coded(ServerError::new(message, None), "OPERATION_NOT_ALLOWED")));
         }
@@ -386,7 +386,7 @@ fn unauthenticated(error: Error, media_type: MediaType) -> axum::response::Respo
 }
 
 fn not_acceptable() -> axum::response::Response {
-    let message = "answers are application/graphql-response+json or application/json";
+    let message = "the Accept header must allow application/graphql-response+json or application/json";
     Error::new(StatusCode::NOT_ACCEPTABLE, "not_acceptable", message).into_response()
 }
 
@@ -462,7 +462,7 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
             let asked = Asked { caller, invalid_token: None, session, way: Way::Get, media_type, place: None };
             gateway.answer(parameters, asked).await
         }
-        Err(error) => bad_request(format!("`variables` and `extensions` are JSON objects: {error}"), media_type),
+        Err(error) => bad_request(format!("`variables` and `extensions` must be JSON objects: {error}"), media_type),
     }
 }
 

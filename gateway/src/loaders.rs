@@ -99,7 +99,7 @@ where
     let keys: Keys<K> = Arc::new(Mutex::new(Some(vec![key])));
     let gathered = keys.clone();
     let answers = async move {
-        Turn::default().await; // the other fields of this level ask now
+        Turn::default().await; // let the other fields of this level add their keys
         let keys = gathered.lock().unwrap_or_else(PoisonError::into_inner).take();
         fetch(keys.unwrap_or_default()).await.map(Arc::new)
     };
@@ -283,7 +283,7 @@ impl Loaders {
             Ok(try_join_all(calls).await?.into_iter().collect())
         };
         let found = self.batches().facets.load(filter.clone(), fetch).await?;
-        found.ok_or_else(|| Error::internal("a filter has no facets"))
+        found.ok_or_else(|| Error::internal("no facets were returned for the filter"))
     }
 
     /// Loads the counts and facets of a category's products.
@@ -294,7 +294,7 @@ impl Loaders {
             Ok(found.into_iter().map(|told| (told.category_id, Arc::new(told.facets))).collect())
         };
         let found = self.batches().category_facets.load(id, fetch).await?;
-        found.ok_or_else(|| Error::internal("a category has no facets"))
+        found.ok_or_else(|| Error::internal("no facets were returned for the category"))
     }
 
     /// Loads up to `first` related products.

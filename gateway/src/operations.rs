@@ -52,7 +52,9 @@ impl OperationQueries {
         #[graphql(desc = "The nextCursor of the previous page.")] after: Option<String>,
         #[graphql(desc = "Only dead letters of this service.")] service: Option<String>,
         #[graphql(desc = "Only dead letters of this queue, e.g. orders.cart.events.queue.")] queue: Option<String>,
-        #[graphql(desc = "Only messages that contain this text, e.g. an event, saga or order id, or an email address.")]
+        #[graphql(
+            desc = "Only messages that contain this text, e.g. an event, saga or order id, or an email address."
+        )]
         about: Option<String>,
     ) -> Result<DeadLetterList> {
         let scope = Scope::of(ctx);
@@ -232,7 +234,7 @@ fn unless_away<T>(
         match answer {
             Ok(answer) => found.push(answer),
             Err(error) if error.status.is_server_error() => {
-                tracing::warn!(service, ?error, "a service is left out of what an operator sees");
+                tracing::warn!(service, ?error, "service unavailable; omitted from the admin query's result");
                 away.push(service);
             }
             Err(error) => return Err(error),
@@ -243,7 +245,5 @@ fn unless_away<T>(
 
 fn operated<'a>(scope: &'a Scope, service: &str) -> Result<&'a dyn OperationsApi, Error> {
     let found = scope.clients.operations.iter().find(|operated| operated.service == service);
-    found
-        .map(|operated| &*operated.api)
-        .ok_or_else(|| Error::not_found("service_not_found", "there is no such service"))
+    found.map(|operated| &*operated.api).ok_or_else(|| Error::not_found("service_not_found", "service not found"))
 }

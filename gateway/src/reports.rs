@@ -120,7 +120,7 @@ async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: O
 
 /// Builds the error for a response that holds a different report than the one requested.
 fn unexpected(rows: &Rows) -> async_graphql::Error {
-    fault(Error::internal(format!("analytics answered {rows:?}")))
+    fault(Error::internal(format!("analytics returned the wrong report: {rows:?}")))
 }
 
 /// The sales of one day in one currency.

@@ -105,7 +105,7 @@ impl MoneyInput {
 
 /// Parses an id from an input. A malformed id is a validation error on `field`.
 pub fn id_of<T: FromStr>(id: &ID, field: &str) -> Result<T, Error> {
-    id.parse().map_err(|_| Error::invalid(field, "invalid", "this is not an id"))
+    id.parse().map_err(|_| Error::invalid(field, "invalid", "must be a valid id"))
 }
 
 #[cfg(test)]

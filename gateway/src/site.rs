@@ -27,8 +27,8 @@ const POLICY: HeaderValue = HeaderValue::from_static(
 const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>The shop's pages are not built</title>\n\
     <h1>The shop runs, but its pages are not part of this build</h1>\n\
     <p>The GraphQL API is at <code>POST /graphql</code>; to try it, there is <a href=\"/graphiql\">GraphiQL</a>.</p>\n\
-    <p>To have the storefront and the console here, start the shop with <code>./prost up</code>, which builds them where \
-    Node.js is at hand; or build them yourself, and the shop after them:</p>\n\
+    <p>To enable the storefront and the console, start the shop with <code>./prost up</code>, which builds them if \
+    Node.js is installed, or build them yourself, then rebuild the shop:</p>\n\
     <pre>cd web/shop\nnpm ci\nnpm run build\ncd ../..\ncargo build</pre>\n</html>\n";
 
 /// Fallback handler. Serves a file of the bundle if the path names one, the app's page for a browser navigation, and

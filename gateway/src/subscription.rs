@@ -35,7 +35,7 @@ impl Subscriptions {
     ) -> Result<impl Stream<Item = Result<Order>> + use<>> {
         let scope = Scope::of(ctx).clone();
         scope.caller.user().map_err(fault)?;
-        let not_found = || Error::not_found("order_not_found", "there is no such order");
+        let not_found = || Error::not_found("order_not_found", "order not found");
         let id: OrderId = id_of(&order_id, "order_id").map_err(|_| fault(not_found()))?;
         let changes = scope.live.watch(id);
         let order = read(&scope.clients, &scope.caller, id).await.map_err(fault)?;
@@ -70,7 +70,7 @@ impl Following {
                 return None;
             }
             match self.changes.next().await {
-                None => return Some(Err(Error::unavailable("the live view of orders has ended"))),
+                None => return Some(Err(Error::unavailable("live order updates have stopped"))),
                 Some(Change::Moved(moved)) if self.view.can_follow(&moved) => self.view.moved(&moved),
                 Some(Change::Moved(_) | Change::Unknown) => {
                     match read(&self.scope.clients, &self.scope.caller, self.id).await {

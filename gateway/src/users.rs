@@ -128,9 +128,8 @@ impl UserQueries {
         ctx: &Context<'_>,
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
-        #[graphql(desc = "Only accounts whose email address or username starts with this text, ignoring case.")] q: Option<
-            String,
-        >,
+        #[graphql(desc = "Only accounts whose email address or username starts with this text, ignoring case.")]
+        q: Option<String>,
         #[graphql(desc = "Only accounts with this role.")] role: Option<Role>,
     ) -> Result<Connection<User>> {
         let scope = Scope::of(ctx);

@@ -110,7 +110,7 @@ struct Close(u16, &'static str);
 
 impl Close {
     const GOING_AWAY: Close = Close(1001, "Going away");
-    const SILENT: Close = Close(1001, "No answer to pings");
+    const SILENT: Close = Close(1001, "No response to pings");
     const INTERNAL: Close = Close(4500, "Internal server error");
     const NOT_A_MESSAGE: Close = Close(4400, "Invalid message");
     const UNAUTHORIZED: Close = Close(4401, "Unauthorized");
@@ -137,7 +137,7 @@ pub async fn upgrade(gateway: Arc<Gateway>, parts: &mut Parts) -> axum::response
         Err(rejection) => return Error::bad_request("invalid_handshake", rejection.body_text()).into_response(),
     };
     let Some(place) = gateway.places.take(caller.address) else {
-        return Error::unavailable("too many WebSockets are open, altogether or from this address").into_response();
+        return Error::unavailable("too many WebSockets are open, in total or from this address").into_response();
     };
     let limit = parts.extensions.get::<AddressLimit>().cloned();
     let max_bytes = gateway.config.websocket.max_message_bytes;
@@ -214,7 +214,7 @@ impl Connection {
         tracing::debug!(code = close.0, reason = close.1, "closing a WebSocket");
         let frame = Message::Close(Some(CloseFrame { code: close.0, reason: close.1.into() }));
         if let Ok(Err(error)) = timeout(SEND_TIMEOUT, socket.send(frame)).await {
-            tracing::debug!(%error, "the WebSocket was already gone");
+            tracing::debug!(%error, "the WebSocket was already closed");
         }
     }
 
@@ -249,7 +249,7 @@ impl Connection {
                         Some(Ok(Message::Binary(_))) => return Err(Close::NOT_A_MESSAGE),
                         Some(Ok(Message::Close(_))) | None => return Ok(()),
                         Some(Err(error)) => {
-                            tracing::debug!(%error, "a WebSocket broke");
+                            tracing::debug!(%error, "cannot read from a WebSocket");
                             return Err(Close::NOT_A_MESSAGE);
                         }
                     }
@@ -318,7 +318,7 @@ impl Connection {
         }
         let max_operations = self.gateway.config.websocket.max_operations;
         if self.operations.len() >= max_operations {
-            let message = format!("{max_operations} operations at a time are the limit of one connection");
+            let message = format!("a connection can run at most {max_operations} operations at a time");
             let error = coded(ServerError::new(message, None), "TOO_MANY_OPERATIONS");
             return say(socket, &Outgoing::Error { id: &id, payload: &[error] }).await;
         }
@@ -393,7 +393,7 @@ async fn expiry(caller: &Caller) {
 /// Buffers a message until the next flush.
 async fn say(socket: &mut WebSocket, message: &Outgoing<'_>) -> Result<(), Close> {
     let json = serde_json::to_string(message).map_err(|error| {
-        tracing::error!(%error, "a message does not serialise");
+        tracing::error!(%error, "cannot serialise a WebSocket message");
         Close::INTERNAL
     })?;
     in_time(socket.feed(Message::Text(json.into()))).await
@@ -403,7 +403,7 @@ async fn in_time(sending: impl Future<Output = Result<(), axum::Error>>) -> Resu
     match timeout(SEND_TIMEOUT, sending).await {
         Ok(Ok(())) => Ok(()),
         Ok(Err(error)) => {
-            tracing::debug!(%error, "a WebSocket is gone");
+            tracing::debug!(%error, "cannot write to a WebSocket");
             Err(Close::GOING_AWAY)
         }
         Err(_) => Err(Close::SILENT),

@@ -87,10 +87,10 @@ fn explore(states: Option<usize>) -> bool {
         total += unique;
         for (promise, path) in checked.discoveries() {
             well = false;
-            println!("BROKEN: {promise}\n{path}");
+            println!("VIOLATED: {promise}\n{path}");
         }
     }
-    println!("{total:>12} states in all");
+    println!("{total:>12} states in total");
     well
 }
 
@@ -111,14 +111,14 @@ fn simulate_all(from: u64, seeds: u64) -> bool {
             }
             Err(failure) => {
                 broken += 1;
-                bar.suspend(|| println!("BROKEN: seed {}: {}", failure.seed, failure.violation));
+                bar.suspend(|| println!("VIOLATED: seed {}: {}", failure.seed, failure.violation));
             }
         }
         bar.inc(1);
     }
     bar.finish_and_clear();
     println!(
-        "{seeds} seeds: {} sagas, {} of them sold, {} steps, {} faults, {broken} broken promises",
+        "{seeds} seeds: {} sagas, {} of them sold, {} steps, {} faults, {broken} invariant violations",
         sum.sagas, sum.sold, sum.steps, sum.faults
     );
     broken == 0
@@ -127,7 +127,7 @@ fn simulate_all(from: u64, seeds: u64) -> bool {
 fn play(seed: u64) -> bool {
     match simulate(seed, None) {
         Ok(report) => {
-            println!("seed {seed} ends well: {report:?}");
+            println!("seed {seed} passed: {report:?}");
             true
         }
         Err(broken) => {
@@ -156,7 +156,7 @@ fn mistakes() -> bool {
                 caught += 1;
                 println!("caught     {mistake:?}: seed {}: {}", broken.seed, broken.violation);
             }
-            None => println!("UNNOTICED  {mistake:?}"),
+            None => println!("MISSED     {mistake:?}"),
         }
     }
     println!("{caught} of {} mistakes caught", Mistake::ALL.len());
@@ -166,11 +166,11 @@ fn mistakes() -> bool {
 fn mutants(names: &[String], folder: &Path) -> io::Result<bool> {
     let all = Mutant::all()?;
     if let Some(unknown) = names.iter().find(|name| all.iter().all(|mutant| mutant.name != **name)) {
-        return Err(io::Error::other(format!("there is no mutant {unknown}: see {}", proof::mutants::FOLDER)));
+        return Err(io::Error::other(format!("unknown mutant {unknown}: see {}", proof::mutants::FOLDER)));
     }
     let copy = Copy::make(folder, &all)?;
     let chosen: Vec<&Mutant> = all.iter().filter(|mutant| names.is_empty() || names.contains(&mutant.name)).collect();
-    eprintln!("{} mutants; their tests without them first", chosen.len());
+    eprintln!("{} mutants; first checking that their tests pass on unmodified code", chosen.len());
     let killers: BTreeSet<_> = chosen.iter().map(|mutant| &mutant.killer).collect();
     for killer in killers {
         if !copy.passes(killer)? {

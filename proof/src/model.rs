@@ -32,7 +32,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
     let single = Replicas { relays: 1, workers: 1 };
     vec![
         SmallShop {
-            name: "one order, two faults, a deadline and a wish",
+            name: "one order, two faults, a deadline and a user command",
             setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
             scope: coarse,
             replicas: Replicas { relays: 1, workers: 2 },
@@ -46,7 +46,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             budget: Budget { faults: 1, deadlines: 0, wishes: 0 },
         },
         SmallShop {
-            name: "two orders for one unit, a fault or a wish",
+            name: "two orders for one unit, a fault or a user command",
             setup: Setup {
                 stock: vec![1],
                 policies: vec![StockPolicy::Tracked],
@@ -58,7 +58,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             budget: Budget { faults: 1, deadlines: 0, wishes: 1 },
         },
         SmallShop {
-            name: "a cart that comes back and is checked out again",
+            name: "a cart that is reopened and checked out again",
             setup: Setup {
                 stock: vec![1],
                 policies: vec![StockPolicy::Tracked],
@@ -70,7 +70,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             budget: Budget { faults: 1, deadlines: 1, wishes: 1 },
         },
         SmallShop {
-            name: "a backorder and an untracked product, neither in stock, a fault and a wish",
+            name: "a backorder and an untracked product, neither in stock, a fault and a user command",
             setup: Setup {
                 stock: vec![0, 0],
                 policies: vec![StockPolicy::Backorder, StockPolicy::Untracked],
@@ -102,10 +102,10 @@ impl Model for SmallShop {
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
-            Property::always("every promise holds", |shop: &SmallShop, world: &World| {
+            Property::always("all invariants hold", |shop: &SmallShop, world: &World| {
                 violation(world, &shop.setup).is_none()
             }),
-            Property::always("whatever is over has ended well", |shop: &SmallShop, world: &World| {
+            Property::always("final states satisfy the final invariants", |shop: &SmallShop, world: &World| {
                 !world.is_quiet() || violation_at_the_end(world, &shop.setup).is_none()
             }),
         ]

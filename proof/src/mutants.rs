@@ -72,7 +72,10 @@ impl Mutant {
                     test: (*test).to_owned(),
                 },
             }),
-            _ => Err(io::Error::other(format!("{}: no `Breaks:` or `Caught by:` as they have to be", file.display()))),
+            _ => Err(io::Error::other(format!(
+                "{}: missing or malformed `Breaks:` or `Caught by:` line",
+                file.display()
+            ))),
         }
     }
 

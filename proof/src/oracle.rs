@@ -15,10 +15,10 @@ pub type Violation = &'static str;
 /// Returns the first invariant that this state violates, if any.
 pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
     if world.shelf.iter().zip(&setup.policies).any(|(units, policy)| *units < 0 && *policy != StockPolicy::Backorder) {
-        return Some("less than nothing is on the shelf");
+        return Some("available stock is negative");
     }
     if !stock_adds_up(world, setup) {
-        return Some("available + held + sold is not what was received");
+        return Some("available + reserved + sold differs from the initial stock");
     }
     if (0..).zip(&world.holds).any(|(order, hold)| *hold == Some(HoldRow::Refused) && !needs_stock(setup, order)) {
         return Some("an order was refused although stock limits none of its products");
@@ -27,7 +27,7 @@ pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
         return Some("an event took effect twice in one service");
     }
     if world.applied.keys().any(|(_, event)| !world.recorded.contains(event)) {
-        return Some("an event took effect that never happened");
+        return Some("an uncommitted event took effect");
     }
     if !carts_are_bought_once(world, setup) {
         return Some("a cart was bought twice");
@@ -72,24 +72,26 @@ fn wrong_with(world: &World, order: usize) -> Option<Violation> {
         return Some("an order was charged twice");
     }
     if kept < 0 {
-        return Some("more was given back than was taken");
+        return Some("more was refunded than was captured");
     }
     if world.holds[order] == Some(HoldRow::Committed) && captures == 0 {
-        return Some("stock was sold that nobody paid");
+        return Some("stock was sold without payment");
     }
     let asked =
         |kind| world.recorded.contains(&Message { order: u8::try_from(order).unwrap_or(u8::MAX), kind, nth: 0 });
     if asked(Kind::ReleaseRequested) && kept > 0 {
-        return Some("the stock was asked back before the money was given back");
+        return Some("the stock release was requested before the refund completed");
     }
     if asked(Kind::ReopenRequested) && bound {
-        return Some("the cart was given back before the stock was");
+        return Some("the cart reopening was requested before the stock was released");
     }
     match world.sagas[order].as_ref()? {
-        state if is_sold(state) && (captures != 1 || !bound) => Some("an order was sold without money or stock"),
-        State::Compensated | State::Cancelled if kept > 0 => Some("an order ended undone, and its money was kept"),
-        State::Compensated | State::Cancelled if bound => Some("an order ended undone, and its stock was kept"),
-        State::Compensated if is_checking_out(world, order) => Some("an order ended undone, and its cart was kept"),
+        state if is_sold(state) && (captures != 1 || !bound) => Some("an order was sold without payment or stock"),
+        State::Compensated | State::Cancelled if kept > 0 => Some("a compensated or cancelled order was not refunded"),
+        State::Compensated | State::Cancelled if bound => {
+            Some("a compensated or cancelled order did not release its stock")
+        }
+        State::Compensated if is_checking_out(world, order) => Some("a compensated order did not reopen its cart"),
         _ => None,
     }
 }
@@ -106,10 +108,10 @@ pub fn violation_at_the_end(world: &World, setup: &Setup) -> Option<Violation> {
 
 fn unfinished(world: &World) -> Option<Violation> {
     if !world.is_quiet() {
-        return Some("something is under way, and nothing moves it");
+        return Some("work is pending but cannot progress");
     }
     if world.parked.iter().any(|(_, message)| message.kind != Kind::Poison) {
-        return Some("a healthy message was parked");
+        return Some("a valid message was dead-lettered");
     }
     let consumers = world.recorded.iter().flat_map(|event| event.kind.consumers().iter().map(move |of| (*of, *event)));
     if consumers.into_iter().any(|heard| !world.applied.contains_key(&heard)) {
@@ -123,7 +125,7 @@ fn unfinished(world: &World) -> Option<Violation> {
         return Some("a checkout never became an order");
     }
     if world.told.iter().any(|order| world.sagas[usize::from(*order)].is_none()) {
-        return Some("an order is gone that its shopper was told of");
+        return Some("an acknowledged order was lost");
     }
     (0..world.sagas.len()).find_map(|order| unfinished_order(world, order))
 }
@@ -135,15 +137,15 @@ fn unfinished_order(world: &World, order: usize) -> Option<Violation> {
         return Some("an order never ended");
     }
     if is_sold(state) != committed {
-        return Some("sold and committed are not the same");
+        return Some("an order's status and its stock reservation disagree on whether it is sold");
     }
     if let Some(row) = &world.payments[order]
         && world.kept(order) != i16::from(row.captured) - i16::from(row.refunded)
     {
-        return Some("our books and the provider's differ");
+        return Some("the payment records differ from the provider's");
     }
     if is_checking_out(world, order) {
-        return Some("a cart is checking out for an order that is over");
+        return Some("a cart is checking out for a finished order");
     }
     None
 }

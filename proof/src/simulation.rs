@@ -118,7 +118,7 @@ impl Run {
         self.world.take(&self.setup, &action);
         self.history.push(action);
         if self.history.len() > MOST_STEPS {
-            return Err("the shop never comes to rest");
+            return Err("the run exceeded the step limit");
         }
         violation(&self.world, &self.setup).map_or(Ok(()), Err)
     }

@@ -35,7 +35,8 @@ impl<'a> Merged<'a> {
                     let key = &field.node.response_key().node;
                     let (first, selections) = self.fields.entry(key).or_insert_with(|| (&field.node, Vec::new()));
                     if !is_same(first, &field.node) {
-                        let message = format!("two different fields are answered as {key}: give one of them an alias");
+                        let message =
+                            format!("two different fields have the response key {key}: give one of them an alias");
                         return Err(beyond("GRAPHQL_VALIDATION_FAILED", message, Some(field.pos)));
                     }
                     selections.push(&field.node.selection_set.node);
@@ -100,7 +101,7 @@ mod tests {
             "{x: a ...f} fragment f on Query {...g} fragment g on Query {x: b}",
             "{c {x: a} ... {c {x: b}}}",
         ] {
-            let message = "two different fields are answered as x: give one of them an alias";
+            let message = "two different fields have the response key x: give one of them an alias";
             assert_eq!(conflict(text).as_deref(), Some(message), "{text}");
         }
     }

@@ -78,7 +78,7 @@ pub fn check_variables(document: &ExecutableDocument, variables: &Variables) -> 
             size.saturating_mul(count - 1)
         });
         if repeated.fold(0, usize::saturating_add) > MAX_REPEATED_BYTES {
-            let message = "large variables are named too often: name each of them once".to_owned();
+            let message = "large variables are used too many times: use each of them only once".to_owned();
             return Err(beyond("COMPLEXITY_LIMIT_EXCEEDED", message, Some(operation.pos)));
         }
     }

@@ -116,7 +116,7 @@ pub(super) async fn acts(
 
 fn act_cursor(id: &ID) -> Result<String, Error> {
     let place: Uuid =
-        id.parse().map_err(|_| Error::bad_request("invalid_cursor", "continue behind the id of an act"))?;
+        id.parse().map_err(|_| Error::bad_request("invalid_cursor", "after must be the id of an audit entry"))?;
     pagination::encode(&place)
 }
 

@@ -236,7 +236,7 @@ pub struct UploadPictureInput {
 impl UploadPictureInput {
     /// Decodes the input into the products service's request.
     pub fn picture(self) -> Result<NewPicture, Error> {
-        let not_base64 = |_| Error::invalid("content_base64", "invalid", "this is not Base64");
+        let not_base64 = |_| Error::invalid("content_base64", "invalid", "must be valid Base64");
         let bytes = STANDARD.decode(self.content_base64.as_bytes()).map_err(not_base64)?;
         Ok(NewPicture { content_type: self.content_type, bytes: bytes.into() })
     }

@@ -24,7 +24,9 @@ impl ProductQueries {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
         #[graphql(desc = "Filters and search text. No filter by default.")] filter: Option<ProductFilter>,
-        #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise NEWEST.")] sort: Option<ProductSort>,
+        #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise NEWEST.")] sort: Option<
+            ProductSort,
+        >,
     ) -> Result<ProductConnection> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;

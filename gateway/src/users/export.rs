@@ -49,7 +49,10 @@ async fn orders(scope: &Scope, filter: OrderFilter) -> Result<Vec<Order>, Error>
         let next = scope.clients.orders.orders(&scope.caller, filter.clone(), page.clone()).await?;
         orders.extend(next.items);
         if orders.len() > MAX_ORDERS {
-            return Err(Error::unprocessable("too_much_data", "these are too many orders for one text; please ask us"));
+            return Err(Error::unprocessable(
+                "too_much_data",
+                "the account has too many orders for one export; contact the shop to get your data",
+            ));
         }
         match next.next_cursor {
             Some(cursor) => page.cursor = Some(cursor),

@@ -149,8 +149,8 @@ macro_rules! session_payload {
         pub struct $name {
             #[doc = concat!("The account; null ", $nothing, ".")]
             pub user: Option<$crate::users::User>,
-            #[doc = concat!("Bearer token, valid for 24 hours; null ", $nothing, ". Keep it in memory: the browser's \
-                session, a cookie, gets the next one.")]
+            #[doc = concat!("Bearer token, valid for 24 hours; null ", $nothing, ". Keep it in memory: \
+                `refreshSession` issues the next one from the session cookie.")]
             pub token: Option<String>,
             /// Why the mutation failed; empty on success. If `user` is set, these errors explain why the cart could not
             /// be assigned.
@@ -162,22 +162,22 @@ pub(crate) use session_payload;
 
 session_payload! {
     /// The result of `registerUser`.
-    RegisterUserPayload, "if the account was not opened"
+    RegisterUserPayload, "if the account was not created"
 }
 
 session_payload! {
     /// The result of `continueAsGuest`.
-    ContinueAsGuestPayload, "if the address is none"
+    ContinueAsGuestPayload, "if the email address is invalid"
 }
 
 session_payload! {
     /// The result of `keepAccount`.
-    KeepAccountPayload, "if the guest has no account now"
+    KeepAccountPayload, "if the guest was not converted"
 }
 
 session_payload! {
     /// The result of `loginUser`.
-    LoginUserPayload, "if the login was refused"
+    LoginUserPayload, "if the login failed"
 }
 
 session_payload! {

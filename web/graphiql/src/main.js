@@ -7,7 +7,7 @@ import './page.css'
 
 const welcome = `# Prost's GraphQL API. Ctrl-Enter runs the operation under the cursor.
 #
-# registerUser or loginUser answers a token. Put it under "Headers" below:
+# registerUser and loginUser return a token. Add it under "Headers" below:
 #
 #   { "Authorization": "Bearer <token>" }
 
