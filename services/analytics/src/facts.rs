@@ -310,7 +310,7 @@ impl Stage {
 
 /// Encodes the dimension as JSON, so that any failure code can be decoded again.
 fn outcome_dimension(outcome: Outcome, code: Option<String>) -> String {
-    serde_json::to_string(&(outcome, code)).expect("a pair of texts is JSON")
+    serde_json::to_string(&(outcome, code)).expect("a pair of strings serialises to JSON")
 }
 
 /// Decodes a dimension of [`ReportName::SagaOutcomes`].

@@ -74,7 +74,7 @@ impl AnalyticsApi for Analytics {
     async fn stop_rebuild(&self, caller: &Caller) -> Result<Rebuild, Error> {
         caller.admin()?;
         if !rebuild::stop(&self.database, None).await? {
-            return Err(Error::conflict("nothing_is_rebuilt", "no reports are being rebuilt"));
+            return Err(Error::conflict("nothing_is_rebuilt", "no report rebuild is running"));
         }
         self.rebuild_status(caller).await
     }
@@ -91,9 +91,9 @@ impl Analytics {
         let database = self.database.clone();
         tokio::spawn(async move {
             match rebuild::continue_with(&database, begun, |_| Next::Go).await {
-                Ok(Rebuilt::Shown) => tracing::info!("the reports are rebuilt"),
-                Ok(Rebuilt::GivenUp) => tracing::info!("the reports stay as they were; their rebuilding was given up"),
-                Err(error) => tracing::error!(%error, "the reports could not be rebuilt; they stay as they were"),
+                Ok(Rebuilt::Shown) => tracing::info!("report rebuild completed"),
+                Ok(Rebuilt::GivenUp) => tracing::info!("report rebuild cancelled; the reports are unchanged"),
+                Err(error) => tracing::error!(%error, "report rebuild failed; the reports are unchanged"),
             }
         });
         Ok(())

@@ -30,7 +30,7 @@ pub enum RebuildError {
     #[error("an archived event cannot be read: {0}")]
     Event(#[from] DecodeError),
     /// Stored facts could not be serialised or parsed.
-    #[error("facts cannot be kept: {0}")]
+    #[error("cannot read or write order and cart facts: {0}")]
     State(serde_json::Error),
 }
 

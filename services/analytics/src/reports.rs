@@ -115,7 +115,7 @@ pub(crate) fn outcomes(rows: Vec<Row>) -> Result<Vec<OutcomeDay>, Error> {
 }
 
 fn unknown(dimension: &str) -> Error {
-    Error::internal(format!("the reports hold the unknown dimension `{dimension}`; rebuild them"))
+    Error::internal(format!("the reports contain the unknown dimension `{dimension}`; rebuild them"))
 }
 
 #[cfg(test)]

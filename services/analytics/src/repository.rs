@@ -102,7 +102,7 @@ pub(crate) async fn archive(tx: &Connection, batch: &[Envelope]) -> Result<(), E
         .column(batch, |envelope| envelope.event_id)
         .column(batch, |envelope| envelope.timestamp)
         .column(batch, |envelope| envelope.event_type.as_str())
-        .column(batch, |envelope| serde_json::to_string(envelope).expect("an envelope holds only what JSON can say"));
+        .column(batch, |envelope| serde_json::to_string(envelope).expect("an envelope serialises to JSON"));
     tx.run(&command).await?;
     Ok(())
 }

@@ -52,14 +52,18 @@ impl Handler for SagaHandler {
             match outcome {
                 Outcome::Done | Outcome::Illegal => {}
                 Outcome::Unknown if OrderDeleted::may_have_happened(step.order_id) => {
-                    let reason = format!("order {} is not known here, and old enough to be deleted", step.order_id);
+                    let reason =
+                        format!("order {} was not found and is old enough to have been deleted", step.order_id);
                     return Err(HandlerError::Reject(reason));
                 }
                 Outcome::Unknown => {
-                    return Err(HandlerError::Retry(format!("order {} is not known here", step.order_id)));
+                    return Err(HandlerError::Retry(format!("order {} was not found", step.order_id)));
                 }
                 Outcome::Unreadable => {
-                    let reason = format!("the saga of order {} cannot be read; mend it, then replay", step.order_id);
+                    let reason = format!(
+                        "the saga of order {} cannot be read; repair its row, then replay the event",
+                        step.order_id
+                    );
                     return Err(HandlerError::Reject(reason));
                 }
             }

@@ -85,7 +85,11 @@ impl OrdersApi for Orders {
     ) -> Result<Vec<OrdersOfUser>, Error> {
         let own = caller.user()?.user_id;
         if user_ids.len() > MAX_USERS {
-            return Err(Error::invalid("user_ids", "too_many", format!("at most {MAX_USERS} users are read at once")));
+            return Err(Error::invalid(
+                "user_ids",
+                "too_many",
+                format!("user_ids must contain at most {MAX_USERS} ids"),
+            ));
         }
         let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| *id == own || caller.is_admin()).collect();
         let db = self.database.read().await?;
@@ -100,10 +104,10 @@ impl OrdersApi for Orders {
     async fn cancel(&self, caller: &Caller, id: OrderId, input: CancelOrder) -> Result<Order, Error> {
         caller.user()?;
         if input.reason.as_ref().is_some_and(|reason| reason.chars().count() > 500) {
-            return Err(Error::invalid("reason", "too_long", "a reason has 500 characters at most"));
+            return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
         let step = Step { note: input.reason.clone(), ..Step::of(id, Input::Cancel) };
-        let refusal = Error::conflict("order_not_cancellable", "this order cannot be cancelled any more");
+        let refusal = Error::conflict("order_not_cancellable", "this order can no longer be cancelled");
         self.step(caller, CANCEL_ORDER, "POST /orders/{id}/cancel", (id, input), step, refusal).await
     }
 
@@ -137,7 +141,7 @@ impl OrdersApi for Orders {
 
     async fn deliver(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
         caller.admin()?;
-        let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be delivered");
+        let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be marked as delivered");
         self.step(caller, DELIVER_ORDER, "POST /orders/{id}/deliver", id, Step::of(id, Input::Deliver), refusal).await
     }
 
@@ -152,7 +156,11 @@ impl OrdersApi for Orders {
     async fn timelines(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Timeline>, Error> {
         let user = caller.user()?.user_id;
         if ids.len() > MAX_TIMELINES {
-            return Err(Error::invalid("ids", "too_many", format!("at most {MAX_TIMELINES} orders are read at once")));
+            return Err(Error::invalid(
+                "ids",
+                "too_many",
+                format!("ids must contain at most {MAX_TIMELINES} order ids"),
+            ));
         }
         let db = self.database.read().await?;
         Ok(repository::timelines(&db, ids, (!caller.is_admin()).then_some(user)).await?)
@@ -180,7 +188,7 @@ impl OrdersApi for Orders {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let saga = repository::sagas::saga(tx, id).await?.ok_or_else(no_saga)?;
-                let refusal = Error::conflict("saga_not_stuck", "this saga is not stuck; it moves by itself");
+                let refusal = Error::conflict("saga_not_stuck", "this saga is not stuck and does not need a retry");
                 take_step(tx, &config, &caller, &Step::of(saga.order_id, Input::Retry), refusal).await?;
                 let subject = Subject::of_saga(saga.id, saga.correlation_id);
                 audit::record(tx, &operator, RETRY_SAGA, &[subject], audit::Outcome::Done).await?;
@@ -319,9 +327,9 @@ fn own(caller: &Caller, owner: UserId) -> Result<(), Error> {
 }
 
 pub(crate) fn not_found() -> Error {
-    Error::not_found("order_not_found", "there is no such order")
+    Error::not_found("order_not_found", "order not found")
 }
 
 fn no_saga() -> Error {
-    Error::not_found("saga_not_found", "there is no saga with this order, saga or correlation id")
+    Error::not_found("saga_not_found", "no saga found with this order, saga or correlation id")
 }

@@ -227,7 +227,7 @@ pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
 /// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
 /// enough for a label.
 pub fn stamp_of(address: &Address) -> String {
-    let text = serde_json::to_vec(address).expect("structs of the published language serialise");
+    let text = serde_json::to_vec(address).expect("event types serialise to JSON");
     let (digits, ..) = Uuid::new_v5(&ADDRESSES, &text).as_fields();
     format!("{digits:08X}")
 }
@@ -239,7 +239,7 @@ pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Er
     if is_right || order.status != OrderStatus::Confirmed {
         return Ok(());
     }
-    let message = "the address was corrected after this label was printed; read the order again, and print a new one";
+    let message = "the shipping address changed after this label was printed; reload the order and print a new label";
     Err(Error::conflict("address_changed", message))
 }
 
@@ -249,12 +249,12 @@ pub fn check_redirectable(status: OrderStatus) -> Result<(), Error> {
         return Ok(());
     }
     if matches!(status, OrderStatus::Shipped | OrderStatus::Delivered) {
-        let message = "this order has left the house; only its carrier can still redirect the parcel";
+        let message = "this order has already been shipped; contact the carrier to redirect the parcel";
         return Err(Error::conflict("order_already_shipped", message));
     }
     Err(Error::conflict(
         "order_undone",
-        "this order is undone, and nothing is sent; place a new one, to the right address",
+        "this order was cancelled or failed and will not be shipped; place a new order with the correct address",
     ))
 }
 
@@ -265,7 +265,7 @@ pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(
         return Ok(());
     }
     let message = format!(
-        "shipping and taxes were paid for {from}; cancel this order, and place a new one that goes to {}",
+        "shipping and taxes were paid for {from}; cancel this order and place a new one to ship to {}",
         to.country_code
     );
     Err(Error::conflict("order_country_fixed", message))
@@ -339,7 +339,7 @@ fn refund_reason(to: &State) -> String {
 pub fn failure_of(step: &Step) -> Failure {
     step.failure.clone().unwrap_or_else(|| Failure {
         code: "EXPIRED".to_owned(),
-        reason: "We could not complete your order in time. You will not be charged; your cart is yours again."
+        reason: "We could not complete your order in time. You will not be charged, and your cart has been restored."
             .to_owned(),
     })
 }

@@ -120,7 +120,7 @@ pub async fn reconcile(
     let rounds = async {
         loop {
             if let Err(error) = books.round(&service, &*payments, &keys).await {
-                tracing::warn!(?error, "orders could not be compared with their payments; they are compared again");
+                tracing::warn!(?error, "payment reconciliation failed; retrying in the next round");
             }
             tokio::time::sleep(service.config.reconcile_interval).await;
         }
@@ -174,7 +174,7 @@ impl Books {
             settled.retain(|id| OrderDeleted::may_have_happened(*id));
             let deleted = service.prune(settled).await?;
             if deleted > 0 {
-                tracing::info!(orders = deleted, "old orders are deleted");
+                tracing::info!(orders = deleted, "deleted old orders");
             }
             after = orders.last().map(|(id, _)| *id).filter(|_| orders.len() == MAX_ORDERS);
             if after.is_none() {

@@ -190,7 +190,7 @@ pub async fn insert(
 }
 
 fn json(value: &impl serde::Serialize) -> String {
-    serde_json::to_string(value).expect("structs of the published language serialise")
+    serde_json::to_string(value).expect("event types serialise to JSON")
 }
 
 /// Locked sagas by order id. A saga with an invalid row maps to the error, and cannot advance until it is repaired.
@@ -233,7 +233,7 @@ fn stored(row: &Row) -> Result<Stored, String> {
     };
     read()
         .map_err(|error| error.to_string())?
-        .ok_or_else(|| "status, ending, compensation_log and asked do not fit together".to_owned())
+        .ok_or_else(|| "the columns status, ending, compensation_log and asked are inconsistent".to_owned())
 }
 
 /// Changes an order's shipping address.

@@ -107,7 +107,7 @@ fn report_unreadable(locked: &Locked) {
     for (order_id, saga) in locked {
         if let Err(reason) = saga {
             tracing::error!(%order_id, reason,
-                "a saga cannot be read, and so does not move: mend its row in saga_states");
+                "saga cannot be read and is blocked: repair its row in saga_states");
             metrics::counter!("saga_unreadable_total").increment(1);
         }
     }
@@ -175,7 +175,7 @@ impl Changes {
         self.log_answer(saga, &to);
         if matches!(to, State::Stuck(..)) {
             tracing::error!(order_id = %saga.order_id, correlation_id = %saga.correlation_id, owed = ?to.owed(),
-                "a saga is stuck: an undo stays unanswered. Find the cause, then: prost saga retry <order id>");
+                "saga is stuck: a compensation got no reply. Fix the cause, then run: prost saga retry <order id>");
             metrics::counter!("saga_stuck_total").increment(1);
         }
         if saga.state.name() != to.name() {

@@ -38,7 +38,7 @@ async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationT
         // payment event was delayed. Compensations are still retried meanwhile.
         let has_heard = hears_since.is_some_and(|since| since.elapsed() >= hearing_time);
         if let Err(error) = round(service, (!has_heard).then_some(UNDOING)).await {
-            tracing::warn!(%error, "the watchdog could not look at the sagas; it looks again");
+            tracing::warn!(%error, "the watchdog failed to check sagas; retrying");
             hears_since = None;
         }
     }

@@ -85,7 +85,7 @@ async fn payments_of_orders(
         (status = 401, body = ErrorBody),
         (status = 403, body = ErrorBody),
         (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "not captured, not that much left, or refunded meanwhile"),
+        (status = 409, body = ErrorBody, description = "The payment is not captured, the amount exceeds the refundable balance, or the refunds have changed"),
         (status = 422, body = ErrorBody),
     )
 )]
@@ -108,7 +108,7 @@ async fn create_refund(
         (status = 401, body = ErrorBody),
         (status = 403, body = ErrorBody),
         (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "the provider gave it back, or is about to"),
+        (status = 409, body = ErrorBody, description = "The refund is not a manual refund"),
         (status = 422, body = ErrorBody),
     )
 )]
@@ -127,10 +127,10 @@ async fn take_back_refund(
     post, path = "/webhooks/stripe",
     params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),
     extensions(("x-carried-out-anew" = json!(true))),
-    request_body(content = Object, description = "an event of Stripe, as it was signed"),
+    request_body(content = Object, description = "The Stripe event, exactly as it was signed"),
     responses(
-        (status = 200, description = "taken"),
-        (status = 400, body = ErrorBody, description = "not signed with the secret, or more than five minutes ago"),
+        (status = 200, description = "Event accepted"),
+        (status = 400, body = ErrorBody, description = "The signature is invalid or more than five minutes old"),
         (status = 404, body = ErrorBody, description = "STRIPE_WEBHOOK_SECRET is not set"),
     )
 )]

@@ -123,7 +123,7 @@ async fn call_off(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError
     let mut drafts = Vec::with_capacity(payments.len());
     for payment in &mut payments {
         tracing::warn!(order_id = %payment.order_id, correlation_id = %payment.correlation_id,
-            "a payment was asked for too late: its order has given up, so it is not charged");
+            "payment request arrived after the order's deadline; not charging");
         let answer = payment.expire();
         drafts.push(announce::answer(payment, answer, payment.requested_by));
     }
@@ -151,7 +151,7 @@ async fn answer_again(tx: &Connection, repeated: &[NewPayment]) -> Result<(), St
 fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
     let event: PaymentRequested = envelope.decode()?;
     if event.amount.is_negative() {
-        return Err(HandlerError::Reject(format!("{} asks for a negative amount", PaymentRequested::TYPE)));
+        return Err(HandlerError::Reject(format!("{} has a negative amount", PaymentRequested::TYPE)));
     }
     Ok(NewPayment {
         // Derived from the order id, so that the provider's idempotency key stays the same even if this database loses

@@ -15,13 +15,13 @@ const INTERVAL: Duration = Duration::from_secs(15);
 /// Updates the gauges until `shutdown`. `providers` names the configured providers.
 pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &CancellationToken) {
     if let Err(error) = tell_what_is_out_of_reach(database, providers).await {
-        tracing::warn!(%error, "it could not be seen whether payments of other providers are open");
+        tracing::warn!(%error, "failed to check for open payments of unconfigured providers");
     }
     // Export the counter from the start, or the first failure would not register as an increase.
     refunds_failed().increment(0);
     loop {
         if let Err(error) = count(database).await {
-            tracing::debug!(%error, "open payments could not be counted; they are counted again");
+            tracing::debug!(%error, "failed to count open payments; retrying");
         }
         if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
             return;
@@ -36,7 +36,7 @@ pub(crate) fn refunds_failed() -> metrics::Counter {
 
 async fn tell_what_is_out_of_reach(database: &Database, providers: &[&str]) -> Result<(), database::Error> {
     for (provider, open) in repository::out_of_reach(&database.read().await?, providers).await? {
-        tracing::error!(provider, open, "charges or refunds wait for a provider that is not configured here");
+        tracing::error!(provider, open, "charges or refunds are waiting for a provider that is not configured");
     }
     Ok(())
 }

@@ -38,7 +38,7 @@ impl PaymentsApi for Payments {
     async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error> {
         let owner = owner(caller)?;
         if ids.len() > MAX_ORDERS {
-            return Err(Error::invalid("ids", "too_many", format!("at most {MAX_ORDERS} orders are read at once")));
+            return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
         let db = self.database.read().await?;
         Ok(shown::payments_of_orders(&db, ids, owner).await?)
@@ -107,7 +107,7 @@ impl PaymentsApi for Payments {
 
     async fn hear_stripe(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
         let secret = self.worker.config.stripe_webhook_secret.as_ref().ok_or_else(|| {
-            let message = "STRIPE_WEBHOOK_SECRET is not set, so nobody is believed here";
+            let message = "Stripe webhooks are disabled because STRIPE_WEBHOOK_SECRET is not set";
             Error::not_found("webhooks_not_configured", message)
         })?;
         let about = stripe::about(secret, signature, &event)
@@ -129,20 +129,20 @@ fn owner(caller: &Caller) -> Result<Option<UserId>, Error> {
 }
 
 fn not_found() -> Error {
-    Error::not_found("payment_not_found", "there is no such payment")
+    Error::not_found("payment_not_found", "payment not found")
 }
 
 fn provider_missing(name: &str) -> Error {
-    let message = format!("the money is with the provider `{name}`, which is not configured here");
+    let message = format!("this payment was made with the provider `{name}`, which is not configured");
     Error::conflict("payment_provider_missing", message)
 }
 
 fn check(reason: &str) -> Result<(), Error> {
     if reason.trim().is_empty() {
-        return Err(Error::invalid("reason", "missing", "say why"));
+        return Err(Error::invalid("reason", "missing", "reason is required"));
     }
     if reason.chars().count() > MAX_REASON_CHARS {
-        return Err(Error::invalid("reason", "too_long", "a reason is at most 500 characters"));
+        return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
     }
     Ok(())
 }
@@ -173,7 +173,8 @@ async fn book(
     refunds.retain(|refund| refund.status == RefundStatus::Pending && request.amount.is_none());
     if let (Some(provider), false) = (provider, refunds.is_empty()) {
         let name = provider.name();
-        let message = format!("a refund is under way at the provider `{name}`, which may still carry it out");
+        let message =
+            format!("a refund is pending at the provider `{name}` and may still complete; wait for its result");
         return Err(Error::conflict("refund_pending", message));
     }
     for refund in &mut refunds {
@@ -191,7 +192,7 @@ async fn book(
     }
     repository::save_refunds(tx, &refunds).await?;
     outbox::record(tx, &drafts).await?;
-    refunds.pop().ok_or_else(|| Error::internal("nothing was booked"))
+    refunds.pop().ok_or_else(|| Error::internal("no manual refund was recorded"))
 }
 
 /// Handles a refund that failed after succeeding, e.g. because the bank returned it: sets it to pending for a new
@@ -200,7 +201,7 @@ async fn reopen(tx: &Connection, payment_id: PaymentId, refund_id: RefundId) -> 
     let Some((mut payment, mut refund)) = lock(tx, payment_id, refund_id).await? else { return Ok(()) };
     if model::reopen_refund(&mut payment, &mut refund).map_err(StoreError::from)? {
         tracing::error!(order_id = %payment.order_id, correlation_id = %payment.correlation_id, %refund_id,
-            "the provider says that a refund failed after it had succeeded; the money is with the shop again");
+            "the provider reports that a completed refund failed; the money was returned to the shop");
         save_returned(tx, &payment, refund).await?;
     }
     Ok(())
@@ -214,7 +215,7 @@ async fn take_back(
     operator: &Operator,
 ) -> Result<(), Error> {
     let found = lock(tx, payment_id, refund_id).await?;
-    let missing = || Error::not_found("refund_not_found", "this payment has no such refund");
+    let missing = || Error::not_found("refund_not_found", "refund not found for this payment");
     let (mut payment, mut refund) = found.ok_or_else(missing)?;
     if model::take_back_booking(&mut payment, &mut refund).map_err(refused)? {
         save_returned(tx, &payment, refund).await?;

@@ -63,7 +63,7 @@ impl Failure {
     fn too_late() -> Failure {
         Failure {
             code: "EXPIRED".to_owned(),
-            reason: "We could not take your payment in time; nothing was charged.".to_owned(),
+            reason: "We could not process your payment in time. You have not been charged.".to_owned(),
         }
     }
 
@@ -71,7 +71,7 @@ impl Failure {
     pub fn called_off() -> Failure {
         Failure {
             code: "ORDER_CALLED_OFF".to_owned(),
-            reason: "The order was called off before it was paid.".to_owned(),
+            reason: "The order was cancelled before it was paid.".to_owned(),
         }
     }
 }
@@ -197,17 +197,17 @@ pub enum RefundPlan {
 /// Why a refund cannot be created or reverted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RefundRefusal {
-    #[error("the payment is not captured, so there is nothing to give back")]
+    #[error("the payment has not been captured, so there is nothing to refund")]
     NotCaptured,
-    #[error("only {left} of what was captured is left to give back")]
+    #[error("only {left} is available to refund")]
     ExceedsCaptured { left: Money },
-    #[error("this payment has changed: {promised} of it went back or is on its way by now; look at it again")]
+    #[error("this payment has changed: pending and completed refunds now total {promised}; reload it and try again")]
     Changed { promised: Money },
-    #[error("the amount must be above zero")]
+    #[error("the amount must be greater than zero")]
     NotPositive,
-    #[error("the payment was made in {0}")]
+    #[error("the amount must be in the payment's currency, {0}")]
     OtherCurrency(Currency),
-    #[error("this refund is the provider's: only one that was booked as returned elsewhere can be taken back")]
+    #[error("this refund was made through the payment provider; only a manual refund can be reverted")]
     NotBooked,
     #[error(transparent)]
     Stored(#[from] MoneyError),
@@ -438,7 +438,7 @@ pub fn take_back_booking(payment: &mut Payment, refund: &mut Refund) -> Result<b
     }
     // A refund that was pending before stays pending: the provider may have completed it under this id.
     if refund.requested_by.is_none() && refund.attempts == 0 {
-        let mistaken = ReversalOutcome::Refused { reason: "it was booked, but no money had gone back".to_owned() };
+        let mistaken = ReversalOutcome::Refused { reason: "manual refund reverted: no money was returned".to_owned() };
         settle_refund(payment, refund, &Ok(mistaken))?;
     }
     Ok(true)

@@ -46,7 +46,7 @@ async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
     while let Some(part) = parts.pop() {
         let Err(error) = record(worker, part.clone()).await else { continue };
         if started.elapsed() > worker.config.lease {
-            tracing::warn!(%error, "answers of the provider could not be recorded; they are asked for again");
+            tracing::warn!(%error, "failed to record provider responses; the calls will be retried");
             return;
         }
         if is_passing(&error) {
@@ -57,7 +57,7 @@ async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
             // Retry one by one, so that a bad response does not fail the others.
             parts.extend(part.into_iter().map(|answered| vec![answered]));
         } else {
-            tracing::error!(%error, answers = ?part, "an answer of the provider cannot be recorded");
+            tracing::error!(%error, answers = ?part, "failed to record a provider response");
         }
     }
 }
@@ -169,11 +169,11 @@ async fn record_refunds(tx: &Connection, reversals: &Reversals, drafts: &mut Vec
                 tx.after_commit(|| refunds_failed().increment(1));
             }
             RefundVerdict::AskAgain => {
-                tracing::warn!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "a refund is unanswered; it is asked for again");
+                tracing::warn!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "refund outcome unknown; retrying");
             }
             RefundVerdict::Keep => {}
             RefundVerdict::Contradiction => {
-                tracing::error!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "the provider contradicts itself about a refund");
+                tracing::error!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "the provider returned conflicting results for a refund");
             }
         }
     }
@@ -188,20 +188,20 @@ fn trace(payment: &Payment, verdict: Verdict, said: &Result<ChargeOutcome, Unans
     let (order_id, correlation_id) = (payment.order_id, payment.correlation_id);
     let result = match verdict {
         Verdict::Settle(status, _) => {
-            tracing::debug!(%order_id, %correlation_id, status = status.as_str(), "a payment is settled");
+            tracing::debug!(%order_id, %correlation_id, status = status.as_str(), "payment settled");
             status.as_str()
         }
         Verdict::CaptureAndRefund => {
-            tracing::info!(%order_id, %correlation_id, "a payment was captured that its order wants back");
+            tracing::info!(%order_id, %correlation_id, "payment captured after its order requested a refund; refunding");
             "captured"
         }
         Verdict::AskAgain => {
-            tracing::warn!(%order_id, %correlation_id, attempts = payment.attempts, ?said, "a charge is unanswered; it is asked for again");
+            tracing::warn!(%order_id, %correlation_id, attempts = payment.attempts, ?said, "charge outcome unknown; retrying");
             "unanswered"
         }
         Verdict::Keep => "known",
         Verdict::Contradiction => {
-            tracing::error!(%order_id, %correlation_id, status = payment.status.as_str(), ?said, "the provider contradicts itself about a charge");
+            tracing::error!(%order_id, %correlation_id, status = payment.status.as_str(), ?said, "the provider returned conflicting results for a charge");
             "contradiction"
         }
     };

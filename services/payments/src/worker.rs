@@ -119,7 +119,7 @@ impl Worker {
         let answered = self.call(provider, lease, call).await;
         // The recorder outlives all tracked calls. If it has stopped, the lease expires and the call is retried.
         if self.answers.send(answered).await.is_err() {
-            tracing::debug!("an answer of the provider came after the end; it is asked for again");
+            tracing::debug!("provider response arrived after shutdown; the call will be retried");
         }
         drop(slot);
     }
@@ -151,7 +151,7 @@ impl Worker {
     async fn in_time<T>(&self, call: impl Future<Output = Result<T, Unanswered>>) -> Result<T, Unanswered> {
         match tokio::time::timeout(self.config.call_timeout, call).await {
             Ok(said) => said,
-            Err(_) => Err(Unanswered(format!("no answer within {:?}", self.config.call_timeout))),
+            Err(_) => Err(Unanswered(format!("no response within {:?}", self.config.call_timeout))),
         }
     }
 
@@ -166,7 +166,7 @@ impl Worker {
             tokio::select! {
                 result = self.sweep() => {
                     if let Err(error) = result {
-                        tracing::warn!(%error, "due payments could not be looked for");
+                        tracing::warn!(%error, "failed to poll for due payments");
                     }
                 }
                 () = shutdown.cancelled() => break,

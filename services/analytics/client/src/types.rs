@@ -52,10 +52,10 @@ impl ReportName {
     pub fn description(self) -> &'static str {
         match self {
             ReportName::SalesPerDay => "Confirmed orders, their totals and their refunds, per day and currency",
-            ReportName::TopProducts => "Products by units sold; cancelled orders are taken off",
-            ReportName::CheckoutFunnel => "Carts filled on a day, and how far the checkouts begun on it came",
-            ReportName::AbandonedCarts => "Carts left with something in them, by the day when they were last changed",
-            ReportName::SagaOutcomes => "How orders ended, why, and how long it took from checkout",
+            ReportName::TopProducts => "Products by units sold, excluding cancelled orders",
+            ReportName::CheckoutFunnel => "Carts filled per day, and the stages that the day's checkouts reached",
+            ReportName::AbandonedCarts => "Non-empty carts that were not checked out, by day of last change",
+            ReportName::SagaOutcomes => "Order outcomes, failure codes and mean time from checkout",
         }
     }
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// Number of hexadecimal digits in an order number.
 const DIGITS: usize = 8;
 /// Error message for an invalid order number.
-const NO_NUMBER: &str = "an order's number has eight digits from 0 to F";
+const NO_NUMBER: &str = "an order number must be 8 hexadecimal digits";
 
 /// Order number: the last eight hexadecimal digits of the order id, which vary the most. Shown in the storefront and
 /// console. Collisions are possible but rare.

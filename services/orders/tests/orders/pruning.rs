@@ -1,4 +1,4 @@
-//! Order retention: old orders are deleted and never recreated.
+//! Order retention: deleted old orders and never recreated.
 
 use events::{OrderId, OrderStatus};
 use orders::OrdersConfig;

@@ -113,7 +113,7 @@ async fn an_event_of_an_unknown_order_is_retried_then_parked_and_takes_nobody_al
     let dead = parked(&shop).await;
     assert_eq!(dead.len(), 1);
     assert_eq!(dead[0].0, orphan.envelope.event_id.to_string());
-    assert!(dead[0].1.contains("not known"), "{}", dead[0].1);
+    assert!(dead[0].1.contains("not found"), "{}", dead[0].1);
     let sql =
         format!("SELECT count(*) FROM orders.idempotency_records WHERE event_id = '{}'", orphan.envelope.event_id);
     assert_eq!(shop.number(&sql).await, 0, "a failure is never recorded as processed");

@@ -93,7 +93,7 @@ pub struct UnknownStatus(pub String);
 
 impl fmt::Display for UnknownStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}` is not a status", self.0)
+        write!(f, "`{}` is not a valid status", self.0)
     }
 }
 

@@ -61,7 +61,7 @@ pub(super) fn next(intent: &Intent) -> Next {
         }
         S::Canceled => Next::Say(ChargeOutcome::Voided),
         S::Processing => Next::Wait("Stripe is still processing the payment"),
-        S::RequiresCapture | S::Unknown => Next::Wait("the payment intent is in a state that it should never be in"),
+        S::RequiresCapture | S::Unknown => Next::Wait("the payment intent has an unexpected status"),
     }
 }
 
@@ -70,11 +70,12 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
     match fault.code.as_deref() {
         Some("amount_too_small") => Ok(decline(
             "AMOUNT_TOO_SMALL",
-            "The total is too small to be paid by card. Please add something to your cart.",
+            "The total is below the minimum for card payments. Please add more items to your cart.",
         )),
-        Some("amount_too_large") => {
-            Ok(decline("AMOUNT_TOO_LARGE", "The total is too large to be paid by card at once. Please order in parts."))
-        }
+        Some("amount_too_large") => Ok(decline(
+            "AMOUNT_TOO_LARGE",
+            "The total is above the maximum for card payments. Please split your order.",
+        )),
         // Nothing that the shopper can fix, e.g. a currency that the account does not accept.
         _ => Err(told(fault)),
     }
@@ -86,7 +87,9 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, Unanswered> {
     match (fault.status, fault.code.as_deref(), fault.param.as_deref()) {
         (402, _, _) => Ok(Next::Decline(declined(fault))),
         // A concurrent request changed the intent; its status will show the outcome.
-        (_, Some("payment_intent_unexpected_state"), _) => Ok(Next::Wait("the payment intent has changed meanwhile")),
+        (_, Some("payment_intent_unexpected_state"), _) => {
+            Ok(Next::Wait("the payment intent was changed by a concurrent request"))
+        }
         // The API key belongs to another account.
         (_, Some("resource_missing"), Some("intent")) => Err(told(fault)),
         _ => Ok(Next::Decline(decline(
@@ -104,7 +107,7 @@ pub(super) fn not_payable() -> ChargeOutcome {
 fn authentication_required() -> ChargeOutcome {
     decline(
         "AUTHENTICATION_REQUIRED",
-        "Your bank wants you to confirm this payment, which is not possible here. Please use another card.",
+        "Your bank requires authentication, which this store does not support. Please use another card.",
     )
 }
 
@@ -112,12 +115,14 @@ fn declined(fault: &Fault) -> ChargeOutcome {
     let reason = match fault.decline_code.as_deref().or(fault.code.as_deref()) {
         Some("authentication_required") => return authentication_required(),
         Some("insufficient_funds" | "withdrawal_count_limit_exceeded" | "card_velocity_exceeded") => {
-            "Your card's limit does not allow this payment. Please use another card or payment method."
+            "Your card has insufficient funds or has reached its limit. Please use another card or payment method."
         }
         Some("expired_card") => "Your card has expired. Please use another card or payment method.",
-        Some("incorrect_cvc" | "invalid_cvc") => "Your card's security code is wrong. Please enter your card again.",
+        Some("incorrect_cvc" | "invalid_cvc") => {
+            "Your card's security code is incorrect. Please enter your card again."
+        }
         Some("processing_error" | "try_again_later" | "issuer_not_available" | "reenter_transaction") => {
-            "Your card could not be charged just now. Please try again."
+            "Your card could not be processed. Please try again."
         }
         // Deliberately generic, so as not to reveal that a card is known to be stolen.
         _ => "Your card was declined. Please use another card or payment method.",
@@ -132,7 +137,7 @@ fn decline(code: &str, reason: &str) -> ChargeOutcome {
 fn told(fault: &Fault) -> Unanswered {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     Unanswered(format!(
-        "Stripe refuses what it is asked ({} {} {}): {}",
+        "Stripe rejected the request ({} {} {}): {}",
         fault.status,
         text(&fault.code),
         text(&fault.param),
@@ -187,12 +192,12 @@ pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
     match refund.status {
         RefundStatus::Succeeded => Ok(ReversalOutcome::Reversed { reference: refund.id.clone() }),
         RefundStatus::Failed | RefundStatus::Canceled => {
-            let reason = refund.failure_reason.as_deref().unwrap_or("for no reason that Stripe tells");
+            let reason = refund.failure_reason.as_deref().unwrap_or("Stripe gave no reason");
             Ok(ReversalOutcome::Refused { reason: format!("the refund {} failed: {reason}", refund.id) })
         }
         RefundStatus::Pending | RefundStatus::RequiresAction | RefundStatus::Unknown => {
-            let reason = refund.pending_reason.as_deref().unwrap_or("Stripe does not say for what");
-            Err(Unanswered(format!("the refund {} still waits: {reason}", refund.id)))
+            let reason = refund.pending_reason.as_deref().unwrap_or("Stripe gave no reason");
+            Err(Unanswered(format!("the refund {} is still pending: {reason}", refund.id)))
         }
     }
 }
@@ -200,7 +205,8 @@ pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
 /// Interprets an error from creating a refund.
 pub(super) fn not_refunded(fault: &Fault) -> ReversalOutcome {
     if fault.is_missing() {
-        let reason = "another account of Stripe took this payment: give the money back there, then book that here";
+        let reason =
+            "this payment belongs to another Stripe account: refund it there, then record a manual refund here";
         return ReversalOutcome::Refused { reason: reason.to_owned() };
     }
     match fault.code.as_deref() {

@@ -69,8 +69,7 @@ struct ErrorBody {
 
 impl Api {
     pub fn new(config: &StripeConfig) -> Result<Api, ConfigError> {
-        let unusable =
-            |error: String| ConfigError::secret("STRIPE_API_BASE", format!("a URL that can be asked: {error}"));
+        let unusable = |error: String| ConfigError::secret("STRIPE_API_BASE", format!("a usable URL: {error}"));
         let http = service::client::plain_client(&config.api_base, TIMEOUT).map_err(unusable)?;
         Ok(Api { http, base: config.api_base.clone(), key: config.secret_key.clone() })
     }
@@ -90,12 +89,12 @@ impl Api {
     }
 
     fn request(&self, method: Method, path: &str) -> Result<RequestBuilder, Unanswered> {
-        let url = self.base.join(path).map_err(|error| Unanswered(format!("{path} is no path: {error}")))?;
+        let url = self.base.join(path).map_err(|error| Unanswered(format!("{path} is not a valid path: {error}")))?;
         Ok(self.http.request(method, url).bearer_auth(self.key.reveal()).header("Stripe-Version", VERSION))
     }
 
     async fn send(&self, request: RequestBuilder) -> Result<Answer, Unanswered> {
-        let lost = |error: reqwest::Error| Unanswered(format!("no answer from Stripe: {:?}", error.without_url()));
+        let lost = |error: reqwest::Error| Unanswered(format!("no response from Stripe: {:?}", error.without_url()));
         let response = request.send().await.map_err(lost)?;
         let header = |name: &str| response.headers().get(name).and_then(|value| value.to_str().ok());
         let (is_replayed, request_id) =
@@ -122,18 +121,18 @@ impl Answer {
         match self.status {
             status if status.is_success() => serde_json::from_slice(&self.body)
                 .map(Said::Object)
-                .map_err(|error| Unanswered(format!("Stripe's answer to {request_id} is of another shape: {error}"))),
+                .map_err(|error| Unanswered(format!("cannot parse Stripe's response to {request_id}: {error}"))),
             StatusCode::BAD_REQUEST | StatusCode::PAYMENT_REQUIRED | StatusCode::NOT_FOUND if !self.is_spent() => {
                 Ok(Said::Refused(self.fault()))
             }
             // Omit Stripe's message, which contains part of the API key.
             StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
-                tracing::error!(request_id, status = %self.status, "Stripe refuses the key in STRIPE_SECRET_KEY");
-                Err(Unanswered("Stripe refuses the key in STRIPE_SECRET_KEY".to_owned()))
+                tracing::error!(request_id, status = %self.status, "Stripe rejected the key in STRIPE_SECRET_KEY");
+                Err(Unanswered("Stripe rejected the key in STRIPE_SECRET_KEY".to_owned()))
             }
             status => {
                 let code = self.fault().code.unwrap_or_default();
-                Err(Unanswered(format!("Stripe answered {status} {code} to {request_id}")))
+                Err(Unanswered(format!("Stripe returned {status} {code} for {request_id}")))
             }
         }
     }

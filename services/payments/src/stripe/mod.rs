@@ -105,7 +105,7 @@ impl Stripe {
             Said::Object(intent) => Ok(intent),
             // The API key belongs to another account.
             Said::Refused(_) => Err(loudly(Unanswered(format!(
-                "Stripe does not know {intent}; is STRIPE_SECRET_KEY of another account?"
+                "Stripe cannot find {intent}; check that STRIPE_SECRET_KEY belongs to the right account"
             )))),
         }
     }
@@ -118,7 +118,7 @@ impl Stripe {
         match self.post_surely(&path, &format!("{}:pay", charge.key), &form).await?.read()? {
             Said::Object(intent) => Ok(answers::next(&intent)),
             Said::Refused(fault) => {
-                tracing::debug!(payment_id = %charge.key, ?fault, "Stripe refused a payment");
+                tracing::debug!(payment_id = %charge.key, ?fault, "Stripe declined a payment");
                 answers::not_confirmed(&fault).map_err(loudly)
             }
         }
@@ -150,7 +150,7 @@ impl Stripe {
                 return Ok(answer);
             }
         }
-        Err(Unanswered(format!("Stripe answers {path} with faults only")))
+        Err(Unanswered(format!("every attempt at {path} failed at Stripe")))
     }
 
     /// Finds the Stripe refund that carries our id. Returns `Refused` if Stripe does not know the payment.
@@ -163,7 +163,9 @@ impl Stripe {
             let page: Refunds = match self.api.get("/v1/refunds", &query).await?.read()? {
                 Said::Object(page) => page,
                 Said::Refused(fault) if fault.is_missing() => return Ok(Said::Refused(fault)),
-                Said::Refused(_) => return Err(Unanswered(format!("Stripe does not list the refunds of {intent}"))),
+                Said::Refused(_) => {
+                    return Err(Unanswered(format!("Stripe rejected the request to list the refunds of {intent}")));
+                }
             };
             last = page.data.last().map(|refund| refund.id.clone()).filter(|_| page.has_more);
             let found = page.data.into_iter().find(|refund| refund.metadata.refund_id.as_ref() == Some(&wanted));
@@ -204,7 +206,7 @@ impl PaymentProvider for Stripe {
             Next::Say(outcome) => Ok(outcome),
             Next::Decline(outcome) => self.cancel(&intent.id, answers::NOT_PAID, outcome).await,
             Next::Wait(why) => Err(Unanswered(why.to_owned())),
-            Next::Confirm => Err(Unanswered(format!("{} was confirmed, and is as it was", intent.id))),
+            Next::Confirm => Err(Unanswered(format!("{} was confirmed, but its status did not change", intent.id))),
         }
     }
 
@@ -218,10 +220,10 @@ impl PaymentProvider for Stripe {
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
         let Some(Entry::Intent(intent)) = repository::find(&self.database, reversal.charge).await.map_err(unwritten)?
         else {
-            return Err(Unanswered("it is not known with which payment intent this was paid".to_owned()));
+            return Err(Unanswered("no payment intent is recorded for this payment".to_owned()));
         };
         let Some(amount) = amount::of_stripe(reversal.amount).map(|amount| amount.to_string()) else {
-            return Ok(ReversalOutcome::Refused { reason: "Stripe does not take such an amount exactly".to_owned() });
+            return Ok(ReversalOutcome::Refused { reason: "Stripe cannot represent this amount exactly".to_owned() });
         };
         let (refund, payment) = (reversal.key.to_string(), reversal.charge.to_string());
         let form = [
@@ -246,13 +248,13 @@ impl PaymentProvider for Stripe {
                 };
             }
         }
-        Err(Unanswered("Stripe answers this refund with faults only".to_owned()))
+        Err(Unanswered("every attempt at this refund failed at Stripe".to_owned()))
     }
 }
 
 /// Logs an error that retries will not fix: the request or the configuration is wrong.
 fn loudly(unanswered: Unanswered) -> Unanswered {
-    tracing::error!(%unanswered, "Stripe refuses how it is asked, which is nobody's decline");
+    tracing::error!(%unanswered, "Stripe rejected the request itself, not the card; check the configuration");
     unanswered
 }
 
@@ -266,5 +268,5 @@ fn age(payment: PaymentId) -> Duration {
 }
 
 fn unwritten(error: database::Error) -> Unanswered {
-    Unanswered(format!("the payment's intent cannot be looked up or written down: {error}"))
+    Unanswered(format!("cannot read or store the payment intent: {error}"))
 }

@@ -38,8 +38,8 @@ pub enum StripeMode {
 impl fmt::Display for StripeMode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            StripeMode::Test => "test mode: no money moves",
-            StripeMode::Live => "live mode: money moves",
+            StripeMode::Test => "test mode: no real charges",
+            StripeMode::Live => "live mode: real charges",
         })
     }
 }
@@ -57,14 +57,14 @@ impl StripeConfig {
             let others = [(WEBHOOK_SECRET, &webhooks), (API_BASE, &base)];
             return match others.iter().find(|(_, value)| value.is_some()) {
                 Some((other, _)) => {
-                    let expected = format!("the key that {other} belongs to: it is set, too");
+                    let expected = format!("a Stripe secret key, required because {other} is set");
                     Err(ConfigError::Missing { variable: SECRET_KEY.to_owned(), expected })
                 }
                 None => Ok(None),
             };
         };
         let Some(mode) = mode_of(&key) else {
-            let expected = "a secret key of Stripe: sk_test_…, sk_live_…, or a restricted one, rk_…";
+            let expected = "a Stripe secret key (sk_test_… or sk_live_…) or restricted key (rk_…)";
             return Err(ConfigError::secret(SECRET_KEY, expected));
         };
         if webhooks.as_ref().is_some_and(|secret| !secret.starts_with("whsec_")) {
@@ -82,7 +82,9 @@ impl StripeConfig {
         let api = Api::new(self).map_err(|error| Unanswered(error.to_string()))?;
         match api.get("/v1/payment_intents", &[("limit", "1")]).await?.read::<IgnoredAny>()? {
             Said::Object(IgnoredAny) => Ok(()),
-            Said::Refused(fault) => Err(Unanswered(format!("Stripe shows no payments: {}", fault.status))),
+            Said::Refused(fault) => {
+                Err(Unanswered(format!("Stripe rejected the request to list payments: {}", fault.status)))
+            }
         }
     }
 }
@@ -105,7 +107,7 @@ fn parse_base(base: &str, mode: StripeMode) -> Result<Url, ConfigError> {
     match url.scheme() {
         "https" if is_base => Ok(url),
         "http" if is_base && mode == StripeMode::Test => Ok(url),
-        "http" if is_base => Err(wrong("https://…: a live key does not travel in clear")),
+        "http" if is_base => Err(wrong("an https:// URL, because a live key must not be sent unencrypted")),
         _ => Err(wrong("a URL such as https://api.stripe.com, without a path")),
     }
 }

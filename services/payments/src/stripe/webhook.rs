@@ -15,11 +15,11 @@ const TOLERANCE_S: u64 = 300;
 /// Why a webhook failed verification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Untrusted {
-    #[error("the header Stripe-Signature is missing or malformed")]
+    #[error("the Stripe-Signature header is missing or malformed")]
     Unsigned,
-    #[error("the signature is not that of this body and the secret in STRIPE_WEBHOOK_SECRET")]
+    #[error("the signature does not match the body and STRIPE_WEBHOOK_SECRET")]
     Forged,
-    #[error("the signature is from another time; is the clock right?")]
+    #[error("the signature's timestamp is more than five minutes off; check the system clock")]
     Stale,
 }
 

@@ -121,13 +121,13 @@ impl Entry {
             (Status::Captured, _) => Ok(ChargeOutcome::Captured { reference: format!("test_{}", self.key) }),
             (Status::Declined, Method::Unknown) => Ok(ChargeOutcome::Declined {
                 code: "INVALID_PAYMENT_METHOD".to_owned(),
-                reason: "This payment method is not known. Please choose another one.".to_owned(),
+                reason: "This payment method is not recognised. Please choose another one.".to_owned(),
             }),
             (Status::Declined, _) => Ok(ChargeOutcome::Declined {
                 code: "PAYMENT_DECLINED".to_owned(),
                 reason: "Your card was declined. Please use another card or payment method.".to_owned(),
             }),
-            (Status::Faulty, _) => Err(Unanswered("the provider answered 500".to_owned())),
+            (Status::Faulty, _) => Err(Unanswered("the provider returned 500".to_owned())),
             (Status::Voided, _) => Ok(ChargeOutcome::Voided),
         }
     }
@@ -143,7 +143,7 @@ impl TestProvider {
     }
 
     async fn enter(&self, charge: &Charge) -> Result<Entry, Unanswered> {
-        let closed = |_| Unanswered("the provider is closed".to_owned());
+        let closed = |_| Unanswered("the provider has shut down".to_owned());
         let (answer, entry) = oneshot::channel();
         self.till.send(Request { charge: charge.clone(), answer }).await.map_err(|error| closed(error.to_string()))?;
         entry.await.map_err(|error| closed(error.to_string()))?
@@ -171,7 +171,7 @@ impl PaymentProvider for TestProvider {
         if repository::refund(&self.database, reversal).await.map_err(unanswered)? {
             Ok(ReversalOutcome::Reversed { reference: format!("test_{}", reversal.key) })
         } else {
-            Ok(ReversalOutcome::Refused { reason: "there is not that much left of the charge".to_owned() })
+            Ok(ReversalOutcome::Refused { reason: "the refund exceeds the remaining amount of the charge".to_owned() })
         }
     }
 }
@@ -195,11 +195,12 @@ async fn keep_books(database: Database, mut requests: mpsc::Receiver<Request>) {
                 Err(error) => charges.iter().map(|charge| (charge.key, Err(unanswered(&error)))).collect(),
             };
         for (key, askers) in waiting {
-            let answer =
-                answers.remove(&key).unwrap_or_else(|| Err(Unanswered("the books have no such line".to_owned())));
+            let answer = answers
+                .remove(&key)
+                .unwrap_or_else(|| Err(Unanswered("the charge is missing from the ledger".to_owned())));
             for asker in askers {
                 if asker.send(answer.clone()).is_err() {
-                    tracing::debug!(%key, "nobody waits for this answer any more; whoever wants it asks again");
+                    tracing::debug!(%key, "the caller stopped waiting for this result and can retry");
                 }
             }
         }
@@ -207,7 +208,7 @@ async fn keep_books(database: Database, mut requests: mpsc::Receiver<Request>) {
 }
 
 fn unanswered(error: impl std::fmt::Display) -> Unanswered {
-    Unanswered(format!("the test provider's books cannot be written: {error}"))
+    Unanswered(format!("cannot write the test provider's ledger: {error}"))
 }
 
 #[cfg(test)]

@@ -62,7 +62,7 @@ pub(super) async fn void(database: &Database, charge: &Charge) -> Result<Entry, 
 pub(super) enum VoidError {
     #[error(transparent)]
     Database(#[from] Error),
-    #[error("the books hold an unknown status")]
+    #[error("the ledger contains an unknown status")]
     Unreadable,
 }
 
