@@ -9,7 +9,7 @@ use moka::sync::Cache;
 use products_client::{Product, ProductsApi};
 use service::{Caller, Error};
 
-use crate::model::ProductCopy;
+use crate::model::CatalogueProduct;
 use crate::repository::products;
 
 /// Maximum number of products in the in-memory cache.
@@ -23,8 +23,8 @@ const CACHED_FOR: Duration = Duration::from_secs(60);
 pub struct Catalogue {
     database: Database,
     api: Arc<dyn ProductsApi>,
-    table: Lookup<ProductId, ProductCopy, Error>,
-    cache: Cache<ProductId, Arc<ProductCopy>>,
+    table: Lookup<ProductId, CatalogueProduct, Error>,
+    cache: Cache<ProductId, Arc<CatalogueProduct>>,
 }
 
 impl Catalogue {
@@ -37,22 +37,22 @@ impl Catalogue {
 
     /// Finds a product, possibly in a stale version. `None` if it is deleted or never existed. Do not call this inside
     /// a transaction: it may call the products service.
-    pub async fn find(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
+    pub async fn find(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
         if let Some(copy) = self.cache.get(&id) {
             return Ok(Some(copy).filter(|copy| !copy.deleted));
         }
         match self.table.find(id).await? {
             Some(copy) => Ok(Some(self.remember(copy)).filter(|copy| !copy.deleted)),
-            None => self.ask(caller, id).await,
+            None => self.fetch(caller, id).await,
         }
     }
 
     /// Reads a product from the read model, even a deleted one, and refreshes its cache entry.
-    pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
+    pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
         Ok(products::find(db, id).await?.map(|copy| self.remember(copy)))
     }
 
-    fn remember(&self, copy: ProductCopy) -> Arc<ProductCopy> {
+    fn remember(&self, copy: CatalogueProduct) -> Arc<CatalogueProduct> {
         let copy = Arc::new(copy);
         self.cache.insert(copy.id, Arc::clone(&copy));
         copy
@@ -65,7 +65,7 @@ impl Catalogue {
         }
     }
 
-    async fn ask(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<ProductCopy>>, Error> {
+    async fn fetch(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
         let Some(product) = self.api.products_by_ids(caller, &[id]).await?.into_iter().find(|found| found.id == id)
         else {
             return Ok(None);
@@ -79,8 +79,8 @@ impl Catalogue {
     }
 }
 
-fn copy_of(product: Product) -> ProductCopy {
-    ProductCopy {
+fn copy_of(product: Product) -> CatalogueProduct {
+    CatalogueProduct {
         id: product.id,
         name: product.name,
         sku: product.sku,

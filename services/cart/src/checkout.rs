@@ -11,7 +11,7 @@ use service::Error;
 use service::idempotency::{self, Requests};
 
 use crate::SERVICE;
-use crate::destinations::Remembered;
+use crate::destinations::DestinationCache;
 use crate::model::{Checkout, StoredCart, cart_not_found};
 use crate::repository::destinations::Revision;
 use crate::repository::{carts, checkouts};
@@ -33,11 +33,11 @@ pub struct Request {
 }
 
 /// Creates the checkout batcher for this database.
-pub fn gathering(database: Database, overdue_after: Duration) -> Checkouts {
-    let remembered = Arc::new(Remembered::default());
+pub fn batcher(database: Database, overdue_after: Duration) -> Checkouts {
+    let zones = Arc::new(DestinationCache::default());
     idempotency::gathering(database, move |tx, requests, attempt| {
-        let remembered = Arc::clone(&remembered);
-        Box::pin(async move { check_out(tx, &requests, attempt, &remembered, overdue_after).await })
+        let zones = Arc::clone(&zones);
+        Box::pin(async move { check_out(tx, &requests, attempt, &zones, overdue_after).await })
     })
 }
 
@@ -46,13 +46,13 @@ async fn check_out(
     tx: &Connection,
     requests: &[Request],
     attempt: Attempt,
-    remembered: &Remembered,
+    zones: &DestinationCache,
     overdue_after: Duration,
 ) -> Answers<CartCheckoutInitiated, Error> {
     let ids: Vec<CartId> = requests.iter().map(|request| request.cart_id).collect();
     let (locked, revision) = carts::lock_for_checkout(tx, &ids, attempt).await?;
     let mut carts: HashMap<CartId, StoredCart> = locked.into_iter().map(|stored| (stored.cart.id, stored)).collect();
-    let mut begun = Begun { sent: remembered.at(tx, revision).await?, checkouts: Vec::new(), drafts: Vec::new() };
+    let mut begun = Begun { sent: zones.at(tx, revision).await?, checkouts: Vec::new(), drafts: Vec::new() };
     let mut answers = Vec::with_capacity(requests.len());
     for request in requests {
         answers.push(match (carts.get_mut(&request.cart_id), attempt) {

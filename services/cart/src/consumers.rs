@@ -16,8 +16,8 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 
-use crate::model::{ProductCopy, Standing};
-use crate::repository::checkouts::{self, Hold};
+use crate::model::{CatalogueProduct, Standing};
+use crate::repository::checkouts::{self, ReservationLine};
 use crate::repository::products;
 use crate::{Carts, SERVICE};
 
@@ -25,8 +25,8 @@ use crate::{Carts, SERVICE};
 pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {
     let handler = |exchange: Exchange| -> Option<Arc<dyn Handler>> {
         match exchange {
-            Exchange::Products => Some(Arc::new(CatalogueNews { carts: Arc::clone(service) })),
-            Exchange::Orders => Some(Arc::new(OrderNews)),
+            Exchange::Products => Some(Arc::new(ProductEventHandler { carts: Arc::clone(service) })),
+            Exchange::Orders => Some(Arc::new(OrderEventHandler)),
             Exchange::Cart | Exchange::Payments => None,
         }
     };
@@ -52,16 +52,16 @@ fn unknown(envelope: &Envelope) -> HandlerError {
 }
 
 /// Handles `products.events`: updates the catalogue read model and the mirror of stock reservations.
-struct CatalogueNews {
+struct ProductEventHandler {
     carts: Arc<Carts>,
 }
 
 #[async_trait]
-impl Handler for CatalogueNews {
+impl Handler for ProductEventHandler {
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
-        let mut copies = Copies::new();
-        let mut held = Holds::new();
-        let mut released = Holds::new();
+        let mut copies = ProductUpdates::new();
+        let mut held = ReservationLines::new();
+        let mut released = ReservationLines::new();
         for envelope in batch {
             match envelope.event_type.as_str() {
                 ProductCreated::TYPE => {
@@ -71,20 +71,27 @@ impl Handler for CatalogueNews {
                     newest(&mut copies, updated(envelope.decode()?, envelope.aggregate_version), envelope.timestamp);
                 }
                 StockReserved::TYPE => {
-                    let news: StockReserved = envelope.decode()?;
-                    gather(&mut held, news.order_id, news.reservation_id, &news.lines, Some(news.expires_at));
+                    let event: StockReserved = envelope.decode()?;
+                    collect_lines(
+                        &mut held,
+                        event.order_id,
+                        event.reservation_id,
+                        &event.lines,
+                        Some(event.expires_at),
+                    );
                 }
                 StockReleased::TYPE => {
-                    let news: StockReleased = envelope.decode()?;
-                    if let Some(reservation_id) = news.reservation_id {
-                        gather(&mut released, news.order_id, reservation_id, &news.lines, None);
+                    let event: StockReleased = envelope.decode()?;
+                    if let Some(reservation_id) = event.reservation_id {
+                        collect_lines(&mut released, event.order_id, reservation_id, &event.lines, None);
                     }
                 }
                 _ => return Err(unknown(envelope)),
             }
         }
         // Lock order, everywhere: checkouts, then prices, then carts.
-        let (held, released): (Vec<Hold>, Vec<Hold>) = (held.into_values().collect(), released.into_values().collect());
+        let (held, released): (Vec<ReservationLine>, Vec<ReservationLine>) =
+            (held.into_values().collect(), released.into_values().collect());
         let orders: BTreeSet<OrderId> = held.iter().chain(&released).map(|hold| hold.order_id).collect();
         if !orders.is_empty() {
             checkouts::lock(tx, &Vec::from_iter(orders)).await?;
@@ -98,7 +105,7 @@ impl Handler for CatalogueNews {
         tx.all(&mirror).await?;
         let (carts, changed) = (Arc::clone(&self.carts), Vec::from_iter(copies.keys().copied()));
         tx.after_commit(move || carts.catalogue.forget(changed));
-        Ok(apply_copies(tx, copies).await?)
+        Ok(apply_product_updates(tx, copies).await?)
     }
 
     fn rest(&self, handled: usize) -> Duration {
@@ -107,10 +114,10 @@ impl Handler for CatalogueNews {
 }
 
 /// Reservation lines, deduplicated and sorted so that concurrent batches cannot deadlock.
-type Holds = BTreeMap<(ReservationId, ProductId), Hold>;
+type ReservationLines = BTreeMap<(ReservationId, ProductId), ReservationLine>;
 
-fn gather(
-    holds: &mut Holds,
+fn collect_lines(
+    holds: &mut ReservationLines,
     order_id: OrderId,
     reservation_id: ReservationId,
     lines: &[StockLine],
@@ -118,14 +125,17 @@ fn gather(
 ) {
     for line in lines.iter().filter(|line| line.quantity > 0) {
         let StockLine { product_id, quantity } = *line;
-        holds.insert((reservation_id, product_id), Hold { order_id, reservation_id, product_id, quantity, expires_at });
+        holds.insert(
+            (reservation_id, product_id),
+            ReservationLine { order_id, reservation_id, product_id, quantity, expires_at },
+        );
     }
 }
 
 /// The newest version of each product in a batch, with the time of its earliest event in that batch.
-type Copies = BTreeMap<ProductId, (ProductCopy, DateTime<Utc>)>;
+type ProductUpdates = BTreeMap<ProductId, (CatalogueProduct, DateTime<Utc>)>;
 
-fn newest(copies: &mut Copies, copy: ProductCopy, at: DateTime<Utc>) {
+fn newest(copies: &mut ProductUpdates, copy: CatalogueProduct, at: DateTime<Utc>) {
     match copies.entry(copy.id) {
         Entry::Vacant(entry) => {
             entry.insert((copy, at));
@@ -140,24 +150,24 @@ fn newest(copies: &mut Copies, copy: ProductCopy, at: DateTime<Utc>) {
     }
 }
 
-fn created(news: ProductCreated, version: i64) -> ProductCopy {
-    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _ } = news;
-    ProductCopy { id, name, sku, price, image_url, version, deleted: draft }
+fn created(event: ProductCreated, version: i64) -> CatalogueProduct {
+    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _ } = event;
+    CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft }
 }
 
-fn updated(news: ProductUpdated, version: i64) -> ProductCopy {
-    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, draft, category_id: _ } = news;
-    ProductCopy { id, name, sku, price, image_url, version, deleted: deleted || draft }
+fn updated(event: ProductUpdated, version: i64) -> CatalogueProduct {
+    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, draft, category_id: _ } = event;
+    CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft }
 }
 
-async fn apply_copies(tx: &Connection, copies: Copies) -> Result<(), database::Error> {
+async fn apply_product_updates(tx: &Connection, copies: ProductUpdates) -> Result<(), database::Error> {
     let changes: Vec<(ProductId, DateTime<Utc>)> = copies.iter().map(|(id, (_, at))| (*id, *at)).collect();
     products::put(tx, &copies.into_values().map(|(copy, _)| copy).collect::<Vec<_>>()).await?;
     checkouts::reprice_reopened(tx, &changes).await
 }
 
 /// Handles `orders.events`: applies the outcome of a checkout to its cart.
-struct OrderNews;
+struct OrderEventHandler;
 
 /// What one batch changes.
 #[derive(Default)]
@@ -169,16 +179,16 @@ struct Outcome {
     drafts: Vec<Draft>,
 }
 
-enum News<'a> {
+enum OrderEvent<'a> {
     Confirmed(OrderConfirmed),
     Reopen(ReopenRequested, &'a Envelope),
 }
 
-impl News<'_> {
-    fn read(envelope: &Envelope) -> Result<News<'_>, HandlerError> {
+impl OrderEvent<'_> {
+    fn read(envelope: &Envelope) -> Result<OrderEvent<'_>, HandlerError> {
         match envelope.event_type.as_str() {
-            OrderConfirmed::TYPE => Ok(News::Confirmed(envelope.decode()?)),
-            ReopenRequested::TYPE => Ok(News::Reopen(envelope.decode()?, envelope)),
+            OrderConfirmed::TYPE => Ok(OrderEvent::Confirmed(envelope.decode()?)),
+            ReopenRequested::TYPE => Ok(OrderEvent::Reopen(envelope.decode()?, envelope)),
             _ => Err(unknown(envelope)),
         }
     }
@@ -186,28 +196,28 @@ impl News<'_> {
     /// Returns the cart that this event reopens, if any.
     fn reopens(&self) -> Option<CartId> {
         match self {
-            News::Confirmed(_) => None,
-            News::Reopen(news, _) => Some(news.cart_id),
+            OrderEvent::Confirmed(_) => None,
+            OrderEvent::Reopen(event, _) => Some(event.cart_id),
         }
     }
 
     fn about(&self) -> (OrderId, CartId) {
         match self {
-            News::Confirmed(news) => (news.order_id, news.cart_id),
-            News::Reopen(news, _) => (news.order_id, news.cart_id),
+            OrderEvent::Confirmed(event) => (event.order_id, event.cart_id),
+            OrderEvent::Reopen(event, _) => (event.order_id, event.cart_id),
         }
     }
 }
 
 #[async_trait]
-impl Handler for OrderNews {
+impl Handler for OrderEventHandler {
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
-        let news: Vec<News<'_>> = batch.iter().map(News::read).collect::<Result<_, _>>()?;
-        let (orders, carts): (Vec<OrderId>, Vec<CartId>) = news.iter().map(News::about).unzip();
-        let reopening: Vec<CartId> = news.iter().filter_map(News::reopens).collect();
+        let received: Vec<OrderEvent<'_>> = batch.iter().map(OrderEvent::read).collect::<Result<_, _>>()?;
+        let (orders, carts): (Vec<OrderId>, Vec<CartId>) = received.iter().map(OrderEvent::about).unzip();
+        let reopening: Vec<CartId> = received.iter().filter_map(OrderEvent::reopens).collect();
         // Lock order, everywhere: checkouts, then prices, then carts.
         let standings = checkouts::lock_with_carts(tx, &orders, &reopening, &carts).await?;
-        let outcome = decide(&news, standings.into_iter().map(|standing| (standing.cart_id, standing)).collect());
+        let outcome = decide(&received, standings.into_iter().map(|standing| (standing.cart_id, standing)).collect());
         let complete = checkouts::complete(&outcome.confirmed, &outcome.ordered);
         let reopen = checkouts::reopen(&outcome.given_back, &outcome.reopened);
         Ok(outbox::record_with(tx, complete.into_iter().chain(reopen).collect(), &outcome.drafts).await?)
@@ -218,19 +228,19 @@ impl Handler for OrderNews {
     }
 }
 
-fn decide(news: &[News<'_>], mut carts: BTreeMap<CartId, Standing>) -> Outcome {
+fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, Standing>) -> Outcome {
     let mut outcome = Outcome::default();
-    for one in news {
+    for one in received {
         let (order_id, cart_id) = one.about();
         let cart = carts.get_mut(&cart_id);
         match one {
-            News::Confirmed(_) => {
+            OrderEvent::Confirmed(_) => {
                 if cart.is_some_and(|cart| cart.confirm(order_id)) {
                     outcome.ordered.push(cart_id);
                 }
                 outcome.confirmed.push(order_id);
             }
-            News::Reopen(_, cause) => {
+            OrderEvent::Reopen(_, cause) => {
                 // Always reply: the orders service retries until it gets `CartReopened`. A deleted cart reports version
                 // 0.
                 let (changed, version) = cart.map_or((false, 0), |cart| (cart.reopen(order_id), cart.version));

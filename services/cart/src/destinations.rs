@@ -10,9 +10,9 @@ use crate::repository::destinations::{self, Revision};
 
 /// The shipping zones that this process read last. Callers pass the current revision, so stale zones are never used.
 #[derive(Default)]
-pub struct Remembered(RwLock<Arc<Revision>>);
+pub struct DestinationCache(RwLock<Arc<Revision>>);
 
-impl Remembered {
+impl DestinationCache {
     /// Returns the shipping zones of `revision`, reloading them on a cache miss. A reload may return a newer revision.
     pub async fn at(&self, db: &Connection, revision: Option<Uuid>) -> Result<Arc<Revision>, Error> {
         let known = Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner));

@@ -16,8 +16,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};
 
 use crate::checkout::Request;
-use crate::filling::Filling;
-use crate::model::{ProductCopy, StoredCart, Terms, cart_not_found, item_not_found, product_not_found};
+use crate::model::{CatalogueProduct, StoredCart, Terms, cart_not_found, item_not_found, product_not_found};
+use crate::new_carts::NewCartRequest;
 use crate::repository::{carts, checkouts, destinations, products};
 use crate::{Carts, SERVICE};
 
@@ -82,7 +82,10 @@ impl CartApi for Carts {
         let Some(cart_id) = input.cart_id else {
             let cart = StoredCart::new(CartId::new(), caller.user_id(), self.config.default_currency);
             let (correlation_id, trace) = (caller.correlation_id, traces::current());
-            return self.new_carts.ask((operation, Filling { cart, input, product, correlation_id, trace })).await;
+            return self
+                .new_carts
+                .ask((operation, NewCartRequest { cart, input, product, correlation_id, trace }))
+                .await;
         };
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
@@ -204,7 +207,7 @@ impl CartApi for Carts {
         validate(&rate)?;
         let action = "PUT /destinations/{country_code}";
         let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(region, &rate))?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(told(region, &rate)) };
+        let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (id, destination) = destinations::put(tx, region, &rate).await?;
@@ -246,7 +249,7 @@ impl CartApi for Carts {
 }
 
 /// Describes a shipping zone's new rates for the audit log.
-fn told(region: Region, rate: &Rate) -> String {
+fn describe_rate(region: Region, rate: &Rate) -> String {
     let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
     format!("{region}: {}{free}, {} % tax {tax}", rate.shipping, rate.tax_percent)
@@ -300,7 +303,7 @@ fn cleared(stored: &StoredCart, caller: &Caller) -> Vec<Draft> {
 }
 
 /// Finds a product that is for sale.
-async fn offered(tx: &Connection, id: ProductId) -> Result<ProductCopy, Error> {
+async fn offered(tx: &Connection, id: ProductId) -> Result<CatalogueProduct, Error> {
     products::find(tx, id).await?.filter(|copy| !copy.deleted).ok_or_else(product_not_found)
 }
 

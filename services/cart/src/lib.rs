@@ -13,11 +13,11 @@ mod catalogue;
 mod checkout;
 mod consumers;
 mod destinations;
-mod filling;
 mod handlers;
 /// Public so that the `proof` crate can call these rules.
 #[doc(hidden)]
 pub mod model;
+mod new_carts;
 mod pruning;
 mod repository;
 
@@ -37,7 +37,7 @@ pub use repository::statements;
 
 use catalogue::Catalogue;
 use checkout::Checkouts;
-use filling::NewCarts;
+use new_carts::NewCarts;
 
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";
@@ -103,8 +103,8 @@ impl Carts {
     pub fn new(database: Database, products: Arc<dyn ProductsApi>, config: CartConfig) -> Arc<Carts> {
         let catalogue = Catalogue::new(database.clone(), products);
         let old_checkouts = pruning::checkouts(config.kept_days);
-        let checkouts = checkout::gathering(database.clone(), config.checkout_overdue_after);
-        let new_carts = filling::gathering(database.clone(), catalogue.clone());
+        let checkouts = checkout::batcher(database.clone(), config.checkout_overdue_after);
+        let new_carts = new_carts::batcher(database.clone(), catalogue.clone());
         Arc::new(Carts { database, catalogue, checkouts, new_carts, old_checkouts, config })
     }
 

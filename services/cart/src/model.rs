@@ -19,7 +19,7 @@ const _: () = assert!(MAX_LINES as i64 * MAX_QUANTITY as i64 * products_client::
 
 /// A product in the cart's read model of the catalogue.
 #[derive(Debug, Clone, PartialEq)]
-pub struct ProductCopy {
+pub struct CatalogueProduct {
     /// Product id.
     pub id: ProductId,
     /// Display name.
@@ -116,7 +116,7 @@ impl StoredCart {
     }
 
     /// Adds a product or increases its quantity. Returns the line, updated to the current price.
-    pub fn add(&mut self, product: &ProductCopy, quantity: i32) -> Result<CartItem, Error> {
+    pub fn add(&mut self, product: &CatalogueProduct, quantity: i32) -> Result<CartItem, Error> {
         self.check_currency(product.price.currency())?;
         let lines = self.cart.items.len();
         match self.cart.items.iter_mut().find(|item| item.product_id == product.id) {

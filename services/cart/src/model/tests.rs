@@ -8,8 +8,8 @@ use uuid::Uuid;
 
 use super::*;
 
-fn product(number: u8, minor: i64) -> ProductCopy {
-    ProductCopy {
+fn product(number: u8, minor: i64) -> CatalogueProduct {
+    CatalogueProduct {
         id: ProductId(Uuid::from_u128(u128::from(number))),
         name: format!("Tea {number}"),
         sku: format!("T-{number}"),
@@ -105,7 +105,7 @@ fn carts_that_do_not_fit_together_are_not_merged() {
     assert_eq!(many(0, 60).merged_with(&many(60, 101)).unwrap(), None);
     let mut yen = StoredCart::new(CartId::new(), None, Currency::EUR);
     let price = Money::parse("500", "JPY".parse().unwrap()).unwrap();
-    yen.add(&ProductCopy { price, ..product(1, 1) }, 1).unwrap();
+    yen.add(&CatalogueProduct { price, ..product(1, 1) }, 1).unwrap();
     assert_eq!(many(0, 2).merged_with(&yen).unwrap(), None);
     assert_eq!(many(0, 0).merged_with(&yen).unwrap().map(|merged| merged.cart.total), Some(price));
 }

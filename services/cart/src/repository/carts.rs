@@ -121,12 +121,12 @@ database::statements! {
 
 /// Reads carts with their lines, omitting ids that do not exist.
 pub async fn read(db: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
-    gather(&db.query(READ, &[&ids]).await?)
+    carts_from_rows(&db.query(READ, &[&ids]).await?)
 }
 
 /// Reads the latest active cart of each user who has one.
 pub async fn read_latest_of_users(db: &Connection, user_ids: &[UserId]) -> Result<Vec<StoredCart>, Error> {
-    gather(&db.query(READ_LATEST_OF_USERS, &[&user_ids]).await?)
+    carts_from_rows(&db.query(READ_LATEST_OF_USERS, &[&user_ids]).await?)
 }
 
 /// Returns the id of a user's latest active cart.
@@ -146,7 +146,7 @@ pub async fn lock(tx: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Er
     tx.prepare(READ).await?;
     let params: [&(dyn database::ToSql + Sync); 1] = [&ids];
     let (_, rows) = try_join!(tx.open_with(LOCK, &params), tx.query(READ, &params))?;
-    gather(&rows)
+    carts_from_rows(&rows)
 }
 
 /// Locks and reads carts like [`lock`], and also returns the current revision of the shipping zones. A batch skips
@@ -165,7 +165,7 @@ pub async fn lock_for_checkout(
     let params: [&(dyn database::ToSql + Sync); 1] = [&ids];
     let (locked, rows) = try_join!(tx.open_with(lock, &params), tx.query(READ_WITH_REVISION, &params))?;
     let locked: Vec<CartId> = locked.iter().map(|row| row.get("id")).collect();
-    let carts = gather(&rows)?.into_iter().filter(|stored| locked.contains(&stored.cart.id)).collect();
+    let carts = carts_from_rows(&rows)?.into_iter().filter(|stored| locked.contains(&stored.cart.id)).collect();
     Ok((carts, rows.first().and_then(|row| row.get("revision"))))
 }
 
@@ -294,7 +294,7 @@ pub async fn abandon(db: &Connection, idle: Duration, limit: i64) -> Result<u64,
     Ok(db.execute(ABANDON, &[&idle.as_secs_f64(), &limit]).await?)
 }
 
-fn gather(rows: &[Row]) -> Result<Vec<StoredCart>, Error> {
+fn carts_from_rows(rows: &[Row]) -> Result<Vec<StoredCart>, Error> {
     let mut carts: Vec<StoredCart> = Vec::new();
     for row in rows {
         let id: CartId = row.get("id");

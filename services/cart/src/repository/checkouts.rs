@@ -177,7 +177,7 @@ pub async fn reprice_reopened(tx: &Connection, changes: &[(ProductId, DateTime<U
 
 /// One line of an active or released stock reservation.
 #[derive(Debug, Clone)]
-pub struct Hold {
+pub struct ReservationLine {
     /// Order id.
     pub order_id: OrderId,
     /// Reservation id.
@@ -191,16 +191,16 @@ pub struct Hold {
 }
 
 /// Builds the command that mirrors stock reservations of known orders. Each line must appear only once.
-pub fn hold(holds: &[Hold]) -> Option<Command<'_>> {
+pub fn hold(holds: &[ReservationLine]) -> Option<Command<'_>> {
     (!holds.is_empty()).then(|| mirrored(HOLD, holds).column(holds, |hold| hold.expires_at))
 }
 
 /// Builds the command that mirrors released reservations. Each line must appear only once.
-pub fn release(holds: &[Hold]) -> Option<Command<'_>> {
+pub fn release(holds: &[ReservationLine]) -> Option<Command<'_>> {
     (!holds.is_empty()).then(|| mirrored(RELEASE, holds))
 }
 
-fn mirrored<'a>(statement: &'static str, holds: &[Hold]) -> Command<'a> {
+fn mirrored<'a>(statement: &'static str, holds: &[ReservationLine]) -> Command<'a> {
     Command::new(statement)
         .column(holds, |_| Uuid::now_v7())
         .column(holds, |hold| hold.order_id)

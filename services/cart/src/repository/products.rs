@@ -6,7 +6,7 @@ use database::{Command, Connection, Row};
 use events::{Currency, Money, ProductId};
 use service::Error;
 
-use crate::model::ProductCopy;
+use crate::model::CatalogueProduct;
 
 database::statements! {
     FIND = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products WHERE product_id = $1";
@@ -25,19 +25,19 @@ database::statements! {
 }
 
 /// Finds a product, even a deleted one.
-pub async fn find(db: &Connection, id: ProductId) -> Result<Option<ProductCopy>, Error> {
+pub async fn find(db: &Connection, id: ProductId) -> Result<Option<CatalogueProduct>, Error> {
     Ok(find_each(db, &[id]).await?.remove(&id))
 }
 
 /// Finds several products, including deleted ones.
-pub async fn find_each(db: &Connection, ids: &[ProductId]) -> Result<HashMap<ProductId, ProductCopy>, Error> {
+pub async fn find_each(db: &Connection, ids: &[ProductId]) -> Result<HashMap<ProductId, CatalogueProduct>, Error> {
     let command = if let [id] = ids { Command::new(FIND).with(id) } else { Command::new(FIND_EACH).with(ids) };
     db.run(&command).await?.iter().map(|row| copy_from(row).map(|copy| (copy.id, copy))).collect()
 }
 
-fn copy_from(row: &Row) -> Result<ProductCopy, Error> {
+fn copy_from(row: &Row) -> Result<CatalogueProduct, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
-    Ok(ProductCopy {
+    Ok(CatalogueProduct {
         id: row.get("product_id"),
         name: row.get("name"),
         sku: row.get("sku"),
@@ -49,7 +49,7 @@ fn copy_from(row: &Row) -> Result<ProductCopy, Error> {
 }
 
 /// Upserts the products whose version is newer than the stored one. Each product must appear only once.
-pub async fn put(db: &Connection, copies: &[ProductCopy]) -> Result<(), database::Error> {
+pub async fn put(db: &Connection, copies: &[CatalogueProduct]) -> Result<(), database::Error> {
     let command = Command::new(PUT)
         .column(copies, |copy| copy.id)
         .column(copies, |copy| copy.name.as_str())

@@ -1,9 +1,9 @@
 //! Integration tests of the cart service, with a real database and real messages.
 
 mod checkout;
+mod consumers;
 mod destinations;
-mod filling;
-mod news;
+mod items;
 mod pruning;
 mod rest;
 mod support;

@@ -11,24 +11,24 @@ use service::idempotency::{self, Requests};
 
 use crate::SERVICE;
 use crate::catalogue::Catalogue;
-use crate::model::{ProductCopy, StoredCart, product_not_found};
+use crate::model::{CatalogueProduct, StoredCart, product_not_found};
 use crate::repository::carts::{self, NewCart};
 
 /// Maximum attempts when a product changes between reading its price and writing the cart.
 const ATTEMPTS: u32 = 5;
 
 /// Batcher for requests that create a cart.
-pub type NewCarts = Requests<Filling, Cart>;
+pub type NewCarts = Requests<NewCartRequest, Cart>;
 
 /// A request to add a product to a cart that does not exist yet.
 #[derive(Debug, Clone)]
-pub struct Filling {
+pub struct NewCartRequest {
     /// The cart, still empty.
     pub cart: StoredCart,
     /// The product and quantity to add.
     pub input: AddItem,
     /// The product, possibly stale. `None` if it does not exist.
-    pub product: Option<Arc<ProductCopy>>,
+    pub product: Option<Arc<CatalogueProduct>>,
     /// Correlation id of the request.
     pub correlation_id: CorrelationId,
     /// The trace that the request belongs to.
@@ -36,16 +36,16 @@ pub struct Filling {
 }
 
 /// Creates the batcher for new carts in this database.
-pub fn gathering(database: Database, catalogue: Catalogue) -> NewCarts {
-    idempotency::gathering(database, move |db, fillings, attempt| {
+pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
+    idempotency::gathering(database, move |db, requests, attempt| {
         let catalogue = catalogue.clone();
         Box::pin(async move {
             match attempt {
-                Attempt::Together => fill(db, &fillings).await,
+                Attempt::Together => create(db, &requests).await,
                 Attempt::Alone => {
-                    let mut answers = Vec::with_capacity(fillings.len());
-                    for filling in fillings {
-                        answers.push(Some(fill_as_known_now(db, &catalogue, filling).await));
+                    let mut answers = Vec::with_capacity(requests.len());
+                    for request in requests {
+                        answers.push(Some(create_with_current_product(db, &catalogue, request).await));
                     }
                     Ok(answers)
                 }
@@ -55,8 +55,8 @@ pub fn gathering(database: Database, catalogue: Catalogue) -> NewCarts {
 }
 
 /// Stores the carts in one statement. A request whose product changed since it was read gets no result.
-async fn fill(db: &Connection, fillings: &[Filling]) -> Answers<Cart, Error> {
-    let filled: Vec<Result<NewCart, Error>> = fillings.iter().map(Filling::first_line).collect();
+async fn create(db: &Connection, requests: &[NewCartRequest]) -> Answers<Cart, Error> {
+    let filled: Vec<Result<NewCart, Error>> = requests.iter().map(NewCartRequest::first_line).collect();
     let new: Vec<&NewCart> = filled.iter().flatten().collect();
     let stored = carts::create_with_items(db, &new).await?;
     let answer = |new: NewCart| {
@@ -66,17 +66,21 @@ async fn fill(db: &Connection, fillings: &[Filling]) -> Answers<Cart, Error> {
     Ok(filled.into_iter().map(|filled| filled.map(answer).transpose()).collect())
 }
 
-async fn fill_as_known_now(db: &Connection, catalogue: &Catalogue, mut filling: Filling) -> Result<Cart, Error> {
+async fn create_with_current_product(
+    db: &Connection,
+    catalogue: &Catalogue,
+    mut request: NewCartRequest,
+) -> Result<Cart, Error> {
     for _ in 0..ATTEMPTS {
-        filling.product = catalogue.reread(db, filling.input.product_id).await?;
-        if let Some(answer) = fill(db, slice::from_ref(&filling)).await?.pop().flatten() {
+        request.product = catalogue.reread(db, request.input.product_id).await?;
+        if let Some(answer) = create(db, slice::from_ref(&request)).await?.pop().flatten() {
             return answer;
         }
     }
     Err(Error::unavailable("the product changed repeatedly while it was being added; try again"))
 }
 
-impl Filling {
+impl NewCartRequest {
     fn first_line(&self) -> Result<NewCart, Error> {
         let product = self.product.as_ref().filter(|copy| !copy.deleted).ok_or_else(product_not_found)?;
         let mut stored = self.cart.clone();
