@@ -18,7 +18,7 @@ use users_client::{
 };
 
 use crate::model::{self, Attempt};
-use crate::repository::roles::{self, Standing};
+use crate::repository::roles::{self, AccountRole};
 use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests};
 use crate::resets::{self, Link};
 use crate::sessions::{RefreshToken, SUCCESSORS, invalid_credentials, token_hash, too_many_failures};
@@ -48,7 +48,7 @@ async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
 
 /// Before a change to someone else's account, checks that the caller is still an admin and writes an audit entry.
 /// Changes to one's own account are not audited.
-async fn note_act(tx: &Connection, caller: &Caller, id: UserId, action: Action) -> Result<(), Error> {
+async fn audit_admin_change(tx: &Connection, caller: &Caller, id: UserId, action: Action) -> Result<(), Error> {
     let by = caller.user()?.user_id;
     if by == id {
         return Ok(());
@@ -61,8 +61,8 @@ async fn note_act(tx: &Connection, caller: &Caller, id: UserId, action: Action) 
 
 /// Locks an account that is about to lose its role, and all admins if it is one, until the transaction ends. 409 if it
 /// is the last admin.
-async fn lock_dispensable(tx: &Connection, id: UserId) -> Result<Standing, Error> {
-    let standing = roles::lock_standing(tx, id).await?.ok_or_else(not_found)?;
+async fn lock_unless_last_admin(tx: &Connection, id: UserId) -> Result<AccountRole, Error> {
+    let standing = roles::lock_role(tx, id).await?.ok_or_else(not_found)?;
     if standing.is_last_admin {
         return Err(Error::conflict("last_admin", "this is the only admin; make another user an admin first"));
     }
@@ -72,15 +72,15 @@ async fn lock_dispensable(tx: &Connection, id: UserId) -> Result<Standing, Error
 /// Anonymises an account and ends its sessions. Writes an audit entry if it is not the caller's own.
 async fn close(tx: &Connection, caller: &Caller, id: UserId) -> Result<(), Error> {
     // Lock first: if two admins close each other's accounts, the second is no longer an admin.
-    lock_dispensable(tx, id).await?;
-    note_act(tx, caller, id, CLOSE).await?;
+    lock_unless_last_admin(tx, id).await?;
+    audit_admin_change(tx, caller, id, CLOSE).await?;
     repository::close(tx, &[id]).await
 }
 
 /// Rotates a refresh token. Browser tabs share a token and one may lag behind, so within `grace` of each use a reused
 /// token yields its first unused successor. Returns the user and that successor's index. `None` if the token is
 /// invalid, or reused outside the grace period, which ends its session.
-async fn trade(
+async fn rotate_refresh_token(
     tx: &Connection,
     used: &[u8],
     successors: &[NewToken; SUCCESSORS],
@@ -217,8 +217,10 @@ impl UsersApi for Users {
         let successors = RefreshToken::successors(&self.keys, &used);
         let stored = successors.each_ref().map(|next| next.stored(self.config.refresh_lifetime));
         let grace = self.config.refresh_grace;
-        let traded =
-            self.database.write(move |tx| Box::pin(async move { trade(tx, &used, &stored, grace).await })).await?;
+        let traded = self
+            .database
+            .write(move |tx| Box::pin(async move { rotate_refresh_token(tx, &used, &stored, grace).await }))
+            .await?;
         let refreshed = traded.and_then(|(user, place)| Some((user, successors.into_iter().nth(place)?)));
         let invalid = || Error::unauthenticated("invalid_refresh_token", "this session has ended; log in again");
         let (user, next) = refreshed.ok_or_else(invalid)?;
@@ -275,8 +277,8 @@ impl UsersApi for Users {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let before = match input.role {
-                    Role::Admin => roles::lock_standing(tx, id).await?.ok_or_else(not_found)?,
-                    Role::User => lock_dispensable(tx, id).await?,
+                    Role::Admin => roles::lock_role(tx, id).await?.ok_or_else(not_found)?,
+                    Role::User => lock_unless_last_admin(tx, id).await?,
                 };
                 check_still_admin(tx, by).await?;
                 if before.is_guest && input.role == Role::Admin {
@@ -303,7 +305,7 @@ impl UsersApi for Users {
         let action = "PATCH /profile/{id}";
         let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
         let (change, caller) = (model::changed_profile(&input)?, caller.clone());
-        let (attempt, limit) = (Attempt::to_move(caller.user()?.user_id), self.limit());
+        let (attempt, limit) = (Attempt::email_change(caller.user()?.user_id), self.limit());
         let moving = change.email.is_some().then(|| attempt.clone());
         let updated = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -312,7 +314,7 @@ impl UsersApi for Users {
                 {
                     return Err(too_many_failures(after));
                 }
-                note_act(tx, &caller, id, UPDATE).await?;
+                audit_admin_change(tx, &caller, id, UPDATE).await?;
                 repository::update(tx, id, &change).await?.ok_or_else(not_found)
             })
         })
@@ -390,7 +392,7 @@ impl UsersApi for Users {
         let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
         let email = model::address(&input.email)?;
         if !self.config.sends_letters {
-            return Err(resets::no_letters());
+            return Err(resets::email_disabled());
         }
         let (keys, caller) = (self.keys.clone(), caller.clone());
         let asked = idempotency::write(&self.database, operation, move |tx| {
@@ -405,7 +407,7 @@ impl UsersApi for Users {
         let operation = Operation::new(SERVICE, "POST /password/reset", StatusCode::OK, caller, None, &input)?;
         model::password("new_password", &input.new_password).map_err(|field| Error::validation(vec![field]))?;
         let refresh = RefreshToken::derived(&self.keys, &format!("reset by {}", input.token.reveal()));
-        let link = Link::read(input.token, Utc::now()).ok_or_else(resets::dead_link)?;
+        let link = Link::read(input.token, Utc::now()).ok_or_else(resets::invalid_link)?;
         let new = self.hasher.hash(caller.address, input.new_password).await?;
         let (keys, token) = (self.keys.clone(), refresh.stored(self.config.refresh_lifetime));
         let letter = self.config.sends_letters.then(|| resets::changed(link.user, input.language));
@@ -414,7 +416,7 @@ impl UsersApi for Users {
             Box::pin(async move {
                 let account = repository::resets::lock(tx, link.user).await?;
                 if !account.is_some_and(|account| link.opens(&keys, &account)) {
-                    return Err(resets::dead_link());
+                    return Err(resets::invalid_link());
                 }
                 mail::record(tx, letter.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await

@@ -17,7 +17,7 @@ use crate::model::PASSWORD_MAX_BYTES;
 const NICENESS: i32 = 10;
 
 /// Dummy salt and digest that match no password, verified when the account does not exist.
-const NOBODY: &str = "abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde";
+const DUMMY_HASH: &str = "abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde";
 
 struct Job {
     /// The permit, held while the job is queued.
@@ -75,7 +75,7 @@ impl Hasher {
     fn idle(config: &UsersConfig) -> (Hasher, Queue) {
         let size = config.hashing_queue.max(1);
         let (jobs, arriving) = mpsc::channel(size);
-        let nobody = format!("$2b${:02}${NOBODY}", config.bcrypt_cost);
+        let nobody = format!("$2b${:02}${DUMMY_HASH}", config.bcrypt_cost);
         let (wait, cost) = (config.hashing_wait, config.bcrypt_cost);
         (Hasher { jobs, places: Places::new(size), wait, cost, nobody }, Queue { arriving, waiting: Vec::new() })
     }

@@ -141,7 +141,7 @@ impl Attempt {
 
     /// Returns the key for a user's attempts to change their email address, from any network. It is separate from the
     /// login key, whose failures a successful login clears.
-    pub(crate) fn to_move(holder: UserId) -> Attempt {
+    pub(crate) fn email_change(holder: UserId) -> Attempt {
         Attempt::new(&format!("address of {holder}"), None)
     }
 }

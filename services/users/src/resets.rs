@@ -28,17 +28,17 @@ const LINK_LIFETIME: TimeDelta = TimeDelta::hours(1);
 /// Time window of the rate limits below.
 pub(crate) const WINDOW: Duration = Duration::from_secs(60 * 60);
 /// Reset emails per account: enough for a few retries, too few to flood a mailbox.
-const LETTERS: Limit = Limit { failures: 3, window: WINDOW };
+const EMAILS: Limit = Limit { failures: 3, window: WINDOW };
 /// Requests per client network, which a whole office may share.
 const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
 /// Minimum response time, so that timing does not reveal whether an address has an account.
 pub(crate) const ANSWER_AFTER: Duration = Duration::from_millis(500);
 
-pub(crate) fn no_letters() -> Error {
+pub(crate) fn email_disabled() -> Error {
     Error::conflict("no_mail", "this shop does not send email; contact the shop to reset your password")
 }
 
-pub(crate) fn dead_link() -> Error {
+pub(crate) fn invalid_link() -> Error {
     Error::unprocessable(
         "invalid_reset_token",
         "this link is invalid or has expired; request a new password reset email",
@@ -59,7 +59,7 @@ pub(crate) async fn request(
     }
     let Some(account) = resets::find_by_email(tx, email).await? else { return Ok(()) };
     let id = account.user.id;
-    if repository::fail(tx, &Attempt::new(&format!("letters to {id}"), None), LETTERS).await?.is_some() {
+    if repository::fail(tx, &Attempt::new(&format!("letters to {id}"), None), EMAILS).await?.is_some() {
         return Ok(());
     }
     let data = json!({"account": state_of(keys, &account)});

@@ -29,7 +29,7 @@ pub(crate) async fn promote(tx: &Connection, email: &str) -> Result<Option<User>
 
 /// An account's role, locked until the transaction ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Standing {
+pub(crate) struct AccountRole {
     pub role: Role,
     /// Whether the account is the only admin.
     pub is_last_admin: bool,
@@ -41,12 +41,12 @@ pub(crate) struct Standing {
 /// ordinary account does not wait for them. `None` if the account does not exist.
 ///
 /// An account that is being promoted concurrently is treated as the last admin.
-pub(crate) async fn lock_standing(tx: &Connection, id: UserId) -> Result<Option<Standing>, Error> {
+pub(crate) async fn lock_role(tx: &Connection, id: UserId) -> Result<Option<AccountRole>, Error> {
     let rows = tx.query(LOCK_WITH_ADMINS, &[&id]).await?;
     let Some(own) = rows.iter().find(|row| row.get::<_, UserId>("id") == id) else { return Ok(None) };
     let role: Role = own.get::<_, &str>("role").parse()?;
     let is_last_admin = role == Role::Admin && rows.len() == 1;
-    Ok(Some(Standing { role, is_last_admin, is_guest: own.get("is_guest") }))
+    Ok(Some(AccountRole { role, is_last_admin, is_guest: own.get("is_guest") }))
 }
 
 /// Whether the account exists and is closed or not an admin.
