@@ -18,7 +18,7 @@ use service::{Caller, Error, Page, PageQuery, validate};
 use crate::cached::{CATALOGUE, CATEGORIES, CategoryPage, EVERYTHING, FacetsKey, ListKey, STOCK, product_tag};
 use crate::editor::{Editor, no_product};
 use crate::model::entry::{self, StockChange};
-use crate::model::list::{Place, Search, Unit, related, visibility};
+use crate::model::list::{Position, Search, Unit, related, visibility};
 use crate::model::picture::{Upload, no_picture};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Words};
@@ -92,7 +92,7 @@ impl ProductsApi for Products {
         let Some(words) = Words::parse(&query.q)? else { return Ok(Vec::new()) };
         let list = || async {
             let db = self.database.read().await?;
-            let matching = fitting(&db, &words, Visibility::Published).await?;
+            let matching = choose_matching(&db, &words, Visibility::Published).await?;
             let found = list::suggest(&db, &words, matching, Unit::of(query.grouped), page.limit()?.into()).await?;
             Ok(vec![Page::new(&page, found, |_| ())?.map(|row| row.product)])
         };
@@ -139,9 +139,9 @@ impl ProductsApi for Products {
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
-        let after = match page.after::<Place>()? {
+        let after = match page.after::<Position>()? {
             None => None,
-            Some(Place::Name(name, id)) => Some((name, id)),
+            Some(Position::Name(name, id)) => Some((name, id)),
             Some(_) => {
                 return Err(Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order"));
             }
@@ -386,15 +386,16 @@ pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Sear
     if let Some(ids) = &search.also_in {
         search.also_in = Some(categories::expand(db, ids).await?.0);
     }
-    if let Some(words) = search.doubtful_words() {
-        search.matching = fitting(db, words, search.visibility).await?;
+    if let Some(words) = search.fuzzy_candidate() {
+        search.matching = choose_matching(db, words, search.visibility).await?;
     }
     Ok(search)
 }
 
 /// Chooses exact or fuzzy matching. Ignores the other filters, so that a filter never changes how the text is matched.
-async fn fitting(db: &Connection, words: &Words, visibility: Visibility) -> Result<Matching, Error> {
-    let is_enough = !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::LITTLE;
+async fn choose_matching(db: &Connection, words: &Words, visibility: Visibility) -> Result<Matching, Error> {
+    let is_enough =
+        !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::MIN_EXACT_MATCHES;
     Ok(if is_enough { Matching::Exact } else { Matching::Similar })
 }
 

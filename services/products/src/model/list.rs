@@ -50,7 +50,7 @@ pub struct Search {
     /// Sort order. Relevance is used only with a search text.
     pub order: ProductSort,
     /// The last product before the page.
-    pub after: Option<Place>,
+    pub after: Option<Position>,
     /// How many rows to fetch.
     pub rows: i64,
 }
@@ -85,7 +85,7 @@ impl Unit {
 pub struct Cursor {
     /// The next page starts after this position.
     #[serde(flatten)]
-    place: Place,
+    place: Position,
     /// The matching mode chosen for the first page.
     #[serde(default, skip_serializing_if = "Matching::is_exact")]
     matching: Matching,
@@ -94,7 +94,7 @@ pub struct Cursor {
 /// A product's position in a sorted list: its sort key and id.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Place {
+pub enum Position {
     /// In [`ProductSort::Newest`].
     Newest(ProductId),
     /// In [`ProductSort::Name`].
@@ -161,7 +161,7 @@ impl Search {
     }
 
     /// Returns the search text if this is the first page and fuzzy matching could apply.
-    pub fn doubtful_words(&self) -> Option<&Words> {
+    pub fn fuzzy_candidate(&self) -> Option<&Words> {
         self.words.as_ref().filter(|words| self.after.is_none() && words.can_be_similar())
     }
 
@@ -172,7 +172,7 @@ impl Search {
 
     /// Builds a page with cursors from the fetched rows.
     pub fn page(&self, query: &PageQuery, rows: Vec<Listed>) -> Result<Page<Product>, Error> {
-        Ok(Page::new(query, rows, |row| Cursor { place: Place::of(row, self.order), matching: self.matching })?
+        Ok(Page::new(query, rows, |row| Cursor { place: Position::of(row, self.order), matching: self.matching })?
             .map(|row| row.product))
     }
 }
@@ -209,31 +209,31 @@ fn price(field: &'static str, text: Option<&str>, currency: Currency) -> Result<
     text.map(parse).transpose()
 }
 
-impl Place {
-    fn of(row: &Listed, order: ProductSort) -> Place {
+impl Position {
+    fn of(row: &Listed, order: ProductSort) -> Position {
         let Listed { product, score } = row;
         match order {
-            ProductSort::Newest => Place::Newest(product.id),
-            ProductSort::Name => Place::by_name(product),
-            ProductSort::PriceAsc => Place::PriceAsc(product.price, product.id),
-            ProductSort::PriceDesc => Place::PriceDesc(product.price, product.id),
-            ProductSort::Relevance => Place::Relevance(*score, product.id),
+            ProductSort::Newest => Position::Newest(product.id),
+            ProductSort::Name => Position::by_name(product),
+            ProductSort::PriceAsc => Position::PriceAsc(product.price, product.id),
+            ProductSort::PriceDesc => Position::PriceDesc(product.price, product.id),
+            ProductSort::Relevance => Position::Relevance(*score, product.id),
         }
     }
 
     fn order(&self) -> ProductSort {
         match self {
-            Place::Newest(_) => ProductSort::Newest,
-            Place::Name(..) => ProductSort::Name,
-            Place::PriceAsc(..) => ProductSort::PriceAsc,
-            Place::PriceDesc(..) => ProductSort::PriceDesc,
-            Place::Relevance(..) => ProductSort::Relevance,
+            Position::Newest(_) => ProductSort::Newest,
+            Position::Name(..) => ProductSort::Name,
+            Position::PriceAsc(..) => ProductSort::PriceAsc,
+            Position::PriceDesc(..) => ProductSort::PriceDesc,
+            Position::Relevance(..) => ProductSort::Relevance,
         }
     }
 
     /// Returns a product's position in a list sorted by name, as used for category pages.
-    pub fn by_name(product: &Product) -> Place {
-        Place::Name(product.name.clone(), product.id)
+    pub fn by_name(product: &Product) -> Position {
+        Position::Name(product.name.clone(), product.id)
     }
 }
 
@@ -279,7 +279,7 @@ mod tests {
 
     #[test]
     fn a_cursor_of_another_order_is_refused() {
-        let place = Place::Newest(ProductId::new());
+        let place = Position::Newest(ProductId::new());
         let cursor = service::pagination::encode(&Cursor { place, matching: Matching::Exact }).unwrap();
         let page = PageQuery { cursor: Some(cursor), ..PageQuery::default() };
         assert!(Search::parse(&ProductFilter::default(), &page, Currency::EUR).is_ok());
@@ -290,7 +290,7 @@ mod tests {
     #[test]
     fn a_rank_survives_its_cursor() {
         for rank in [0.1_f32, -1.060_792_7, f32::MIN_POSITIVE] {
-            let place = Place::Relevance(rank, ProductId::new());
+            let place = Position::Relevance(rank, ProductId::new());
             for matching in [Matching::Exact, Matching::Similar] {
                 let cursor = Cursor { place: place.clone(), matching };
                 let text = service::pagination::encode(&cursor).unwrap();
@@ -301,11 +301,11 @@ mod tests {
 
     #[test]
     fn a_cursor_by_name_is_one_of_a_category_too() {
-        let place = Place::Name("Tea".into(), ProductId::new());
+        let place = Position::Name("Tea".into(), ProductId::new());
         let text = service::pagination::encode(&place).unwrap();
         let cursor = service::pagination::decode::<Cursor>(&text).unwrap();
         assert_eq!(cursor, Cursor { place: place.clone(), matching: Matching::Exact });
         let text = service::pagination::encode(&cursor).unwrap();
-        assert_eq!(service::pagination::decode::<Place>(&text).unwrap(), place);
+        assert_eq!(service::pagination::decode::<Position>(&text).unwrap(), place);
     }
 }

@@ -59,7 +59,7 @@ impl Matching {
 
 impl Words {
     /// With fewer exact matches than this, fuzzy matching is used.
-    pub const LITTLE: i64 = 3;
+    pub const MIN_EXACT_MATCHES: i64 = 3;
 
     /// Parses a search text. `None` if it is blank; 422 if it is too long.
     pub fn parse(text: &str) -> Result<Option<Words>, Error> {

@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::{product, product_columns};
 use crate::model::entry;
-use crate::model::list::Place;
+use crate::model::list::Position;
 
 macro_rules! is_neighbour {
     () => {
@@ -97,7 +97,7 @@ pub async fn of_categories(
     for row in db.query(OF_CATEGORIES, &[&wanted, &name, &id, &query.rows()?]).await? {
         of_category.entry(row.get("of_category")).or_default().push(product(&row)?);
     }
-    ids.iter().map(|id| Page::new(query, of_category.get(id).cloned().unwrap_or_default(), Place::by_name)).collect()
+    ids.iter().map(|id| Page::new(query, of_category.get(id).cloned().unwrap_or_default(), Position::by_name)).collect()
 }
 
 /// Reads each product's neighbours in its category: the next `rows` by name, then up to `rows` from the start.

@@ -11,7 +11,7 @@ use service::Error;
 use super::filter::{ALIKE, has_words, is_first_of_group, is_visible, matches, query};
 use super::statement::Statement;
 use super::{product, product_columns};
-use crate::model::list::{Listed, Membership, Place, Search, Unit};
+use crate::model::list::{Listed, Membership, Position, Search, Unit};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
@@ -37,7 +37,7 @@ fn list_statement(search: &Search) -> Statement {
         is_first_of_group(&mut sql, search);
     }
     sql.add(") p WHERE true");
-    go_on(&mut sql, search.after.as_ref());
+    after_position(&mut sql, search.after.as_ref());
     sql.add(match search.order {
         ProductSort::Newest => " ORDER BY p.id DESC",
         ProductSort::Name => r#" ORDER BY fold_text(p.name) COLLATE "C", p.id"#,
@@ -69,30 +69,30 @@ fn score(sql: &mut Statement, words: &Words, matching: Matching) {
     });
 }
 
-fn go_on(sql: &mut Statement, after: Option<&Place>) {
+fn after_position(sql: &mut Statement, after: Option<&Position>) {
     match after {
         None => {}
-        Some(Place::Newest(id)) => sql.bind(" AND p.id < ?", *id),
-        Some(Place::Name(name, id)) => {
+        Some(Position::Newest(id)) => sql.bind(" AND p.id < ?", *id),
+        Some(Position::Name(name, id)) => {
             sql.bind(r#" AND (fold_text(p.name) COLLATE "C", p.id) > (fold_text(?)"#, name.clone());
             sql.bind(", ?)", *id);
         }
-        Some(Place::PriceAsc(price, id)) => {
+        Some(Position::PriceAsc(price, id)) => {
             sql.bind(" AND (p.price, p.id) > (?", price.decimal());
             sql.bind(", ?)", *id);
         }
-        Some(Place::PriceDesc(price, id)) => {
+        Some(Position::PriceDesc(price, id)) => {
             sql.bind(" AND (p.price, p.id) < (?", price.decimal());
             sql.bind(", ?)", *id);
         }
-        Some(Place::Relevance(score, id)) => {
+        Some(Position::Relevance(score, id)) => {
             sql.bind(" AND (p.score, p.id) > (?", *score);
             sql.bind(", ?)", *id);
         }
     }
 }
 
-/// Counts exact matches of the text, ignoring other filters, up to [`Words::LITTLE`].
+/// Counts exact matches of the text, ignoring other filters, up to [`Words::MIN_EXACT_MATCHES`].
 pub async fn count_exact(db: &Connection, words: &Words, visibility: Visibility) -> Result<i64, Error> {
     let rows = count_statement(words, visibility).query(db).await?;
     Ok(rows.first().map_or(0, |row| row.get("found")))
@@ -101,7 +101,7 @@ pub async fn count_exact(db: &Connection, words: &Words, visibility: Visibility)
 fn count_statement(words: &Words, visibility: Visibility) -> Statement {
     let mut sql = Statement::default();
     with_matching(&mut sql, words, visibility);
-    sql.bind("SELECT count(*) AS found FROM (SELECT FROM matching LIMIT ?) few", Words::LITTLE);
+    sql.bind("SELECT count(*) AS found FROM (SELECT FROM matching LIMIT ?) few", Words::MIN_EXACT_MATCHES);
     sql
 }
 
@@ -174,14 +174,14 @@ pub fn examples() -> &'static [String] {
     &EXAMPLES
 }
 
-fn places() -> [(ProductSort, Place); 5] {
+fn places() -> [(ProductSort, Position); 5] {
     let (id, money) = (ProductId::new(), Money::zero(Currency::EUR));
     [
-        (ProductSort::Newest, Place::Newest(id)),
-        (ProductSort::Name, Place::Name(String::new(), id)),
-        (ProductSort::PriceAsc, Place::PriceAsc(money, id)),
-        (ProductSort::PriceDesc, Place::PriceDesc(money, id)),
-        (ProductSort::Relevance, Place::Relevance(0.0, id)),
+        (ProductSort::Newest, Position::Newest(id)),
+        (ProductSort::Name, Position::Name(String::new(), id)),
+        (ProductSort::PriceAsc, Position::PriceAsc(money, id)),
+        (ProductSort::PriceDesc, Position::PriceDesc(money, id)),
+        (ProductSort::Relevance, Position::Relevance(0.0, id)),
     ]
 }
 
