@@ -1,7 +1,7 @@
-//! The events as AsyncAPI 3 describes them to whoever integrates with the shop: a channel per exchange and per queue,
-//! who sends and who receives, and a message with a JSON Schema per event and version.
+//! AsyncAPI 3 description of the shop's events, for integrators. It has a channel for each exchange and queue, the
+//! publishing and consuming services, and a message with a JSON Schema for each event version.
 //!
-//! This crate's tests make the document of `events`, and see to it that what is committed is what they make.
+//! This crate's tests generate the document from the `events` crate and check that the committed file is up to date.
 
-/// The document, in JSON.
+/// The AsyncAPI document as JSON.
 pub const DOCUMENT: &str = include_str!("../../../docs/asyncapi.json");

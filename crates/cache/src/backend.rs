@@ -1,4 +1,4 @@
-//! Where versions live, and how changes are announced.
+//! Cache backend: stores tag versions in this process or in Redis, and tracks changes in progress.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -9,46 +9,50 @@ use crate::local::Local;
 use crate::redis::{Announced, Shared};
 use crate::{Tag, Version};
 
-/// A value in Redis lives no longer: the most that one process can be behind if only another one cannot reach Redis.
+/// Maximum lifetime of a value in Redis. It bounds how stale one process can be while only another process cannot reach
+/// Redis.
 const SHARED_AGE: Duration = Duration::from_secs(1);
 
-/// What all caches of a service share: the versions of its tags. Cheap to clone.
+/// Store of tag versions, shared by all caches of a service. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Backend(Arc<Versions>);
 
 #[derive(Debug)]
 enum Versions {
     Local(Local),
-    /// The local ones only tell of changes under way in this process: Redis may forget them.
+    /// Versions in Redis. The local counters only track this process's changes in progress, because Redis may lose
+    /// them.
     Shared(Box<Shared>, Local),
 }
 
-/// `REDIS_URL` is none.
+/// The error for an invalid `REDIS_URL`.
 #[derive(Debug, thiserror::Error)]
 #[error("not a Redis URL such as redis://127.0.0.1:6379/")]
 pub struct BadUrl;
 
 impl Backend {
-    /// Versions in this process. Nothing is cached before [`Backend::trust_for`].
+    /// Creates a backend that keeps versions in this process. Nothing is cached until [`Backend::trust_for`] is called.
     pub fn in_process() -> Backend {
         Backend(Arc::new(Versions::Local(Local::new())))
     }
 
-    /// Versions and values in Redis. All processes that share data have to share `namespace`, and nobody else may.
-    /// Connects when it is first used, and does not mind if Redis is away. Must be called inside a tokio runtime.
+    /// Creates a backend that keeps versions and values in Redis. All processes that share data must use the same
+    /// `namespace`, and no other process may use it. It connects on first use and tolerates Redis being down. Must be
+    /// called inside a tokio runtime.
     ///
-    /// Errors: the URL makes no sense.
+    /// Errors: the URL is invalid.
     pub fn redis(url: &str, namespace: &str) -> Result<Backend, BadUrl> {
         let shared = Shared::new(url, namespace, SHARED_AGE).map_err(|_| BadUrl)?;
         Ok(Backend(Arc::new(Versions::Shared(Box::new(shared), Local::new()))))
     }
 
-    /// Does this URL name a Redis?
+    /// Checks that `url` is a valid Redis URL, without connecting.
     pub fn check_url(url: &str) -> Result<(), BadUrl> {
         redis::Client::open(url).map(|_| ()).map_err(|_| BadUrl)
     }
 
-    /// Caches in this process, from `since` and for this long: nobody else writes meanwhile. Nothing to Redis.
+    /// Enables in-process caching for `time`, counted from `since`. The caller guarantees that no other process writes
+    /// during that period. Has no effect on a Redis backend.
     pub fn trust_for(&self, since: Instant, time: Duration) {
         match &*self.0 {
             Versions::Local(local) => local.trust_for(since, time),
@@ -56,7 +60,7 @@ impl Backend {
         }
     }
 
-    /// Caches nothing in this process any more; nothing to Redis.
+    /// Disables in-process caching. Has no effect on a Redis backend.
     pub fn distrust(&self) {
         match &*self.0 {
             Versions::Local(local) => local.distrust(),
@@ -64,7 +68,7 @@ impl Backend {
         }
     }
 
-    /// Whether a read would look into the cache now.
+    /// Returns whether reads currently use the cache instead of bypassing it.
     pub fn is_trusted(&self) -> bool {
         match &*self.0 {
             Versions::Local(local) => local.trust().is_some(),
@@ -72,7 +76,7 @@ impl Backend {
         }
     }
 
-    /// Announces a change of these tags. Keep the answer until after the commit; then drop it.
+    /// Marks these tags as changing. Keep the returned guard until after the commit, then drop it.
     pub async fn changing(&self, tags: Vec<Tag>) -> Change {
         let mut change = Change { versions: self.0.clone(), tags, name: String::new(), announced: Announced::Yes };
         match &*self.0 {
@@ -87,8 +91,8 @@ impl Backend {
         change
     }
 
-    /// The version of all these tags together, if it can be told without asking anybody: `None` with Redis, if one of
-    /// them has none now, or if nothing is trusted.
+    /// Returns the combined version of these tags without any I/O. Returns `None` on a Redis backend, if one of the
+    /// tags is changing, or if the cache is not trusted.
     pub fn version_at_hand(&self, tags: &[Tag]) -> Option<Version> {
         match &*self.0 {
             Versions::Local(local) => {
@@ -99,7 +103,7 @@ impl Backend {
         }
     }
 
-    /// The version of all these tags together; `None` if one has none now, or nothing is trusted.
+    /// Returns the combined version of these tags, or `None` if one is changing or the cache is not trusted.
     pub(crate) async fn version(&self, tags: &[Tag]) -> Option<Version> {
         match &*self.0 {
             Versions::Local(_) => self.version_at_hand(tags),
@@ -133,19 +137,19 @@ impl Backend {
         }
     }
 
-    /// How long a value may live at most.
+    /// Caps the `wanted` lifetime of a value at what this backend allows.
     pub(crate) fn age(&self, wanted: Duration) -> Duration {
         if self.shared().is_some() { wanted.min(SHARED_AGE) } else { wanted }
     }
 }
 
-/// A change under way: its tags have no version until this is dropped.
+/// Guard for a change in progress. Its tags have no version until it is dropped, so readers bypass the cache.
 #[must_use = "the change is over when this is dropped"]
 #[derive(Debug)]
 pub struct Change {
     versions: Arc<Versions>,
     tags: Vec<Tag>,
-    /// As Redis knows it.
+    /// The id of this change in Redis.
     name: String,
     announced: Announced,
 }
@@ -157,7 +161,7 @@ impl Drop for Change {
             Versions::Local(local) => local.end(&self.tags),
             Versions::Shared(shared, local) => {
                 if self.announced == Announced::Perhaps {
-                    // What lies in Redis may be from before the change, until it has aged.
+                    // Redis may hold values from before the change until they expire.
                     shared.distrust();
                 }
                 if !self.end_later() {
@@ -169,7 +173,8 @@ impl Drop for Change {
 }
 
 impl Change {
-    /// Until Redis has heard of it, readers go past the cache: slower, and right. `false` outside a runtime.
+    /// Ends the change in a background task. Until Redis has recorded the end, readers bypass the cache, which is
+    /// slower but correct. Returns `false` outside a tokio runtime.
     fn end_later(&mut self) -> bool {
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return false };
         let (versions, tags) = (self.versions.clone(), std::mem::take(&mut self.tags));

@@ -1,24 +1,26 @@
-//! Copies of what was read, that are never older than an answer that was given.
+//! Read-through cache with tag-based invalidation. A read never returns data older than an acknowledged write.
 //!
-//! Whatever is cached names [`Tag`]s: what it was made of. A writer announces which tags it is about to change
-//! ([`Backend::changing`]) *before* it commits, and keeps the [`Change`] until *after*; in between these tags have no
-//! version, and readers go past the cache. Each end gives them a new version. A reader asks for the versions first,
-//! then looks up key and version together, then loads. So a load that began before a commit can only ever be stored
-//! under a version that nobody asks for any more: the race of "loaded before, stored after" does not exist, and a
-//! reader never joins a load that began before the change that it must see.
+//! Each cached value names the [`Tag`]s of the data it depends on. A writer marks the tags it will change
+//! ([`Backend::changing`]) *before* it commits, and keeps the [`Change`] guard until *after* the commit. In between,
+//! those tags have no version and readers bypass the cache. Ending the change gives them a new version.
 //!
-//! Where versions live is the one choice:
+//! A reader first fetches the versions, then looks up key and version together, and loads on a miss. A load that began
+//! before a commit can therefore only be stored under a version that is no longer requested. This rules out the "loaded
+//! before, stored after" race, and a reader never joins a load that began before a change it must see.
 //!
-//! - **in this process** ([`Backend::in_process`]): exact as long as every writer is in this process. Its owner says
-//!   so with [`Backend::trust_for`], again and again; as it begins, nothing is trusted.
-//! - **in Redis** ([`Backend::redis`]): exact across processes, at the price of a round trip per read. Redis can only
-//!   fail into misses: a call has 50 ms; after one that failed, this process goes past the cache for as long as any
-//!   value lives (1 s). Changes under way are known in their own process, too, so a flush in their middle is seen
-//!   through there. With several processes two things are not exact, for 1 s at most: what others read from a Redis
-//!   that only the writer cannot reach, and what they read between a commit and its announcement's end if Redis
-//!   was flushed just before that commit.
+//! Versions are stored in one of two places:
 //!
-//! Values are bounded by number or weight, and by age.
+//! - **In this process** ([`Backend::in_process`]): consistent as long as every writer is in this process. The
+//!   backend's owner confirms that by calling [`Backend::trust_for`] periodically. Until the first call, nothing is
+//!   cached.
+//! - **In Redis** ([`Backend::redis`]): consistent across processes, at the cost of one round trip per read. Redis
+//!   failures only cause misses: a call times out after 50 ms, and after a failed call this process bypasses the cache
+//!   for the maximum lifetime of a value (1 s). A process also tracks its own changes in progress, so a Redis flush
+//!   during a change cannot make its own reads stale. Other processes can read stale data, for at most 1 s, in two
+//!   cases: when only the writer cannot reach Redis, and between a commit and the end of its change if Redis was
+//!   flushed just before that commit.
+//!
+//! Caches are bounded by entry count or weight, and by age.
 
 mod backend;
 mod local;

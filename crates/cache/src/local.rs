@@ -1,4 +1,4 @@
-//! Versions in this process: counters, a fixed number of them.
+//! In-process tag versions, stored in a fixed number of atomic counters.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
@@ -7,10 +7,11 @@ use crate::{Tag, Version};
 
 /// One counter for each kind, so that kinds never share one.
 const KINDS: usize = 1 << 8;
-/// Counters that single objects share: who shares one with an object that changes is read anew without need.
+/// Number of counters that object tags are hashed onto. A collision with a changing object only causes a needless
+/// reload.
 const SHARED: usize = 1 << 13;
 
-/// Low bits: changes under way. High bits: changes begun and ended.
+/// Counter layout: the low 16 bits count changes in progress; the high bits count the starts and ends of changes.
 const UNDER_WAY: u64 = 1;
 const STEP: u64 = 1 << 16;
 const UNDER_WAY_MASK: u64 = STEP - 1;
@@ -18,7 +19,7 @@ const UNDER_WAY_MASK: u64 = STEP - 1;
 #[derive(Debug)]
 pub(crate) struct Local {
     counters: Box<[AtomicU64]>,
-    /// Counted up with every new trust: what was cached under an earlier one is out of date.
+    /// Incremented at the start of each trust period, which invalidates everything cached in earlier ones.
     trust: AtomicU64,
     began: Instant,
     trusted_until_ms: AtomicU64,
@@ -46,14 +47,14 @@ impl Local {
     /// `None` while the tag is being changed.
     pub(crate) fn version(&self, tag: Tag) -> Option<Version> {
         let state = self.counter(tag).load(Ordering::SeqCst);
-        // The high half names the tag: one key may be asked for with different tags.
+        // The high half identifies the tag, because one key may be requested with different tags.
         let name = (tag.0 as u64 ^ (tag.0 >> 64) as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         (state & UNDER_WAY_MASK == 0).then(|| Version(u128::from(name) << 64 | u128::from(state)))
     }
 
-    /// `None` while nothing is trusted. Part of every version.
+    /// Returns the current trust period, which is part of every version, or `None` while the cache is not trusted.
     pub(crate) fn trust(&self) -> Option<Version> {
-        // In this order: who finds a new trust finds its number, too.
+        // Load in this order, so that a reader that sees a new trust period also sees its number.
         let is_trusted = self.now_ms() < self.trusted_until_ms.load(Ordering::SeqCst);
         is_trusted.then(|| Version(u128::from(self.trust.load(Ordering::SeqCst)) << 64))
     }
@@ -70,7 +71,8 @@ impl Local {
         }
     }
 
-    /// Trusts from `since` for this long. Whoever lets it lapse begins anew. One caller at a time.
+    /// Trusts the cache for `time` from `since`. If the previous period has lapsed, a new one starts with an empty
+    /// cache. Must not be called concurrently.
     pub(crate) fn trust_for(&self, since: Instant, time: Duration) {
         if self.trusted_until_ms.load(Ordering::SeqCst) <= self.now_ms() {
             self.trust.fetch_add(1, Ordering::SeqCst);

@@ -1,8 +1,8 @@
-//! Versions and values in Redis, for several processes.
+//! Redis storage for tag versions and values, shared by several processes.
 //!
-//! A tag is a hash: field `v` is its version, every other field a change under way and until when it may last (its
-//! process may die). Everything expires; what is lost (flush, eviction, restart) comes back with a version that never
-//! was before.
+//! Each tag is a Redis hash. Field `v` is its version. Every other field is a change in progress, with a deadline in
+//! case its process dies. All keys expire. A tag that is lost to a flush, eviction or restart gets a version that was
+//! never used before.
 
 use std::fmt;
 use std::sync::Arc;
@@ -16,11 +16,12 @@ use uuid::Uuid;
 
 use crate::{Tag, Version};
 
-/// A call that takes longer has failed.
+/// Timeout of one Redis call.
 const CALL_LIMIT: Duration = Duration::from_millis(50);
-/// Calls at once; more wait, within the limit of a call.
+/// Maximum concurrent calls. Waiting for a permit counts towards the call's timeout.
 const MAX_CALLS: usize = 64;
-/// A change that has not ended by then died with its process. Longer than a transaction may idle.
+/// A change still open after this long is assumed to have died with its process. Longer than the idle timeout of a
+/// transaction.
 const CHANGE_LIMIT: Duration = Duration::from_secs(60);
 
 const BEGIN: &str = "
@@ -64,7 +65,7 @@ for place, tag in ipairs(KEYS) do
 end
 return versions";
 
-/// Has everybody who asks Redis heard of a change?
+/// Whether Redis is known to have recorded the start of a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Announced {
     Yes,
@@ -75,7 +76,7 @@ pub(crate) struct Shared {
     connection: ConnectionManager,
     namespace: Arc<str>,
     calls: Semaphore,
-    /// For how long nothing is believed after a failure: as long as any value lives.
+    /// How long the cache is bypassed after a failure: the maximum lifetime of a value.
     distrust_for: Duration,
     began: Instant,
     distrusted_until_ms: AtomicU64,
@@ -104,7 +105,7 @@ impl Shared {
         })
     }
 
-    /// One call, within its limits. A failure is counted, and nothing is believed for a while.
+    /// Runs one call with the concurrency limit and timeout. A failure is counted and starts a bypass period.
     async fn call<T>(&self, call: impl Future<Output = Result<T, RedisError>>) -> Option<T> {
         let bounded = async {
             let _permit = self.calls.acquire().await.map_err(|error| error.to_string())?;
@@ -122,7 +123,7 @@ impl Shared {
         None
     }
 
-    /// Believes nothing for a while; whether that was so already.
+    /// Starts or extends a bypass period. Returns whether one was already in effect.
     pub(crate) fn distrust(&self) -> bool {
         let now = self.began.elapsed();
         let until = u64::try_from((now + self.distrust_for).as_millis()).unwrap_or(u64::MAX);
@@ -138,7 +139,8 @@ impl Shared {
         format!("{}:tag:{:x}", self.namespace, tag.0)
     }
 
-    /// The versions of these tags, at one moment. `None` for one that is being changed, and for all if Redis fails.
+    /// Reads the versions of these tags atomically. Returns `None` for a tag that is changing, and for all if Redis
+    /// fails.
     pub(crate) async fn versions(&self, tags: &[Tag]) -> Vec<Option<Version>> {
         if tags.is_empty() || !self.is_trusted() {
             return vec![None; tags.len()];
@@ -156,7 +158,7 @@ impl Shared {
         }
     }
 
-    /// Announces a change; whether Redis took it is certain only if it says so.
+    /// Records the start of a change. Without a reply it is unknown whether Redis recorded it.
     pub(crate) async fn begin(&self, tags: &[Tag], name: &str) -> Announced {
         match self.write(&self.begin, tags, name).await {
             Some(()) => Announced::Yes,
@@ -164,7 +166,7 @@ impl Shared {
         }
     }
 
-    /// Ends a change. If that fails, its tags stay without a version until they expire: slower, and right.
+    /// Ends a change. If that fails, its tags have no version until they expire, which is slower but correct.
     pub(crate) async fn end(&self, tags: &[Tag], name: &str) {
         self.write(&self.end, tags, name).await;
     }
@@ -179,7 +181,7 @@ impl Shared {
         self.call(invocation.invoke_async(&mut connection)).await
     }
 
-    /// Values by name, in order.
+    /// Fetches values by name, in the order of `names`.
     pub(crate) async fn get(&self, names: &[String]) -> Vec<Option<Vec<u8>>> {
         if names.is_empty() || !self.is_trusted() {
             return vec![None; names.len()];
@@ -193,7 +195,7 @@ impl Shared {
         found.filter(|found| found.len() == names.len()).unwrap_or_else(|| vec![None; names.len()])
     }
 
-    /// Keeps values for a while, if Redis will.
+    /// Stores values that expire after `time`. Best effort.
     pub(crate) async fn set(&self, values: &[(String, Vec<u8>)], time: Duration) {
         if values.is_empty() || !self.is_trusted() {
             return;
@@ -218,7 +220,7 @@ fn millis(time: Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }
 
-/// Versions are random texts; empty while the tag is being changed.
+/// Hashes a version as stored in Redis: a random string, or an empty one while the tag is changing.
 fn version(text: &str) -> Option<Version> {
     if text.is_empty() {
         return None;

@@ -1,4 +1,4 @@
-//! Values of one type, bounded.
+//! Typed, bounded cache of values, keyed by their key and the version of their tags.
 
 use std::collections::HashMap;
 use std::fmt::Display;
@@ -12,16 +12,16 @@ use serde::de::DeserializeOwned;
 use crate::backend::Backend;
 use crate::{Tag, Version};
 
-/// What a cache holds at most.
+/// Size and age limits of a cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// Values, in this process.
+    /// Maximum number of values kept in this process.
     pub values: u64,
-    /// Their age. Nothing relies on it but what changes behind the service's back, e.g. by hand in psql.
+    /// Maximum age of a value. It only matters for changes that bypass the service, e.g. manual edits in psql.
     pub age: Duration,
 }
 
-/// Values of one type by key.
+/// Read-through cache for values of one type.
 pub struct Cache<K, V> {
     name: &'static str,
     backend: Backend,
@@ -34,17 +34,17 @@ where
     K: Clone + Eq + Hash + Display + Send + Sync + 'static,
     V: Serialize + DeserializeOwned + Send + Sync + 'static,
 {
-    /// An empty cache; `name` tells its values from others' in Redis and in metrics.
+    /// Creates an empty cache. `name` identifies it in Redis keys and in metrics.
     pub fn new(name: &'static str, backend: &Backend, limits: Limits) -> Cache<K, V> {
         let age = backend.age(limits.age);
         let values = moka::future::Cache::builder().max_capacity(limits.values).time_to_live(age).build();
         Cache { name, backend: backend.clone(), age, values }
     }
 
-    /// The value of a key, made of `tags`; `load` is asked if it is not at hand. Of many who ask at once for the same
-    /// state, one loads.
+    /// Returns the value for `key`, which depends on `tags`, and calls `load` on a miss. Concurrent callers for the
+    /// same key and version share one load.
     ///
-    /// Errors: those of `load`; they are not kept.
+    /// Errors: those of `load`. They are not cached.
     pub async fn get_or_load<E, F>(&self, key: K, tags: &[Tag], load: impl FnOnce() -> F + Send) -> Result<Arc<V>, E>
     where
         E: Clone + Send + Sync + 'static,
@@ -59,7 +59,7 @@ where
             self.count("hit");
             return Ok(value);
         }
-        // On the heap, so that a hit does not carry the weight of a miss.
+        // Boxed, so that the future stays small on a hit.
         Box::pin(self.load(place, load)).await
     }
 
@@ -81,8 +81,8 @@ where
         self.values.try_get_with(place, miss).await.map_err(|error: Arc<E>| E::clone(&error))
     }
 
-    /// The values of many keys, each made of the tag that `tag` names; `load` is asked once for all that are not at
-    /// hand. Keys without a value are left out.
+    /// Returns the values for `keys`, each of which depends on the tag that `tag` returns for it. Calls `load` once for
+    /// all misses. Keys without a value are left out.
     pub async fn get_many<E, F>(
         &self,
         keys: &[K],
@@ -114,7 +114,7 @@ where
         Box::pin(self.load_many(missing, found, load)).await
     }
 
-    /// Adds the missing to what is found.
+    /// Loads the `missing` values and adds them to `found`.
     async fn load_many<E, F>(
         &self,
         mut missing: HashMap<K, Option<Version>>,
@@ -167,7 +167,7 @@ where
         self.parse(&json)
     }
 
-    /// A value of another release may have another shape: then it is a miss.
+    /// Parses a value from Redis. Another release may have written a different format, which counts as a miss.
     fn parse(&self, json: &[u8]) -> Option<V> {
         serde_json::from_slice(json).inspect_err(|error| tracing::debug!(cache = self.name, %error, "unreadable")).ok()
     }
@@ -178,7 +178,7 @@ where
         shared.set(&json.collect::<Vec<_>>(), self.age).await;
     }
 
-    /// Only Redis needs it.
+    /// Returns the value's key in Redis, or an empty string on an in-process backend.
     fn shared_name(&self, place: &(K, Version)) -> String {
         match self.backend.shared() {
             Some(_) => format!("{}:{}:{:x}", self.name, place.0, place.1.0),

@@ -1,18 +1,18 @@
-//! What cached values are made of.
+//! Invalidation tags and their versions.
 
 use uuid::Uuid;
 
-/// Something that changes as one: a row, or all rows of a kind.
+/// Invalidation tag: names data that cached values depend on, either one row or all rows of a kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Tag(pub(crate) u128);
 
 impl Tag {
-    /// A whole kind, by a number that its owner gave it.
+    /// Returns the tag for all objects of a kind. The owning service assigns the number.
     pub const fn kind(number: u8) -> Tag {
         Tag(number as u128)
     }
 
-    /// One object. Ids are unique, so kinds of objects need not be told apart.
+    /// Returns the tag for one object. Ids are globally unique, so the object's kind is not needed.
     pub const fn one(id: Uuid) -> Tag {
         Tag(id.as_u128())
     }
@@ -22,13 +22,13 @@ impl Tag {
     }
 }
 
-/// The state that one or several tags are in. Of several it is the sum: counters only grow, and random ones do not
-/// meet.
+/// Version of one or more tags. The version of several is the sum of theirs, which is safe because local counters only
+/// grow and the random versions from Redis do not collide.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Version(pub(crate) u128);
 
 impl Version {
-    /// The version of both.
+    /// Combines two versions.
     pub(crate) fn and(self, other: Version) -> Version {
         Version(self.0.wrapping_add(other.0))
     }

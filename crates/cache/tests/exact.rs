@@ -1,4 +1,4 @@
-//! Readers and writers at once: whatever is read is at least as new as the last answer before it.
+//! Cache consistency under concurrent reads and writes: a read is never older than the last acknowledged write.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
@@ -12,11 +12,11 @@ use testkit::eventually;
 use uuid::Uuid;
 
 const SOON: Duration = Duration::from_secs(20);
-/// What a statement of the write takes.
+/// Simulated duration of one statement of a write.
 const STATEMENT: Duration = Duration::from_millis(1);
 const LIMITS: Limits = Limits { values: 1000, age: Duration::from_secs(60) };
 
-/// A table of one row, its commits, and the last one that was answered.
+/// A simulated one-row table, with its commits and the last write that was acknowledged.
 struct Shop {
     backend: Backend,
     cache: Cache<Uuid, u64>,
@@ -69,7 +69,7 @@ impl Shop {
     }
 }
 
-/// Reads through both ways until the writers are done.
+/// Reads through both of the cache's read methods until the writers finish.
 async fn race(shops: Vec<Shop>, writes: u64) {
     let shops = Arc::new(shops);
     let readers = (0..8_usize).map(|n| {
@@ -103,7 +103,7 @@ fn trusted() -> Backend {
     backend
 }
 
-/// kill -9 at the end, and the folder goes.
+/// A Redis server for one test. It is killed and its directory removed at the end.
 struct PrivateRedis(RedisServer);
 
 impl PrivateRedis {

@@ -1,4 +1,5 @@
-//! Deliveries that failed: how often, and why last. Nothing is written for one that succeeds at once.
+//! Failed delivery attempts: a count and the last error for each event and queue. Nothing is written for an event that
+//! succeeds on its first attempt.
 
 use events::EventId;
 
@@ -10,7 +11,7 @@ crate::statements! {
         SET attempts = failed.attempts + 1, last_error = excluded.last_error, failed_at = now()";
 }
 
-/// Notes that one more attempt to apply this event failed.
+/// Records one more failed attempt to apply this event.
 pub async fn note(db: &Connection, event: EventId, queue: &str, error: &str) -> Result<(), Error> {
     db.execute(NOTE, &[&event, &queue, &error]).await?;
     Ok(())

@@ -1,8 +1,8 @@
-//! The trail of operators' acts: who did what to this service's dead letters, to its unsent events, and to what else it
-//! lets them act on.
+//! Audit log: records which operator did what to this service's dead letters, unsent events and other objects.
 //!
-//! An act inside the service's database is recorded in the act's own transaction. An act on a broker is recorded
-//! as begun before it, and completed after it: what stays begun was interrupted, and may have happened.
+//! An action inside the service's database is logged in the same transaction. An action on a broker is logged as begun
+//! beforehand and completed afterwards. An entry that stays begun was interrupted, and its action may have taken
+//! effect.
 
 use chrono::{DateTime, Utc};
 use events::CorrelationId;
@@ -10,32 +10,33 @@ use uuid::Uuid;
 
 use crate::{Connection, Error};
 
-/// What an operator does, by the name that the trail keeps, e.g. `outbox.retry`.
+/// Name of an audited action as stored in the audit log, e.g. `outbox.retry`.
 ///
-/// Whoever offers an act declares it. The table's CHECK knows the names that its service may record.
+/// The module that implements an action declares its name. A CHECK constraint on the table lists the names that the
+/// service may record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Action(&'static str);
 
 impl Action {
-    /// The act of this name.
+    /// Creates the action with this name.
     pub const fn named(name: &'static str) -> Action {
         Action(name)
     }
 
-    /// As stored.
+    /// Returns the name as stored.
     pub fn as_str(self) -> &'static str {
         self.0
     }
 }
 
-/// What became of an act.
+/// Outcome of an audited action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    /// Under way, or interrupted.
+    /// In progress, or interrupted.
     Begun,
-    /// It happened.
+    /// The action took effect.
     Done,
-    /// Its subject was gone: somebody else was faster.
+    /// The subject no longer existed, because a concurrent action handled it first.
     Missing,
 }
 
@@ -49,58 +50,58 @@ impl Outcome {
     }
 }
 
-/// Who acts, and why.
+/// The actor and reason to record in an audit entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Operator {
-    /// E.g. `user:0199…` or `shell:root`.
+    /// The admin or shell user, e.g. `user:0199…` or `shell:root`.
     pub actor: String,
-    /// Why, where a reason is asked for.
+    /// The reason given, for actions that ask for one.
     pub reason: Option<String>,
 }
 
-/// What an act is about.
+/// The object of an audited action.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Subject {
-    /// The dead letter, the event, or the row of the service.
+    /// Id of the dead letter, the event, or the service's row.
     pub id: Uuid,
-    /// The queue, of a dead letter.
+    /// The queue, if the subject is a dead letter.
     pub queue: Option<String>,
-    /// The event, if there is one.
+    /// Id of the related event, if there is one.
     pub event_id: Option<Uuid>,
-    /// Its name.
+    /// Type of the related event.
     pub event_type: Option<String>,
-    /// The saga that it is part of, by which an order finds what was done about it.
+    /// The saga that the subject belongs to. An order's audit entries are found by this id.
     pub correlation_id: Option<Uuid>,
 }
 
 impl Subject {
-    /// What is neither a message nor part of a saga.
+    /// Creates a subject that is neither a message nor part of a saga.
     pub fn new(id: Uuid) -> Subject {
         Subject { id, queue: None, event_id: None, event_type: None, correlation_id: None }
     }
 
-    /// What is part of a saga.
+    /// Creates a subject that is part of a saga.
     pub fn of_saga(id: Uuid, correlation_id: CorrelationId) -> Subject {
         Subject { correlation_id: Some(correlation_id.uuid()), ..Subject::new(id) }
     }
 }
 
-/// A line of the trail.
+/// An entry of the audit log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Act {
-    /// Its id, in the order of acts.
+    /// Id of the entry. Ids are time-ordered.
     pub id: Uuid,
-    /// When.
+    /// Time of the action.
     pub acted_at: DateTime<Utc>,
-    /// Who.
+    /// The admin or shell user who performed the action.
     pub actor: String,
-    /// E.g. `dead_letter.replay`.
+    /// Name of the action, e.g. `dead_letter.replay`.
     pub action: String,
-    /// To what.
+    /// The object of the action.
     pub subject: Subject,
-    /// Why.
+    /// The reason that the actor gave.
     pub reason: Option<String>,
-    /// `begun`, `done` or `missing`.
+    /// The outcome: `begun`, `done` or `missing`.
     pub outcome: String,
 }
 
@@ -117,8 +118,8 @@ crate::statements! {
         FROM operator_acts
         WHERE $1::uuid IS NULL OR id < $1
         ORDER BY id DESC LIMIT $2";
-    /// By the indexes of each, before they are put in order: walked newest first, a trail in which there is little about
-    /// this would be read whole.
+    /// Filters by index first and sorts afterwards. A newest-first scan would read the whole log when few entries
+    /// match.
     LIST_ABOUT = "WITH found AS MATERIALIZED (
             SELECT id, acted_at, actor, action, subject_id, queue, event_id, event_type, correlation_id, reason, outcome
             FROM operator_acts WHERE subject_id = $3 OR event_id = $3 OR correlation_id = $3)
@@ -126,7 +127,7 @@ crate::statements! {
         ORDER BY id DESC LIMIT $2";
 }
 
-/// Records one act on several subjects; returns the ids of the lines, for [`complete`].
+/// Records one audit entry for each subject. Returns the entry ids, for [`complete`].
 pub async fn record(
     tx: &Connection,
     operator: &Operator,
@@ -145,13 +146,13 @@ pub async fn record(
     Ok(ids)
 }
 
-/// Completes acts that were begun: done for these subjects, missing for the others.
+/// Completes begun entries: marks them done if their subject is in `done`, and missing otherwise.
 pub async fn complete(db: &Connection, acts: &[Uuid], done: &[Uuid]) -> Result<(), Error> {
     db.execute(COMPLETE, &[&acts, &done]).await?;
     Ok(())
 }
 
-/// Acts, newest first, before the act `before`; those about one subject, event or saga, if `about` names it.
+/// Lists audit entries older than the entry `before`, newest first. `about` filters by subject, event or saga id.
 pub async fn list(db: &Connection, about: Option<Uuid>, before: Option<Uuid>, limit: i64) -> Result<Vec<Act>, Error> {
     let rows = match about {
         None => db.query(LIST, &[&before, &limit]).await?,

@@ -1,4 +1,4 @@
-//! Statements that are sent together.
+//! SQL statements bundled with their parameters, so that several can be pipelined.
 
 use tokio_postgres::types::ToSql;
 
@@ -9,7 +9,7 @@ pub struct Command<'a> {
 }
 
 impl<'a> Command<'a> {
-    /// A statement of a repository, without parameters so far.
+    /// Creates a command with no parameters yet.
     pub fn new(sql: &'static str) -> Command<'a> {
         Command { sql, params: Vec::new() }
     }
@@ -20,7 +20,7 @@ impl<'a> Command<'a> {
         self
     }
 
-    /// Adds an array with one value of each row: what `unnest` makes a column of.
+    /// Adds an array parameter with one value for each row, for `unnest` to turn into a column.
     pub fn column<I: IntoIterator, T>(self, rows: I, value: impl FnMut(I::Item) -> T) -> Command<'a>
     where
         Vec<T>: ToSql + Sync + Send + 'a,

@@ -1,4 +1,5 @@
-//! One connection: prepared statements from its cache, and no way to leave an open transaction behind.
+//! Pooled connection with a prepared statement cache, pipelining and cancellation safety. It never returns to the pool
+//! with an open transaction.
 
 use std::any::Any;
 use std::collections::{BTreeSet, HashMap};
@@ -21,50 +22,51 @@ use crate::fresh::{self, Handover};
 use crate::outbox::Recorded;
 use crate::{Command, Error};
 
-/// The server ends a statement after [`STATEMENT_TIMEOUT`]; who hears nothing for this long has lost the server.
+/// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
+/// server is unreachable.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(40);
-/// A statement that takes longer is ended by the server.
+/// The server cancels any statement that takes longer than this.
 pub(crate) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Opens a transaction of a batch. `DEFERRABLE` is the mark that [`Connection::open_with`] tells of.
+/// Opens a batch transaction. `DEFERRABLE` is the marker described in [`Connection::open_with`].
 ///
-/// The statements of batches find rows by their keys, however many keys there are and however few rows the tables had
-/// when they were last counted: one plan for all of them, which follows the indexes. Left to itself the server plans
-/// anew for every number of keys, or keeps a plan that reads a table whole because it was small. Forbidden that, it
-/// reads an index whole instead, unless each entry has a price.
+/// The planner settings force one generic plan that finds rows by index, whatever the number of keys and however small
+/// the tables were at the last ANALYZE. By default the server replans for each number of keys, or keeps a sequential
+/// scan chosen while a table was small. With sequential scans disabled it scans a whole index instead, unless each
+/// index entry has a high cost.
 ///
-/// They wait for a lock much longer than any work of ours holds one, and not as long as an operator may who builds an
-/// index: all of a batch waits for the one that is locked out, and finds out by going one by one.
+/// The lock timeout is much longer than Prost holds any lock, but shorter than an operator's index build may. One
+/// blocked item stalls its whole batch, and is identified when the items are retried one by one.
 const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
     SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
 
-/// Connections that rest are opened anew when a server would not write, if they are older than this.
+/// When the server rejects a write as read-only, idle connections older than this are closed.
 const REOPENED_AFTER: Duration = Duration::from_secs(5);
 
-/// Where a connection stands with its transaction.
+/// Transaction state of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    /// None is open.
+    /// No transaction is open.
     Outside,
     Open,
-    /// Ended by the last statements of its work: nothing may follow.
+    /// Committed together with the work's last statements. No statement may follow.
     Committed,
-    /// Likewise, but in vain.
+    /// Rolled back together with the work's last statements. No statement may follow.
     RolledBack,
 }
 
 /// Where recorded events go once they are committed.
 #[derive(Clone)]
 pub(crate) enum Destination {
-    /// Into the outbox, where a relay finds them when it is told.
+    /// The outbox. The relay is notified and claims them from there.
     Outbox,
-    /// To a relay of this process, whose rows they are from birth.
+    /// This process's relay, in memory. Their outbox rows are pre-leased to it.
     Relay(Handover),
-    /// Into the queues, which lie beside the tables; whoever reads them is told.
+    /// The queues in the same database (direct enqueue). Their consumers are woken.
     Queues(Arc<Wake>),
 }
 
-/// Is told which queues got something.
+/// Callback that receives the names of the queues with new messages.
 pub(crate) type Wake = dyn Fn(&[String]) + Send + Sync;
 
 /// A pooled connection, alone or inside a transaction of [`crate::Database::write`].
@@ -74,15 +76,15 @@ pub(crate) type Wake = dyn Fn(&[String]) + Send + Sync;
 /// connection is closed.
 pub struct Connection {
     object: Option<Object>,
-    /// How a statement is cancelled: over a connection of its own.
+    /// TLS connector for cancel requests, which use a separate connection.
     tls: MakeRustlsConnect,
     in_flight: AtomicU32,
     phase: Mutex<Phase>,
-    /// Nothing follows the work of the transaction, so that its last statements may take the COMMIT with them.
+    /// No statement follows the transaction's work, so COMMIT can be pipelined with its last statements.
     ends_with_the_work: AtomicBool,
-    /// A statement has.
+    /// A statement has failed.
     failed: AtomicBool,
-    /// The server would not write, and may have become a standby: others may write by now.
+    /// The server rejected a write as read-only. It may have become a standby, with another server now the primary.
     read_only: AtomicBool,
     kept: Mutex<Vec<Box<dyn Any + Send>>>,
     after_commit: Mutex<Vec<Box<dyn FnOnce() + Send>>>,
@@ -116,23 +118,25 @@ impl Connection {
         }
     }
 
-    /// What is recorded here belongs to this trace, unless its cause belongs to another.
+    /// Sets the trace of the events recorded on this connection. An event whose cause has its own trace uses that
+    /// instead.
     pub(crate) fn set_trace(&mut self, trace: Option<TraceParent>) {
         self.trace = trace;
     }
 
-    /// These events, and what they cause in this transaction, belong to their traces.
+    /// Associates events with traces. Events that they cause in this transaction join the same traces.
     pub fn note_traces(&self, traces: impl IntoIterator<Item = (EventId, TraceParent)>) {
         held(&self.traces_of_events).extend(traces);
     }
 
-    /// The trace that an event belongs to, as was noted in this transaction.
+    /// Returns the trace associated with an event in this transaction.
     pub fn trace_of(&self, cause: EventId) -> Option<TraceParent> {
         held(&self.traces_of_events).get(&cause).copied()
     }
 
-    /// The trace of each of these, as text; `None` if none has one. Where traces are exported, an event is a span, and what
-    /// it causes belongs to that. For a repository whose one statement records an event itself.
+    /// Returns the `traceparent` of each draft, or `None` if no draft has one. When traces are exported, each event
+    /// gets a span, which is the parent of whatever the event causes. Public for repositories that record an event in
+    /// their own statement.
     pub fn traces_of<'a>(&self, drafts: impl IntoIterator<Item = &'a Draft>) -> Option<Vec<Option<String>>> {
         let of_cause = |draft: &Draft| self.trace_of(draft.envelope.causation_id?);
         let own = |draft: &Draft| self.trace_of(draft.envelope.event_id);
@@ -143,7 +147,7 @@ impl Connection {
         is_traced.then(|| traces.iter().map(|trace| trace.map(|trace| trace.to_string())).collect())
     }
 
-    /// The span of an event that is recorded here ends with the transaction: then others see it.
+    /// Starts the span of a recorded event. It ends with the transaction, when the event becomes visible.
     fn begin_event(&self, draft: &Draft, parent: TraceParent) -> TraceParent {
         let envelope = &draft.envelope;
         let name = || format!("record {}", envelope.event_type).into();
@@ -168,7 +172,8 @@ impl Connection {
         self.object.as_ref().expect("present until dropped")
     }
 
-    /// Counts a statement while it runs. Not undone when the future is dropped: that is how drop knows.
+    /// Counts a statement as in flight while it runs. If the future is dropped the count stays raised, which is how
+    /// `Drop` detects an abandoned statement.
     async fn flight<T>(&self, work: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Error> {
         if matches!(self.phase(), Phase::Committed | Phase::RolledBack) {
             return Err(Error::Ended);
@@ -185,8 +190,9 @@ impl Connection {
         })
     }
 
-    /// After a failover a connection may still lead to the server that was the primary, and so may those that rest: they
-    /// are opened anew. Young ones stay, so that a server which is meant to be read-only is not asked for more all the time.
+    /// Marks this connection for closing and closes idle ones: after a failover they may still lead to the former
+    /// primary. Recently opened ones are kept, so that a deliberately read-only server does not cause constant
+    /// reconnects.
     fn has_refused_to_write(&self) {
         self.read_only.store(true, Ordering::Relaxed);
         if let Some(pool) = Object::pool(self.client()) {
@@ -194,8 +200,8 @@ impl Connection {
         }
     }
 
-    /// Nobody answers here any more. Connections that rest may be as dead: each would be waited for as long, one after
-    /// the other, so all of them go.
+    /// Handles a response timeout by closing all idle connections. They may be dead too, and each would otherwise cost
+    /// another full timeout.
     fn lost(&self) -> Error {
         if let Some(pool) = Object::pool(self.client()) {
             let gone = pool.retain(|_, _| false).removed.len();
@@ -255,7 +261,8 @@ impl Connection {
         self.flight(self.client().batch_execute(sql)).await
     }
 
-    /// Goes back to a savepoint, before which nothing may have been recorded, nor left for after the commit.
+    /// Rolls back to a savepoint and drops all after-commit callbacks. No event may have been recorded, and no callback
+    /// registered, before that savepoint.
     pub async fn roll_back_to(&self, savepoint: &str) -> Result<(), Error> {
         self.batch_execute(&format!("ROLLBACK TO SAVEPOINT {savepoint}")).await?;
         held(&self.after_commit).clear();
@@ -284,17 +291,17 @@ impl Connection {
         self.batch_execute(BEGIN_OF_A_BATCH).await
     }
 
-    /// Opens the transaction of [`crate::Database::write_opening`] together with its first statement, in one round trip;
-    /// in one that is open it is a statement like any other.
+    /// Opens the transaction of [`crate::Database::write_opening`] and runs its first statement in one round trip. If a
+    /// transaction is already open, this only runs the statement.
     ///
-    /// If the server did not understand the BEGIN, the statement would be a transaction of its own, committed although
-    /// this fails. So it has to do no harm alone, or to look for `transaction_deferrable`, which only this BEGIN sets:
-    /// to a transaction that writes it means nothing else.
+    /// If the server rejected the BEGIN, the statement would autocommit although this call fails. The statement must
+    /// therefore be harmless on its own, or check `transaction_deferrable`. Only this BEGIN turns that setting on, and
+    /// it has no other effect on a read-write transaction.
     pub async fn open_with(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Error> {
         if self.is_in_transaction() {
             return self.query(sql, params).await;
         }
-        // Prepared beforehand, it goes out right behind the BEGIN.
+        // Prepare first, so that the statement is sent right behind the BEGIN.
         self.prepare(sql).await?;
         self.enter(Phase::Open);
         let (begun, rows) = tokio::join!(biased; self.batch_execute(BEGIN_OF_A_BATCH), self.query(sql, params));
@@ -302,13 +309,12 @@ impl Connection {
         rows
     }
 
-    /// Nothing follows the work of this transaction.
+    /// Declares that no statement follows this transaction's work, so [`Connection::last`] may commit.
     pub(crate) fn set_ends_with_the_work(&self) {
         self.ends_with_the_work.store(true, Ordering::Relaxed);
     }
 
-    /// Runs a part of the work that more will follow: what it takes for its [last](Connection::last) statements does not
-    /// commit.
+    /// Runs a part of the work that more statements will follow. Inside it, [`Connection::last`] does not commit.
     pub async fn before_more<T>(&self, part: impl Future<Output = T>) -> T {
         let ends = self.ends_with_the_work.swap(false, Ordering::Relaxed);
         let outcome = part.await;
@@ -316,17 +322,17 @@ impl Connection {
         outcome
     }
 
-    /// Runs statements in this order, all on their way at once; what each of them returns.
+    /// Runs statements in order, pipelined, and returns the rows of each.
     pub async fn all(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
         self.prepare_all(commands).await?;
         self.send(commands).await
     }
 
-    /// Runs the last statements of a transaction's work, all on their way at once; where nothing follows the work (a
-    /// batch), the COMMIT goes with them in the same round trip, and any later statement is refused.
+    /// Runs the last statements of a transaction's work, pipelined. If nothing follows the work (as in a batch), COMMIT
+    /// is sent in the same round trip and any later statement is rejected.
     ///
-    /// Whatever is wrong has to be an error of a statement, for then the COMMIT rolls back: what the statements return
-    /// comes too late to change one's mind.
+    /// Every failure condition must raise an SQL error, which makes the COMMIT roll back. The returned rows arrive too
+    /// late to decide against committing.
     pub async fn last(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
         if !self.ends_with_the_work.load(Ordering::Relaxed) {
             return self.all(commands).await;
@@ -334,7 +340,7 @@ impl Connection {
         self.prepare_all(commands).await?;
         let has_failed = self.failed.load(Ordering::Relaxed);
         let end = async {
-            // A statement whose parameters cannot be written never reaches the server, where the others would commit.
+            // A statement whose parameters fail to serialise never reaches the server, so the others would commit.
             let is_unsent = !has_failed && self.failed.load(Ordering::Relaxed);
             self.batch_execute(if is_unsent { "ROLLBACK" } else { self.commit_statement() }).await
         };
@@ -354,14 +360,14 @@ impl Connection {
         Ok(())
     }
 
-    /// Prepared beforehand, they go out in this order when this is first polled.
+    /// Sends prepared statements in order when the future is first polled.
     async fn send(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
         let params: Vec<_> = commands.iter().map(Command::params).collect();
         let statements = commands.iter().zip(&params).map(|(command, params)| self.query(command.sql(), params));
         join_all(statements).await.into_iter().collect()
     }
 
-    /// Did the last statements commit, before the work was over?
+    /// Returns whether [`Connection::last`] has already committed the transaction.
     pub(crate) fn has_committed(&self) -> bool {
         self.phase() == Phase::Committed
     }
@@ -370,8 +376,8 @@ impl Connection {
         if self.failed.load(Ordering::Relaxed) { "SELECT 1; COMMIT" } else { "COMMIT" }
     }
 
-    /// After a failed statement a bare COMMIT rolls back and reports success. Then a statement goes before
-    /// it, which fails unless the work went back to a savepoint.
+    /// Commits. After a failed statement a bare COMMIT would roll back and report success, so a `SELECT 1` is sent
+    /// first. That fails unless the work rolled back to a savepoint.
     pub(crate) async fn commit(&self) -> Result<(), Error> {
         match self.phase() {
             Phase::Outside | Phase::Committed => Ok(()),
@@ -392,15 +398,15 @@ impl Connection {
         Ok(())
     }
 
-    /// Tells a relay of this process, once this is committed, that the outbox has something due.
+    /// Notifies this process's relay after the commit that the outbox has due rows.
     pub(crate) fn note_due_events(&self) {
         let nudge = Arc::clone(&self.outbox_nudge);
         self.after_commit(move || nudge.notify_one());
     }
 
-    /// The lease with which outbox rows are born in [`crate::Database::write`] and its kin, and for how many seconds it
-    /// holds; without one they are due at once. For a repository whose one statement records an event itself; it then
-    /// tells [`Connection::note_recorded`].
+    /// Returns the lease id and duration, in seconds, for new outbox rows in [`crate::Database::write`] and its
+    /// variants. `None` means that rows are not pre-leased and are due immediately. Public for repositories that record
+    /// an event in their own statement; they must then call [`Connection::note_recorded`].
     pub fn lease_from_birth(&self) -> Option<(Uuid, f64)> {
         match &self.destination {
             Destination::Relay(relay) => Some((relay.lease(), fresh::LEASE.as_secs_f64())),
@@ -408,7 +414,7 @@ impl Connection {
         }
     }
 
-    /// What was recorded: the relay gets it, or is told, once this is committed.
+    /// Registers recorded events. After the commit they are handed to the relay, or the relay is notified of them.
     pub fn note_recorded(&self, events: impl IntoIterator<Item = Recorded>) {
         match &self.destination {
             Destination::Relay(relay) => self.after_commit(relay.delivery(events.into_iter().collect())),
@@ -416,8 +422,8 @@ impl Connection {
         }
     }
 
-    /// Leaves something to do once this transaction of [`crate::Database::write`] or its kin is committed, and never if it
-    /// is not: to forget copies, to nudge workers. It may not block.
+    /// Registers a callback that runs only if this transaction of [`crate::Database::write`] or a variant commits, e.g.
+    /// to invalidate cache entries or wake workers. It must not block.
     pub fn after_commit(&self, work: impl FnOnce() + Send + 'static) {
         held(&self.after_commit).push(Box::new(work));
     }
@@ -427,18 +433,20 @@ impl Connection {
         left.into_iter().for_each(|work| work());
     }
 
-    /// Drops `guard` after the transaction's end, committed or not, and before [`crate::Database::write`] answers.
+    /// Keeps `guard` until the transaction has committed or rolled back, and drops it before [`crate::Database::write`]
+    /// returns.
     pub fn keep_until_end(&self, guard: impl Any + Send) {
         held(&self.kept).push(Box::new(guard));
     }
 
-    /// Whether the queues lie beside the tables, so that events go straight into them. For a repository whose one
-    /// statement records an event itself: it then sends it, too, and tells [`Connection::note_filled_queues`].
+    /// Returns whether direct enqueue is on: the queues are in this database, and events are inserted into them. A
+    /// repository that records an event in its own statement must then also enqueue it and call
+    /// [`Connection::note_filled_queues`].
     pub fn has_queues_beside(&self) -> bool {
         matches!(self.destination, Destination::Queues(_))
     }
 
-    /// Wakes whoever reads these queues once this is committed.
+    /// Wakes the consumers of these queues after the commit.
     pub fn note_filled_queues(&self, queues: impl IntoIterator<Item = String>) {
         if let Destination::Queues(wake) = &self.destination {
             let (wake, queues) = (Arc::clone(wake), BTreeSet::from_iter(queues));

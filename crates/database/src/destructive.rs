@@ -1,4 +1,4 @@
-//! Which SQL throws data away.
+//! Detection of migration SQL that destroys data.
 
 use std::sync::LazyLock;
 
@@ -8,7 +8,8 @@ static EMPTIES: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"(?i)\b(truncate|delete\s+from)\b").expect("a constant pattern"));
 static DROPS: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"(?i)\bdrop\s+(?:if\s+exists\s+)?(\w+)").expect("a constant pattern"));
-/// What can be dropped and made again without loss. Any other word after DROP, a bare column name too, is data.
+/// Objects that can be dropped and recreated without loss. Any other word after DROP, including a bare column name,
+/// counts as data.
 const HOLDS_NO_DATA: &[&str] = &[
     "index",
     "function",
@@ -31,7 +32,8 @@ const HOLDS_NO_DATA: &[&str] = &[
     "identity",
 ];
 
-/// Does this DOWN migration need the operator's leave? In doubt yes: a comment that names `DROP TABLE` counts.
+/// Returns whether this DOWN migration destroys data and so needs the operator's consent. Errs towards yes: even a
+/// comment that mentions `DROP TABLE` counts.
 pub(crate) fn throws_data_away(down: &str) -> bool {
     EMPTIES.is_match(down)
         || DROPS.captures_iter(down).any(|drop| !HOLDS_NO_DATA.contains(&drop[1].to_lowercase().as_str()))

@@ -1,4 +1,4 @@
-//! What can go wrong between a service and its database.
+//! Database errors and their classification: outage, conflict, timeout or constraint violation.
 
 use std::time::Duration;
 
@@ -8,19 +8,19 @@ use tokio_postgres::error::SqlState;
 /// A failed statement, or no connection to run it on.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// No connection could be had: the server is away, or all connections stayed busy.
+    /// No connection was available: the server is unreachable, or all connections stayed busy.
     #[error("no database connection: {}", chain(.0))]
     Pool(#[from] PoolError),
-    /// The server refused or broke off a statement.
+    /// The server rejected or aborted a statement.
     #[error("{}", describe(.0))]
     Postgres(#[from] tokio_postgres::Error),
-    /// The server did not answer in time, not even that it cancelled the statement.
+    /// The server did not respond in time, not even to report that it cancelled the statement.
     #[error("the database did not answer within {0:?}")]
     TimedOut(Duration),
-    /// A statement came after the last ones of its transaction.
+    /// A statement was run after its transaction had ended.
     #[error("the transaction has ended")]
     Ended,
-    /// Too many wait for the same kind of work already.
+    /// The batcher's queue is full.
     #[error("too many requests wait for the database")]
     Crowded,
     /// A detached transaction panicked; it was rolled back.
@@ -50,7 +50,7 @@ pub(crate) fn chain(error: &dyn std::error::Error) -> String {
 }
 
 impl Error {
-    /// The violated constraint, if that is what happened: the database decides uniqueness.
+    /// Returns the name of the violated constraint, if any. Callers rely on the database to enforce uniqueness.
     pub fn constraint(&self) -> Option<&str> {
         match self {
             Error::Postgres(error) => error.as_db_error().and_then(|db| db.constraint()),
@@ -66,16 +66,16 @@ impl Error {
         }
     }
 
-    /// The server ended the statement because it took too long. Overload can be the cause, and so can the work
-    /// itself: whoever tries again counts.
+    /// Returns whether the server cancelled the statement for taking too long. The cause can be overload or the work
+    /// itself, so a caller that retries should count its attempts.
     pub fn is_overdue(&self) -> bool {
         self.sql_state() == Some(&SqlState::QUERY_CANCELED)
     }
 
-    /// The database is away or overloaded: the same work may succeed later, and nothing is wrong with it.
+    /// Returns whether the database is unreachable or overloaded. The work is not at fault and may succeed later.
     pub fn is_unavailable(&self) -> bool {
         match self {
-            // The server ends a statement earlier than this, so that it is the server that does not answer.
+            // `TimedOut` means an unresponsive server, because the statement timeout is shorter.
             Error::Pool(_) | Error::TimedOut(_) | Error::Crowded => true,
             Error::Ended | Error::Panicked => false,
             Error::Postgres(error) => match error.code() {
@@ -91,18 +91,19 @@ impl Error {
         }
     }
 
-    /// Somebody held a lock for longer than this work was ready to wait for it.
+    /// Returns whether the statement timed out waiting for a lock.
     pub fn is_locked_out(&self) -> bool {
         self.sql_state() == Some(&SqlState::LOCK_NOT_AVAILABLE)
     }
 
-    /// Two transactions stood in each other's way; the same work may succeed at once.
+    /// Returns whether two transactions conflicted: a deadlock, serialization failure or lock timeout. An immediate
+    /// retry may succeed.
     pub fn is_conflict(&self) -> bool {
         matches!(self, Error::Postgres(error) if is_conflict(error))
     }
 }
 
-/// As [`Error::is_conflict`], of the driver's own error.
+/// Same as [`Error::is_conflict`], for the driver's error type.
 pub fn is_conflict(error: &tokio_postgres::Error) -> bool {
     matches!(
         error.code(),

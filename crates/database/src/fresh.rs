@@ -1,9 +1,9 @@
-//! Events on their way from the transaction that recorded them to the relay of the same process, in memory.
+//! In-memory handover of committed events to the outbox relay of the same process.
 //!
-//! A relay has to claim what it sends, which is a statement and a commit for each batch, in the way of whoever waits.
-//! What its own process records it need not claim: the row is leased to it from birth, for [`LEASE`], and the event is
-//! handed over once it is committed. Whatever goes wrong on this way (a crash, a commit whose answer was lost, no
-//! room), the lease ends, and any relay claims the row as ever.
+//! A relay normally claims outbox rows before publishing them, which adds a statement and a commit per batch to the
+//! latency. Events recorded by its own process skip that step: the row is inserted pre-leased to the relay for
+//! [`LEASE`], and the event is sent over a channel after the commit. If the handover fails (a crash, a lost commit
+//! response, a full channel), the lease expires and any relay claims the row as usual.
 
 use std::time::{Duration, Instant};
 
@@ -12,14 +12,15 @@ use uuid::Uuid;
 
 use crate::outbox::Recorded;
 
-/// How long a row is its own process's. Short, because after a crash nobody sends it sooner.
+/// Duration of the lease on a pre-leased row. Short, because after a crash the event is not sent until it expires.
 pub const LEASE: Duration = Duration::from_secs(5);
-/// What waited longer is left to the lease's end: another relay could claim it while it is being sent.
+/// Events that waited longer than this are skipped until their lease expires, because another relay could claim them
+/// while they are being sent.
 const GOOD_FOR: Duration = Duration::from_secs(2);
-/// Events on their way, at most: some 5 MB.
+/// Channel capacity in events, about 5 MB.
 const ROOM: usize = 4_000;
 
-/// A way, and whose it is.
+/// Creates the channel to this process's outbox relay, with a new lease id.
 pub(crate) fn way() -> (Handover, FreshEvents) {
     let lease = Uuid::new_v4();
     let (sender, receiver) = mpsc::channel(ROOM);
@@ -31,7 +32,7 @@ struct Fresh {
     recorded_at: Instant,
 }
 
-/// Where recorded events go in.
+/// Sending end of the channel to the relay.
 #[derive(Clone)]
 pub(crate) struct Handover {
     lease: Uuid,
@@ -39,17 +40,18 @@ pub(crate) struct Handover {
 }
 
 impl Handover {
-    /// Is there still a relay at the other end?
+    /// Returns whether the relay is still receiving.
     pub fn is_open(&self) -> bool {
         !self.sender.is_closed()
     }
 
-    /// Whom rows are leased to.
+    /// Returns the lease id that new rows are pre-leased to.
     pub fn lease(&self) -> Uuid {
         self.lease
     }
 
-    /// Hands over what is recorded now; to be called after the commit. What finds no room waits for the end of its lease.
+    /// Returns a callback that hands over `events`; call it after the commit. Events that do not fit in the channel
+    /// wait for their lease to expire.
     pub fn delivery(&self, events: Vec<Recorded>) -> impl FnOnce() + Send + use<> {
         let (sender, recorded_at) = (self.sender.clone(), Instant::now());
         move || {
@@ -62,29 +64,29 @@ impl Handover {
     }
 }
 
-/// Where the relay takes them out.
+/// Receiving end of the channel on which a relay gets the pre-leased events that its process commits.
 pub struct FreshEvents {
     lease: Uuid,
     receiver: mpsc::Receiver<Fresh>,
 }
 
 impl FreshEvents {
-    /// Whom their rows are leased to.
+    /// Returns the lease id that the events' outbox rows are pre-leased to.
     pub fn lease(&self) -> Uuid {
         self.lease
     }
 
-    /// From now on what is recorded is due at once; what is on its way still comes.
+    /// Closes the channel. Events recorded from now on are due immediately; those already in the channel can still be
+    /// received.
     pub fn close(&mut self) {
         self.receiver.close();
     }
 
-    /// Waits for events; up to `max` of those at hand, without those that others may have claimed by now. Loses none
-    /// when it is given up.
+    /// Waits for events and returns up to `max`, leaving out those old enough for another relay to claim. Cancel-safe.
     pub async fn next(&mut self, max: usize) -> Vec<Recorded> {
         let mut batch = Vec::new();
         if self.receiver.recv_many(&mut batch, max).await == 0 {
-            // Another relay took its place.
+            // Another relay has replaced this one.
             std::future::pending::<()>().await;
         }
         batch.into_iter().filter(|fresh| fresh.recorded_at.elapsed() < GOOD_FOR).map(|fresh| fresh.event).collect()

@@ -1,7 +1,7 @@
-//! One transaction, or one read, for many callers.
+//! Batcher: serves concurrent callers with one transaction or one read.
 //!
-//! Whoever comes while a batch is under way is part of the next one, with all others who came meanwhile. So batches grow
-//! with load and vanish without it: a caller who is alone waits for nobody.
+//! Callers that arrive while a batch is running form the next batch. Batches therefore grow with load, and a lone
+//! caller never waits for others.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,46 +12,47 @@ use tracing::{Instrument, Span};
 
 use crate::{BoxFuture, Error};
 
-/// Callers in one transaction, at most.
+/// Maximum number of callers in one batch.
 const BATCH: usize = 100;
 
-/// Callers who wait, at most: some seconds' worth. Whoever comes then is refused at once.
+/// Maximum number of queued callers, a few seconds' worth. Further callers are rejected immediately.
 const MOST_WAITING: usize = 5_000;
 
-/// A read that takes longer may have met a connection that is dead: the next one begins beside it.
+/// A read that takes longer than this may be on a dead connection, so the next batch starts alongside it.
 const READ_PATIENCE: Duration = Duration::from_millis(250);
 
-/// How a batch is tried.
+/// Whether items are tried as a batch or individually.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Attempt {
-    /// First: whoever would have to wait for another transaction is left out, so that nobody else waits with him.
+    /// First attempt, as a batch. Items that would block on another transaction are skipped, so that they do not delay
+    /// the rest.
     Together,
-    /// Then, each of those left out, or of a batch that failed, in a transaction of its own.
+    /// Second attempt, for a skipped item or an item of a failed batch, in its own transaction.
     Alone,
 }
 
-/// What the work does.
+/// Whether the work writes or only reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// It is finished whoever goes away, and the next batch waits for that.
+    /// Runs to completion even if its callers are dropped. The next batch waits for it.
     Write,
-    /// It is cancelled when all of its callers have gone, and keeps the next batch waiting for [`READ_PATIENCE`] at most.
+    /// Is cancelled when all its callers are dropped. Delays the next batch by at most [`READ_PATIENCE`].
     Read,
 }
 
-/// How work for several callers may fail.
+/// Error type of batched work.
 pub trait Failure: From<Error> + std::fmt::Display + Clone + Send + 'static {
-    /// Something that all of them need is away. It makes no difference who is in the batch: each is told, nobody is tried
-    /// again, and a server that comes back meets no crowd.
+    /// Returns whether the error affects every item, because a shared dependency is down. All callers then get the
+    /// error and none is retried, so a recovering server is not flooded.
     fn is_everybodys(&self) -> bool;
 }
 
-/// The answers to a batch, in its order; `None` for whoever was left out.
+/// Results of a batch, in the order of its items. `None` marks a skipped item.
 pub type Answers<A, E> = Result<Vec<Option<Result<A, E>>>, E>;
 
 type Work<I, A, E> = dyn Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync;
 
-/// Does the same work for many callers at once. Cheap to clone.
+/// Batcher that runs the same work for many concurrent callers at once. Cheap to clone.
 pub struct Gathering<I, A, E>(Arc<Inner<I, A, E>>);
 
 struct Inner<I, A, E> {
@@ -65,12 +66,12 @@ struct Waiting<I, A, E> {
     is_at_work: bool,
 }
 
-/// Where a caller stands.
+/// Result of adding a caller to the queue.
 enum Place {
-    /// Nobody is at work.
+    /// No batch is running, so this caller starts the worker.
     First,
     InLine,
-    /// Nowhere: the line is too long.
+    /// The queue is full.
     None,
 }
 
@@ -92,13 +93,13 @@ where
     A: Send + 'static,
     E: Failure,
 {
-    /// `work` is given up to a hundred items in one transaction of its own; if it fails, nothing of it may be kept but what
-    /// it finds again when it is tried again.
+    /// Creates a batcher. `work` receives up to 100 items and handles them in its own transaction. If it fails, it must
+    /// leave no effects except those that a retry will find again.
     pub fn new(work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static) -> Self {
         Gathering::of(Kind::Write, work)
     }
 
-    /// As [`Gathering::new`], for work of either kind.
+    /// Like [`Gathering::new`], for either reads or writes.
     pub(crate) fn of(
         kind: Kind,
         work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static,
@@ -107,11 +108,11 @@ where
         Gathering(Arc::new(Inner { work: Box::new(work), kind, waiting }))
     }
 
-    /// The answer to this item. The work is detached: a caller that goes away tears nothing, and one that goes before its
-    /// turn asks for nothing.
+    /// Submits an item and returns its result. The work runs detached, so dropping the caller does not interrupt it. An
+    /// item whose caller is dropped before its batch starts is not processed.
     ///
-    /// Errors: those of the work on this item alone, whatever became of the batch it was part of;
-    /// [`Error::Crowded`] if too many wait already.
+    /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Crowded`] if the
+    /// queue is full.
     pub async fn ask(&self, item: I) -> Result<A, E> {
         let (answer, answered) = oneshot::channel();
         match self.0.join(Caller { item, answer, span: Span::current() }) {
@@ -138,8 +139,8 @@ where
         if std::mem::replace(&mut waiting.is_at_work, true) { Place::InLine } else { Place::First }
     }
 
-    /// Those who wait, first come first served; none: the work is over. Whoever has gone before anything was begun is
-    /// left out: after an outage the living come first.
+    /// Takes the next batch in arrival order; an empty one stops the worker. Dropped callers are discarded first, so
+    /// that after an outage they do not delay those still waiting.
     fn next(&self) -> Vec<Caller<I, A, E>> {
         let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
         waiting.callers.retain(|caller| !caller.answer.is_closed());
@@ -154,7 +155,7 @@ where
             if callers.is_empty() {
                 return;
             }
-            // In a task of its own: should the work panic, the next batch goes on. Its callers are told.
+            // A separate task, so that a panic fails only this batch's callers and the next batch still runs.
             tokio::select! {
                 served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
                     if let Err(error) = served {
@@ -166,10 +167,10 @@ where
         }
     }
 
-    /// The work for these callers; `None` if it was cancelled.
+    /// Runs the work for these callers. Returns `None` if it was cancelled.
     async fn attempt(&self, callers: &mut [Caller<I, A, E>], attempt: Attempt) -> Option<Answers<A, E>> {
         let items = callers.iter().map(|caller| caller.item.clone()).collect();
-        // Log lines about one caller carry its correlation id; those about several carry nobody's.
+        // Log lines carry the correlation id only if the batch has a single caller.
         let span = if let [one] = callers { one.span.clone() } else { Span::none() };
         let work = (self.work)(items, attempt).instrument(span);
         let all_have_gone = async {
@@ -194,7 +195,7 @@ where
                 return callers.into_iter().for_each(|caller| caller.tell(Err(error.clone())));
             }
             Err(error) => {
-                // A single one, too: alone it waits longer for a lock.
+                // Retry even a batch of one: an individual attempt waits longer for a lock.
                 tracing::debug!(%error, callers = callers.len(), "work for several failed; each goes alone");
                 Vec::new().into_iter()
             }
@@ -202,7 +203,7 @@ where
         for caller in callers {
             match answers.next().flatten() {
                 Some(answer) => caller.tell(answer),
-                // Nobody else waits for this one.
+                // Spawned, so that it does not delay the other callers.
                 None => drop(tokio::spawn(Arc::clone(&self).serve_alone(caller))),
             }
         }

@@ -1,6 +1,6 @@
-//! Which events a service has already applied.
+//! Idempotency records: track which events a service has already applied.
 //!
-//! The record is inserted first, in the transaction of the effect: either both are there or neither.
+//! The record is inserted first, in the same transaction as the event's effect, so both commit or neither does.
 
 use std::collections::HashSet;
 
@@ -26,21 +26,22 @@ macro_rules! claim {
 
 crate::statements! {
     CLAIM = claim!("");
-    /// Does nothing outside of the transaction that it opens.
+    /// Inserts nothing unless it runs in the transaction that `Connection::open_with` opens.
     CLAIM_OPENING = claim!("WHERE current_setting('transaction_deferrable') = 'on'");
 }
 
-/// Records that `service` handles these events, each with the action that handles it, and returns those it had not handled before.
+/// Records that `service` handles these events, each with the name of its action. Returns the events that it had not
+/// handled before.
 ///
-/// A copy that another replica is handling right now is waited for: its commit makes ours a duplicate,
-/// its rollback makes it fresh.
+/// If another replica is handling the same event, this waits for it. The event is a duplicate if that replica commits,
+/// and new if it rolls back.
 pub async fn claim(tx: &Connection, service: &str, events: &[(EventId, &str)]) -> Result<HashSet<EventId>, Error> {
     let (ids, actions) = columns(events);
     Ok(ids_of(&tx.query(CLAIM, &[&ids, &service, &actions]).await?))
 }
 
-/// As [`claim`], but opens the transaction of [`Database::write_opening`](crate::Database::write_opening), if it is not
-/// open yet.
+/// Like [`claim`], but also opens the transaction of [`Database::write_opening`](crate::Database::write_opening) if it
+/// is not open yet.
 pub async fn claim_opening(
     tx: &Connection,
     service: &str,

@@ -1,8 +1,7 @@
-//! PostgreSQL for a service: one schema, one role, pooled connections, versioned migrations, recorded
-//! events with their outbox, and idempotency records.
+//! PostgreSQL access for a service: its schema and role, a connection pool, versioned migrations, the event log and
+//! outbox, and idempotency records.
 //!
-//! Everything here works inside the schema that a connection's `search_path` names; no statement
-//! crosses schemas.
+//! Every statement runs in the schema named by the connection's `search_path` and never crosses schemas.
 
 pub mod attempts;
 pub mod audit;

@@ -1,4 +1,4 @@
-//! One read for many callers, each of whom wants one thing by its key.
+//! Batched lookups: concurrent reads by key share one query.
 
 use std::collections::HashMap;
 use std::hash::Hash;
@@ -7,10 +7,10 @@ use std::sync::Arc;
 use crate::gathering::Kind;
 use crate::{BoxFuture, Connection, Database, Failure, Gathering};
 
-/// Finds things by their keys; under load many with one statement, as a [`Gathering`] does. Cheap to clone.
+/// Finds values by key, using a [`Gathering`] to combine concurrent lookups into one statement. Cheap to clone.
 ///
-/// Invariant: a read begins after all of its callers have asked, so each sees whatever was committed before it asked.
-/// When the last of them has gone, the statement is ended in the server.
+/// Invariant: a read starts after all of its callers have submitted their keys, so each caller sees everything
+/// committed before its call. When the last caller is dropped, the statement is cancelled in the server.
 #[derive(Clone)]
 pub struct Lookup<K, V, E>(Gathering<K, Option<V>, E>);
 
@@ -20,10 +20,10 @@ where
     V: Clone + Send + 'static,
     E: Failure,
 {
-    /// `read` is given each key once, and leaves out what does not exist.
+    /// Creates a lookup. `read` receives distinct keys and omits those that do not exist.
     ///
-    /// The server plans a statement over an array anew for each call. Many keys share that; a single one is better off with a
-    /// statement of its own.
+    /// The server replans a statement with an array parameter on every call. Many keys share that cost, but `read`
+    /// should use a separate statement for a single key.
     pub fn new<F>(database: Database, read: F) -> Self
     where
         F: for<'a> Fn(&'a Connection, &'a [K]) -> BoxFuture<'a, Result<HashMap<K, V>, E>> + Send + Sync + 'static,
@@ -41,9 +41,10 @@ where
         }))
     }
 
-    /// What has this key. Takes a connection of its own: not for whoever holds one.
+    /// Returns the value for `key`, if it exists. This takes a connection from the pool, so do not call it while
+    /// holding one.
     ///
-    /// Errors: as [`Gathering::ask`].
+    /// Errors: see [`Gathering::ask`].
     pub async fn find(&self, key: K) -> Result<Option<V>, E> {
         self.0.ask(key).await
     }

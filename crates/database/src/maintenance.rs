@@ -1,5 +1,5 @@
-//! What keeps a schema's own tables bounded: partitions made ahead and dropped by age, old
-//! idempotency records pruned.
+//! Periodic maintenance that bounds the tables common to all schemas. It creates and drops event partitions, and prunes
+//! old idempotency records, failed attempts and audit entries.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use uuid::{Builder, Uuid};
@@ -8,7 +8,7 @@ use crate::{Database, Error};
 
 crate::statements! {
     PARTITIONS = "SELECT keep_event_partitions($1, $2)";
-    /// The oldest come first, so that it never reads all of them to find none.
+    /// Examines only the oldest records, so it never scans the whole table to find nothing.
     PRUNE_EVENTS = "DELETE FROM idempotency_records
         WHERE ctid = ANY(ARRAY(SELECT ctid FROM (SELECT ctid, created_at FROM idempotency_records
                                                  WHERE action NOT LIKE 'http:%' ORDER BY id LIMIT 10000) AS oldest
@@ -25,16 +25,17 @@ crate::statements! {
 /// Partitions are made this many days ahead.
 const DAYS_AHEAD: i32 = 7;
 
-/// How long a schema keeps what it only keeps for a while.
+/// Retention periods for the tables common to all schemas.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Retention {
-    /// Recorded events; a partition with an unsent event is kept longer.
+    /// Days to keep recorded events. A partition with an unsent event is kept longer.
     pub events_days: i32,
-    /// Which events were applied: longer than any of them can be delivered again, or it would be applied again.
+    /// Days to keep the idempotency records of events. Must exceed the time in which an event can be redelivered, or
+    /// the event would be applied twice.
     pub applied_days: i32,
-    /// Answers to HTTP idempotency keys.
+    /// Hours to keep the stored responses of HTTP idempotency keys.
     pub keys_hours: i32,
-    /// What operators did.
+    /// Days to keep audit entries.
     pub acts_days: i32,
 }
 
@@ -44,7 +45,7 @@ impl Default for Retention {
     }
 }
 
-/// Does all of it once. Call it at start and then every hour.
+/// Runs all maintenance tasks once. Call it at startup and then every hour.
 pub async fn run_once(database: &Database, keep: &Retention) -> Result<(), Error> {
     let db = database.read().await?;
     db.execute(PARTITIONS, &[&DAYS_AHEAD, &keep.events_days]).await?;
@@ -57,7 +58,7 @@ pub async fn run_once(database: &Database, keep: &Retention) -> Result<(), Error
     Ok(())
 }
 
-/// The least id that is made then: version 7 begins with the time.
+/// Returns the lowest UUIDv7 for this time. A UUIDv7 starts with its timestamp.
 fn first_id_of(time: DateTime<Utc>) -> Uuid {
     let since_1970_ms = u64::try_from(time.timestamp_millis()).unwrap_or(0);
     Builder::from_unix_timestamp_millis(since_1970_ms, &[0; 10]).into_uuid()

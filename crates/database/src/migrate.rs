@@ -1,11 +1,11 @@
 //! Versioned migrations with UP and DOWN.
 //!
-//! Each schema has its own sequence, and its own `schema_migrations` table that remembers version,
-//! name, checksum, time and duration. A deploy covers several schemas, of several databases too, and is all or
-//! nothing: if anything of it fails, the migrations that it applied are undone in reverse order.
+//! Each schema has its own sequence, and its own `schema_migrations` table with the version, name, checksum, time and
+//! duration of each migration. A deploy covers several schemas, possibly in several databases, and is all or nothing:
+//! if any step fails, the migrations that it applied are reverted in reverse order.
 //!
-//! Own code, because no library keeps the contract (UP and DOWN per schema, checksums, undo of a
-//! half-failed deploy, guard against data loss); see `docs/adr/0003-migrations.md`.
+//! No library offers all of this (UP and DOWN per schema, checksums, rollback of a partly failed deploy, a guard
+//! against data loss); see `docs/adr/0003-migrations.md`.
 
 mod deploy;
 mod logins;
@@ -21,26 +21,26 @@ use crate::destructive;
 use crate::error::describe;
 
 static FOUNDATION: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
-/// Serialises deploys: an advisory lock of the whole database.
+/// Key of the database-wide advisory lock that serialises deploys.
 const DEPLOY_LOCK: i64 = 0x70726f7374; // "prost"
 
-/// One migration: how to get there and how to get back.
+/// One migration, with the SQL to apply and to revert it.
 #[derive(Debug, Clone)]
 pub struct Migration {
-    /// Its number; applied in this order.
+    /// Version number. Migrations are applied in this order.
     pub version: i32,
-    /// What it does, from the file name.
+    /// Descriptive name, from the file name.
     pub name: String,
-    /// SQL of UP.
+    /// SQL that applies the migration.
     pub up: String,
-    /// SQL of DOWN.
+    /// SQL that reverts the migration.
     pub down: String,
-    /// SHA-256 of both, so that an edit after applying is noticed.
+    /// SHA-256 of both scripts, to detect edits after the migration was applied.
     pub checksum: String,
 }
 
 impl Migration {
-    /// Does its DOWN throw data away?
+    /// Returns whether its DOWN script destroys data.
     pub fn loses_data(&self) -> bool {
         destructive::throws_data_away(&self.down)
     }
@@ -58,16 +58,16 @@ pub struct Migrations {
     list: Vec<Migration>,
 }
 
-/// Why a deploy did not happen.
+/// Error from loading, applying or reverting migrations.
 #[derive(Debug, thiserror::Error)]
 pub enum MigrateError {
-    /// A file is misnamed or has no partner.
+    /// A file is misnamed, lacks its DOWN file, or leaves a gap in the numbering.
     #[error("migration file `{0}`: expected NNNN_name.up.sql with NNNN_name.down.sql beside it, numbered without gaps")]
     BadFile(String),
-    /// The server cannot be asked.
+    /// A database call failed.
     #[error("cannot migrate: {}", describe(.0))]
     Database(#[from] tokio_postgres::Error),
-    /// Applied, then edited.
+    /// A migration was edited after it was applied.
     #[error(
         "{schema}: migration {label} was edited after it was applied. Restore the file, and put the change into a new migration"
     )]
@@ -77,39 +77,39 @@ pub enum MigrateError {
         /// The migration.
         label: String,
     },
-    /// A lower number than one already applied.
+    /// A pending migration has a lower number than one already applied.
     #[error("{schema}: migration {label} is out of order: {latest:04} is applied already. Give it a higher number")]
     OutOfOrder {
         /// The schema.
         schema: String,
         /// The migration.
         label: String,
-        /// The latest one applied.
+        /// The highest version applied.
         latest: i32,
     },
-    /// Its SQL failed; the deploy was undone.
+    /// A migration's SQL failed, and the deploy was rolled back.
     #[error("{schema}: migration {label} failed: {error}. {undone}")]
     Failed {
         /// The schema.
         schema: String,
         /// The migration.
         label: String,
-        /// What the server said.
+        /// The server's error message.
         error: String,
-        /// What was undone.
+        /// Summary of the rollback.
         undone: String,
     },
-    /// Something after the migrations failed; the deploy was undone.
+    /// A step after the migrations failed, and the deploy was rolled back.
     #[error("{what} failed: {error}. {undone}")]
     Unfinished {
-        /// What failed.
+        /// Name of the step that failed.
         what: String,
-        /// What the server said.
+        /// The server's error message.
         error: String,
-        /// What was undone.
+        /// Summary of the rollback.
         undone: String,
     },
-    /// A DOWN that throws data away needs to be asked for.
+    /// A DOWN script would destroy data, and data loss was not allowed.
     #[error("{schema}: going down from {label} throws data away. Add --allow-data-loss if that is meant")]
     DataLoss {
         /// The schema.
@@ -124,40 +124,41 @@ pub enum MigrateError {
     Unknown {
         /// The schema.
         schema: String,
-        /// Its number.
+        /// Version of the migration.
         version: i32,
     },
 }
 
-/// A migration and what became of it.
+/// A migration and its status.
 #[derive(Debug, Clone)]
 pub struct Step {
     /// The schema.
     pub schema: String,
-    /// Its number.
+    /// Version of the migration.
     pub version: i32,
-    /// What it does.
+    /// Name of the migration.
     pub name: String,
-    /// When it was applied, if it is.
+    /// When it was applied, or `None` if it is pending.
     pub applied_at: Option<DateTime<Utc>>,
-    /// How long that took.
+    /// How long applying it took, in milliseconds.
     pub duration_ms: Option<i64>,
 }
 
 impl Migrations {
-    /// The foundation every schema shares, then the files of `dir`.
+    /// Loads a service's migrations: the foundation that every schema shares, then the files in `dir`.
     pub fn of_service(service: &str, schema: &str, dir: &Dir<'_>) -> Result<Migrations, MigrateError> {
         let mut list = read(&FOUNDATION)?;
         list.extend(read(dir)?);
         Migrations::checked(service, schema, list)
     }
 
-    /// Only the files of `dir`, for a schema that is no service's.
+    /// Loads only the files in `dir`, for a schema that does not belong to a service.
     pub fn bare(service: &str, schema: &str, dir: &Dir<'_>) -> Result<Migrations, MigrateError> {
         Migrations::checked(service, schema, read(dir)?)
     }
 
-    /// From migrations already read; for tests of the runner.
+    /// Wraps loaded migrations after checking that they are numbered from 1 without gaps. Public for tests of the
+    /// runner.
     pub fn checked(service: &str, schema: &str, list: Vec<Migration>) -> Result<Migrations, MigrateError> {
         for (index, migration) in list.iter().enumerate() {
             if usize::try_from(migration.version).ok() != Some(index + 1) {
@@ -167,12 +168,12 @@ impl Migrations {
         Ok(Migrations { service: service.to_owned(), schema: schema.to_owned(), list })
     }
 
-    /// In order.
+    /// Returns the migrations in version order.
     pub fn list(&self) -> &[Migration] {
         &self.list
     }
 
-    /// What [`status`] says of a database that is not there yet.
+    /// Lists every migration as pending. This is the [`status`] of a database that does not exist yet.
     pub fn unapplied(&self) -> Vec<Step> {
         self.list.iter().map(|migration| self.step(migration)).collect()
     }
@@ -187,7 +188,7 @@ impl Migrations {
         }
     }
 
-    /// The schema they build.
+    /// Returns the name of the schema that the migrations build.
     pub fn schema(&self) -> &str {
         &self.schema
     }
@@ -199,7 +200,7 @@ impl Migrations {
 }
 
 impl Migration {
-    /// A migration from its texts.
+    /// Creates a migration from its SQL and computes the checksum.
     pub fn new(version: i32, name: &str, up: &str, down: &str) -> Migration {
         let checksum = hex::encode(Sha256::new().chain_update(up).chain_update([0]).chain_update(down).finalize());
         Migration { version, name: name.to_owned(), up: up.to_owned(), down: down.to_owned(), checksum }
@@ -225,7 +226,7 @@ fn read(dir: &Dir<'_>) -> Result<Vec<Migration>, MigrateError> {
     Ok(list)
 }
 
-/// Goes down to `target` (0: nothing left). Returns what was undone, in that order.
+/// Reverts migrations down to version `target`; 0 reverts all. Returns them in the order they were reverted.
 pub async fn down(
     owner: &Client,
     migrations: &Migrations,
@@ -261,16 +262,16 @@ pub async fn down(
     .await
 }
 
-/// May a DOWN throw data away?
+/// Whether a DOWN migration may destroy data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DataLoss {
-    /// No.
+    /// Refuse to run a DOWN migration that destroys data.
     Refuse,
-    /// Yes, the operator said so.
+    /// Run it: the operator has allowed data loss.
     Allow,
 }
 
-/// Every migration known to this release, applied or not.
+/// Returns the status of every migration known to this release, applied or not.
 pub async fn status(owner: &Client, migrations: &Migrations) -> Result<Vec<Step>, MigrateError> {
     let exists: bool = owner
         .query_one(
@@ -334,7 +335,7 @@ async fn pending<'a>(owner: &Client, migrations: &'a Migrations) -> Result<Vec<&
     Ok(pending)
 }
 
-/// Holds the deploy lock while `work` runs, and gives it back whatever comes out.
+/// Holds the deploy lock while `work` runs, and releases it on success or failure.
 async fn locked<T>(owner: &Client, work: impl Future<Output = Result<T, MigrateError>>) -> Result<T, MigrateError> {
     owner.execute("SELECT pg_advisory_lock($1)", &[&DEPLOY_LOCK]).await?;
     let result = work.await;
@@ -342,7 +343,7 @@ async fn locked<T>(owner: &Client, work: impl Future<Output = Result<T, MigrateE
     result
 }
 
-/// Makes the schema, its bookkeeping table and the service's role, where they are missing.
+/// Creates the schema, its `schema_migrations` table and the service's role if they are missing.
 async fn prepare_schema(owner: &Client, migrations: &Migrations) -> Result<(), MigrateError> {
     let (schema, role) = (&migrations.schema, role_of(&migrations.service));
     owner

@@ -1,4 +1,4 @@
-//! What is done once to each row that is old enough, such as forgetting an address: a walk over the ids, once a day.
+//! Daily cleanup that processes each row once it is old enough, e.g. to erase an address, by scanning in id order.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -8,10 +8,10 @@ use uuid::Uuid;
 
 use crate::{Connection, Database, Error};
 
-/// Nothing is urgent here.
+/// Interval between scans. The cleanup is not urgent.
 const EVERY: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// SQL for the least UUIDv7 of so many days ago, by the database's clock. `$days` is SQL, too, such as `"$1"`.
+/// Expands to SQL for the lowest UUIDv7 of `$days` days ago, by the database's clock. `$days` is SQL too, e.g. `"$1"`.
 #[macro_export]
 macro_rules! first_id_days_ago {
     ($days:literal) => {
@@ -23,10 +23,11 @@ macro_rules! first_id_days_ago {
     };
 }
 
-/// The old rows of a table, in the order of their ids, which are UUIDv7: that of time. It needs no index of its own.
+/// Incremental scan over the old rows of a table. Its ids must be UUIDv7, so id order is time order and no extra index
+/// is needed.
 ///
-/// A walk begins where the one before found the first row that could not be done yet; what lies before is done and never
-/// read again. That place is kept in memory: a process that starts looks at all once.
+/// Each scan resumes at the first row that the previous one could not process yet; earlier rows are not read again.
+/// That position is kept in memory, so a process scans the whole table once after it starts.
 #[derive(Debug)]
 pub struct OldRows {
     statement: &'static str,
@@ -35,14 +36,14 @@ pub struct OldRows {
 }
 
 impl OldRows {
-    /// `statement` does one page: those rows after the id `$1` that are older than `$2` days. It answers one row: `last`,
-    /// the last id of the page (NULL if it is empty); `waits`, the first one that has to be looked at again (NULL if
-    /// none has); and `done`, how many it changed.
+    /// Creates a scan. `statement` processes one page of the rows after id `$1` that are older than `$2` days. It
+    /// returns one row: `last`, the last id of the page (NULL if the page is empty); `waits`, the first id that must be
+    /// revisited (NULL if none); and `done`, the number of rows changed.
     pub fn new(statement: &'static str, days: i32) -> OldRows {
         OldRows { statement, days, begin_after: Mutex::new(Uuid::nil()) }
     }
 
-    /// Walks to the end; returns how many rows it changed. What changes under its feet is left to the next walk.
+    /// Scans to the end and returns the number of rows changed. Rows modified concurrently are left to the next scan.
     pub async fn walk<E: From<Error>>(&self, database: &Database) -> Result<i64, E> {
         let mut after = *self.begin_after.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut waits, mut done) = (None, 0);
@@ -63,7 +64,7 @@ impl OldRows {
         Ok(done)
     }
 
-    /// Walks at the start and every day, until `shutdown`. `what` says what was done, in the log.
+    /// Scans at startup and then daily, until `shutdown`. `what` describes the cleanup in log lines.
     pub async fn walk_daily(&self, database: &Database, what: &'static str, shutdown: &CancellationToken) {
         loop {
             match self.walk::<Error>(database).await {

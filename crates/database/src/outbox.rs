@@ -1,9 +1,9 @@
-//! Recorded events and what of them is unsent.
+//! Event log and transactional outbox.
 //!
-//! `events` is the audit trail: append-only, by day. `outbox` is thin: a row per unsent event. Both are
-//! written in the business transaction; the relay empties the outbox. Where the queues of the Postgres transport lie
-//! beside the tables ([`crate::Database::send_straight`]), the same transaction puts events straight into them: the
-//! message is the row that says so first, and only what no queue wants is left in the outbox.
+//! The `events` table is the event log: append-only and partitioned by day. The `outbox` table has one small row for
+//! each unsent event. Both are written in the business transaction, and the relay drains the outbox. With direct
+//! enqueue ([`crate::Database::send_straight`]), the queues of the Postgres transport are in the same database and that
+//! transaction inserts the messages itself. Only events that no durable queue is bound to then go to the outbox.
 
 use std::time::Duration;
 
@@ -14,13 +14,13 @@ use uuid::Uuid;
 use crate::audit::{self, Action, Operator, Outcome, Subject};
 use crate::{Command, Connection, Error, Row};
 
-/// Attempts after which a row is failed: visible, with its last error, retryable by an operator.
+/// Number of attempts after which a row is marked failed. An operator can see it with its last error, and retry it.
 pub const MAX_ATTEMPTS: i32 = 10;
 
 const SEND_AGAIN: Action = Action::named("outbox.retry");
 const GIVE_UP: Action = Action::named("outbox.discard");
 
-/// The event into the audit trail, as every way of recording begins.
+/// SQL prefix of both recording statements: inserts the events into the event log.
 macro_rules! recorded {
     ($rest:literal) => {
         concat!(
@@ -39,15 +39,15 @@ macro_rules! recorded {
     };
 }
 
-/// Leased from birth, where a relay of this process gets it as soon as it is committed.
+/// Records events in the outbox. The rows are pre-leased if this process's relay will get them right after the commit.
 const RECORD: &str = recorded!(
     " INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
      SELECT event_id, recorded_at, $10::uuid, coalesce(clock_timestamp() + $11::float8 * interval '1 second', now())
      FROM recorded"
 );
 
-/// Where the queues lie beside the tables. What no queue wants stays in the outbox, where the relay tries again, and
-/// fails it visibly.
+/// Records events with direct enqueue. An event that no durable queue is bound to goes to the outbox, where the relay
+/// retries it and eventually marks it failed.
 const RECORD_AND_SEND: &str = recorded!(
     ", sent AS MATERIALIZED (SELECT event_id, queue, is_durable FROM messaging.send($1, $2, $6, $7, $8, $9)),
      unsent AS (
@@ -57,10 +57,10 @@ const RECORD_AND_SEND: &str = recorded!(
      SELECT DISTINCT queue FROM sent"
 );
 
-/// An event as it is published.
+/// A recorded event, ready to publish.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Recorded {
-    /// The event.
+    /// Id of the event.
     pub event_id: EventId,
     /// Name of its exchange.
     pub exchange: String,
@@ -68,14 +68,14 @@ pub struct Recorded {
     pub routing_key: String,
     /// The envelope, byte for byte as recorded.
     pub body: String,
-    /// Its saga.
+    /// Id of its saga.
     pub correlation_id: CorrelationId,
     /// Its trace context, if it has one.
     pub traceparent: Option<String>,
 }
 
 impl Recorded {
-    /// A draft, with the envelope and the trace that are recorded of it.
+    /// Builds the event from a draft and the envelope text and trace context that were recorded for it.
     pub fn of(draft: &Draft, body: &str, traceparent: Option<String>) -> Recorded {
         Recorded {
             event_id: draft.envelope.event_id,
@@ -100,7 +100,8 @@ pub async fn record(tx: &Connection, drafts: &[Draft]) -> Result<(), Error> {
     Ok(())
 }
 
-/// The last statements of a transaction's work, and the events that it records: see [`Connection::last`].
+/// Runs `commands` and records `drafts` as the last statements of a transaction's work. This may commit; see
+/// [`Connection::last`].
 pub async fn record_with(tx: &Connection, commands: Vec<Command<'_>>, drafts: &[Draft]) -> Result<(), Error> {
     if drafts.is_empty() {
         return tx.last(&commands).await.map(drop);
@@ -113,7 +114,7 @@ pub async fn record_with(tx: &Connection, commands: Vec<Command<'_>>, drafts: &[
     Ok(())
 }
 
-/// What of drafts is written as text, in their order.
+/// Serialised envelopes and trace contexts, in the order of the drafts.
 struct Texts {
     envelopes: Vec<String>,
     /// None if no draft has one.
@@ -151,7 +152,7 @@ fn recording<'a>(tx: &Connection, drafts: &'a [Draft], texts: &'a Texts) -> Comm
     command.with(lease).with(seconds)
 }
 
-/// Whom to tell after the commit.
+/// Arranges for the consumers or the relay to be notified after the commit.
 fn note(tx: &Connection, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
     if tx.has_queues_beside() {
         return tx.note_filled_queues(recorded.iter().map(|row| row.get("queue")));
@@ -160,12 +161,13 @@ fn note(tx: &Connection, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
     tx.note_recorded(drafts.map(|(index, (draft, body))| Recorded::of(draft, body, texts.trace(index))));
 }
 
-/// What was due.
+/// Result of [`claim`].
 #[derive(Debug)]
 pub struct Due {
-    /// Leased now, by the age of the events.
+    /// The newly leased events, oldest first.
     pub claimed: Vec<Recorded>,
-    /// Since when the last of them was due; if there were less than were asked for, everything was claimed up to here.
+    /// The latest due time among the claimed rows. If fewer rows were claimed than the limit, this is the current time,
+    /// and everything due up to it was claimed.
     pub until: DateTime<Utc>,
 }
 
@@ -184,8 +186,8 @@ const CLAIM: &str = "WITH due AS (
      FROM (SELECT) AS always LEFT JOIN claimed ON true
      ORDER BY event_id";
 
-/// Leases up to `limit` due rows to `lease`: by state, since a row with a lower id may commit later. `due_from` spares
-/// a walk over what was due before; None leaves nothing out.
+/// Leases up to `limit` due rows to `lease`. Rows are selected by state instead of by an id cursor, because a row with
+/// a lower id may commit later. `due_from` skips rows that were due before that time; `None` scans from the start.
 pub async fn claim(
     db: &Connection,
     limit: i64,
@@ -210,16 +212,16 @@ pub async fn claim(
 
 const SENT: &str = "DELETE FROM outbox WHERE event_id = ANY($1) AND lease = $2";
 
-/// Takes published rows out, where the lease is still mine. Returns how many were.
+/// Deletes the rows of published events that are still leased to `lease`. Returns the number deleted.
 pub async fn sent(db: &Connection, events: &[EventId], lease: Uuid) -> Result<u64, Error> {
     db.execute(SENT, &[&events, &lease]).await
 }
 
-/// A row that commits while it is asked for is left out, as by every statement; its lease ends by itself.
+/// Misses rows that commit while it runs, like any statement. Their leases expire on their own.
 const RELEASE: &str = "UPDATE outbox SET lease = NULL, next_attempt_at = now()
      WHERE lease = $1 AND failed_at IS NULL AND next_attempt_at > now()";
 
-/// Makes everything due that is leased to `lease`.
+/// Releases all rows leased to `lease` and makes them due immediately.
 pub async fn release(db: &Connection, lease: Uuid) -> Result<u64, Error> {
     db.execute(RELEASE, &[&lease]).await
 }
@@ -232,8 +234,9 @@ const NOT_SENT: &str = "UPDATE outbox
          failed_at = CASE WHEN attempts + $4::int >= $5 THEN now() END
      WHERE event_id = ANY($1) AND lease = $2";
 
-/// Puts unpublished rows back, to be tried again from 100 ms doubling to 30 s; where a queue is full after as long again
-/// as they have waited, up to a minute, since all other queues get a copy each time.
+/// Reschedules rows that were not published. The retry delay starts at 100 ms and doubles up to 30 s. If a queue is
+/// full, the delay is the event's age, from 1 s up to a minute, because each retry sends a duplicate to all other
+/// queues.
 pub async fn not_sent(
     db: &Connection,
     events: &[EventId],
@@ -252,24 +255,24 @@ pub async fn not_sent(
 /// Why an event was not published. Only a refusal counts towards [`MAX_ATTEMPTS`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cause {
-    /// The broker answered, and refused this very message.
+    /// The broker responded and rejected this particular message.
     Refused,
     /// The broker could not be reached.
     BrokerAway,
-    /// Some queue had no room for it.
+    /// A destination queue was full.
     QueueFull,
 }
 
-/// What an outbox holds.
+/// Statistics of an outbox.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Backlog {
     /// Rows waiting to be sent.
     pub pending: i64,
     /// When the oldest of them was recorded.
     pub oldest: Option<DateTime<Utc>>,
-    /// Rows given up.
+    /// Rows marked failed, which are no longer retried.
     pub failed: i64,
-    /// The latest error among them all.
+    /// The most recent error of any row.
     pub last_error: Option<String>,
 }
 
@@ -279,7 +282,7 @@ const BACKLOG: &str = "SELECT count(*) FILTER (WHERE failed_at IS NULL) AS pendi
             (SELECT last_error FROM outbox WHERE last_error IS NOT NULL ORDER BY next_attempt_at DESC LIMIT 1) AS last_error
      FROM outbox";
 
-/// Counts what is unsent.
+/// Counts the pending and failed rows of the outbox.
 pub async fn backlog(db: &Connection) -> Result<Backlog, Error> {
     let row = db.query_one(BACKLOG, &[]).await?;
     Ok(Backlog {
@@ -298,7 +301,8 @@ const DISCARD: &str = "WITH discarded AS (
          DELETE FROM outbox WHERE event_id = ANY ($1) AND failed_at IS NOT NULL RETURNING event_id, recorded_at)
      SELECT event_id, event_type, correlation_id FROM discarded JOIN events USING (event_id, recorded_at)";
 
-/// Lets failed events be sent again, with all their attempts, on an operator's word. Returns those that were failed.
+/// Makes failed events due again with a reset attempt count, and writes audit entries. Returns those of `events` that
+/// were marked failed.
 pub async fn retry(tx: &Connection, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
     let retried = settle_failed(tx, RETRY, operator, SEND_AGAIN, events).await?;
     if !retried.is_empty() {
@@ -307,8 +311,8 @@ pub async fn retry(tx: &Connection, operator: &Operator, events: &[EventId]) -> 
     Ok(retried)
 }
 
-/// Gives up sending failed events, on an operator's word; what was recorded stays in the audit trail of events.
-/// Returns those that were failed: an event that is still tried may be on its way.
+/// Removes failed events from the outbox and writes audit entries. The events stay in the event log. Returns those of
+/// `events` that were marked failed; pending events are left alone, because they may be in flight.
 pub async fn discard(tx: &Connection, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
     settle_failed(tx, DISCARD, operator, GIVE_UP, events).await
 }
@@ -336,7 +340,7 @@ async fn settle_failed(
     Ok(settled)
 }
 
-/// The statements of this module, for the test that prepares them. Two of them need the queues beside the schema.
+/// The statements of this module, for the test that prepares them. Two need the queues to be in the same database.
 pub const ALL: &[(&str, &str)] = &[
     ("RECORD", RECORD),
     ("RECORD_AND_SEND", RECORD_AND_SEND),

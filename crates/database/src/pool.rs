@@ -1,4 +1,4 @@
-//! The connection manager of one service.
+//! Connection pool and transactions of one service.
 
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
@@ -14,15 +14,15 @@ use crate::fresh::{self, FreshEvents, Handover};
 use crate::tls::{self, ADDRESS_LIMIT};
 use crate::{BoxFuture, Connection, Driver, Error};
 
-/// What a server that was reached may take to let a connection in.
+/// Timeout for logging in once the server has been reached.
 const LOGIN_LIMIT: Duration = Duration::from_secs(3);
 
-/// How many connections a service keeps, and for how long.
+/// Size limits and timeouts of a connection pool.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PoolLimits {
-    /// Open at most.
+    /// Maximum number of open connections.
     pub max: usize,
-    /// Kept open when idle.
+    /// Number of connections kept open even when idle.
     pub warm: usize,
     /// A connection older than this is replaced.
     pub lifetime: Duration,
@@ -44,7 +44,7 @@ impl Default for PoolLimits {
     }
 }
 
-/// Where and as whom a service logs in.
+/// Connection settings of a service: server, role and schema.
 #[derive(Debug, Clone)]
 pub struct Login {
     /// `postgres://user:password@host:port/database`
@@ -58,10 +58,10 @@ pub struct Login {
 }
 
 impl Login {
-    /// The login of a service into its own schema under its own role.
+    /// Creates the login of a service, with its own schema and role.
     ///
-    /// Whoever the URL names has to be that role, a member of it (`GRANT prost_orders TO …`), or a superuser; the
-    /// server refuses others at the first connection.
+    /// The URL's user must be that role, a member of it (`GRANT prost_orders TO …`), or a superuser. Otherwise the
+    /// server rejects the first connection.
     pub fn of_service(url: &str, service: &str, schema: &str) -> Login {
         Login {
             url: url.to_owned(),
@@ -71,26 +71,27 @@ impl Login {
         }
     }
 
-    /// Opens one connection beside the pool, as [`connect`](crate::connect) does, under the role and in the schema.
+    /// Opens a connection outside the pool, like [`connect`](crate::connect), with this role and schema.
     ///
-    /// Errors: as those of `connect`.
+    /// Errors: the same as for `connect`.
     pub async fn connect(&self) -> Result<(tokio_postgres::Client, Driver), tokio_postgres::Error> {
         tls::open(&self.config()?).await
     }
 
-    /// How to connect: under the role, in the schema, with limits.
+    /// Builds the driver configuration with the role, schema and timeouts.
     ///
     /// Errors: the URL cannot be parsed.
     fn config(&self) -> Result<tokio_postgres::Config, tokio_postgres::Error> {
         let mut config = tls::parse(&self.url)?;
         config.application_name(&self.application_name);
-        // A server that vanished without a word is noticed within half a minute.
+        // Detects a silently lost server within 30 s.
         config.keepalives_idle(Duration::from_secs(15));
         config.keepalives_interval(Duration::from_secs(5));
         config.keepalives_retries(3);
         config.tcp_user_timeout(Duration::from_secs(30));
-        // A process that stands still in a transaction may hold messages: others get them as soon as those of a lease.
-        // No JIT: to a batch even a table of one row looks dear enough to compile its statement, anew for each call.
+        // A process that stalls in a transaction may have messages locked. The idle timeout frees them as quickly as a
+        // lease would expire. JIT is off because the planner settings of batches make even a one-row table look
+        // expensive enough to compile the statement on every call.
         config.options(format!(
             "-c role={} -c search_path={} -c statement_timeout={}s -c idle_in_transaction_session_timeout=20s -c jit=off",
             self.role,
@@ -101,7 +102,7 @@ impl Login {
     }
 }
 
-/// A service's connections. Cheap to clone.
+/// Connection pool of a service. Cheap to clone.
 #[derive(Clone)]
 pub struct Database {
     pool: Pool,
@@ -112,7 +113,7 @@ pub struct Database {
     handover: Arc<RwLock<Option<Handover>>>,
 }
 
-/// Who opens a transaction.
+/// How a transaction is opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Begin {
     First,
@@ -132,8 +133,8 @@ impl Database {
             Manager::from_config(config, tls.clone(), ManagerConfig { recycling_method: RecyclingMethod::Fast });
         let pool = Pool::builder(manager)
             .max_size(limits.max)
-            // The warmest connection first: its statements are prepared, its plans settled. In turn, each of 25 would
-            // plan every statement anew, again and again.
+            // Reuse the most recent connection, whose statements are prepared and plans cached. With FIFO, each of the
+            // 25 connections would keep replanning every statement.
             .queue_mode(QueueMode::Lifo)
             .runtime(Runtime::Tokio1)
             .timeouts(Timeouts {
@@ -155,14 +156,15 @@ impl Database {
         Ok(database)
     }
 
-    /// A connection for reading. Dropping a read half-way ends its statement in the server.
+    /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server.
     pub async fn read(&self) -> Result<Connection, Error> {
         let (object, nudge) = (self.pool.get().await?, Arc::clone(&self.outbox_nudge));
         Ok(Connection::new(object, self.tls.clone(), self.destination(), nudge))
     }
 
-    /// Runs `work` in one transaction, detached: a caller that goes away tears nothing. Commits if it
-    /// returns `Ok`, rolls back otherwise. After a commit that recorded events, whoever sends or reads them is woken.
+    /// Runs `work` in one transaction on a detached task, so dropping the caller does not interrupt it. Commits on `Ok`
+    /// and rolls back otherwise. If the transaction recorded events, the relay or the consumers are woken after the
+    /// commit.
     pub async fn write<T, E, F>(&self, work: F) -> Result<T, E>
     where
         F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
@@ -172,8 +174,8 @@ impl Database {
         self.transact(Begin::First, work).await
     }
 
-    /// As [`Database::write`], for work on many things at once: its statements are planned as those of
-    /// [`Connection::open_with`], to find rows by their keys.
+    /// Like [`Database::write`], for work on many items at once. Uses the planner settings of
+    /// [`Connection::open_with`], which force index lookups by key.
     pub async fn write_batch<T, E, F>(&self, work: F) -> Result<T, E>
     where
         F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
@@ -183,8 +185,8 @@ impl Database {
         self.transact(Begin::Batch, work).await
     }
 
-    /// As [`Database::write`], but `work` opens the transaction together with its first statement
-    /// ([`Connection::open_with`]), and may end it together with its last ([`Connection::last`]).
+    /// Like [`Database::write`], but `work` pipelines BEGIN with its first statement ([`Connection::open_with`]) and
+    /// may pipeline COMMIT with its last ([`Connection::last`]).
     pub async fn write_opening<T, E, F>(&self, work: F) -> Result<T, E>
     where
         F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
@@ -253,23 +255,23 @@ impl Database {
         task.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
     }
 
-    /// From now on recorded events go straight into the queues of the Postgres transport, which lie in this very
-    /// database: an outbox is a queue in the same database, and here the queue itself is one. `wake` is told after each
-    /// commit which queues got something. Said once, where things are wired.
+    /// Enables direct enqueue: recorded events bypass the outbox and are inserted into the queues of the Postgres
+    /// transport. The queues must be in this database, where they give the same guarantee as an outbox. After each
+    /// commit, `wake` receives the names of the queues with new messages. Call it once, at startup.
     pub fn send_straight(&self, wake: impl Fn(&[String]) + Send + Sync + 'static) {
         if self.queues_beside.set(Arc::new(wake)).is_err() {
             tracing::debug!("recorded events go straight into the queues already");
         }
     }
 
-    /// Do recorded events go straight into the queues?
+    /// Returns whether direct enqueue is enabled.
     pub fn has_queues_beside(&self) -> bool {
         self.queues_beside.get().is_some()
     }
 
-    /// From now on recorded events belong to a relay of this process from birth, and are handed to it after each commit.
-    /// A later call takes the place of an earlier one; it ends when what it returned is dropped. Where the queues lie
-    /// beside the tables it changes nothing.
+    /// Starts pre-leasing recorded events to a relay of this process, which receives them after each commit. This lasts
+    /// until the returned receiver is dropped or a later call replaces it. Has no effect when direct enqueue is
+    /// enabled.
     pub fn fresh_events(&self) -> FreshEvents {
         let (handover, fresh) = fresh::way();
         *self.handover.write().unwrap_or_else(PoisonError::into_inner) = Some(handover);
@@ -285,7 +287,7 @@ impl Database {
         open.cloned().map_or(Destination::Outbox, Destination::Relay)
     }
 
-    /// Told after each commit that left events due in the outbox.
+    /// Returns the signal that is notified after each commit that left due events in the outbox.
     pub fn outbox_nudge(&self) -> &Notify {
         &self.outbox_nudge
     }
@@ -295,13 +297,13 @@ impl Database {
         &self.schema
     }
 
-    /// Open connections, idle ones among them, and callers waiting for one.
+    /// Returns the numbers of open connections, idle connections, and callers waiting for one.
     pub fn pool_status(&self) -> (usize, usize, usize) {
         let status = self.pool.status();
         (status.size, status.available, status.waiting)
     }
 
-    /// Is it this very pool? Then one transaction can span both users of it.
+    /// Returns whether both handles share one pool, so that one transaction can span the work of both.
     pub fn is_same_pool(&self, other: &Database) -> bool {
         Arc::ptr_eq(&self.outbox_nudge, &other.outbox_nudge)
     }
@@ -312,8 +314,8 @@ impl Database {
     }
 }
 
-/// Closes connections that are too old or idle for too long, keeps some warm, and reports the pool. Ends
-/// with the pool's last user.
+/// Closes old and idle connections, keeps the warm minimum open, and updates the pool metrics. Ends when the last
+/// handle to the pool is dropped.
 async fn keep_pool(pool: WeakPool, limits: PoolLimits, name: String) {
     let period = (limits.lifetime.min(limits.idle_time) / 4).clamp(Duration::from_millis(10), Duration::from_secs(15));
     while let Some(pool) = pool.upgrade().filter(|pool| !pool.is_closed()) {

@@ -1,4 +1,4 @@
-//! What a service checks before it takes work.
+//! Startup check that a service's schema is complete and migrated.
 
 use crate::migrate::Migrations;
 use crate::{Database, Error};
@@ -6,25 +6,25 @@ use crate::{Database, Error};
 /// Why a service refuses to start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartupError {
-    /// The database cannot be asked.
+    /// The database could not be queried.
     #[error("cannot check the database: {0}. Is it running, is DATABASE_URL right, and was `prost migrate up` run?")]
     Database(#[from] Error),
-    /// The connection sees another schema than the service's own.
+    /// The connection's current schema is not the service's own.
     #[error(
         "connected to schema `{found}`, but this service owns `{expected}`. Run `prost migrate up` with the owner's login"
     )]
     WrongSchema {
         /// The service's schema.
         expected: String,
-        /// What `current_schema()` says.
+        /// The result of `current_schema()`.
         found: String,
     },
-    /// Tables are not there.
+    /// Required tables are missing.
     #[error("schema `{schema}` lacks the tables {}. Run `prost migrate up`", tables.join(", "))]
     MissingTables {
         /// The service's schema.
         schema: String,
-        /// Their names.
+        /// Names of the missing tables.
         tables: Vec<String>,
     },
     /// Migrations are not applied.
@@ -32,7 +32,7 @@ pub enum StartupError {
     MissingMigrations {
         /// The service's schema.
         schema: String,
-        /// Their versions and names.
+        /// Versions and names of the missing migrations.
         versions: Vec<String>,
     },
 }
@@ -46,7 +46,7 @@ crate::statements! {
 /// Tables that every schema shares.
 pub const FOUNDATION_TABLES: &[&str] = &["schema_migrations", "idempotency_records", "events", "outbox"];
 
-/// Checks that the schema is the service's own, complete, and migrated. Newer migrations than ours are no error.
+/// Checks that the schema is the service's own, complete, and migrated. Migrations from a newer release are allowed.
 pub async fn check(database: &Database, migrations: &Migrations, tables: &[&str]) -> Result<(), StartupError> {
     let schema = database.schema().to_owned();
     let db = database.read().await?;

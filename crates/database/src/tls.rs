@@ -1,4 +1,4 @@
-//! Connections to a server, encrypted where their URL asks for it.
+//! PostgreSQL connection setup, with TLS if the URL requires it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,18 +9,19 @@ use tokio_postgres::tls::MakeTlsConnect;
 use tokio_postgres::{Client, Config, Error, Socket};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-/// For each address of a server. After a failover the first may be silent, and the next one waits for its turn.
+/// Connect timeout for each address of a server. After a failover the first address may not respond, which delays the
+/// next.
 pub(crate) const ADDRESS_LIMIT: Duration = Duration::from_secs(2);
 
-/// Moves what a [`Client`] sends and gets; nothing happens unless it is polled.
+/// Future that performs the I/O of a [`Client`]. The client makes no progress unless it is polled.
 pub type Driver = tokio_postgres::Connection<Socket, <MakeRustlsConnect as MakeTlsConnect<Socket>>::Stream>;
 
-/// Opens one connection to where `url` leads, beside the pools.
+/// Opens a connection to `url` outside any pool.
 ///
-/// With `?sslmode=require` it is encrypted, and the server has to prove who it is, as with `verify-full` of libpq;
-/// otherwise it is plain.
+/// With `?sslmode=require` it uses TLS and verifies the server's certificate and host name, like libpq's `verify-full`.
+/// Otherwise it is unencrypted.
 ///
-/// Errors: the URL cannot be parsed; the server is away, refuses the login, or is not whom the URL names.
+/// Errors: the URL is invalid, or the server is unreachable, rejects the login or fails certificate verification.
 pub async fn connect(url: &str) -> Result<(Client, Driver), Error> {
     open(&parse(url)?).await
 }
@@ -29,7 +30,8 @@ pub(crate) async fn open(config: &Config) -> Result<(Client, Driver), Error> {
     config.connect(connector(config)).await
 }
 
-/// The driver would encrypt whenever the server can, and then fail where nobody vouches for its certificate.
+/// Parses a URL and disables TLS unless it is required. By default the driver would use TLS whenever the server offers
+/// it, and then fail on an untrusted certificate.
 pub(crate) fn parse(url: &str) -> Result<Config, Error> {
     let mut config: Config = url.parse()?;
     config.connect_timeout(ADDRESS_LIMIT);
@@ -39,7 +41,7 @@ pub(crate) fn parse(url: &str) -> Result<Config, Error> {
     Ok(config)
 }
 
-/// Encrypts where `config` asks for it.
+/// Creates the TLS connector. Loads root certificates only if `config` requires TLS.
 pub(crate) fn connector(config: &Config) -> MakeRustlsConnect {
     let roots = if config.get_ssl_mode() == SslMode::Require { trusted() } else { RootCertStore::empty() };
     let provider = Arc::new(rustls::crypto::ring::default_provider());
@@ -49,7 +51,7 @@ pub(crate) fn connector(config: &Config) -> MakeRustlsConnect {
     MakeRustlsConnect::new(tls.with_root_certificates(roots).with_no_client_auth())
 }
 
-/// Whom this machine trusts to vouch for others: its own store, or what `SSL_CERT_FILE` and `SSL_CERT_DIR` name.
+/// Loads the trusted root certificates from the system store, or from `SSL_CERT_FILE` and `SSL_CERT_DIR`.
 fn trusted() -> RootCertStore {
     let store = rustls_native_certs::load_native_certs();
     for error in &store.errors {

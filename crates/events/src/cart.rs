@@ -1,4 +1,4 @@
-//! What cart publishes.
+//! Events published by the cart service.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -6,57 +6,57 @@ use utoipa::ToSchema;
 use crate::envelope::event;
 use crate::{CartId, CorrelationId, Currency, Language, Money, OrderId, ProductId, UserId};
 
-/// A product was put into a cart, or more of it.
+/// A product was added to a cart, or more units of it were added.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ItemAddedToCart {
-    /// The cart.
+    /// Id of the cart.
     pub cart_id: CartId,
-    /// Its owner, if it has one.
+    /// Id of the cart's owner; null for a guest cart.
     pub user_id: Option<UserId>,
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// How many were added.
+    /// Number of units added.
     pub quantity: u32,
-    /// Price of one when added.
+    /// Price of one unit when it was added.
     pub unit_price: Money,
 }
 event!(ItemAddedToCart, Cart, "cart.item_added", "cart", cart_id);
 
-/// One line as it is ordered.
+/// A line item of an order: one product with its quantity and price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OrderLine {
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// Its name when ordered.
+    /// Product name at the time of the order.
     #[schema(examples("Earl Grey, 100 g"))]
     pub name: String,
-    /// Its stock keeping unit when ordered, if the cart knew it.
+    /// Product SKU at the time of the order; absent if the cart did not have it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("TEA-100"))]
     pub sku: Option<String>,
-    /// How many.
+    /// Number of units ordered.
     pub quantity: u32,
-    /// The price of one that the shopper saw.
+    /// Price of one unit, as shown to the shopper.
     pub unit_price: Money,
 }
 
 /// A postal address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
 pub struct Address {
-    /// Who receives it.
+    /// Full name of the recipient.
     #[garde(custom(filled), custom(no_link), length(chars, max = 200))]
     #[schema(examples("Ada Lovelace"))]
     pub full_name: String,
-    /// Street and number.
+    /// Street and house number.
     #[garde(custom(filled), custom(no_link), length(chars, max = 200))]
     #[schema(examples("12 St James's Square"))]
     pub line1: String,
-    /// Flat, floor, company.
+    /// Second address line, e.g. apartment, floor or company.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(no_link), length(chars, max = 200)))]
     #[schema(examples("Second floor"))]
     pub line2: Option<String>,
-    /// Town.
+    /// City or town.
     #[garde(custom(filled), custom(no_link), length(chars, max = 100))]
     #[schema(examples("London"))]
     pub city: String,
@@ -64,11 +64,11 @@ pub struct Address {
     #[garde(custom(filled), length(chars, max = 20))]
     #[schema(examples("SW1Y 4JH"))]
     pub postal_code: String,
-    /// ISO 3166-1 alpha-2.
+    /// Two-letter country code (ISO 3166-1 alpha-2).
     #[garde(custom(two_letters))]
     #[schema(examples("GB"))]
     pub country_code: String,
-    /// For the carrier.
+    /// Recipient's phone number, for the carrier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 40)))]
     #[schema(examples("+44 20 7946 0000"))]
@@ -76,7 +76,7 @@ pub struct Address {
 }
 
 impl Address {
-    /// As it is stored: no blanks around, no empty extras, the country in capitals.
+    /// Normalises the address for storage: trims whitespace, drops empty optional fields and uppercases the country.
     #[must_use]
     pub fn tidy(self) -> Address {
         let trim = |text: String| text.trim().to_owned();
@@ -97,7 +97,7 @@ pub(crate) fn filled(text: &str, _: &()) -> garde::Result {
     if text.trim().is_empty() { Err(garde::Error::new("must not be empty")) } else { Ok(()) }
 }
 
-/// Letters quote addresses, and strangers can have them sent.
+/// Rejects links, because emails quote the address and anyone can cause such an email to be sent.
 fn no_link(text: &str, _: &()) -> garde::Result {
     if text.contains("://") { Err(garde::Error::new("must not contain a link")) } else { Ok(()) }
 }
@@ -107,85 +107,85 @@ fn two_letters(text: &str, _: &()) -> garde::Result {
     if is_code { Ok(()) } else { Err(garde::Error::new("must be a country code of two letters, such as DE")) }
 }
 
-/// What is due for an order beside its lines, where it goes.
+/// Shipping and tax amounts of an order, based on its shipping address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Charges {
-    /// Shipping; zero where it is free.
+    /// Shipping cost; zero if shipping is free.
     pub shipping_total: Money,
-    /// Tax that is added to the prices; zero where they contain it.
+    /// Tax added on top of the prices; zero if prices include tax.
     pub tax_total: Money,
-    /// Tax that the prices contain; zero where it is added to them.
+    /// Tax included in the prices; zero if tax is added on top.
     pub included_tax: Money,
 }
 
 impl Charges {
-    /// Nothing is due.
+    /// Returns zero shipping and tax.
     pub fn none(currency: Currency) -> Charges {
         let nothing = Money::zero(currency);
         Charges { shipping_total: nothing, tax_total: nothing, included_tax: nothing }
     }
 }
 
-/// A cart is checking out: its snapshot is fixed, the saga begins.
+/// A shopper started checkout. The event contains the final snapshot of the cart and starts the order saga.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartCheckoutInitiated {
-    /// The cart.
+    /// Id of the cart.
     pub cart_id: CartId,
-    /// The order that this checkout becomes.
+    /// Id of the order that this checkout creates.
     pub order_id: OrderId,
-    /// The saga's own id.
+    /// Correlation id of the order saga.
     pub correlation_id: CorrelationId,
-    /// Who buys.
+    /// Id of the customer.
     pub user_id: UserId,
-    /// What is bought. Never empty.
+    /// Line items being ordered. Never empty.
     pub lines: Vec<OrderLine>,
-    /// What is paid: the sum of the lines, shipping and added tax.
+    /// Amount to pay: the sum of the line items, shipping and added tax.
     pub total: Money,
-    /// Shipping and taxes; absent where the shop knows neither.
+    /// Shipping and tax amounts; absent if the shop has configured neither.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub charges: Option<Charges>,
-    /// E.g. `pm_card_visa`.
+    /// Payment method to charge, e.g. `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,
-    /// Where it goes.
+    /// Address to ship the order to.
     pub shipping_address: Address,
-    /// In which language the shopper is written to; English if absent.
+    /// Language of emails to the shopper; English if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }
 
 impl CartCheckoutInitiated {
-    /// What is due beside the lines; nothing, where that is not told.
+    /// Returns the shipping and tax amounts, or zero if the event has none.
     pub fn due(&self) -> Charges {
         self.charges.unwrap_or_else(|| Charges::none(self.total.currency()))
     }
 }
 event!(CartCheckoutInitiated, Cart, "cart.checkout_initiated", "cart", cart_id);
 
-/// A line of a cart has another quantity, or was taken out and left others.
+/// The quantity of a cart's line item changed, or a line item was removed and others remain.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartChanged {
-    /// The cart.
+    /// Id of the cart.
     pub cart_id: CartId,
-    /// Sum of its lines now.
+    /// Sum of the cart's line items after the change.
     pub total: Money,
 }
 event!(CartChanged, Cart, "cart.changed", "cart", cart_id);
 
-/// All lines were taken out of a cart.
+/// All line items were removed from a cart.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartCleared {
-    /// The cart.
+    /// Id of the cart.
     pub cart_id: CartId,
 }
 event!(CartCleared, Cart, "cart.cleared", "cart", cart_id);
 
-/// A cart whose order failed can be shopped with again.
+/// The cart of a failed order is active again. Sent in response to `ReopenRequested`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartReopened {
-    /// The cart.
+    /// Id of the cart.
     pub cart_id: CartId,
-    /// The order that gave it back.
+    /// Id of the failed order.
     pub order_id: OrderId,
 }
 event!(CartReopened, Cart, "cart.reopened", "cart", cart_id);

@@ -1,4 +1,4 @@
-//! The envelope around every event.
+//! Event envelope: the metadata that wraps every event's payload.
 
 use chrono::{DateTime, Utc};
 use serde::de::DeserializeOwned;
@@ -10,19 +10,19 @@ use uuid::Uuid;
 use crate::topology::Exchange;
 use crate::{CorrelationId, EventId};
 
-/// A fact that a service publishes. Past tense, immutable, self-contained.
+/// An event payload: an immutable, self-contained fact that a service publishes, named in the past tense.
 pub trait Event: Serialize + DeserializeOwned + ToSchema + Send + Sync {
-    /// Its name, e.g. `OrderPlaced`.
+    /// The event type, e.g. `OrderPlaced`.
     const TYPE: &'static str;
-    /// Version of the payload's shape.
+    /// Version of the payload schema.
     const VERSION: &'static str;
-    /// What kind of thing it is about.
+    /// Type of the aggregate that the event is about, e.g. `order`.
     const AGGREGATE_TYPE: &'static str;
-    /// Where it is published.
+    /// The exchange that it is published to.
     const EXCHANGE: Exchange;
-    /// With which routing key.
+    /// The routing key that it is published with.
     const ROUTING_KEY: &'static str;
-    /// Which thing it is about.
+    /// Returns the id of the aggregate that the event is about.
     fn aggregate_id(&self) -> Uuid;
 }
 
@@ -43,45 +43,45 @@ macro_rules! event {
 }
 pub(crate) use event;
 
-/// An event as it travels: who, what, when, why, and the payload still unparsed.
+/// The envelope of an event: its metadata and its JSON payload.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
 pub struct Envelope {
-    /// Unique; consumers recognise duplicates by it.
+    /// Unique id of the event. Consumers use it to detect duplicates.
     pub event_id: EventId,
-    /// Name of the event, e.g. `OrderPlaced`.
+    /// Type of the event, e.g. `OrderPlaced`.
     pub event_type: String,
-    /// Kind of thing it is about, e.g. `order`.
+    /// Type of the aggregate (entity) that the event is about, e.g. `order`.
     pub aggregate_type: String,
-    /// The thing it is about.
+    /// Id of the aggregate that the event is about.
     pub aggregate_id: Uuid,
-    /// Version of that thing after the event, as its `source` counts: it compares with no other source's. Events of one
-    /// change share it.
+    /// Version of the aggregate after the event. Each `source` counts separately, so only compare versions from the
+    /// same source. Events of one change share a version.
     pub aggregate_version: i64,
-    /// One per saga, from checkout to its last event.
+    /// Id shared by all events of one saga, from checkout to its last event.
     pub correlation_id: CorrelationId,
-    /// The event that caused this one, if one did.
+    /// Id of the event that caused this one, if any.
     pub causation_id: Option<EventId>,
-    /// Version of the payload's shape.
+    /// Version of the payload schema.
     pub version: String,
-    /// When it happened.
+    /// Time at which the event occurred.
     pub timestamp: DateTime<Utc>,
-    /// The service that says so.
+    /// Name of the service that published the event.
     pub source: String,
-    /// What happened, in the shape of its type and version.
+    /// The event's data. Its schema depends on `event_type` and `version`.
     #[schema(value_type = Object)]
     pub payload: Box<RawValue>,
 }
 
-/// Why a message cannot be read. None of these gets better by retrying.
+/// Error from decoding a message. Retrying never helps.
 #[derive(Debug, thiserror::Error)]
 pub enum DecodeError {
-    /// Not JSON, or not an envelope.
+    /// The body is not JSON, or not an envelope.
     #[error("malformed envelope: {0}")]
     Envelope(serde_json::Error),
-    /// Nobody here knows that event.
+    /// This release does not know the event type.
     #[error("unknown event type `{0}`")]
     UnknownType(String),
-    /// The event is known, this version of it is not.
+    /// The event type is known, but this version of it is not.
     #[error("unknown version `{version}` of event `{event_type}`")]
     UnknownVersion {
         /// Name of the event.
@@ -89,12 +89,12 @@ pub enum DecodeError {
         /// The version it carries.
         version: String,
     },
-    /// The payload does not have the shape of its version.
+    /// The payload does not match the schema of its version.
     #[error("malformed payload of `{event_type}`: {error}")]
     Payload {
         /// Name of the event.
         event_type: String,
-        /// What serde says.
+        /// The deserialisation error.
         error: serde_json::Error,
     },
 }
@@ -105,14 +105,14 @@ impl Envelope {
         serde_json::from_slice(body).map_err(DecodeError::Envelope)
     }
 
-    /// Is it this event, whatever the version?
+    /// Returns whether the event is of type `E`, in any version.
     pub fn is<E: Event>(&self) -> bool {
         self.event_type == E::TYPE
     }
 
-    /// Parses the payload. The one place where older versions would be upcast.
+    /// Parses the payload. Any upcasting of older versions belongs here.
     ///
-    /// Errors: the type is another, the version is not known, the payload is malformed.
+    /// Errors: the event is of another type, its version is unknown, or its payload is malformed.
     pub fn decode<E: Event>(&self) -> Result<E, DecodeError> {
         if !self.is::<E>() {
             return Err(DecodeError::UnknownType(self.event_type.clone()));
@@ -131,11 +131,11 @@ impl Envelope {
 /// An event that is about to be recorded: its envelope and where it will be published.
 #[derive(Debug, Clone)]
 pub struct Draft {
-    /// What will be published.
+    /// The envelope to publish.
     pub envelope: Envelope,
-    /// To which exchange.
+    /// The exchange to publish it to.
     pub exchange: Exchange,
-    /// With which routing key.
+    /// The routing key to publish it with.
     pub routing_key: &'static str,
 }
 
@@ -143,7 +143,7 @@ impl Draft {
     /// Wraps a payload. `aggregate_version` is the version of the aggregate after the change.
     ///
     /// # Panics
-    /// Never for the payloads of this crate: they hold no maps with odd keys, so they serialise.
+    /// Never for the payloads of this crate: they have no maps with non-string keys, so they always serialise.
     pub fn new<E: Event>(event: &E, aggregate_version: i64, correlation_id: CorrelationId, source: &str) -> Draft {
         let payload = serde_json::value::to_raw_value(event).expect("payloads of this crate serialise");
         Draft {
@@ -165,7 +165,7 @@ impl Draft {
         }
     }
 
-    /// Names the event that caused this one.
+    /// Sets the id of the event that caused this one.
     pub fn caused_by(mut self, cause: EventId) -> Draft {
         self.envelope.causation_id = Some(cause);
         self

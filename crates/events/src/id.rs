@@ -1,4 +1,4 @@
-//! Ids as newtypes: an order id cannot be passed where a product id is wanted.
+//! Typed ids: UUID newtypes, so that an order id cannot be passed where a product id is expected.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,13 +20,13 @@ macro_rules! id {
         pub struct $name(pub Uuid);
 
         impl $name {
-            /// A fresh id.
+            /// Generates a new id.
             #[expect(clippy::new_without_default, reason = "two calls give two ids; a default should not")]
             pub fn new() -> Self {
                 Self(Uuid::$version())
             }
 
-            /// The id as a bare UUID.
+            /// Returns the id as a plain UUID.
             pub fn uuid(self) -> Uuid {
                 self.0
             }
@@ -53,27 +53,27 @@ macro_rules! id {
     };
 }
 
-id!(/// One immutable event; time-ordered, so that age can be read from it.
+id!(/// Id of an event. Time-ordered (UUIDv7), so it also gives the age of the event.
     EventId, now_v7, "01994b5e-9d07-7c21-b5d0-2f6a4e8c9b13");
-id!(/// One saga from checkout to its last event, or one request outside a saga.
+id!(/// Id shared by all events of one saga, from checkout onwards, or of one request outside a saga.
     CorrelationId, now_v7, "01994b5e-9a41-7be2-8f0c-64d1a7c3e590");
-id!(/// A registered user.
+id!(/// Id of a registered user.
     UserId, now_v7, "01994a02-3e58-7d14-9c6b-0b7f52e1a8d3");
-id!(/// A product of the catalogue.
+id!(/// Id of a product in the catalogue.
     ProductId, now_v7, "01994a00-17f2-73c9-a1e4-d85b2c90f76e");
-id!(/// The variants of one product, taken together.
+id!(/// Id of a product group: the variants of one product.
     ProductGroupId, now_v7, "01994a00-17f1-7e58-b6a2-40c9e7d13f85");
-id!(/// A category of the catalogue.
+id!(/// Id of a category in the catalogue.
     CategoryId, now_v7, "01994a00-0a6d-7f30-b2c8-3e91d4075ba6");
-id!(/// A cart. Random, because whoever holds the id of an ownerless cart may use it.
+id!(/// Id of a cart. Random, because anyone who knows the id of a guest cart can use it.
     CartId, new_v4, "6f1c2a94-5d3e-4b87-9a0f-c81e7d26b354");
-id!(/// A line of a cart. As random, for who holds it may change an ownerless cart, too.
+id!(/// Id of a cart's line item. Random, because anyone who knows it can change the item in a guest cart.
     CartItemId, new_v4, "c3a97e10-4b62-4f58-8d1e-7a05f9b6e2d4");
-id!(/// An order; fixed by the cart when it checks out.
+id!(/// Id of an order, assigned by the cart service at checkout.
     OrderId, now_v7, "01994b5e-9a3f-7a6c-93b7-1d5e8f4c2a09");
-id!(/// A hold on stock for all lines of one order.
+id!(/// Id of a stock reservation, which covers all line items of one order.
     ReservationId, now_v7, "01994b5e-9b88-74d5-bc12-a70e3f9d6c48");
-id!(/// A payment; one per order.
+id!(/// Id of a payment. An order has at most one.
     PaymentId, now_v7, "01994b5e-9c5a-7e93-84fd-52b6c0e9d71f");
-id!(/// A refund of a payment.
+id!(/// Id of a refund.
     RefundId, now_v7, "01994b71-28d4-7b6f-a5c3-e94d0718f2ba");

@@ -1,30 +1,30 @@
-//! In which language a shopper is written to.
+//! Languages of the emails sent to shoppers.
 
 use serde::{Deserialize, Serialize};
 use utoipa::openapi::schema::Schema;
 use utoipa::openapi::{ObjectBuilder, RefOr, Type};
 
-/// A language that letters are written in.
+/// A language that emails can be written in.
 ///
-/// Read from any language tag (`de`, `de-AT`): whatever is not spoken here is English, so that a later release may
-/// speak more.
+/// Deserialises from any language tag (`de`, `de-AT`). Unsupported languages fall back to English, so that a later
+/// release can add more.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 pub enum Language {
-    /// `en`
+    /// English (`en`).
     #[default]
     #[serde(rename = "en")]
     English,
-    /// `de`
+    /// German (`de`).
     #[serde(rename = "de")]
     German,
 }
 
 impl Language {
-    /// Every language.
+    /// All supported languages.
     pub const ALL: [Language; 2] = [Language::English, Language::German];
 
-    /// Its tag.
+    /// Returns the language tag, e.g. `de`.
     pub fn as_str(self) -> &'static str {
         match self {
             Language::English => "en",
@@ -32,20 +32,20 @@ impl Language {
         }
     }
 
-    /// The language of a tag such as `de-AT`, if it is spoken here.
+    /// Returns the language of a tag such as `de-AT`, if it is supported.
     pub fn spoken(tag: &str) -> Option<Language> {
         let primary = tag.split(['-', '_']).next().unwrap_or_default().trim();
         Language::ALL.into_iter().find(|language| primary.eq_ignore_ascii_case(language.as_str()))
     }
 
-    /// The one that an `Accept-Language` header likes best, if it likes one that is spoken here.
+    /// Returns the supported language that an `Accept-Language` header ranks highest, if it lists one.
     pub fn accepted(header: &str) -> Option<Language> {
         let wish = |entry: &str| {
             let (tag, weight) = entry.split_once(';').unwrap_or((entry, "q=1"));
             let weight: f32 = weight.trim().strip_prefix("q=")?.trim().parse().ok()?;
             Some((Language::spoken(tag)?, weight)).filter(|(_, weight)| *weight > 0.0)
         };
-        // Of equal wishes the first counts.
+        // On equal weights, the first entry wins.
         let best = header.split(',').filter_map(wish).reduce(|best, next| if next.1 > best.1 { next } else { best });
         best.map(|(language, _)| language)
     }
@@ -68,7 +68,7 @@ impl TryFrom<String> for Language {
     type Error = &'static str;
 
     fn try_from(tag: String) -> Result<Language, &'static str> {
-        /// What RFC 5646 has everybody make room for.
+        /// The tag length that RFC 5646 requires implementations to support.
         const LONGEST: usize = 35;
         if tag.len() > LONGEST {
             return Err("a language tag, such as de-AT, has at most 35 characters");

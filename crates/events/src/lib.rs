@@ -1,8 +1,7 @@
-//! The published language of the shop: ids, money, the event envelope, every event and who consumes it.
+//! Types shared between services: ids, money, the event envelope, every event, and the queues that consume them.
 //!
-//! One file per producer. No I/O lives here; whoever reads this crate knows everything that travels
-//! between services. To add an event: write its struct beside its siblings, implement [`Event`] with
-//! the `event!` macro, and name its consumers in [`topology`].
+//! There is one file per publishing service, and no I/O. To add an event, define its struct in its publisher's file,
+//! implement [`Event`] with the `event!` macro, and list its consumers in [`topology`].
 
 mod cart;
 mod envelope;

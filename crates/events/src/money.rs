@@ -17,7 +17,8 @@ impl Currency {
     /// The euro: the demo shop's currency.
     pub const EUR: Currency = Currency(iso_currency::Currency::EUR);
 
-    /// Those that people pay with today, by their codes; a price may be in others, too: in one that was replaced lately.
+    /// Returns the currencies in use today, ordered by code. Prices may also use others, such as a recently replaced
+    /// one.
     pub fn current() -> impl Iterator<Item = Currency> {
         let is_current =
             |currency: &iso_currency::Currency| currency.exponent().is_some() && currency.flags().is_empty();
@@ -70,29 +71,29 @@ impl fmt::Debug for Currency {
     }
 }
 
-/// Why a text or a sum is not money.
+/// Error from parsing or calculating an amount of money.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum MoneyError {
-    /// No ISO 4217 currency with that code.
+    /// The code is not an ISO 4217 currency.
     #[error("`{0}` is not an ISO 4217 currency code; write for example EUR")]
     UnknownCurrency(String),
-    /// Not a plain decimal number.
+    /// The text is not a plain decimal number.
     #[error("`{0}` is not an amount; write a decimal string such as 12.99")]
     NotANumber(String),
-    /// More digits than the currency has.
+    /// The amount has more decimal places than the currency allows.
     #[error("{currency} has {digits} digits after the point; `{amount}` has more")]
     TooPrecise {
-        /// What was given.
+        /// The amount as given.
         amount: String,
         /// Its currency.
         currency: Currency,
-        /// What the currency allows.
+        /// Number of decimal places that the currency allows.
         digits: u32,
     },
-    /// Beyond what an amount can hold.
+    /// The amount is too large to represent.
     #[error("the amount is out of range")]
     OutOfRange,
-    /// Two currencies in one sum.
+    /// The amounts have different currencies.
     #[error("cannot combine {0} with {1}")]
     CurrencyMismatch(Currency, Currency),
 }
@@ -108,15 +109,15 @@ pub struct Money {
     currency: Currency,
 }
 
-/// Money as it stands in JSON.
+/// An exact amount of money in one currency.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, expecting = r#"money such as {"amount": "12.99", "currency": "EUR"}"#)]
 #[schema(as = Money)]
 struct WireMoney {
-    /// Exact decimal string with the currency's digits.
+    /// Amount as an exact decimal string, with the currency's number of decimal places.
     #[schema(example = "12.99", pattern = r"^-?[0-9]+(\.[0-9]+)?$")]
     amount: String,
-    /// ISO 4217 code.
+    /// Three-letter currency code (ISO 4217).
     #[schema(example = "EUR", pattern = "^[A-Z]{3}$")]
     currency: String,
 }
@@ -137,12 +138,12 @@ impl Money {
     /// The largest amount, in minor units, so that it fits NUMERIC(19,4) in every currency.
     pub const MAX_MINOR: i64 = 999_999_999_999_999;
 
-    /// Nothing, in that currency.
+    /// Returns zero in the given currency.
     pub fn zero(currency: Currency) -> Money {
         Money { minor: 0, currency }
     }
 
-    /// From minor units (cents).
+    /// Creates an amount from minor units, e.g. cents.
     pub fn from_minor(minor: i64, currency: Currency) -> Result<Money, MoneyError> {
         if minor.abs() > Self::MAX_MINOR {
             return Err(MoneyError::OutOfRange);
@@ -150,7 +151,7 @@ impl Money {
         Ok(Money { minor, currency })
     }
 
-    /// From a decimal: a column, or a parsed text. Refuses digits that the currency does not have.
+    /// Creates an amount from a decimal. Fails if it has more decimal places than the currency.
     pub fn from_decimal(amount: Decimal, currency: Currency) -> Result<Money, MoneyError> {
         let digits = currency.digits();
         let mut scaled = amount.normalize();
@@ -162,7 +163,7 @@ impl Money {
         Money::from_minor(minor, currency)
     }
 
-    /// From a decimal string such as `12.99`, `12.9` or `12`.
+    /// Parses a decimal string such as `12.99`, `12.9` or `12`.
     pub fn parse(amount: &str, currency: Currency) -> Result<Money, MoneyError> {
         let plain = !amount.is_empty()
             && amount.len() <= 24
@@ -181,7 +182,7 @@ impl Money {
         self.decimal().to_string()
     }
 
-    /// The amount in minor units, as payment providers count.
+    /// The amount in minor units, as used by payment providers.
     pub fn minor(self) -> i64 {
         self.minor
     }
@@ -191,12 +192,12 @@ impl Money {
         self.currency
     }
 
-    /// Below zero?
+    /// Returns whether the amount is below zero.
     pub fn is_negative(self) -> bool {
         self.minor < 0
     }
 
-    /// Exactly zero?
+    /// Returns whether the amount is zero.
     pub fn is_zero(self) -> bool {
         self.minor == 0
     }
@@ -211,13 +212,13 @@ impl Money {
         self.combine(other, i64::checked_sub)
     }
 
-    /// A line total: the amount, `quantity` times.
+    /// Multiplies the amount by `quantity`, e.g. for a line total.
     pub fn times(self, quantity: u32) -> Result<Money, MoneyError> {
         let minor = self.minor.checked_mul(i64::from(quantity)).ok_or(MoneyError::OutOfRange)?;
         Money::from_minor(minor, self.currency)
     }
 
-    /// The sum of many amounts; `currency` is that of an empty sum.
+    /// Sums amounts in `currency`. An empty sum is zero.
     pub fn sum(currency: Currency, amounts: impl IntoIterator<Item = Money>) -> Result<Money, MoneyError> {
         amounts.into_iter().try_fold(Money::zero(currency), Money::plus)
     }

@@ -1,4 +1,4 @@
-//! The states of an order.
+//! Order statuses.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,31 +6,31 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Where an order stands.
+/// Status of an order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum OrderStatus {
-    /// Stored; nothing decided yet.
+    /// The order is stored but not yet validated.
     Pending,
-    /// The cart's snapshot is accepted; stock is being held.
+    /// The cart snapshot was accepted, and stock is being reserved.
     CartValidated,
-    /// All lines are held; payment is under way.
+    /// Stock is reserved for all line items, and payment is in progress.
     InventoryReserved,
-    /// Paid. Passing: becomes `Confirmed` in the same breath.
+    /// Payment was captured. Transient: the order becomes `Confirmed` in the same change.
     PaymentProcessed,
-    /// Paid and final; waits to be shipped.
+    /// The order is paid and confirmed, and is waiting to be shipped.
     Confirmed,
-    /// On its way.
+    /// The order has been shipped.
     Shipped,
-    /// Arrived.
+    /// The order has been delivered.
     Delivered,
-    /// Something failed; what was done is being undone.
+    /// A step failed, and the completed steps are being compensated.
     Failed,
-    /// Failed, and everything is undone.
+    /// The order failed, and compensation is complete.
     Compensated,
-    /// Cancelled by the shopper or an operator; what was done is being undone.
+    /// The shopper or an admin cancelled the order, and the completed steps are being compensated.
     Cancelling,
-    /// Cancelled, and everything is undone.
+    /// The order was cancelled, and compensation is complete.
     Cancelled,
 }
 
@@ -67,7 +67,8 @@ impl OrderStatus {
         }
     }
 
-    /// A live subscription ends here: nothing more happens without somebody's hand.
+    /// Returns whether a live subscription to the order ends at this status, because any further change needs a person
+    /// to act.
     pub fn ends_subscription(self) -> bool {
         match self {
             OrderStatus::Confirmed

@@ -1,7 +1,7 @@
-//! What orders publishes: what became of an order, and what it asks others to do.
+//! Events published by the orders service: status changes, and commands to other services.
 //!
-//! Every step carries `statuses`, the states that the order passed through in this change, oldest
-//! first: a live view can show each of them, also the passing ones.
+//! Each saga event has `statuses`, the statuses that the order passed through in that change, oldest first. This lets a
+//! live view show every status, including transient ones.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -11,183 +11,183 @@ use crate::cart::filled;
 use crate::envelope::event;
 use crate::{CartId, Money, OrderId, OrderLine, OrderStatus, UserId};
 
-/// The order is valid; its stock is wanted.
+/// An order was validated and placed. Asks the products service to reserve its stock.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderPlaced {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["CART_VALIDATED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// What to hold, at which price.
+    /// Line items to reserve, with their expected prices.
     pub lines: Vec<OrderLine>,
-    /// What the shopper will pay.
+    /// Total that the shopper will pay.
     pub total: Money,
 }
 event!(OrderPlaced, Orders, "order.placed", "order", order_id);
 
-/// The stock is held; the payment is wanted.
+/// An order's stock is reserved. Asks the payments service to capture the payment.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentRequested {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["INVENTORY_RESERVED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// What to capture.
+    /// Amount to capture.
     pub amount: Money,
-    /// With what, e.g. `pm_card_visa`.
+    /// Payment method to charge, e.g. `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,
-    /// The saga gives up at this time; shorter than the hold.
+    /// Payment deadline, after which the saga gives up. It is earlier than the expiry of the stock reservation.
     pub due_at: DateTime<Utc>,
 }
 event!(PaymentRequested, Orders, "order.payment_requested", "order", order_id);
 
-/// Paid: the hold becomes a sale, the cart is ordered.
+/// An order was paid and confirmed. Its stock reservation becomes a sale, and its cart is marked as ordered.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderConfirmed {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["PAYMENT_PROCESSED", "CONFIRMED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// What was bought.
+    /// Line items purchased.
     pub lines: Vec<OrderLine>,
-    /// What was paid.
+    /// Total paid.
     pub total: Money,
 }
 event!(OrderConfirmed, Orders, "order.confirmed", "order", order_id);
 
-/// The order will not be fulfilled; what was done is being undone.
+/// An order failed and will not be fulfilled. Its completed steps are being compensated.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderFailed {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["FAILED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// Machine code, e.g. `PAYMENT_DECLINED`.
+    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
     #[schema(examples("PAYMENT_DECLINED"))]
     pub code: String,
-    /// A sentence for the shopper.
+    /// Explanation of the failure, for display to the shopper.
     #[schema(examples("Your card was declined."))]
     pub reason: String,
 }
 event!(OrderFailed, Orders, "order.failed", "order", order_id);
 
-/// Everything that a failed order had done is undone: stock and cart are back.
+/// Compensation of a failed order is complete: its stock is released and its cart is reopened.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderRolledBack {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["COMPENSATED"])))]
     pub statuses: Vec<OrderStatus>,
 }
 event!(OrderRolledBack, Orders, "order.rolled_back", "order", order_id);
 
-/// A cancelled order is undone.
+/// An order was cancelled, and its compensation is complete.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderCancelled {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["CANCELLED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// What was given as the reason.
+    /// Reason given for the cancellation, if any.
     #[schema(examples("Ordered by mistake"))]
     pub reason: Option<String>,
 }
 event!(OrderCancelled, Orders, "order.cancelled", "order", order_id);
 
-/// Give back whatever was captured for this order, and capture nothing more.
+/// Asks the payments service to refund everything captured for an order, and to capture nothing more for it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct RefundRequested {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["CANCELLING"])))]
     pub statuses: Vec<OrderStatus>,
-    /// Why, for the provider's record.
+    /// Reason for the refund, for the payment provider's records.
     #[schema(examples("order_cancelled"))]
     pub reason: String,
 }
 event!(RefundRequested, Orders, "order.refund_requested", "order", order_id);
 
-/// Give back whatever stock this order holds or bought, and hold nothing more for it.
+/// Asks the products service to release all stock reserved for or sold to an order, and to reserve no more for it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ReleaseRequested {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["FAILED"])))]
     pub statuses: Vec<OrderStatus>,
 }
 event!(ReleaseRequested, Orders, "order.release_requested", "order", order_id);
 
-/// Make the cart of this order active again.
+/// Asks the cart service to make an order's cart active again.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ReopenRequested {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// The cart to reopen.
+    /// Id of the cart to reopen.
     pub cart_id: CartId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["FAILED"])))]
     pub statuses: Vec<OrderStatus>,
 }
 event!(ReopenRequested, Orders, "order.reopen_requested", "order", order_id);
 
-/// How to find a parcel at its carrier.
+/// Tracking details of a shipment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
 pub struct Tracking {
-    /// Who carries it.
+    /// Name of the carrier.
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("DHL"))]
     pub carrier: String,
-    /// What the carrier calls it.
+    /// The carrier's tracking number.
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("00340434161094042557"))]
     pub number: String,
-    /// The carrier's page about it, an https URL.
+    /// HTTPS URL of the carrier's tracking page for the shipment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(https_url), length(chars, max = 500)))]
     #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"))]
     pub url: Option<String>,
 }
 
-/// No other scheme: the address ends up in pages.
+/// Allows only HTTPS, because the URL is shown as a link in web pages.
 fn https_url(url: &str, _: &()) -> garde::Result {
     let rest = url.strip_prefix("https://").unwrap_or_default();
     if rest.is_empty() || rest.contains(|c: char| c.is_whitespace() || c.is_control()) {
@@ -196,59 +196,60 @@ fn https_url(url: &str, _: &()) -> garde::Result {
     Ok(())
 }
 
-/// The order left the house.
+/// An order was shipped.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderShipped {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["SHIPPED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// How to find the parcel, if that was known then.
+    /// Tracking details; absent if they were not known when the order shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tracking: Option<Tracking>,
 }
 event!(OrderShipped, Orders, "order.shipped", "order", order_id);
 
-/// The order arrived.
+/// An order was delivered.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderDelivered {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Its buyer.
+    /// Id of the customer who placed the order.
     pub user_id: UserId,
-    /// States passed through.
+    /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["DELIVERED"])))]
     pub statuses: Vec<OrderStatus>,
 }
 event!(OrderDelivered, Orders, "order.delivered", "order", order_id);
 
-/// The order is long over, and the shop keeps it no longer. What it bought stays sold.
+/// A finished order was deleted after its retention period. Stock sold to it remains sold.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderDeleted {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// Else it was undone, and has given its stock back.
+    /// True if the order was shipped. False if it was compensated and its stock was released.
     #[schema(examples(true))]
     pub was_shipped: bool,
 }
 event!(OrderDeleted, Orders, "order.deleted", "order", order_id);
 
 impl OrderDeleted {
-    /// No order is deleted sooner after it was placed.
+    /// Minimum age of an order, in days since it was placed, before it can be deleted.
     pub const EARLIEST_DAYS: i32 = 365;
 
-    /// Is the order so old that it may have been deleted? Then a message that would begin it, such as a replayed dead
-    /// letter, must not be applied: nothing tells any more that it was. Clocks may be a day apart.
+    /// Returns whether the order is old enough to have been deleted, allowing one day of clock skew. If so, a message
+    /// that would create it, such as a replayed dead letter, must not be applied: no record remains to detect the
+    /// duplicate.
     pub fn may_have_happened(order_id: OrderId) -> bool {
         order_id.placed_at().is_some_and(|at| (Utc::now() - at).num_days() >= (Self::EARLIEST_DAYS - 1).into())
     }
 }
 
 impl OrderId {
-    /// When it was made, which is at the checkout; `None` if it does not say.
+    /// Returns the checkout time encoded in the id, or `None` if the id has no timestamp.
     pub fn placed_at(self) -> Option<DateTime<Utc>> {
         let (seconds, nanos) = self.uuid().get_timestamp()?.to_unix();
         DateTime::from_timestamp(seconds.cast_signed(), nanos)

@@ -1,4 +1,4 @@
-//! What payments publishes.
+//! Events published by the payments service.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -6,57 +6,58 @@ use utoipa::ToSchema;
 use crate::envelope::event;
 use crate::{Money, OrderId, PaymentId};
 
-/// The money is captured.
+/// The payment for an order was captured.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentProcessed {
-    /// The order it pays.
+    /// Id of the order that was paid.
     pub order_id: OrderId,
-    /// The payment.
+    /// Id of the payment.
     pub payment_id: PaymentId,
-    /// What was captured.
+    /// Amount captured.
     pub amount: Money,
 }
 event!(PaymentProcessed, Payments, "payment.processed", "order", order_id);
 
-/// The money was refused, for certain: nothing is captured and nothing will be.
+/// The payment for an order failed definitively: nothing was captured, and nothing will be.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentFailed {
-    /// The order it was to pay.
+    /// Id of the order whose payment failed.
     pub order_id: OrderId,
-    /// The payment.
+    /// Id of the payment.
     pub payment_id: PaymentId,
-    /// Machine code, e.g. `PAYMENT_DECLINED`.
+    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
     #[schema(examples("PAYMENT_DECLINED"))]
     pub code: String,
-    /// A sentence for the shopper.
+    /// Explanation of the failure, for display to the shopper.
     #[schema(examples("Your card was declined."))]
     pub reason: String,
 }
 event!(PaymentFailed, Payments, "payment.failed", "order", order_id);
 
-/// Answer to `RefundRequested`, or a refund by an operator: what is captured for the order now.
+/// A refund for an order was processed, in response to `RefundRequested` or an admin's action.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentRefunded {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// The payment; none if the order never had one.
+    /// Id of the payment; null if the order never had one.
     pub payment_id: Option<PaymentId>,
-    /// What this gave back; none if nothing had been captured, or all of it had been given back before.
+    /// Amount of this refund; null if nothing had been captured, or everything had already been refunded.
     pub amount: Option<Money>,
-    /// Nothing of the order's money is left with the shop.
+    /// True if the shop retains none of the money paid for the order.
     #[schema(examples(true))]
     pub complete: bool,
 }
 event!(PaymentRefunded, Payments, "payment.refunded", "order", order_id);
 
-/// A refund came back, from a closed account for instance, or was booked by mistake: the money is with the shop.
+/// A refund was reversed, e.g. because the receiving account is closed or it was recorded by mistake. The shop has the
+/// money again.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct RefundReturned {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// The payment.
+    /// Id of the payment.
     pub payment_id: PaymentId,
-    /// What came back.
+    /// Amount returned to the shop.
     pub amount: Money,
 }
 event!(RefundReturned, Payments, "payment.refund_returned", "order", order_id);

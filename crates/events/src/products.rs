@@ -1,4 +1,4 @@
-//! What products publishes.
+//! Events published by the products service.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -7,127 +7,127 @@ use utoipa::ToSchema;
 use crate::envelope::event;
 use crate::{CartId, CategoryId, Money, OrderId, ProductId, ReservationId};
 
-/// A product came into the catalogue.
+/// A product was added to the catalogue.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ProductCreated {
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// Stock keeping unit, unique.
+    /// Unique stock keeping unit (SKU) of the product.
     #[schema(examples("TEA-EARL-GREY"))]
     pub sku: String,
-    /// Name as shown.
+    /// Display name of the product.
     #[schema(examples("Earl Grey, 100 g"))]
     pub name: String,
-    /// Price of one.
+    /// Price of one unit.
     pub price: Money,
-    /// Category, if it has one.
+    /// Id of the product's category, if it has one.
     pub category_id: Option<CategoryId>,
-    /// Path of its picture on the gateway.
+    /// Path of the product's image on the gateway.
     #[schema(examples("/images/tea-earl-grey.webp"))]
     pub image_url: Option<String>,
-    /// A draft cannot be bought. Absent if false.
+    /// True if the product is a draft, which cannot be bought. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub draft: bool,
 }
 event!(ProductCreated, Products, "product.created", "product", product_id);
 
-/// A product changed: the whole state after the change, and whether it can still be bought.
+/// A product was changed or deleted. The event contains its full state after the change.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ProductUpdated {
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// Stock keeping unit, unique.
+    /// Unique stock keeping unit (SKU) of the product.
     #[schema(examples("TEA-EARL-GREY"))]
     pub sku: String,
-    /// Name as shown.
+    /// Display name of the product.
     #[schema(examples("Earl Grey, 100 g"))]
     pub name: String,
-    /// Price of one.
+    /// Price of one unit.
     pub price: Money,
-    /// Category, if it has one.
+    /// Id of the product's category, if it has one.
     pub category_id: Option<CategoryId>,
-    /// Path of its picture on the gateway.
+    /// Path of the product's image on the gateway.
     #[schema(examples("/images/tea-earl-grey.webp"))]
     pub image_url: Option<String>,
-    /// Taken out of the catalogue?
+    /// True if the product was removed from the catalogue.
     pub deleted: bool,
-    /// A draft cannot be bought. Absent if false.
+    /// True if the product is a draft, which cannot be bought. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub draft: bool,
 }
 event!(ProductUpdated, Products, "product.updated", "product", product_id);
 
-/// So many of one product.
+/// A quantity of one product in a stock reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StockLine {
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// How many.
+    /// Number of units.
     pub quantity: u32,
 }
 
-/// All lines of an order are held. Belongs to the order's aggregate, not the product's.
+/// Stock was reserved for all line items of an order. The event's aggregate is the order, not the product.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct StockReserved {
-    /// The order that holds them.
+    /// Id of the order that the stock is reserved for.
     pub order_id: OrderId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// The hold.
+    /// Id of the stock reservation.
     pub reservation_id: ReservationId,
-    /// What is held.
+    /// Products and quantities reserved.
     pub lines: Vec<StockLine>,
-    /// When the hold may be swept, should its order be unknown or over.
+    /// Time after which the reservation may be released if its order is unknown or finished.
     pub expires_at: DateTime<Utc>,
 }
 event!(StockReserved, Products, "product.stock_reserved", "order", order_id);
 
-/// Why stock could not be held.
+/// Reason why stock could not be reserved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum StockRefusal {
-    /// Not enough of it.
+    /// There is not enough stock.
     OutOfStock,
-    /// The price is another than the cart's.
+    /// The product's price differs from the price in the cart.
     PriceChanged,
-    /// Not in the catalogue any more.
+    /// The product is no longer in the catalogue.
     ProductUnavailable,
 }
 
-/// One line that stood in the way.
+/// A line item for which stock could not be reserved.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct RefusedLine {
-    /// The product.
+    /// Id of the product.
     pub product_id: ProductId,
-    /// Its name, for the shopper's message.
+    /// Product name, for the message to the shopper.
     #[schema(examples("Earl Grey, 100 g"))]
     pub name: String,
-    /// What was wrong with this line.
+    /// Reason why this line item could not be reserved.
     pub refusal: StockRefusal,
 }
 
-/// Nothing of an order is held: at least one line could not be.
+/// No stock was reserved for an order, because at least one line item could not be reserved.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct StockReservationFailed {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// The cart it came from.
+    /// Id of the cart that the order was created from.
     pub cart_id: CartId,
-    /// The first reason, for the order as a whole.
+    /// Reason for the order as a whole: that of the first failed line item.
     pub refusal: StockRefusal,
-    /// Each line that could not be held.
+    /// Line items that could not be reserved.
     pub lines: Vec<RefusedLine>,
 }
 event!(StockReservationFailed, Products, "product.stock_reservation_failed", "order", order_id);
 
-/// An order holds nothing any more (or never did, and never will).
+/// An order's stock was released. If none was reserved, none will be reserved for it later.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct StockReleased {
-    /// The order.
+    /// Id of the order.
     pub order_id: OrderId,
-    /// The hold that was given back, if there was one.
+    /// Id of the released stock reservation, if there was one.
     pub reservation_id: Option<ReservationId>,
-    /// What went back to stock; empty if nothing was held.
+    /// Products and quantities returned to stock; empty if nothing was reserved.
     pub lines: Vec<StockLine>,
 }
 event!(StockReleased, Products, "product.stock_released", "order", order_id);

@@ -1,8 +1,8 @@
-//! Who publishes where, and who consumes what: one table, from which every transport declares its
-//! exchanges, queues, dead letters and bindings.
+//! Messaging topology: the table of publishers and consumers from which every transport declares its exchanges, queues,
+//! dead-letter queues and bindings.
 //!
-//! Each consuming service has a queue of its own per exchange. With one queue per exchange, services
-//! would take each other's messages.
+//! Each consuming service has its own queue per exchange. With one shared queue per exchange, services would compete
+//! for each other's messages.
 
 use std::fmt;
 
@@ -35,7 +35,7 @@ impl Exchange {
         }
     }
 
-    /// The service that publishes there; no other does.
+    /// The only service that publishes to this exchange.
     pub fn publisher(self) -> &'static str {
         match self {
             Exchange::Products => "products",
@@ -62,16 +62,16 @@ impl std::str::FromStr for Exchange {
     }
 }
 
-/// One kind of event, as the topology needs it.
+/// Routing metadata of one event type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EventKind {
     /// Name of the event.
     pub event_type: &'static str,
     /// Version that this release writes and reads.
     pub version: &'static str,
-    /// Where it is published.
+    /// The exchange that it is published to.
     pub exchange: Exchange,
-    /// With which key.
+    /// The routing key that it is published with.
     pub routing_key: &'static str,
 }
 
@@ -79,19 +79,19 @@ const fn kind<E: Event>() -> EventKind {
     EventKind { event_type: E::TYPE, version: E::VERSION, exchange: E::EXCHANGE, routing_key: E::ROUTING_KEY }
 }
 
-/// Does something with the type of every event; [`visit_events`] shows them.
+/// Visitor over the Rust types of all events; see [`visit_events`].
 pub trait EventVisitor {
     /// Called once for each event and version.
     fn visit<E: Event>(&mut self);
 }
 
-/// One list for those who need an event's name and place, and for those who need its type.
+/// Generates both `EVENTS` and `visit_events` from one list of event types.
 macro_rules! events {
     ($($event:ident,)*) => {
-        /// Every event there is.
+        /// Routing metadata of every event type.
         pub const EVENTS: &[EventKind] = &[$(kind::<$event>()),*];
 
-        /// Shows the type of every event, in the order of [`EVENTS`].
+        /// Calls the visitor for every event type, in the order of [`EVENTS`].
         pub fn visit_events(visitor: &mut impl EventVisitor) {
             $(visitor.visit::<$event>();)*
         }
@@ -127,7 +127,7 @@ events! {
     RefundReturned,
 }
 
-/// A durable queue: what one service wants of one exchange.
+/// A durable queue: one service's subscription to one exchange.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Queue {
     /// The service that reads it.
@@ -139,17 +139,17 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// Does this event come here?
+    /// Returns whether this queue receives the event.
     pub fn receives(&self, event: &EventKind) -> bool {
         self.is_bound(event.exchange.name(), event.routing_key)
     }
 
-    /// Does what is published there with this key come here?
+    /// Returns whether this queue is bound to the exchange with a pattern that matches the routing key.
     pub fn is_bound(&self, exchange: &str, routing_key: &str) -> bool {
         self.exchange.name() == exchange && self.routing_keys.iter().any(|pattern| matches(pattern, routing_key))
     }
 
-    /// E.g. `orders.products.events.queue`.
+    /// Name of the queue, e.g. `orders.products.events.queue`.
     pub fn name(&self) -> String {
         format!("{}.{}.queue", self.service, self.exchange)
     }
@@ -169,8 +169,8 @@ const fn queue(service: &'static str, exchange: Exchange, routing_keys: &'static
     Queue { service, exchange, routing_keys }
 }
 
-/// Every durable queue of the shop. Whoever starts first declares all of them, so that an event
-/// published before its consumer ever ran still waits for it.
+/// Every durable queue of the shop. The first process to start declares them all, so an event is kept even if its
+/// consumer has never run.
 pub const QUEUES: &[Queue] = &[
     queue("orders", Exchange::Cart, &[CartCheckoutInitiated::ROUTING_KEY, CartReopened::ROUTING_KEY]),
     queue(
@@ -216,7 +216,7 @@ pub const QUEUES: &[Queue] = &[
     queue("analytics", Exchange::Payments, &["payment.*"]),
 ];
 
-/// Does a binding pattern match a routing key? `*` stands for exactly one word.
+/// Returns whether a binding pattern matches a routing key. `*` matches exactly one word.
 fn matches(pattern: &str, routing_key: &str) -> bool {
     let (mut wanted, mut given) = (pattern.split('.'), routing_key.split('.'));
     loop {

@@ -1,9 +1,9 @@
-//! The trace that a request or an event belongs to, as W3C Trace Context says it.
+//! W3C Trace Context: the `traceparent` of a request or event.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A `traceparent`: which trace, which span of it, and whether it is recorded. Travels in headers.
+/// A `traceparent` header value: the trace id, the parent span id, and whether the trace is sampled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct TraceParent {
     trace_id: u128,
@@ -11,13 +11,13 @@ pub struct TraceParent {
     flags: u8,
 }
 
-/// A text that is no `traceparent`: it is ignored, as W3C asks.
+/// The error for an invalid `traceparent`. Callers ignore the header, as the W3C specification requires.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("not a traceparent")]
 pub struct NoTraceParent;
 
 impl TraceParent {
-    /// `None` if one of the ids is zero, which names nothing.
+    /// Creates a `traceparent`. Returns `None` if either id is zero, which is invalid.
     pub fn new(trace_id: u128, parent_id: u64, flags: u8) -> Option<TraceParent> {
         (trace_id != 0 && parent_id != 0).then_some(TraceParent { trace_id, parent_id, flags })
     }
@@ -27,12 +27,12 @@ impl TraceParent {
         self.trace_id
     }
 
-    /// The id of the span that caused what this travels with.
+    /// The id of the parent span.
     pub fn parent(self) -> u64 {
         self.parent_id
     }
 
-    /// Its flags; the lowest bit says that the trace is sampled.
+    /// The trace flags. The lowest bit is set if the trace is sampled.
     pub fn flags(self) -> u8 {
         self.flags
     }
@@ -52,7 +52,7 @@ impl fmt::Display for TraceParent {
 impl FromStr for TraceParent {
     type Err = NoTraceParent;
 
-    /// Of later versions, what this one knows is read.
+    /// For later versions of the format, parses the known fields and ignores the rest.
     fn from_str(text: &str) -> Result<TraceParent, NoTraceParent> {
         let mut fields = text.split('-');
         let mut field = |digits: usize| -> Result<u128, NoTraceParent> {

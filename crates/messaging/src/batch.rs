@@ -1,4 +1,4 @@
-//! Messages in hand under a lease, and their effects in one transaction.
+//! Applies a batch of leased messages in one transaction.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -13,13 +13,13 @@ use crate::delivery::Delivery;
 use crate::spans::Applying;
 use crate::transport::Receiver;
 
-/// A message that could be read.
+/// A message whose envelope has been parsed.
 pub(crate) struct Readable {
     pub delivery: Delivery,
     pub envelope: Envelope,
 }
 
-/// Messages that are applied together: each delivery stands where its envelope does.
+/// Messages that are applied together. A delivery and its envelope have the same index.
 #[derive(Clone, Default)]
 pub(crate) struct Batch {
     pub deliveries: Vec<Delivery>,
@@ -32,7 +32,7 @@ impl Batch {
         self.envelopes.push(message.envelope);
     }
 
-    /// Some of its envelopes, in its order, each with the trace that its message came with.
+    /// Pairs each envelope of `some` with its message's trace. `some` must be a subset of the batch, in the same order.
     pub fn with_traces<'a>(
         &'a self,
         some: &'a [Envelope],
@@ -55,7 +55,7 @@ impl From<Readable> for Batch {
     }
 }
 
-/// What one transaction needs, owned, because it runs detached.
+/// Inputs of one batch transaction. They are owned, because the transaction runs detached.
 pub(crate) struct Work {
     pub queue: &'static Queue,
     /// The receiver can settle the messages in this transaction.
@@ -63,19 +63,19 @@ pub(crate) struct Work {
     pub receiver: Receiver,
     pub handler: Arc<dyn Handler>,
     pub batch: Arc<Batch>,
-    /// How long to wait for a lock; as long as a batch may, if there is none.
+    /// Lock timeout. `None` keeps the default of batch transactions.
     pub lock_limit: Option<Duration>,
 }
 
-/// What was done in one transaction.
+/// Result of one batch transaction.
 pub(crate) struct Done {
-    /// How many had not been applied before.
+    /// Number of events that were not duplicates.
     pub fresh: usize,
-    /// The spans of that.
+    /// The spans of those events.
     pub applying: Applying,
 }
 
-/// From here on this transaction waits no longer for a lock, if there is a limit.
+/// Sets the lock timeout for the rest of this transaction, if `limit` is given.
 pub(crate) async fn limit_waiting(tx: &Connection, limit: Option<Duration>) -> Result<(), database::Error> {
     let Some(limit) = limit else { return Ok(()) };
     tx.batch_execute(&format!("SET LOCAL lock_timeout = {}", limit.as_millis())).await
@@ -88,7 +88,7 @@ impl Work {
             all.iter().map(|envelope| (envelope.event_id, envelope.event_type.as_str())).collect();
         let mut fresh_ids: HashSet<EventId> = idempotency::claim_opening(tx, self.queue.service, &claims).await?;
         limit_waiting(tx, self.lock_limit).await?;
-        // `remove`, because one batch may hold two copies of an event.
+        // `remove`, because one batch may contain the same event twice.
         let fresh: Option<Vec<Envelope>> = (fresh_ids.len() < all.len())
             .then(|| all.iter().filter(|envelope| fresh_ids.remove(&envelope.event_id)).cloned().collect());
         let applied = fresh.as_deref().unwrap_or(all);

@@ -1,4 +1,4 @@
-//! The runtime around a service's handlers: batches, idempotency, retries, dead letters.
+//! Consumer runtime: runs a service's event handler with batching, idempotency, retries and dead-lettering.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,23 +13,23 @@ use crate::delivery::Delivery;
 use crate::session::Session;
 use crate::transport::{Receiver, Transport, TransportError};
 
-/// Messages per transaction, at most. Batches grow with load and vanish without it.
+/// Maximum number of messages per transaction. Batches only form under load.
 pub(crate) const BATCH: u16 = 200;
 
-/// Between a failed session and the next.
+/// Bounds of the backoff between a failed session and the next.
 const SHORTEST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 
-/// Why a handler did not apply a batch. Nothing of it is kept.
+/// Error from a handler. The whole batch is rolled back.
 #[derive(Debug, thiserror::Error)]
 pub enum HandlerError {
-    /// May succeed later: tried again after 1 s, 10 s, 60 s, then parked.
+    /// A transient failure. The message is retried after 1 s, 10 s and 60 s, then dead-lettered.
     #[error("{0}")]
     Retry(String),
-    /// Never succeeds: parked at once.
+    /// A permanent failure. The message is dead-lettered immediately.
     #[error("{0}")]
     Reject(String),
-    /// The database failed. If it is away, the message waits without end; it is not to blame.
+    /// A database error. While the database is unavailable, the message waits indefinitely without using up attempts.
     #[error(transparent)]
     Database(#[from] database::Error),
 }
@@ -43,38 +43,39 @@ impl From<DecodeError> for HandlerError {
 /// Applies events to a service's state.
 #[async_trait]
 pub trait Handler: Send + Sync + 'static {
-    /// Applies a batch in the open transaction: state changes and the events they cause. None of the
-    /// batch was applied before; their idempotency records are part of the same transaction.
+    /// Applies a batch in the open transaction: state changes and the events they cause. The batch contains no
+    /// duplicates, and its idempotency records are written in the same transaction.
     ///
-    /// Nothing may leave the process here: no calls, no charges, no mails. What follows from the batch is left to
+    /// A handler must have no external side effects, such as calls, charges or emails. Defer follow-up work with
     /// [`Connection::after_commit`]. It may end with [`outbox::record_with`](database::outbox::record_with), which may
-    /// commit: nothing that can fail may follow.
+    /// commit, so nothing fallible may follow that call.
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError>;
 
-    /// How long to rest after a batch of so many that was not full. None, unless nobody waits for the effects: then
-    /// messages gather meanwhile, and a few large batches cost less than many small ones.
+    /// Returns how long to pause after a batch of `_handled` messages that was not full. Zero by default. A handler
+    /// whose effects are not urgent can pause to let messages accumulate, because a few large batches cost less than
+    /// many small ones.
     fn rest(&self, _handled: usize) -> Duration {
         Duration::ZERO
     }
 
-    /// Does anybody wait for the effects of messages with this key? The others take the company of the next message, if
-    /// it comes soon: one transaction instead of two.
+    /// Returns whether messages with this routing key are latency-sensitive. Other messages may linger briefly to share
+    /// a transaction with the next message.
     fn is_awaited(&self, _routing_key: &str) -> bool {
         true
     }
 }
 
-/// One queue, and the handler that empties it.
+/// Consumer of one queue, with the handler that applies its events.
 pub struct Consumer {
-    /// What is consumed.
+    /// The queue to consume.
     pub queue: &'static Queue,
-    /// Where effects and idempotency records are written.
+    /// The database for effects and idempotency records.
     pub database: Database,
-    /// What applies the events.
+    /// The handler that applies the events.
     pub handler: Arc<dyn Handler>,
 }
 
-/// Parses an envelope and checks that this release knows the event and this queue wants it.
+/// Parses an envelope and checks that this release knows its type and version on the queue's exchange.
 pub(crate) fn read(queue: &Queue, delivery: &Delivery) -> Result<Envelope, DecodeError> {
     let envelope = Envelope::parse(&delivery.body)?;
     let known = EVENTS
@@ -91,7 +92,7 @@ pub(crate) fn read(queue: &Queue, delivery: &Delivery) -> Result<Envelope, Decod
 }
 
 impl Consumer {
-    /// Consumes until `shutdown`; finishes what is in hand. Survives every failure of transport and database.
+    /// Consumes until `shutdown`, then finishes the work in progress. Recovers from any transport or database failure.
     pub async fn run(self, transport: Transport, shutdown: CancellationToken) {
         let mut delay = SHORTEST_PAUSE;
         let mut held = None;
@@ -107,8 +108,8 @@ impl Consumer {
         }
     }
 
-    /// From subscribing to shutdown or the first failure. `held`: the receiver of an interrupted session,
-    /// which may still lease messages.
+    /// Runs one session, from subscribing until shutdown or the first failure. `held` is the receiver of an interrupted
+    /// session, which may still have leases to release.
     async fn session(
         &self,
         transport: &Transport,

@@ -1,8 +1,8 @@
-//! Dead letters, as operators see them: look, put back, throw away. A service reaches those of its own queues.
+//! Dead letter administration: list, replay and discard. A service can only access the dead letters of its own queues.
 //!
-//! Events are immutable: what is wrong with one is mended in code or data, and then it is replayed. A replay
-//! goes back into the queue that it came from and into no other, under its own event id, so that consumers
-//! which applied it already skip it.
+//! Events are immutable, so the cause of a failure is fixed in code or data and the event is then replayed. A replay
+//! goes only to the queue that the message came from. It keeps its event id, so a consumer that has already applied the
+//! event skips it.
 
 use chrono::{DateTime, Utc};
 use events::topology::Queue;
@@ -12,48 +12,49 @@ use uuid::Uuid;
 use crate::delivery::legible;
 use crate::transport::{Inner, Transport, TransportError};
 
-/// A parked message.
+/// A message in a dead-letter queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeadLetter {
-    /// Its own id. An event has a letter in each queue that it was parked of, and one per copy.
+    /// Id of the dead letter. An event has one dead letter for each queue and each duplicate that failed.
     pub id: Uuid,
-    /// The queue it was parked of, and where a replay puts it.
+    /// The queue that it came from, and that a replay returns it to.
     pub queue: String,
-    /// The event, if the message names one.
+    /// The event id, if the message has one.
     pub event_id: Option<Uuid>,
-    /// Its name, if the message says so.
+    /// The event type, if the message has one.
     pub event_type: Option<String>,
-    /// Its saga, if the message names one.
+    /// The saga's correlation id, if the message has one.
     pub correlation_id: Option<Uuid>,
-    /// Where it was published.
+    /// The exchange that it was published to.
     pub exchange: String,
-    /// With which key.
+    /// The routing key that it was published with.
     pub routing_key: String,
-    /// Why it was parked.
+    /// Why it was dead-lettered.
     pub reason: String,
-    /// How often it was tried.
+    /// Number of attempts made.
     pub attempts: u32,
-    /// When it was parked; 1970 where only the broker knows.
+    /// When it was dead-lettered, or the Unix epoch if the broker did that itself.
     pub dead_at: DateTime<Utc>,
-    /// The message as it was published, the envelope if it is one.
+    /// The message body as published, normally an event envelope.
     pub body: String,
 }
 
 impl DeadLetter {
-    /// Its place among others: oldest first.
+    /// Returns the sort key, which orders dead letters oldest first.
     pub fn place(&self) -> (DateTime<Utc>, Uuid) {
         (self.dead_at, self.id)
     }
 }
 
-/// Which dead letters of a queue.
+/// Filter for the dead letters of a queue.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DeadLetterFilter {
-    /// Those that hold this text: an event's id, a correlation id, an order's id, an e-mail address.
+    /// Matches bodies that contain this text, e.g. an event id, correlation id, order id or email address.
     pub about: Option<String>,
-    /// Those that were parked until then: one round of an act on all there are. It may leave some to the next round.
+    /// Matches messages dead-lettered up to this time. It selects one round of a bulk action, and may leave some
+    /// matches for the next round.
     pub until: Option<DateTime<Utc>>,
-    /// Those after this place.
+    /// Matches dead letters after this sort key, for pagination.
     pub after: Option<(DateTime<Utc>, Uuid)>,
 }
 
@@ -65,7 +66,7 @@ impl DeadLetterFilter {
     }
 }
 
-/// What a message says about itself, whatever shape it is in.
+/// Identifying fields, extracted leniently from a message body that may be malformed.
 #[derive(Default)]
 pub(crate) struct Glance {
     pub event_id: Option<Uuid>,
@@ -87,7 +88,7 @@ impl Glance {
 }
 
 impl Transport {
-    /// Up to `limit` dead letters of a queue, oldest first.
+    /// Lists up to `limit` dead letters of a queue, oldest first.
     pub async fn dead_letters(
         &self,
         queue: &Queue,
@@ -100,7 +101,7 @@ impl Transport {
         }
     }
 
-    /// The dead letters of a queue with these ids, or of events with these ids.
+    /// Finds the dead letters of a queue by their own ids or their event ids.
     pub async fn dead_letters_named(&self, queue: &Queue, ids: &[Uuid]) -> Result<Vec<DeadLetter>, TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.dead_letters_named(queue, ids).await,
@@ -108,9 +109,10 @@ impl Transport {
         }
     }
 
-    /// Puts dead letters back into their queue, as new: no attempt counts. Returns those that were still there.
+    /// Returns dead letters to their queue with a reset attempt count. Returns the ids of those that still existed.
     ///
-    /// Over RabbitMQ a crash half-way may put one back and keep it, too: consumers know the copy by its event id.
+    /// On RabbitMQ, a crash can leave a message both replayed and in the dead-letter queue. Consumers recognise the
+    /// duplicate by its event id.
     pub async fn replay_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.replay_dead_letters(queue, letters).await,
@@ -118,7 +120,7 @@ impl Transport {
         }
     }
 
-    /// Throws dead letters away. Returns those that were still there.
+    /// Deletes dead letters. Returns the ids of those that still existed.
     pub async fn discard_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.discard_dead_letters(queue, letters).await,

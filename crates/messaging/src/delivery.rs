@@ -1,21 +1,21 @@
-//! A message on its way in or out.
+//! Delivery types, publish errors and retry limits shared by both transports.
 
 use std::time::Duration;
 
 use events::{EventId, TraceParent};
 
-/// Retries wait longer each time; after the last tier a message is parked.
+/// Delay before each retry. A message that fails after the last one is dead-lettered.
 pub(crate) const RETRY_DELAYS: [Duration; 3] =
     [Duration::from_secs(1), Duration::from_secs(10), Duration::from_secs(60)];
 
-/// A message that was delivered this often without being settled may be what took its consumer down.
+/// A message delivered this many times without being settled is suspected of crashing its consumer.
 pub(crate) const MAX_DELIVERIES: u32 = 2;
 
-/// Bytes of a text about a message that is kept. In RabbitMQ all headers of a message share one frame.
+/// Maximum length in bytes of stored text about a message. In RabbitMQ, all headers of a message must fit in one frame.
 const LONGEST_TEXT: usize = 2_000;
 
-/// A text that may quote a message, as every transport and every column can keep it: without NUL, and not longer
-/// than anybody reads. Else what is wrong with a message would keep it from being parked.
+/// Replaces NUL characters and truncates text that may quote a message, so that every transport and column can store
+/// it. Otherwise a malformed message could prevent its own dead-lettering.
 pub(crate) fn legible(text: &str) -> String {
     let text = text[..text.floor_char_boundary(LONGEST_TEXT)].replace('\0', "\u{fffd}");
     text[..text.floor_char_boundary(LONGEST_TEXT)].to_owned()
@@ -24,10 +24,10 @@ pub(crate) fn legible(text: &str) -> String {
 /// Why a message was not published.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum PublishError {
-    /// The broker could not be asked; the message is not to blame.
+    /// The broker could not be reached. The message is not at fault.
     #[error("broker unreachable: {0}")]
     Unreachable(String),
-    /// Some queue took it not, because it is full; the others may have it. No message is to blame.
+    /// A full queue rejected the message; other queues may have received it. The message is not at fault.
     #[error("{0}")]
     NotKept(String),
     /// The broker refused this message, e.g. as unroutable.
@@ -35,10 +35,10 @@ pub(crate) enum PublishError {
     Refused(String),
 }
 
-/// A message as a consumer got it.
+/// A message as delivered to a consumer.
 #[derive(Debug, Clone)]
 pub(crate) struct Delivery {
-    /// What the transport settles it by.
+    /// The transport's handle for settling the message.
     pub tag: u64,
     /// The routing key it came with.
     pub routing_key: String,
@@ -48,26 +48,26 @@ pub(crate) struct Delivery {
     pub attempts: u32,
     /// Deliveries including this one; more than one means that an earlier consumer died with it.
     pub deliveries: u32,
-    /// The trace it belongs to, if it says so.
+    /// Its trace context, if it has one.
     pub traceparent: Option<TraceParent>,
 }
 
-/// What a receiver has for its consumer.
+/// Result of waiting on a receiver.
 #[derive(Debug)]
 pub(crate) enum Received {
-    /// Messages that are this receiver's until it settles them; none at the shutdown.
+    /// Messages leased to this receiver until it settles them. Empty at shutdown.
     Leased(Vec<Delivery>),
-    /// There may be messages that can be taken within the transaction of their effect.
+    /// Messages may be available for transactional dequeue.
     Hint,
 }
 
-/// A message that was taken within the transaction of its effect.
+/// A message received by transactional dequeue.
 #[derive(Debug)]
 pub(crate) struct Taken {
     pub delivery: Delivery,
-    /// The event whose idempotency record was looked for.
+    /// The event id under which its idempotency record was checked.
     pub event_id: EventId,
-    /// It had not been applied before, and is recorded now.
+    /// The event is not a duplicate, and its idempotency record has now been inserted.
     pub is_fresh: bool,
 }
 

@@ -1,8 +1,8 @@
-//! Messages between services: durable queues over RabbitMQ or PostgreSQL, the relay that empties a
-//! service's outbox, and the runtime that hands batches to a service's consumers.
+//! Messaging between services: durable queues on RabbitMQ or PostgreSQL, the relay that drains a service's outbox, and
+//! the runtime that passes batches to its event handlers.
 //!
-//! Delivery is at least once; effects are applied once, because each consumer records the event id in
-//! the transaction of the effect. No order is promised.
+//! Delivery is at least once. Effects are applied exactly once, because each consumer records the event id in the same
+//! transaction as the effect. Ordering is not guaranteed.
 
 mod batch;
 mod consumer;

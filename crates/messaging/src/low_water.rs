@@ -1,23 +1,23 @@
-//! Where a walk over what waits begins.
+//! Low-water mark: lets queue scans skip dead index entries.
 
 use std::time::{Duration, Instant};
 
-/// What was walked over so long ago counts as passed: whatever is committed within this time is seen by every walk.
+/// How far the mark trails the scan position. Every scan sees the rows that commit within this time.
 const LAG: Duration = Duration::from_secs(5);
-/// After a walk from the very beginning the next one waits so many times as long as it took, at the most.
+/// After a full scan, the next one is due after this multiple of its duration.
 const SHARE: u32 = 5;
-/// However long they take, one is due after this.
+/// Maximum time between full scans, however long they take.
 const LONGEST_REST: Duration = Duration::from_secs(10);
 
-/// A low-water mark of what waits, oldest first.
+/// Low-water mark for oldest-first scans of a queue or outbox.
 ///
-/// What waits is found by walking an index in order. What is done with leaves entries in it that PostgreSQL may not
-/// clean up while any open transaction could still see them, and a walk from the very beginning steps over them all.
-/// So a walk begins at what was passed [`LAG`] ago.
+/// Pending rows are found by an ordered index scan. Processed rows leave dead index entries, which PostgreSQL cannot
+/// remove while any open transaction could still see them, and a full scan has to step over them all. A scan therefore
+/// starts at the position that was reached [`LAG`] ago.
 ///
-/// Less may lie before the mark, but something may: committed late, or given back. Walks from the very beginning
-/// find it. They are as frequent as they are quick, so in a queue without leftovers nearly every walk is one. If one of
-/// them cannot carry all it finds, the mark goes back to where it stopped.
+/// Rows that commit late or are released can still lie before the mark. Periodic full scans find them. The faster a
+/// full scan is, the sooner the next one runs, so without dead entries nearly every scan is a full one. If a full scan
+/// hits its row limit, the mark moves back to where that scan stopped.
 #[derive(Debug)]
 pub(crate) struct LowWater<P> {
     last: Option<P>,
@@ -27,25 +27,25 @@ pub(crate) struct LowWater<P> {
     whole_due_at: Instant,
 }
 
-/// A walk that has begun. One that fails at once, or is broken off, need not be ended: it changes nothing.
+/// A scan in progress. A scan that fails immediately or is cancelled need not be ended; it leaves the mark unchanged.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Walk<P> {
-    /// Where; None is the very beginning.
+    /// Start position, or `None` for a full scan.
     pub from: Option<P>,
     begun_at: Instant,
 }
 
-/// What a walk found.
+/// Result of a scan.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Found<P> {
-    /// Everything that waits, the last of it there.
+    /// All pending rows were found. Has the position of the last one.
     All(Option<P>),
-    /// As much as it may carry, up to there.
+    /// The scan hit its row limit at this position.
     Part(P),
 }
 
 impl<P> Found<P> {
-    /// So many of `max`, the last of them at `last`.
+    /// Classifies a scan that returned `count` of at most `max` rows, the last at position `last`.
     pub fn new(count: usize, max: usize, last: Option<P>) -> Found<P> {
         match last {
             Some(last) if count >= max => Found::Part(last),
@@ -74,12 +74,12 @@ impl<P: Copy + Ord> LowWater<P> {
         }
     }
 
-    /// The walk was given up because it took too long.
+    /// Records that a scan timed out.
     pub fn give_up(&mut self, walk: Walk<P>, now: Instant) {
         self.rest_after(walk, now);
     }
 
-    /// Everything up to `last` that could be seen was found.
+    /// Advances the mark: every visible row up to `last` has been found.
     pub fn pass(&mut self, last: Option<P>, now: Instant) {
         if now - self.moved_at >= LAG {
             (self.passed, self.passing, self.moved_at) = (self.passing, self.last, now);
@@ -102,7 +102,7 @@ mod tests {
     const QUICK: Duration = Duration::from_micros(100);
     const SLOW: Duration = Duration::from_secs(1);
 
-    /// A queue whose last find moves on by 100 a second, looked at once a second, each walk taking so long.
+    /// Simulates a queue that advances by 100 per second and is scanned once a second, with each scan taking `each`.
     fn after(seconds: u64, each: Duration, begin: Instant) -> (LowWater<u64>, Instant) {
         let mut mark = LowWater::new(begin);
         for second in 0..seconds {

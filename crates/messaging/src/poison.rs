@@ -1,6 +1,6 @@
-//! A message that nobody can read: to show, and to practise, what becomes of one.
+//! Poison messages: deliberately unreadable events for demonstrating and rehearsing dead letter handling.
 //!
-//! Nothing else leaves a process without an outbox, and nothing depends on this one.
+//! These are the only messages that are published without an outbox. Nothing depends on their delivery.
 
 use database::outbox::Recorded;
 use events::topology::{Exchange, QUEUES};
@@ -10,22 +10,22 @@ use uuid::Uuid;
 
 use crate::{Transport, TransportError};
 
-/// Who says to have sent it.
+/// The `source` in a poison message's envelope.
 const SOURCE: &str = "poison";
 
-/// A poison message on its way.
+/// A published poison message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Poison {
-    /// Its id, by which its dead letters are found.
+    /// Its event id, which finds its dead letters.
     pub event_id: EventId,
-    /// Where it was published.
+    /// The exchange that it was published to.
     pub exchange: Exchange,
-    /// The queues that it went into, each of which parks it among its dead letters.
+    /// The queues that received it. Each will dead-letter it.
     pub queues: Vec<String>,
 }
 
 impl Transport {
-    /// Publishes an event that says nothing of what it should.
+    /// Publishes an event of type `E` with an invalid payload.
     pub async fn send_poison<E: Event>(&self) -> Result<Poison, TransportError> {
         let (exchange, routing_key) = (E::EXCHANGE, E::ROUTING_KEY);
         let (event_id, correlation_id) = (EventId::new(), CorrelationId::new());

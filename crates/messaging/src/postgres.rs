@@ -1,7 +1,7 @@
-//! Messages in PostgreSQL: the embedded default. Durable, and no second server.
+//! Postgres transport, the default: durable queues in PostgreSQL, with no separate broker.
 //!
-//! The rules live in the functions of schema `messaging` (see the migration). A wake-up is only a hint:
-//! consumers also look once a second.
+//! The queue logic is in the SQL functions of schema `messaging`; see the migrations. Wake-ups are only hints:
+//! consumers also poll once a second.
 
 mod dead_letters;
 mod receiver;
@@ -26,7 +26,7 @@ use crate::transport::{QueueBacklog, QueueDepth, TransportError};
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// An idle consumer looks this often, should a hint be lost; due retries are looked for as often.
+/// Polling interval of an idle consumer, in case a wake-up is lost. Due retries are checked at the same interval.
 const SWEEP: Duration = Duration::from_secs(1);
 
 /// The migrations of schema `messaging`.
@@ -34,8 +34,8 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::bare("messaging", "messaging", &MIGRATIONS)
 }
 
-/// Declares every durable queue and binding of the topology. Done by `migrate up`, with the owner's rights.
-/// All of them or none.
+/// Declares every durable queue and binding of the topology, in one transaction. `migrate up` calls this as the
+/// database's owner.
 pub async fn declare_queues(owner: &tokio_postgres::Client) -> Result<(), tokio_postgres::Error> {
     owner.batch_execute("BEGIN").await?;
     let declared = declare_each_queue(owner).await;
@@ -76,7 +76,7 @@ async fn declare_each_queue(owner: &tokio_postgres::Client) -> Result<(), tokio_
 pub(crate) struct PostgresTransport {
     database: Database,
     wakes: Wakes,
-    /// When this transport last looked for due retries.
+    /// When this transport last checked for due retries.
     swept: Arc<Mutex<Instant>>,
 }
 
@@ -147,7 +147,7 @@ impl PostgresTransport {
         Ok(())
     }
 
-    /// From now on what is recorded in `database` goes straight into the queues, if they lie there, too.
+    /// Enables direct enqueue for `database` if it is the pool that this transport uses.
     pub fn carry_straight(&self, database: &Database) {
         if self.database.is_same_pool(database) {
             let wakes = self.wakes.clone();

@@ -1,4 +1,4 @@
-//! The relay: the one place from which events leave a service.
+//! Outbox relay: publishes a service's recorded events to the transport. No other code publishes them.
 
 use std::time::{Duration, Instant};
 
@@ -18,50 +18,50 @@ use crate::transport::Transport;
 
 /// Rows per round.
 const ROWS: usize = 200;
-/// The same, as PostgreSQL counts.
+/// `ROWS` as an SQL parameter.
 const BATCH: i64 = ROWS as i64;
-/// A relay that dies with claimed rows holds them no longer than this.
+/// Lease duration of claimed rows, and so the longest that they wait after a relay dies.
 const LEASE: Duration = Duration::from_secs(15);
-/// Picks up what a crash left; everything else is handed over or nudged.
+/// Polling interval for rows left by a crash. All other events are handed over in memory or announced by a wake-up.
 const SWEEP: Duration = Duration::from_secs(1);
-/// So many batches of fresh events are on their way at a time: what comes next need not wait for the confirm of the last.
+/// Maximum number of pre-leased batches in flight, so that a batch need not wait for the previous one's confirm.
 const ON_THEIR_WAY: usize = 3;
-/// Rows of fresh events that were sent are gathered for so long, then deleted together. Nobody waits for it.
+/// How long the rows of published pre-leased events accumulate before they are deleted together. Nothing waits for
+/// this.
 const GATHER: Duration = Duration::from_millis(200);
 
-/// A broker that is away is asked again after this, doubling.
+/// First retry delay while the broker is unreachable. It doubles on each failure.
 const SHORTEST_REST: Duration = Duration::from_millis(100);
-/// Kept short, because a waiting order should end soon after the broker is back.
+/// Maximum retry delay. Short, so that waiting orders complete soon after the broker is back.
 const LONGEST_REST: Duration = Duration::from_secs(5);
 
 /// How a round ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Round {
-    /// There may be more.
+    /// The batch was full, so more rows may be due.
     Full,
-    /// Nothing is due any more.
+    /// No more rows are due.
     Empty,
-    /// The broker or the database did not take it; nothing is lost.
+    /// The broker or the database was unavailable. The events remain in the outbox.
     Away,
 }
 
-/// What there is to do.
+/// The relay's next task.
 enum Task {
-    /// Send what this process has just recorded.
+    /// Publish events that this process has just committed.
     Send(Vec<Recorded>),
-    /// Note what became of that.
+    /// Record the results of publishing them.
     Note(Answers),
-    /// Delete the rows of what was sent.
+    /// Delete the outbox rows of published events.
     Forget,
-    /// Look into the outbox.
+    /// Poll the outbox.
     Look,
 }
 
-/// Empties one service's outbox into the transport.
+/// Outbox relay: publishes one service's events to the transport, at least once.
 ///
-/// Several relays of one service may run. What a process records is leased to its own relay from birth, and handed to
-/// it in memory. Everything else is claimed: by state, with `SKIP LOCKED`. Rows are deleted only where the lease is
-/// still held. At least once.
+/// A service may run several relays. Events that a process records are pre-leased to its own relay and handed over in
+/// memory. All other rows are claimed by state, with `SKIP LOCKED`. A relay only deletes rows whose lease it still has.
 pub struct Relay {
     service: &'static str,
     database: Database,
@@ -73,7 +73,7 @@ pub struct Relay {
     forgetting: Forgetting,
 }
 
-/// Fresh events that were sent, and whose rows are still there.
+/// Published pre-leased events whose outbox rows have not been deleted yet.
 #[derive(Default)]
 struct Forgetting {
     sent: Vec<EventId>,
@@ -97,7 +97,7 @@ impl Forgetting {
 }
 
 impl Relay {
-    /// A relay for `service`, whose outbox lies in `database`. Events that are recorded from now on are its own.
+    /// Creates a relay for the outbox of `service` in `database`. Events recorded from now on are pre-leased to it.
     pub fn new(service: &'static str, database: Database, transport: Transport) -> Relay {
         let (now, fresh) = (Instant::now(), database.fresh_events());
         Relay {
@@ -112,7 +112,7 @@ impl Relay {
         }
     }
 
-    /// Runs until `shutdown`, then empties what is there once more.
+    /// Runs until `shutdown`, then drains the outbox one last time.
     pub async fn run(mut self, shutdown: CancellationToken) {
         let mut rest = SHORTEST_REST;
         let mut last = Round::Empty;
@@ -126,7 +126,8 @@ impl Relay {
         }
     }
 
-    /// What is on its way still goes; everything else is anybody's at once, and sent if the broker is there.
+    /// Publishes the events already handed over, releases this relay's remaining leases, and drains the outbox if the
+    /// broker is reachable.
     async fn finish(&mut self) -> Result<(), Error> {
         self.fresh.close();
         while let Some(events) = self.fresh.next(ROWS).now_or_never() {
@@ -141,7 +142,7 @@ impl Relay {
         Ok(())
     }
 
-    /// Waits for it. Loses nothing when it is given up.
+    /// Waits for the next task. Cancel-safe.
     async fn next_task(&mut self, last: Round, rest: Duration) -> Task {
         if last == Round::Away {
             tokio::time::sleep(rest).await;
@@ -173,13 +174,13 @@ impl Relay {
         })
     }
 
-    /// What became of events that this process recorded itself.
+    /// Records the publish results of pre-leased events.
     async fn note(&mut self, answers: Answers) -> Result<Round, Error> {
         self.forgetting.add(&answers.sent);
         self.put_back(&answers, self.fresh.lease()).await
     }
 
-    /// Deletes the rows of what was sent.
+    /// Deletes the outbox rows of published events.
     async fn forget(&mut self) -> Result<Round, Error> {
         if !self.forgetting.sent.is_empty() {
             outbox::sent(&self.database.read().await?, &self.forgetting.sent, self.fresh.lease()).await?;
@@ -188,7 +189,8 @@ impl Relay {
         Ok(Round::Empty)
     }
 
-    /// Notes and forgets what was on its way: its leases may be over, and it would be claimed and sent again.
+    /// Waits for the batches in flight and deletes their rows. Their leases may have expired, and a poll would then
+    /// claim and publish them again.
     async fn settle(&mut self) -> Result<Round, Error> {
         let mut round = Round::Empty;
         while let Some(answers) = next_answers(&mut self.sending).await {
@@ -200,7 +202,7 @@ impl Relay {
         Ok(round)
     }
 
-    /// One batch of what is due. If there may be more the next look is soon, in turn with what is recorded meanwhile.
+    /// Publishes one batch of due rows. If it was full, the next poll is due immediately, interleaved with new events.
     async fn look(&mut self) -> Result<Round, Error> {
         if self.settle().await? == Round::Away {
             return Ok(Round::Away);
@@ -210,7 +212,8 @@ impl Relay {
         Ok(round)
     }
 
-    /// One batch: claim, commit, publish, await the broker's word, then delete what is still ours.
+    /// Processes one batch: claims rows, commits, publishes, awaits the confirms, then deletes the rows it still
+    /// leases.
     async fn round(&mut self) -> Result<Round, Error> {
         let lease = Uuid::new_v4();
         let db = self.database.read().await?;
@@ -229,7 +232,7 @@ impl Relay {
         Ok(if full && round == Round::Empty { Round::Full } else { round })
     }
 
-    /// What the broker did not take stays in the outbox, for another time.
+    /// Reschedules the events that the broker did not accept.
     async fn put_back(&self, answers: &Answers, lease: Uuid) -> Result<Round, Error> {
         if answers.refused.is_empty() && answers.not_kept.is_empty() && answers.away.is_empty() {
             return Ok(Round::Empty);
@@ -254,7 +257,7 @@ impl Relay {
         Ok(Round::Away)
     }
 
-    /// What took too long is not tried again at once.
+    /// Postpones the next full scan if this one timed out.
     fn give_up(&mut self, walk: Walk<DateTime<Utc>>, error: &Error) {
         if error.is_overdue() {
             self.due_from.give_up(walk, Instant::now());
@@ -262,7 +265,7 @@ impl Relay {
     }
 }
 
-/// What became of a batch.
+/// Publish results of a batch, grouped by outcome.
 #[derive(Default)]
 struct Answers {
     sent: Vec<EventId>,
@@ -272,7 +275,7 @@ struct Answers {
     away_error: String,
 }
 
-/// Publishes, and awaits the broker's word.
+/// Publishes a batch and awaits the broker's confirms.
 async fn publish(service: &'static str, transport: Transport, events: Vec<Recorded>) -> Answers {
     let spans = Publishing::begin(service, transport.system(), &events);
     let published = transport.publish(&events).await;
@@ -300,12 +303,12 @@ fn count_published(service: &'static str, published: i64) {
     }
 }
 
-/// None once nothing is on its way.
+/// Waits for the next batch in flight to finish. Returns `None` if there is none.
 async fn next_answers(sending: &mut JoinSet<Answers>) -> Option<Answers> {
     match sending.join_next().await? {
         Ok(answers) => Some(answers),
         Err(error) => {
-            // Their leases end.
+            // The events are claimed again when their leases expire.
             tracing::error!(%error, "a batch of events was dropped on its way");
             Some(Answers::default())
         }

@@ -1,4 +1,4 @@
-//! A consumer at work: what it receives is applied together or one by one, tried again, or parked.
+//! Consumer session: applies received messages in batches or one by one, and retries or dead-letters those that fail.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -16,51 +16,53 @@ use crate::delivery::{Delivery, MAX_DELIVERIES, RETRY_DELAYS, Received, legible}
 use crate::taking::Taking;
 use crate::transport::{Receiver, TransportError};
 
-/// Once a message was locked out, all wait so long for a lock, for a while: what is locked may be a whole table, or what
-/// every other order wants, and each time would take as long as a batch may.
+/// Lock timeout for all messages during `LOCKED_OUT_FOR` after one has timed out on a lock. The lock may cover a whole
+/// table or a row that many orders need, and each message would otherwise wait for the full batch lock timeout.
 const SHORT_LOCK_LIMIT: Duration = Duration::from_millis(100);
 const LOCKED_OUT_FOR: Duration = Duration::from_secs(60);
-/// Whoever keeps a lock may do so for hours: meanwhile the others pass, most of the time. A message that has waited only
-/// shortly comes back sooner: it may have met somebody who was about to end.
+/// Retry delay after a lock timeout. A lock may be held for hours, and the long delay lets other messages proceed most
+/// of the time. A message that only had the short timeout is retried sooner, because the lock may have been about to be
+/// released.
 const LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[2];
 const SHORTLY_LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[1];
 
-/// So long a message that nobody waits for waits for company.
+/// How long a low-priority message waits for others to join its batch.
 const SOON: Duration = Duration::from_millis(25);
 
-/// What one receiver gives, until the shutdown or the first failure.
+/// Processes the messages of one receiver until shutdown or the first failure.
 pub(crate) struct Session<'a> {
     consumer: &'a Consumer,
     receiver: &'a Receiver,
     shutdown: &'a CancellationToken,
     suspect: Suspect,
     setback: Setback,
-    /// When a message last waited for a lock in vain.
+    /// Time of the last lock timeout.
     locked_out_at: Option<Instant>,
-    /// When a message last came that nobody waits for.
+    /// Arrival time of the last low-priority message.
     unawaited_at: Option<Instant>,
 }
 
-/// Some message took its consumer down, again and again. Those before it were settled one by one, so it is
-/// the first that was delivered too often, and the others were only in hand with it: a session sets one
-/// aside, to be tried again later, and tries the rest. An innocent one is late; the culprit is set aside
-/// until its retries are used up.
+/// Whether this session has set aside a message suspected of repeatedly crashing its consumer.
+///
+/// Redelivered messages are settled one by one, so the culprit is the first that was delivered too often; later ones
+/// were merely received with it. Each session schedules one suspect for a retry and processes the rest. A wrongly
+/// suspected message is only delayed, while the culprit is set aside until it runs out of retries.
 #[derive(Debug, PartialEq, Eq)]
 enum Suspect {
     Wanted,
     SetAside,
 }
 
-/// Whether messages that were never tried may be tried as one batch.
+/// Whether messages on their first delivery may be applied as one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Company {
     Welcome,
-    /// As a batch they have failed just now.
+    /// They have just failed as a batch.
     Refused,
 }
 
-/// The first message that could be sent nowhere else. A blocked broker takes no message, but it still gives some: those
-/// after this one are tried all the same, and this one when the session begins anew.
+/// The first transport error while retrying or dead-lettering a message. A blocked broker rejects publishes but still
+/// delivers, so later messages are processed anyway. The failed one is redelivered when the session restarts.
 #[derive(Default)]
 struct Setback(Option<TransportError>);
 
@@ -109,7 +111,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// What nobody waits for is handled with the next message, where such messages come often enough for that to be soon.
+    /// Lets a batch of only low-priority messages wait briefly for more, if such messages are arriving often enough.
     async fn with_company(&mut self, mut batch: Vec<Delivery>) -> Result<Vec<Delivery>, TransportError> {
         let is_awaited = |delivery: &Delivery| self.consumer.handler.is_awaited(&delivery.routing_key);
         if batch.len() >= usize::from(BATCH) || batch.iter().any(is_awaited) {
@@ -122,7 +124,7 @@ impl<'a> Session<'a> {
         Ok(batch)
     }
 
-    /// After a batch of so many.
+    /// Pauses after a partial batch of `handled` messages, if the handler asks for it.
     async fn rest(&self, handled: usize) {
         let rest = self.consumer.handler.rest(handled);
         if (1..usize::from(BATCH)).contains(&handled) && !rest.is_zero() {
@@ -130,8 +132,8 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Messages and their effects in one transaction; how many. If that fails nothing has happened: the messages are
-    /// received again, under a lease, and handled one by one.
+    /// Dequeues and applies messages in one transaction, and returns their number. On failure it returns `None` and
+    /// nothing has changed: the messages are then leased and handled one by one.
     async fn take(&mut self) -> Option<usize> {
         let started = Instant::now();
         let (queue, max) = (self.consumer.queue, usize::from(BATCH));
@@ -158,7 +160,7 @@ impl<'a> Session<'a> {
         let (mut together, mut alone) = (Batch::default(), Vec::new());
         for delivery in batch {
             match read(self.consumer.queue, &delivery) {
-                // Whoever had it before died with it: alone, it takes nobody along.
+                // An earlier consumer died with this message. Apply it alone, so that it cannot affect others.
                 Ok(envelope) if delivery.deliveries > 1 => alone.push(Readable { delivery, envelope }),
                 Ok(envelope) => together.push(Readable { delivery, envelope }),
                 Err(error) => {
@@ -188,7 +190,7 @@ impl<'a> Session<'a> {
         self.setback.outcome()
     }
 
-    /// In one transaction; if that fails, or has failed, one by one.
+    /// Applies the messages in one transaction, or one by one if that fails or has just failed.
     async fn apply_together(&mut self, together: Batch, company: Company) {
         if company == Company::Refused {
             return self.apply_one_by_one(together.into_messages()).await;
@@ -203,10 +205,12 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// What is not begun at shutdown stays unsettled, and is delivered again.
+    /// Applies each message in its own transaction. Messages not started at shutdown stay unsettled and are
+    /// redelivered.
     async fn apply_one_by_one(&mut self, messages: impl Iterator<Item = Readable>) {
         for message in messages {
-            // What is sent elsewhere now could not be acknowledged here, and would come twice.
+            // On a closed receiver, a retried or dead-lettered message could not be acknowledged and would be
+            // duplicated.
             if self.shutdown.is_cancelled() || !self.receiver.is_open() {
                 return;
             }
@@ -216,7 +220,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// One message, until it is applied, given another try, or parked. A database that is away is waited for.
+    /// Handles one message until it is applied, scheduled for a retry, or dead-lettered. Waits out a database outage.
     async fn apply_alone(&mut self, message: Readable) -> Result<(), TransportError> {
         let queue = self.consumer.queue;
         let message = Arc::new(Batch::from(message));
@@ -270,7 +274,8 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// For whoever follows an order. A note that cannot be written must not keep the message from its next try.
+    /// Records a failed attempt, for admins who trace an order. An error here is only logged, so that the retry still
+    /// happens.
     async fn note_failure(&self, envelope: &Envelope, error: &str) {
         let queue = self.consumer.queue.name();
         let note = async {
@@ -306,7 +311,7 @@ impl<'a> Session<'a> {
         let done = if settles_inside {
             database.write_batch(move |tx| Box::pin(async move { work.run(tx).await })).await
         } else {
-            // Nothing follows the work, so its last statements take the COMMIT with them.
+            // Nothing follows the work, so COMMIT is pipelined with its last statements.
             database.write_opening(move |tx| Box::pin(async move { work.run(tx).await })).await
         };
         let done = done.map_err(|error| {
@@ -322,7 +327,7 @@ impl<'a> Session<'a> {
         Ok(())
     }
 
-    /// How long to wait for a lock; as long as a batch may, if there is none.
+    /// Returns the lock timeout to use. `None` keeps the default of batch transactions.
     fn lock_limit(&self) -> Option<Duration> {
         self.locked_out_at.filter(|at| at.elapsed() < LOCKED_OUT_FOR).map(|_| SHORT_LOCK_LIMIT)
     }
@@ -351,14 +356,14 @@ enum AttemptError {
     Transport(TransportError),
 }
 
-/// What the log lines about one message carry.
+/// Returns the tracing span that adds a message's ids to log lines.
 fn span_of(delivery: &Delivery, envelope: &Envelope) -> Span {
-    // At the highest level, so that no filter takes the ids from the lines it lets through.
+    // Error level, so that no log filter strips the ids from the lines it lets through.
     tracing::error_span!("message", correlation_id = %envelope.correlation_id, event_id = %envelope.event_id,
         event_type = envelope.event_type, trace_id = delivery.traceparent.map(|trace| trace.trace_id()))
 }
 
-/// The same of a message that cannot be read, as far as it says anything.
+/// Like `span_of`, with whichever ids can be extracted from an unreadable message.
 fn span_of_unreadable(delivery: &Delivery) -> Span {
     let glance = Glance::at(&String::from_utf8_lossy(&delivery.body));
     let (correlation_id, event_id) = (glance.correlation_id.map(display), glance.event_id.map(display));

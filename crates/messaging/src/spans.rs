@@ -1,8 +1,8 @@
-//! The spans of messages: on their way to the broker, and in a consumer.
+//! Trace spans for publishing and consuming messages.
 //!
-//! A batch is one transaction of up to 200 messages of as many traces. Each message has a span of its own, whose parent is
-//! the event's: what it causes belongs to its own order, and an order's trace shows nothing of others. Spans of one batch
-//! begin and end together, and say how many they were.
+//! A batch is one transaction of up to 200 messages, each possibly from a different trace. Each message gets its own
+//! span as a child of its event's span, so an order's trace contains that order's effects and no others. The spans of a
+//! batch start and end together and record the batch size.
 
 use database::Connection;
 use database::outbox::Recorded;
@@ -13,11 +13,11 @@ use traces::{KeyValue, Span, SpanKind};
 use crate::consumer::HandlerError;
 use crate::delivery::PublishError;
 
-/// Events on their way to the broker.
+/// Spans of a batch that is being published.
 pub(crate) struct Publishing(Vec<Span>);
 
 impl Publishing {
-    /// Begins their spans, as far as they belong to traces.
+    /// Starts a span for each event that belongs to a trace.
     pub fn begin(service: &str, system: &'static str, batch: &[Recorded]) -> Publishing {
         if !traces::are_exported() {
             return Publishing(Vec::new());
@@ -25,7 +25,7 @@ impl Publishing {
         Publishing(batch.iter().map(|event| publishing(service, system, event)).collect())
     }
 
-    /// Ends them.
+    /// Ends the spans, marking those of unpublished events as failed.
     pub fn end(mut self, answers: &[Result<(), PublishError>]) {
         for (span, answer) in self.0.iter_mut().zip(answers) {
             match answer {
@@ -55,7 +55,7 @@ fn publishing(service: &str, system: &'static str, event: &Recorded) -> Span {
     span
 }
 
-/// Messages that are being applied together. Unless told otherwise, they were not.
+/// Spans of a batch that is being applied. They report a rollback unless another outcome is set.
 pub(crate) struct Applying {
     queue: &'static Queue,
     system: &'static str,
@@ -64,21 +64,22 @@ pub(crate) struct Applying {
     outcome: Outcome,
 }
 
-/// What becomes of the spans.
+/// The outcome to record on the spans.
 enum Outcome {
     Applied,
-    /// With the rest of their batch. Who was to blame is found out when each is tried alone.
+    /// Rolled back with the whole batch. The failing message is identified when each is retried alone.
     RolledBack,
     Failed(&'static str),
 }
 
 impl Applying {
-    /// A batch of `count` messages, from a transport that is called `system`.
+    /// Prepares the spans for a batch of `count` messages from the transport named `system`.
     pub fn new(queue: &'static Queue, system: &'static str, count: usize) -> Applying {
         Applying { queue, system, count, spans: Vec::new(), outcome: Outcome::RolledBack }
     }
 
-    /// Begins the span of a message that belongs to the trace `parent`. What it causes in this transaction belongs to it.
+    /// Starts a message's span under `parent`. It becomes the parent of the events that the message causes in this
+    /// transaction.
     pub fn add(&mut self, tx: &Connection, envelope: &Envelope, parent: Option<TraceParent>) {
         let Some(parent) = parent else { return };
         let span = self.span(envelope, parent);
@@ -89,12 +90,12 @@ impl Applying {
         }
     }
 
-    /// Their effects are committed.
+    /// Ends the spans after the batch has committed.
     pub fn applied(mut self) {
         self.outcome = Outcome::Applied;
     }
 
-    /// The handler did not apply them. Of several nobody knows yet which one is to blame.
+    /// Records a handler error, but only for a batch of one. In a larger batch the failing message is not known yet.
     pub fn failed(&mut self, error: &HandlerError) {
         if self.count == 1 {
             self.outcome = Outcome::Failed(match error {

@@ -1,4 +1,5 @@
-//! Messages, their idempotency records and their effects in one transaction, where the queue lies beside the tables.
+//! Transactional dequeue: removes messages, writes their idempotency records and applies their effects in one
+//! transaction. The queue must be in the same database as the service's tables.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -13,29 +14,29 @@ use crate::delivery::Taken;
 use crate::spans::Applying;
 use crate::transport::Receiver;
 
-/// What one transaction needs, owned, because it runs detached.
+/// Inputs of one transactional dequeue. They are owned, because the transaction runs detached.
 pub(crate) struct Taking {
     pub queue: &'static Queue,
     pub receiver: Receiver,
     pub handler: Arc<dyn Handler>,
-    /// Messages at most.
+    /// Maximum number of messages.
     pub max: usize,
-    /// How long to wait for a lock; as long as a batch may, if there is none.
+    /// Lock timeout. `None` keeps the default of batch transactions.
     pub lock_limit: Option<Duration>,
 }
 
-/// What was taken, once it is committed.
+/// Result of a transactional dequeue.
 pub(crate) struct Took {
-    /// All of it, duplicates among them.
+    /// Number of messages, including duplicates.
     pub count: usize,
-    /// How many had not been applied before.
+    /// Number of events that were not duplicates.
     pub fresh: usize,
     /// Their spans.
     pub applying: Applying,
 }
 
 impl Taking {
-    /// Errors: one of the messages cannot be read or applied. Then all of them stay where they were.
+    /// Dequeues and applies a batch. If any message cannot be parsed or applied, this fails and all stay in the queue.
     pub async fn run(self, tx: &Connection) -> Result<Took, HandlerError> {
         let taken = self.receiver.take(tx, self.queue.service, self.max).await?;
         limit_waiting(tx, self.lock_limit).await?;
@@ -47,7 +48,7 @@ impl Taking {
             if envelope.event_id != event_id {
                 return Err(HandlerError::Reject(format!("a message of event {event_id} names another")));
             }
-            // One batch may hold two copies of an event.
+            // One batch may contain the same event twice.
             if is_fresh && seen.insert(event_id) {
                 applying.add(tx, &envelope, delivery.traceparent);
                 fresh.push(envelope);

@@ -1,4 +1,4 @@
-//! One transport, two implementations.
+//! Message transport: a common interface over PostgreSQL queues and RabbitMQ.
 
 use std::time::Duration;
 
@@ -13,23 +13,23 @@ use crate::delivery::{Delivery, PublishError, Received, Taken};
 use crate::postgres::{PostgresReceiver, PostgresTap, PostgresTransport, Wakes};
 use crate::rabbit::{Brokers, RabbitConfig, RabbitReceiver, RabbitTap, RabbitTransport};
 
-/// The transport is away or refuses.
+/// The transport is unreachable or rejected an operation.
 #[derive(Debug, thiserror::Error)]
 pub enum TransportError {
-    /// The Postgres transport's database.
+    /// An error from the Postgres transport's database.
     #[error(transparent)]
     Database(#[from] database::Error),
-    /// RabbitMQ.
+    /// An error from RabbitMQ.
     #[error("rabbitmq: {0}")]
     Rabbit(String),
-    /// A message was not taken.
+    /// A message could not be published.
     #[error("{0}")]
     Publish(String),
 }
 
-/// How a service's messages travel. Cheap to clone.
+/// A service's message transport, either PostgreSQL or RabbitMQ. Cheap to clone.
 ///
-/// Publishing is the relay's alone: a service records events in its outbox. Only poison needs none.
+/// Services record events in their outbox, and only the relay publishes them. Poison messages are the one exception.
 #[derive(Clone)]
 pub struct Transport {
     pub(crate) inner: Inner,
@@ -41,47 +41,49 @@ pub(crate) enum Inner {
     Rabbit(RabbitTransport),
 }
 
-/// How much waits in a queue.
+/// Message counts of a queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QueueDepth {
     /// Name of the queue.
     pub queue: String,
     /// The service that reads it.
     pub service: String,
-    /// Ready or being handled.
+    /// Messages that are ready or being handled.
     pub ready: i64,
-    /// Waiting for their next try.
+    /// Messages waiting for a retry.
     pub delayed: i64,
-    /// Parked in its dead-letter queue.
+    /// Messages in its dead-letter queue.
     pub dead: i64,
 }
 
-/// How much waits in a queue of one service, as far as the transport can tell.
+/// Message counts of one of a service's queues, as far as the transport reports them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QueueBacklog {
     /// Name of the queue.
     pub queue: String,
-    /// Waiting for a consumer.
+    /// Messages waiting for a consumer.
     pub ready: i64,
-    /// Handed to a consumer and not settled; RabbitMQ does not tell.
+    /// Messages delivered but not yet settled. `None` on RabbitMQ, which does not report them.
     pub in_flight: Option<i64>,
-    /// Waiting for their next try; over RabbitMQ all services share the queues of those.
+    /// Messages waiting for a retry. `None` on RabbitMQ, where all services share the retry queues.
     pub delayed: Option<i64>,
-    /// Parked in its dead-letter queue.
+    /// Messages in its dead-letter queue.
     pub dead: i64,
 }
 
-/// As OpenTelemetry names them.
+/// Values of OpenTelemetry's `messaging.system` attribute.
 const POSTGRES: &str = "postgresql";
 const RABBIT: &str = "rabbitmq";
 
 impl Transport {
-    /// Messages in PostgreSQL. `database` logs in under the service's role where the `messaging` schema lies.
+    /// Creates a Postgres transport. `database` must connect, with the service's role, to the database that has the
+    /// `messaging` schema.
     pub fn postgres(database: Database, wakes: Wakes) -> Transport {
         Transport { inner: Inner::Postgres(PostgresTransport::new(database, wakes)) }
     }
 
-    /// Messages over RabbitMQ, on connections of its own; services of one process share them through [`Brokers`].
+    /// Creates a RabbitMQ transport with its own connections. Use [`Brokers`] to share connections between the services
+    /// of a process.
     pub fn rabbit(config: RabbitConfig) -> Transport {
         Brokers::default().transport(config)
     }
@@ -90,7 +92,7 @@ impl Transport {
         Transport { inner: Inner::Rabbit(rabbit) }
     }
 
-    /// Can it be used right now? For readiness.
+    /// Checks that the transport is reachable, for readiness probes.
     pub async fn check(&self) -> Result<(), TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.check().await,
@@ -98,8 +100,8 @@ impl Transport {
         }
     }
 
-    /// Do messages come in and go out right now? A service is ready without that, because its outbox takes what a blocked
-    /// broker does not; but then nobody hears anything new.
+    /// Checks that messages can be both published and received. A service is ready without this, because its outbox
+    /// buffers events while the broker is blocked, but no new events are delivered in that time.
     pub async fn check_flow(&self) -> Result<(), TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.check().await,
@@ -107,8 +109,8 @@ impl Transport {
         }
     }
 
-    /// Makes sure that every queue is there. The Postgres transport's are made with its tables:
-    /// [`declare_queues`](crate::declare_queues).
+    /// Ensures that all queues exist. Does nothing on the Postgres transport, whose queues are created during migration
+    /// by [`declare_queues`](crate::declare_queues).
     pub async fn declare(&self) -> Result<(), TransportError> {
         match &self.inner {
             Inner::Postgres(_) => Ok(()),
@@ -116,8 +118,8 @@ impl Transport {
         }
     }
 
-    /// Where the queues lie in this very database, recorded events go straight into them from now on, and consumers
-    /// take them within the transactions of their effects. Said before anything is consumed.
+    /// Enables direct enqueue and transactional dequeue if the queues are in `database`. Call it before starting any
+    /// consumer.
     pub fn carry_straight(&self, database: &Database) {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.carry_straight(database),
@@ -125,7 +127,8 @@ impl Transport {
         }
     }
 
-    /// Publishes a batch; one answer per message, in order. `Ok` only once the broker has it safely.
+    /// Publishes a batch and returns one result per message, in order. `Ok` means that the broker has stored it
+    /// durably.
     pub(crate) async fn publish(&self, batch: &[Recorded]) -> Vec<Result<(), PublishError>> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.publish(batch).await,
@@ -133,7 +136,7 @@ impl Transport {
         }
     }
 
-    /// What carries the messages, as traces call it.
+    /// Returns the transport's name in traces.
     pub(crate) fn system(&self) -> &'static str {
         match &self.inner {
             Inner::Postgres(_) => POSTGRES,
@@ -155,7 +158,7 @@ impl Transport {
         })
     }
 
-    /// A short-lived queue of this process's own that gets every event of these exchanges from now on.
+    /// Opens a temporary queue for this process that receives every event published to these exchanges from now on.
     pub async fn tap(&self, exchanges: &[Exchange]) -> Tap {
         Tap {
             inner: match &self.inner {
@@ -165,7 +168,7 @@ impl Transport {
         }
     }
 
-    /// How much waits in each queue of a service: one statement, or two questions to the broker for each queue.
+    /// Counts the messages in each of a service's queues. Costs one SQL statement, or two broker calls per queue.
     pub async fn backlogs(&self, service: &str) -> Result<Vec<QueueBacklog>, TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.backlogs(service).await,
@@ -173,7 +176,7 @@ impl Transport {
         }
     }
 
-    /// How much waits in each queue, of whichever service.
+    /// Counts the messages in the queues of all services.
     pub async fn depths(&self) -> Result<Vec<QueueDepth>, TransportError> {
         match &self.inner {
             Inner::Postgres(postgres) => postgres.depths().await,
@@ -182,16 +185,16 @@ impl Transport {
     }
 }
 
-/// What a tap yields.
+/// An item from a [`Tap`].
 #[derive(Debug)]
 pub enum Tapped {
     /// An event that was published.
     Event(Box<Envelope>),
-    /// Events may have been missed: whoever mirrors a state reads it again.
+    /// Events may have been missed. A listener that mirrors state must reload it.
     Gap,
 }
 
-/// A live, lossy view of what is published; [`Tapped::Gap`] says when something may be missing.
+/// A live, lossy feed of published events. [`Tapped::Gap`] signals that some may be missing.
 pub struct Tap {
     inner: TapInner,
 }
@@ -202,7 +205,7 @@ enum TapInner {
 }
 
 impl Tap {
-    /// Waits for the next. The first is always a `Gap`: what happened before is not told.
+    /// Waits for the next item. The first is always a `Gap`, because earlier events are not delivered.
     pub async fn next(&mut self) -> Tapped {
         match &mut self.inner {
             TapInner::Postgres(tap) => tap.next().await,
@@ -219,7 +222,7 @@ pub(crate) enum Receiver {
 }
 
 impl Receiver {
-    /// What carries the messages, as traces call it.
+    /// Returns the transport's name in traces.
     pub fn system(&self) -> &'static str {
         match self {
             Receiver::Postgres(_) => POSTGRES,
@@ -227,11 +230,11 @@ impl Receiver {
         }
     }
 
-    /// Waits until there is at least one message; returns up to `max` of those at hand, or none at the shutdown.
+    /// Waits for at least one message and returns up to `max`. Returns an empty batch at shutdown.
     pub async fn receive(&self, max: usize, shutdown: &CancellationToken) -> Result<Received, TransportError> {
         match self {
             Receiver::Postgres(receiver) => receiver.receive(max, shutdown).await,
-            // Until it has a message it holds nothing, and then it does not wait any more.
+            // Safe to cancel: it only awaits before it has received its first message.
             Receiver::Rabbit(receiver) => {
                 let received = shutdown.run_until_cancelled(receiver.receive(max)).await;
                 Ok(Received::Leased(received.unwrap_or_else(|| Ok(Vec::new()))?))
@@ -239,8 +242,8 @@ impl Receiver {
         }
     }
 
-    /// Up to `max` messages, if there are any within `limit`. None where a message is leased before it is here: who gives
-    /// up then leaves it leased.
+    /// Returns up to `max` messages if any arrive within `limit`. Always empty on the Postgres transport, where a
+    /// cancelled receive would leave messages leased.
     pub async fn receive_within(&self, limit: Duration, max: usize) -> Result<Vec<Delivery>, TransportError> {
         match self {
             Receiver::Postgres(_) => Ok(Vec::new()),
@@ -250,8 +253,8 @@ impl Receiver {
         }
     }
 
-    /// After [`Received::Hint`]: opens the transaction and takes what is there, with the idempotency records of
-    /// `service`.
+    /// Opens the transaction, dequeues the available messages and inserts the idempotency records of `service`. Call it
+    /// after [`Received::Hint`].
     pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Taken>, database::Error> {
         match self {
             Receiver::Postgres(receiver) => receiver.take(tx, service, max).await,
@@ -259,7 +262,8 @@ impl Receiver {
         }
     }
 
-    /// What became of it: how many of `max` were taken, or that none were, because their effects failed.
+    /// Reports the outcome of a transactional dequeue: how many of `max` messages were committed, or `None` after a
+    /// rollback.
     pub fn took(&self, taken: Option<usize>, max: usize) {
         match (self, taken) {
             (Receiver::Postgres(receiver), Some(count)) => receiver.took(count, max),
@@ -268,8 +272,8 @@ impl Receiver {
         }
     }
 
-    /// Whether effect and acknowledgement can be one commit: [`Receiver::settle_in`] a transaction of `database`.
-    /// Elsewhere [`Receiver::settle`] follows the commit.
+    /// Returns whether [`Receiver::settle_in`] can acknowledge inside a transaction of `database`. If not, call
+    /// [`Receiver::settle`] after the commit.
     pub fn settles_inside(&self, database: &Database) -> bool {
         match self {
             Receiver::Postgres(receiver) => receiver.settles_inside(database),
@@ -293,8 +297,8 @@ impl Receiver {
         }
     }
 
-    /// Gives back what was received and not settled. RabbitMQ does that by itself when the channel closes; here it
-    /// still hears of what was settled last.
+    /// Releases the messages that were received but not settled. RabbitMQ does that itself when the channel closes, so
+    /// there this only flushes the batched acknowledgements.
     pub async fn release(&self) -> Result<(), TransportError> {
         match self {
             Receiver::Postgres(receiver) => receiver.release().await,
@@ -305,7 +309,7 @@ impl Receiver {
         }
     }
 
-    /// Can it still settle what it received? Else all of that is delivered again.
+    /// Returns whether received messages can still be settled. If not, they will all be redelivered.
     pub fn is_open(&self) -> bool {
         match self {
             Receiver::Postgres(_) => true,
@@ -313,7 +317,7 @@ impl Receiver {
         }
     }
 
-    /// Gives a message another try after `delay`, with one more attempt on its count.
+    /// Schedules a retry after `delay` and increments the message's attempt count.
     pub async fn retry(&self, delivery: &Delivery, delay: Duration) -> Result<(), TransportError> {
         match self {
             Receiver::Postgres(receiver) => receiver.retry(delivery, delay).await,
@@ -321,7 +325,7 @@ impl Receiver {
         }
     }
 
-    /// The same, with its count as it was: it did not fail.
+    /// Schedules a retry after `delay` without counting a failed attempt.
     pub async fn postpone(&self, delivery: &Delivery, delay: Duration) -> Result<(), TransportError> {
         match self {
             Receiver::Postgres(receiver) => receiver.postpone(delivery, delay).await,
@@ -329,7 +333,7 @@ impl Receiver {
         }
     }
 
-    /// Parks a message in the dead-letter queue.
+    /// Moves a message to the dead-letter queue.
     pub async fn park(&self, delivery: &Delivery, reason: &str) -> Result<(), TransportError> {
         match self {
             Receiver::Postgres(receiver) => receiver.park(delivery, reason).await,

@@ -1,8 +1,8 @@
-//! The way of spans to a collector: queues with bounds, batches, OTLP over HTTP.
+//! Span exporter: sends spans to a collector in batches, using bounded queues and OTLP over HTTP.
 //!
-//! Every service has a provider of its own, because `service.name` belongs to a provider: a shop in one process shows the
-//! same services as one in seven. Nobody waits for a collector: what finds no room in a queue, or is not taken, is lost
-//! and counted.
+//! Each service has its own tracer provider, because `service.name` is set per provider. A shop therefore shows the
+//! same services whether it runs in one process or in seven. Exporting never blocks the shop: spans that overflow a
+//! queue or that the collector does not accept are dropped and counted.
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
@@ -18,35 +18,35 @@ use opentelemetry_sdk::resource::{EnvResourceDetector, SdkProvidedResourceDetect
 use opentelemetry_sdk::trace::{self as sdk, SdkTracer, SdkTracerProvider, SpanData};
 use tokio::runtime::Handle;
 
-/// A collector that takes nothing is complained about this often.
+/// Minimum interval between warnings about a failing collector.
 const COMPLAINT_INTERVAL: Duration = Duration::from_secs(60);
 
 const SERVICE_NAME: Key = Key::from_static_str("service.name");
 const SERVICE_VERSION: Key = Key::from_static_str("service.version");
 
-/// By service. Like the log and the metrics, spans are begun anywhere, and exist once per process.
+/// Tracers by service. Global, like logging and metrics, because spans can start anywhere in the process.
 static TRACERS: OnceLock<Vec<(&'static str, SdkTracer)>> = OnceLock::new();
 
 /// Why spans cannot be exported.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// A setting that the exporter reads itself makes no sense.
+    /// A setting that the OTLP exporter reads itself is invalid.
     #[error("traces cannot be exported: {0}")]
     Setting(#[from] ExporterBuildError),
-    /// It is started once per process.
+    /// An exporter has already been started in this process.
     #[error("traces are exported already")]
     Again,
 }
 
-/// Sends the spans of this process to a collector, until it is finished.
+/// Exports the spans of this process to a collector until [`Exporter::finish`] is called.
 #[must_use = "what it still holds is sent by `finish`"]
 pub struct Exporter {
     providers: Vec<SdkTracerProvider>,
 }
 
 impl Exporter {
-    /// From now on the work of these services is recorded and sent to `url`, the whole address (`…/v1/traces`), through
-    /// `http`. Sampling, headers, bounds and names are as the `OTEL_…` variables of this process say. Must be called
+    /// Starts recording the spans of these services and sending them through `http` to `url`, the full endpoint
+    /// (`…/v1/traces`). The process's `OTEL_…` variables configure sampling, headers, limits and names. Must be called
     /// inside a tokio runtime.
     pub fn start(
         services: &[&'static str],
@@ -72,10 +72,10 @@ impl Exporter {
         Ok(Exporter { providers })
     }
 
-    /// Sends what is still in the queues, for so long at most. Spans that are begun later are nothing.
+    /// Flushes the queued spans, waiting at most `limit`. Spans started afterwards are discarded.
     pub async fn finish(self, limit: Duration) {
         let end = |provider: SdkTracerProvider| move || provider.shutdown_with_timeout(limit);
-        // All at once: each waits for its own thread.
+        // Shut down concurrently: each provider blocks on its own thread.
         let ends: Vec<_> = self.providers.into_iter().map(|it| tokio::task::spawn_blocking(end(it))).collect();
         for ended in ends {
             match ended.await {
@@ -96,7 +96,7 @@ pub(crate) fn tracer(service: &str) -> Option<&'static (&'static str, SdkTracer)
     TRACERS.get()?.iter().find(|(name, _)| *name == service)
 }
 
-/// What is said once about all spans of a service. What the environment says wins.
+/// Builds the resource attributes shared by all spans of a service. Environment variables take precedence.
 fn resource(service: &str, version: &'static str) -> Resource {
     let given = Resource::builder_empty().with_detector(Box::new(SdkProvidedResourceDetector)).build();
     let given = given.get(&SERVICE_NAME).map(|name| name.to_string());
@@ -107,7 +107,7 @@ fn resource(service: &str, version: &'static str) -> Resource {
         .build()
 }
 
-/// The same name may be given to several services, in this process or in others; they are told apart all the same.
+/// Derives `service.name`. Services get distinct names even if they are configured with the same one.
 fn name_of(service: &str, given: Option<&str>) -> String {
     match given.filter(|name| !name.is_empty() && !name.starts_with("unknown_service")) {
         Some(name) if name.ends_with(service) => name.to_owned(),
@@ -116,7 +116,7 @@ fn name_of(service: &str, given: Option<&str>) -> String {
     }
 }
 
-/// Sends from a thread of the exporter through a client that lives in the runtime.
+/// HTTP client that forwards requests from the exporter's thread to the tokio runtime.
 #[derive(Debug)]
 struct Courier {
     http: reqwest::Client,
@@ -131,12 +131,12 @@ impl HttpClient for Courier {
     }
 }
 
-/// Counts what is lost, and complains now and then instead of at every batch.
+/// Exporter wrapper that counts lost spans and rate-limits the warning about them.
 #[derive(Debug)]
 struct Watched {
     inner: SpanExporter,
     service: &'static str,
-    /// When somebody complained last, whichever service it was.
+    /// Time of the last warning, shared by all services.
     complaint: Arc<Mutex<Option<Instant>>>,
 }
 

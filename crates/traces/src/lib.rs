@@ -1,11 +1,11 @@
-//! The trace that the work at hand belongs to, and its spans.
+//! Distributed tracing: the current task's trace context, spans, and their export over OTLP.
 //!
-//! A `traceparent` that came with a request is carried to everything the request causes. Where [`Exporter::start`] was
-//! called, each piece of that work is a [`Span`] besides, which a collector gets over OTLP, and requests without a trace
-//! begin one. Elsewhere a span is nothing: one load of an atomic, no allocation.
+//! A request's `traceparent` is propagated to everything that the request causes. After [`Exporter::start`], each piece
+//! of that work also gets a [`Span`], which is sent to a collector, and a request without a trace starts a new one.
+//! Without an exporter, a span costs one atomic load and no allocation.
 //!
-//! Spans are begun where a request, an event or a message is, and say what this code tells them: never a path, a query, a
-//! body, an address, or the text of an error. What libraries log is no part of a trace.
+//! Spans are created for requests, events and messages, and contain only the attributes that Prost sets explicitly:
+//! never a path, query, body, address or error message. Log output of libraries is not included.
 
 mod exporter;
 mod span;
@@ -17,39 +17,39 @@ pub use opentelemetry::KeyValue;
 pub use opentelemetry::trace::SpanKind;
 pub use span::Span;
 
-/// Finds everything about a request or a saga, in traces as in logs.
+/// Span attribute for the correlation id, which identifies a request or saga in both traces and logs.
 pub const CORRELATION_ID: &str = "prost.correlation_id";
-/// Name of an event, e.g. `OrderPlaced`.
+/// Span attribute for the event type, e.g. `OrderPlaced`.
 pub const EVENT_TYPE: &str = "prost.event_type";
 
 tokio::task_local! {
     static HERE: Here;
 }
 
-/// Whose work is at hand, and where it belongs.
+/// The service and trace of the current task.
 #[derive(Clone, Copy)]
 struct Here {
     service: &'static str,
     trace: TraceParent,
 }
 
-/// Runs `work` of `service` in this trace.
+/// Runs `work` with `service` and `trace` as its trace context.
 pub async fn within<F: Future>(service: &'static str, trace: TraceParent, work: F) -> F::Output {
     HERE.scope(Here { service, trace }, work).await
 }
 
-/// The trace of the task at hand, if it belongs to one.
+/// Returns the trace of the current task, if it has one.
 pub fn current() -> Option<TraceParent> {
     HERE.try_with(|here| here.trace).ok()
 }
 
-/// Whether spans are worth preparing anything for.
+/// Returns whether an exporter has been started. If not, callers can skip preparing span data.
 pub fn are_exported() -> bool {
     exporter::is_started()
 }
 
-/// Runs a step that `service` takes for others, who may be in this process: then the call is no request, and this is what
-/// shows whose work it is.
+/// Runs `work` in a span of `service`. Use it for operations that other services may call in-process, where no request
+/// span shows which service did the work.
 pub async fn step<F: Future>(service: &'static str, name: &'static str, work: F) -> F::Output {
     Span::step(service, || name.into()).around(work).await
 }

@@ -1,4 +1,4 @@
-//! A piece of work, with its beginning, its end, and what caused it.
+//! Spans: a wrapper around OpenTelemetry's span that does nothing when traces are not exported.
 
 use std::borrow::Cow;
 
@@ -11,9 +11,9 @@ use opentelemetry_sdk::trace as sdk;
 
 use crate::{HERE, current, exporter, within};
 
-/// One span of a trace, which ends when it is dropped; nothing where traces are not exported.
+/// One span of a trace. It ends when dropped, and does nothing when traces are not exported.
 ///
-/// Of a trace that is not sampled it is a context alone: what follows knows that it is not sampled either.
+/// In an unsampled trace it only carries the context, so that child spans are not sampled either.
 #[must_use = "it ends when it is dropped"]
 #[derive(Debug)]
 pub struct Span(Option<Box<Begun>>);
@@ -25,12 +25,12 @@ struct Begun {
 }
 
 impl Span {
-    /// No span.
+    /// Returns a span that does nothing.
     pub fn none() -> Span {
         Span(None)
     }
 
-    /// Begins work of `service`, caused by `parent`; without one a trace begins here.
+    /// Starts a span of `service` as a child of `parent`. Without a parent it starts a new trace.
     pub fn begin(
         service: &str,
         kind: SpanKind,
@@ -46,7 +46,7 @@ impl Span {
         Span(Some(Box::new(Begun { service, span: tracer.build_with_context(builder, &context) })))
     }
 
-    /// Begins a part of the work at hand, if that belongs to a trace.
+    /// Starts an internal span in the current task's trace, if it has one.
     pub fn step(service: &str, name: impl FnOnce() -> Cow<'static, str>) -> Span {
         match current() {
             Some(parent) => Span::begin(service, SpanKind::Internal, Some(parent), name),
@@ -54,7 +54,7 @@ impl Span {
         }
     }
 
-    /// Begins a call of something outside this process by the work at hand, if that belongs to a trace.
+    /// Starts a client span for an outgoing call in the current task's trace, if it has one.
     pub fn call(name: impl FnOnce() -> Cow<'static, str>) -> Span {
         match HERE.try_with(|here| *here) {
             Ok(here) => Span::begin(here.service, SpanKind::Client, Some(here.trace), name),
@@ -62,7 +62,7 @@ impl Span {
         }
     }
 
-    /// What follows from this span names it as its parent.
+    /// Returns the trace context that makes this span the parent of later work.
     pub fn context(&self) -> Option<TraceParent> {
         let context = self.0.as_ref()?.span.span_context();
         let trace_id = u128::from_be_bytes(context.trace_id().to_bytes());
@@ -82,21 +82,22 @@ impl Span {
         self.0.as_mut().map(|begun| &mut begun.span).filter(|span| span.is_recording())
     }
 
-    /// Says more about it. Attributes are made only for a span that is recorded.
+    /// Adds attributes. The closure runs only if the span is being recorded.
     pub fn describe<A: IntoIterator<Item = KeyValue>>(&mut self, attributes: impl FnOnce() -> A) {
         if let Some(span) = self.recorded() {
             span.set_attributes(attributes());
         }
     }
 
-    /// Gives it another name, once more is known.
+    /// Renames the span, for when a better name is only known later.
     pub fn rename(&mut self, name: impl FnOnce() -> String) {
         if let Some(span) = self.recorded() {
             span.update_name(name());
         }
     }
 
-    /// The work failed. `error` is a kind, one of few: the text of an error may quote anything.
+    /// Marks the span as failed. `error` must be one of a few fixed kinds, because an error message could contain any
+    /// data.
     pub fn fail(&mut self, error: impl Into<Cow<'static, str>>) {
         if let Some(span) = self.recorded() {
             span.set_attribute(KeyValue::new("error.type", error.into()));

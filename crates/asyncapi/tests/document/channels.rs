@@ -1,11 +1,11 @@
-//! Where events are published and from where they are consumed, and who does it.
+//! AsyncAPI channels and operations: exchanges, queues, and the services that use them.
 
 use events::topology::{EVENTS, EventKind, Exchange, QUEUES, Queue};
 use serde_json::{Map, Value, json};
 
 use crate::messages;
 
-/// The version of AsyncAPI's words for AMQP.
+/// Version of AsyncAPI's AMQP bindings.
 const BINDING: &str = "0.3.0";
 
 /// A channel per exchange, and one per queue.
@@ -14,7 +14,7 @@ pub fn channels() -> Map<String, Value> {
     exchanges.chain(QUEUES.iter().map(|queue| (queue.name(), queue_channel(queue)))).collect()
 }
 
-/// What each service publishes, event by event, and what it consumes, queue by queue.
+/// Builds a send operation for each event and a receive operation for each queue.
 pub fn operations() -> Map<String, Value> {
     let sends = EVENTS
         .iter()

@@ -1,11 +1,11 @@
-//! The document, made of what stands in [`events`]: an event is described as soon as it is in the topology.
+//! Generator of the AsyncAPI document. It covers every event in the topology of [`events`].
 
 use serde_json::{Value, json};
 
 use crate::channels;
 use crate::messages::Messages;
 
-/// What a reader has to know beside shapes and names.
+/// The document's introduction: delivery guarantees and rules for consumers.
 const DESCRIPTION: &str = "\
 What happens in the shop, told by the service in which it happens. Each event is recorded in the transaction of the \
 change it tells of, and published after its commit.
@@ -22,7 +22,7 @@ queues below belong to the services; who reads from one takes messages away from
 In AMQP's properties, `message_id` is the `event_id`, `correlation_id` that of the body, `content_type` is \
 `application/json`, and messages are persistent.";
 
-/// The document.
+/// Generates the document.
 pub fn document() -> Value {
     let Messages { messages, schemas } = Messages::of_all_events();
     json!({

@@ -1,4 +1,5 @@
-//! The document is made of the code, valid and complete, and its schemas take what the code takes.
+//! Tests that the AsyncAPI document is up to date, valid and complete, and that its schemas accept what the code
+//! accepts.
 
 mod channels;
 mod made;
@@ -24,7 +25,7 @@ fn the_committed_document_is_that_of_the_code() {
     }
 }
 
-/// As others read it.
+/// Parses the committed document.
 fn committed() -> Value {
     serde_json::from_str(asyncapi::DOCUMENT).expect("JSON")
 }
@@ -101,7 +102,8 @@ fn every_event_key_and_queue_is_described_and_no_other() {
     assert_eq!(sent.collect::<BTreeSet<_>>(), there, "in the operations");
 }
 
-/// Every field of every event, missing or of any other kind: the published schema takes exactly what the code reads.
+/// Removes or changes the type of every field of every event. The schema must accept exactly what the code
+/// deserialises.
 #[test]
 fn schemas_take_what_the_code_takes_and_nothing_else() {
     let mut compared = Compared { document: committed(), values: 0 };
@@ -143,7 +145,7 @@ impl Compared {
     }
 }
 
-/// The value with each of its parts, at any depth, taken away, added to, or replaced by something of another kind.
+/// Returns mutations of `value`, with each part, at any depth, removed, extended or replaced by another type.
 fn others(value: &Value) -> Vec<Value> {
     let mut others = vec![json!(null), json!(true), json!(-1), json!(12.99), json!("x"), json!([]), json!({})];
     match value {

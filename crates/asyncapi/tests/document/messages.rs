@@ -1,4 +1,4 @@
-//! A message per event and version: its envelope, its payload's schema, an example.
+//! AsyncAPI messages: the envelope, payload schema and example of each event version.
 
 use events::topology::{EventKind, EventVisitor, visit_events};
 use events::{CorrelationId, Draft, Envelope, Event};
@@ -84,7 +84,7 @@ fn message<E: Event>(documentation: &str, example: &Value) -> Value {
     })
 }
 
-/// The event as its service would publish it, of what the schemas give as examples: each text has to give one.
+/// Builds an example event as its service would publish it, from the schemas' examples. Every string field needs one.
 fn example<E: Event>(payload: &Value, schemas: &Map<String, Value>) -> Value {
     let payload = schema::example(payload, schemas);
     let event: E = serde_json::from_value(payload).unwrap_or_else(|error| panic!("an example of {}: {error}", E::TYPE));

@@ -1,7 +1,7 @@
-//! JSON Schemas out of what utoipa derives.
+//! Conversion of utoipa's schemas to the JSON Schemas of the AsyncAPI document.
 //!
-//! utoipa speaks draft 2020-12, as OpenAPI 3.1 does; AsyncAPI's own dialect is a superset of draft 7. Where the two
-//! differ, what both understand is written, so that every tool validates alike.
+//! utoipa emits draft 2020-12, as used by OpenAPI 3.1, while AsyncAPI's dialect is a superset of draft 7. Where they
+//! differ, the output uses keywords that both support, so that all tools validate the same way.
 
 use serde_json::{Map, Value, json};
 use utoipa::openapi::{RefOr, Schema};
@@ -9,7 +9,7 @@ use utoipa::openapi::{RefOr, Schema};
 /// Where the document keeps its schemas, and utoipa's references point.
 pub const SCHEMAS: &str = "#/components/schemas/";
 
-/// The time in every example: that of its `event_id`.
+/// The timestamp of every example. It matches the time in the example `event_id`.
 const TIME: &str = "2025-09-15T03:15:15.847Z";
 
 /// The schema of a type.
@@ -17,7 +17,7 @@ pub fn of(schema: RefOr<Schema>) -> Value {
     common(serde_json::to_value(schema).expect("a schema is JSON"))
 }
 
-/// The same schema, in words that both drafts know.
+/// Rewrites a schema with keywords that both drafts support.
 fn common(schema: Value) -> Value {
     let Value::Object(words) = schema else { return schema };
     let mut common: Map<String, Value> = words.into_iter().map(|(word, value)| common_word(word, value)).collect();
@@ -43,7 +43,7 @@ fn common_word(word: String, value: Value) -> (String, Value) {
     (word, value)
 }
 
-/// A value of this schema, made of the examples that its parts give. Null where a text gives none.
+/// Builds an example value from the examples of the schema's parts. A string without an example becomes null.
 pub fn example(schema: &Value, schemas: &Map<String, Value>) -> Value {
     let first = |word: &str| schema[word].as_array().and_then(|values| values.first());
     if let Some(given) = first("examples").or_else(|| first("enum")) {

@@ -1,4 +1,4 @@
-//! Going up: one deploy over all databases of a shop.
+//! Deploys: apply the pending migrations of all of a shop's databases, all or nothing.
 
 use std::collections::HashSet;
 use std::time::Instant;
@@ -10,12 +10,12 @@ use super::{MigrateError, Migration, Migrations, Step, in_transaction, locked, p
 use crate::BoxFuture;
 use crate::error::describe;
 
-/// Schemas of one database, and its owner's connection.
+/// One database of a deploy: its owner's connection and the migrations of its schemas.
 #[derive(Clone, Copy)]
 pub struct Target<'a> {
-    /// The connection.
+    /// A connection as the database's owner.
     pub owner: &'a Client,
-    /// What is applied there, in this order.
+    /// The migrations of each schema, applied in this order.
     pub migrations: &'a [Migrations],
 }
 
@@ -26,22 +26,22 @@ struct Applied<'a> {
     duration_ms: i64,
 }
 
-/// Why a deploy is undone.
+/// The failure that makes a deploy roll back.
 struct Failure {
-    /// The migration that failed; else what comes after them.
+    /// `Ok` has the schema and label of the failed migration; `Err` names a failed step after the migrations.
     at: Result<(String, String), String>,
     error: tokio_postgres::Error,
 }
 
-/// Applies what is missing in one database, in the order given. Returns what was applied.
+/// Applies the pending migrations of one database, in the given order, and returns them.
 ///
-/// Makes each service's schema and role first. Errors leave everything as it was before the call.
+/// Creates each service's schema and role first. On an error, everything that this call applied is reverted.
 pub async fn up(owner: &Client, migrations: &[Migrations]) -> Result<Vec<Step>, MigrateError> {
     up_everywhere(&[Target { owner, migrations }], "nothing", Box::pin(async { Ok(()) })).await
 }
 
-/// Applies what is missing in several databases, and then does `last`, which is called `what` where it fails. Errors,
-/// of `last` too, undo every migration that this call applied in any of them, newest first.
+/// Applies the pending migrations of several databases, then runs `last`, which errors refer to as `what`. Any error,
+/// including one from `last`, reverts every migration that this call applied in any database, newest first.
 pub async fn up_everywhere(
     targets: &[Target<'_>],
     what: &str,
@@ -55,7 +55,8 @@ pub async fn up_everywhere(
     work.await
 }
 
-/// Two targets may be one database by two names: whoever locked it through both would wait for himself.
+/// Returns one connection for each distinct database. Two targets may be the same database under different names, and
+/// locking it through both would deadlock.
 async fn one_of_each_database<'a>(targets: &[Target<'a>]) -> Result<Vec<&'a Client>, tokio_postgres::Error> {
     let (mut seen, mut owners) = (HashSet::new(), Vec::new());
     for target in targets {
@@ -121,15 +122,15 @@ async fn apply_all<'a>(
     Ok(())
 }
 
-/// PostgreSQL lets everybody make temporary tables; a service has no use for them.
+/// PostgreSQL lets every role create temporary tables by default. Services do not need them.
 const NO_TEMPORARY_TABLES: &str = "DO $$ BEGIN
         IF has_database_privilege('public', current_database(), 'TEMPORARY') THEN
             EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database());
         END IF;
     END $$";
 
-/// The role may use its own schema's tables and functions, may read its migrations, may add to the audit trail, and
-/// nothing else.
+/// Grants the service's role the use of its own schema's tables and functions, read access to its migrations and
+/// append-only access to the event log, and nothing else.
 async fn grant(owner: &Client, migrations: &Migrations) -> Result<(), tokio_postgres::Error> {
     if migrations.schema == "messaging" {
         return Ok(()); // its own migrations grant the functions, one by one
@@ -170,7 +171,7 @@ async fn apply(owner: &Client, migrations: &Migrations, migration: &Migration) -
     .await
 }
 
-/// Undoes what a half-failed deploy applied, newest first, and says how that went.
+/// Reverts the migrations of a partly failed deploy, newest first. Returns a summary for the error message.
 async fn undo(applied: &[Applied<'_>]) -> String {
     if applied.is_empty() {
         return "Nothing had been applied before it".to_owned();

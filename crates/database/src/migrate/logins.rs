@@ -1,4 +1,4 @@
-//! The services' roles, as logins.
+//! Database roles of the services, and enabling them to log in.
 
 use postgres_protocol::password::scram_sha_256;
 use tokio_postgres::Client;
@@ -10,10 +10,10 @@ pub fn role_of(service: &str) -> String {
     format!("prost_{service}")
 }
 
-/// Lets a service's role log in, with this password if there is one. The server gets a verifier only: what it logs of
-/// this statement tells nobody the password.
+/// Lets a service's role log in, and sets its password if one is given. Only a SCRAM verifier is sent, so the server's
+/// statement log does not reveal the password.
 ///
-/// Errors: the owner may not alter roles.
+/// Errors: the owner lacks the privilege to alter roles.
 pub async fn let_in(owner: &Client, service: &str, password: Option<&[u8]>) -> Result<(), MigrateError> {
     let role = role_of(service);
     let password = password.map(|password| format!(" PASSWORD '{}'", scram_sha_256(password))).unwrap_or_default();

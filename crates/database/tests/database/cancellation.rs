@@ -1,6 +1,6 @@
-//! A caller that goes away, at every single await: nothing stays open, nothing is torn.
+//! Cancellation safety: dropping a caller at any await point leaves no open transaction and no partial write.
 //!
-//! A pool of one shows what is left behind: the next user would get that very connection.
+//! The pool has one connection, so the next caller sees any state that was left behind.
 
 use std::time::{Duration, Instant};
 
@@ -18,7 +18,7 @@ async fn pool_of_one() -> (TestDatabase, Database) {
     (db, database)
 }
 
-/// Nothing of this database's services runs a statement or holds a transaction open.
+/// Asserts that no service connection is running a statement or has a transaction open.
 async fn assert_quiet(owner: &Client, after: &str) {
     eventually(LIMIT, || async {
         let sql = "SELECT count(*) AS busy FROM pg_stat_activity
@@ -31,7 +31,7 @@ async fn assert_quiet(owner: &Client, after: &str) {
     .await;
 }
 
-/// The pool's only connection is sound: outside a transaction, and what it writes stays.
+/// Asserts that the pool's only connection is usable: it is outside a transaction and its writes persist.
 async fn assert_sound(database: &Database, after: &str) {
     let connection = database.read().await.unwrap_or_else(|error| panic!("{after}: {error}"));
     let now = || async {
@@ -99,7 +99,7 @@ async fn a_write_dropped_at_any_await_is_whole_or_absent() {
     }
 }
 
-/// A write whose very task is dropped, as when the runtime shuts down: at every await inside.
+/// Drops the write's own task at each await point, as happens when the runtime shuts down.
 #[tokio::test]
 async fn a_transaction_torn_from_inside_leaves_nothing() {
     let (db, database) = pool_of_one().await;

@@ -1,4 +1,4 @@
-//! Events that go to a relay of their own process, and whose rows are leased to it from birth.
+//! Handover of pre-leased events to the relay of the same process.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ async fn with_relay() -> (TestDatabase, Database, FreshEvents) {
     (db, database, fresh)
 }
 
-/// What is there without waiting.
+/// Returns the events that are available without waiting.
 fn handed_over(fresh: &mut FreshEvents) -> Vec<Recorded> {
     fresh.next(200).now_or_never().unwrap_or_default()
 }
@@ -152,7 +152,7 @@ async fn a_second_relay_takes_the_place_of_the_first() {
     assert_eq!(ids(&handed_over(&mut second)), recorded);
 }
 
-/// Whatever finds no room on the way is not lost: its row is there.
+/// Events that do not fit in the channel still have their outbox rows.
 #[tokio::test]
 async fn when_there_is_no_more_room_the_outbox_is_the_way() {
     const EVENTS: usize = 4_500;

@@ -1,4 +1,4 @@
-//! Many callers in one transaction. The work needs no database here: who works with whom is what counts.
+//! The batcher. These tests need no database: they only check how callers are grouped.
 
 use std::sync::{Arc, Mutex};
 
@@ -33,7 +33,7 @@ type Batches = Arc<Mutex<Vec<(Attempt, Vec<u32>)>>>;
 const POISON: u32 = 13;
 const BUSY: u32 = 44;
 const BOMB: u32 = 99;
-/// During an outage.
+/// The item that simulates an outage.
 const OUTAGE: u32 = 77;
 
 /// Doubles numbers; each batch needs a permit to end.
@@ -63,7 +63,7 @@ fn seen(batches: &Batches) -> Vec<(Attempt, Vec<u32>)> {
     batches.lock().expect("unpoisoned").clone()
 }
 
-/// The first is at work until there are permits; meanwhile all the others have come.
+/// The first item's batch blocks until permits are added, so all other items queue up behind it.
 async fn ask_while_busy(
     gathering: &Gathering<u32, u32, Refusal>,
     batches: &Batches,

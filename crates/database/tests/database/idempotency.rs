@@ -1,4 +1,4 @@
-//! Each event is applied once per service, whoever else tries at the same time.
+//! Idempotency records: each event is applied once per service, even with concurrent attempts.
 
 use std::time::Duration;
 

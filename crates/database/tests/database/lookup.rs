@@ -1,4 +1,4 @@
-//! One read for many callers.
+//! Batched lookups by key.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -13,7 +13,7 @@ use crate::gathering::Refusal;
 
 const TABLES: &str = "CREATE TABLE prices (id integer PRIMARY KEY, cents integer);
     INSERT INTO prices VALUES (1, 100), (2, 200)";
-/// Has its snapshot, and then waits at a gate that the owner can close.
+/// Takes its snapshot, then blocks on an advisory lock that the test can hold.
 const READ: &str = "SELECT id, cents FROM prices, pg_advisory_xact_lock_shared(1) WHERE id = ANY ($1)";
 const CLOSE: &str = "SELECT pg_advisory_lock(1)";
 const OPEN: &str = "SELECT pg_advisory_unlock(1)";

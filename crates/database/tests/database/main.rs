@@ -1,4 +1,4 @@
-//! The database crate on a real PostgreSQL.
+//! Integration tests of the database crate, against a real PostgreSQL server.
 
 mod cancellation;
 mod fresh;

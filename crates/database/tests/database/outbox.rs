@@ -1,4 +1,4 @@
-//! Recorded events, and what of them is unsent.
+//! Event log and outbox: recording, leasing and retries.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use uuid::Uuid;
 const LEASE: Duration = Duration::from_secs(15);
 const LIMIT: Duration = Duration::from_secs(10);
 
-/// Some event of products.
+/// Returns an arbitrary event of the products service.
 pub fn draft() -> Draft {
     let event = StockReleased { order_id: OrderId::new(), reservation_id: None, lines: Vec::new() };
     Draft::new(&event, 1, CorrelationId::new(), "products")
@@ -39,7 +39,7 @@ pub async fn claim(db: &Connection, limit: i64) -> (Uuid, Vec<EventId>) {
     (lease, claimed.iter().map(|row| row.event_id).collect())
 }
 
-/// Time passes for every row: it is due now.
+/// Makes every outbox row due now.
 pub async fn make_due(owner: &Client) {
     owner.execute("UPDATE catalog.outbox SET next_attempt_at = now() - interval '1 s'", &[]).await.expect("tamper");
 }

@@ -1,4 +1,4 @@
-//! The audit trail by day, and idempotency records by age.
+//! Maintenance: daily partitions of the event log, and pruning of idempotency records.
 
 use database::maintenance::{self, Retention};
 use database::{Database, outbox};
@@ -34,7 +34,7 @@ async fn partition_of(owner: &Client, id: Uuid) -> String {
     owner.query_one(sql, &[&id]).await.expect("find").get("place")
 }
 
-/// A partition of a day long ago, as if maintenance had made it then.
+/// Creates the partition for a past day, as maintenance would have.
 async fn make_old_partition(owner: &Client, days_ago: i32) {
     let sql = format!(
         "DO $$ DECLARE day date := (now() AT TIME ZONE 'UTC')::date - {days_ago};

@@ -1,4 +1,4 @@
-//! Transactions that are opened by their first statement and ended by their last.
+//! Pipelined transactions, which send BEGIN with their first statement and COMMIT with their last.
 
 use std::time::Duration;
 
@@ -72,7 +72,7 @@ async fn one_of_the_last_statements_that_fails_takes_all_back() {
     }
 }
 
-/// The server never hears of it, and would commit the others.
+/// The unsent statement never reaches the server, which would otherwise commit the others.
 #[tokio::test]
 async fn one_of_the_last_statements_that_cannot_be_sent_takes_all_back() {
     let (_db, database) = one_connection().await;
@@ -93,7 +93,7 @@ async fn one_of_the_last_statements_that_cannot_be_sent_takes_all_back() {
     }
 }
 
-/// The statements of batches follow the indexes, whoever opens the transaction; those of others are left to the server.
+/// Batch transactions force index plans however they are opened. Other transactions keep the default planner settings.
 #[tokio::test]
 async fn only_batches_are_planned_by_the_indexes() {
     const ASK: &str = "SELECT current_setting('plan_cache_mode') || ' ' || current_setting('enable_seqscan') AS plans";
@@ -165,7 +165,7 @@ async fn a_part_that_more_follows_is_taken_back_with_the_rest() {
     assert_eq!(noted(&database).await, [1, 2]);
 }
 
-/// PostgreSQL comes with JIT turned on, and compiles for each call what it takes for dear.
+/// PostgreSQL enables JIT by default, and compiles a statement on every call if it looks expensive.
 #[tokio::test]
 async fn no_batch_is_compiled_whatever_the_server_prefers() {
     let (db, database) = one_connection().await;

@@ -137,7 +137,7 @@ async fn a_server_that_comes_back_is_used_again_without_a_word_from_the_caller()
     .await;
 }
 
-/// As after a failover: the machine that is named first is gone, and nobody refuses for it.
+/// Simulates a failover: the first host is down and does not even refuse connections.
 #[tokio::test]
 async fn a_host_that_is_silent_leaves_time_for_the_next() {
     let db = users().await;

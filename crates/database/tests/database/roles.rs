@@ -1,4 +1,4 @@
-//! A service's role reaches its own schema and nothing else: by trying.
+//! Role isolation: a service's role can access its own schema and nothing else.
 
 use database::maintenance::{self, Retention};
 use database::{Database, Error};

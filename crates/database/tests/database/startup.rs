@@ -1,4 +1,4 @@
-//! What a service checks before it takes work.
+//! The startup check of a service's schema.
 
 use database::migrate::{Migration, Migrations};
 use database::startup::{StartupError, check};

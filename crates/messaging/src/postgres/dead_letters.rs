@@ -16,7 +16,7 @@ const NAMED: &str = "SELECT letter_id, event_id, exchange, routing_key, body, at
 const REPLAY: &str = "SELECT messaging.replay_dead_letters($1, $2, $3) AS letters";
 const DISCARD: &str = "SELECT messaging.discard_dead_letters($1, $2) AS letters";
 
-/// Dead letters that hold an event's id, looked through for those of that event.
+/// Maximum number of dead letters to examine when searching bodies for an event id.
 const MOST_MENTIONS: usize = 1_000;
 
 impl PostgresTransport {
@@ -38,7 +38,7 @@ impl PostgresTransport {
         let name = queue.name();
         let rows = self.database.read().await?.query(NAMED, &[&name, &ids]).await?;
         let mut letters: Vec<DeadLetter> = rows.iter().map(|row| letter(&name, row)).collect();
-        // What did not come through a relay names its event in its body alone.
+        // A message that did not come through a relay has its event id only in its body.
         for id in ids.iter().filter(|id| rows.iter().all(|row| !is_named(row, **id))) {
             let about = DeadLetterFilter { about: Some(id.to_string()), ..DeadLetterFilter::default() };
             let mentions = self.dead_letters(queue, &about, MOST_MENTIONS).await?;

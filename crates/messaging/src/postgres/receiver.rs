@@ -1,9 +1,13 @@
-//! The receiving end of a durable queue.
+//! Receiver for a durable queue of the Postgres transport.
 //!
-//! Messages are received in one of two ways. Under a lease: a statement of its own takes it and counts the delivery, so
-//! that a message that takes its consumer down is found. Or within the transaction of their effect, where the queue
-//! lies beside the tables: no lease, no commit but the effect's. The second is for messages that came since this
-//! receiver is at work and that nobody was given before: whatever could have killed a predecessor comes under a lease.
+//! Messages are received in one of two ways:
+//!
+//! - Under a lease. A separate statement leases the message and counts the delivery, which reveals messages that crash
+//!   their consumer.
+//! - By transactional dequeue, if the queue is in the same database as the service's tables. The message is removed in
+//!   the transaction of its effect, with no lease and no extra commit. This is only used for messages that arrived
+//!   after this receiver started and were never delivered before. Any message that may have crashed an earlier consumer
+//!   is leased.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -20,14 +24,14 @@ use crate::delivery::{Delivery, Received, Taken};
 use crate::low_water::{Found, LowWater, Walk};
 use crate::transport::TransportError;
 
-/// A consumer that holds messages longer than this loses them to another; their effects still happen once.
+/// Lease duration. After it, another consumer may receive the messages; their effects still happen only once.
 const LEASE: Duration = Duration::from_secs(20);
 
-/// Before every message.
+/// Scan position before every message.
 pub(super) const BEGINNING: i64 = 0;
 
 const RECEIVE: &str = "SELECT id, exchange, routing_key, body, attempts, deliveries, traceparent FROM messaging.receive($1, $2, $3, $4, $5)";
-/// Messages and their idempotency records in one statement.
+/// Dequeues messages and inserts their idempotency records in one statement.
 const TAKE: &str = "WITH taken AS MATERIALIZED (SELECT * FROM messaging.take($1, $2, $4)),
      fresh AS (
          INSERT INTO idempotency_records (event_id, service_name, action, result)
@@ -47,32 +51,32 @@ pub(crate) struct PostgresReceiver {
     transport: PostgresTransport,
     queue: Arc<str>,
     wake: Arc<Notify>,
-    /// Names this receiver; a message whose lease is another's is not ours to settle.
+    /// Lease id of this receiver. It cannot settle a message that is leased to another id.
     lease: Uuid,
-    /// Whether messages may be taken within the transaction of their effect.
+    /// Whether transactional dequeue is enabled.
     takes: bool,
-    /// The last look left nothing behind: only a hint makes the next one worthwhile.
+    /// The last poll drained the queue, so the next one waits for a wake-up.
     emptied: Arc<AtomicBool>,
-    /// Of no use unless it takes.
+    /// Only used with transactional dequeue.
     leases: Arc<Mutex<Leases>>,
     walks: Arc<Mutex<Walks>>,
 }
 
-/// Where the next look at the queue begins. Taking and leasing look for different things on the same way.
+/// Low-water marks of the queue. Dequeuing and leasing have one each, because they select different messages.
 struct Walks {
     take: LowWater<i64>,
     lease: LowWater<i64>,
 }
 
-/// When a receiver that takes messages looks for those that it may not take. A lease costs several times what taking
-/// does, so however long a queue is, what may be taken is.
+/// Schedule on which a receiver with transactional dequeue polls for the messages that need a lease. Leasing costs
+/// several times as much, so even a long queue is dequeued transactionally wherever possible.
 #[derive(Clone, Copy)]
 enum Leases {
-    /// Until a look leaves nothing behind: whatever was there before may have killed a predecessor.
+    /// Lease until a poll drains the queue, because messages from before startup may have crashed an earlier consumer.
     All,
-    /// One batch, next.
+    /// Lease one batch on the next poll.
     OneBatch,
-    /// A batch once a second.
+    /// Lease one batch per second.
     NowAndThen { looked_at: Instant, left_some: bool },
 }
 
@@ -97,7 +101,8 @@ impl Leases {
         }
     }
 
-    /// Nothing is there any more that may be taken: what the last look left behind cannot wait for the next second.
+    /// Called when nothing is left to dequeue. If the last lease poll left messages behind, the next one is due
+    /// immediately.
     fn after_taking_all(self) -> Leases {
         match self {
             Leases::NowAndThen { left_some: true, .. } => Leases::OneBatch,
@@ -121,12 +126,12 @@ impl PostgresReceiver {
         }
     }
 
-    /// None at the shutdown, which is looked for between two statements: one that is broken off may still take leases,
-    /// after everything else was given back.
+    /// Waits for messages. Returns an empty batch at shutdown. Shutdown is only checked between statements, because a
+    /// cancelled statement could still take leases after all others were released.
     pub async fn receive(&self, max: usize, shutdown: &CancellationToken) -> Result<Received, TransportError> {
         while !shutdown.is_cancelled() {
             if self.emptied.swap(false, Ordering::Relaxed) {
-                // No hint: look nevertheless.
+                // Poll after the timeout even without a wake-up.
                 let hint = tokio::time::timeout(SWEEP, self.wake.notified());
                 if shutdown.run_until_cancelled(hint).await.is_none() {
                     break;
@@ -180,8 +185,8 @@ impl PostgresReceiver {
             .collect())
     }
 
-    /// Opens the transaction, takes up to `max` messages out of the queue and records that `service` applies them, all
-    /// in one round trip. If the transaction rolls back, the messages are there again.
+    /// Opens the transaction, dequeues up to `max` messages and inserts the idempotency records of `service`, all in
+    /// one round trip. A rollback returns the messages to the queue.
     pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Taken>, database::Error> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
         let walk = self.walks().take.begin(Instant::now());
@@ -212,7 +217,7 @@ impl PostgresReceiver {
             .collect())
     }
 
-    /// So many of `max` were taken, and their effects are committed.
+    /// Records that `count` of at most `max` messages were dequeued and their effects committed.
     pub fn took(&self, count: usize, max: usize) {
         if count < max {
             let mut leases = self.leases();
@@ -221,7 +226,7 @@ impl PostgresReceiver {
         }
     }
 
-    /// Taking failed, and nothing has happened: the same messages come under a lease.
+    /// Records that a transactional dequeue rolled back, so that the same messages are leased next.
     pub fn took_nothing(&self) {
         let mut leases = self.leases();
         if let Leases::NowAndThen { .. } = *leases {
@@ -276,7 +281,7 @@ impl PostgresReceiver {
     }
 }
 
-/// What took too long is not tried again at once.
+/// Postpones the next full scan if this one timed out.
 fn give_up(mark: &mut LowWater<i64>, walk: Walk<i64>, error: &database::Error) {
     if error.is_overdue() {
         mark.give_up(walk, Instant::now());

@@ -1,4 +1,4 @@
-//! A short-lived queue that one process reads.
+//! Tap for the Postgres transport: a temporary queue that gives one process a live feed of events.
 
 use std::time::{Duration, Instant};
 
@@ -13,20 +13,19 @@ use super::{PostgresTransport, SWEEP};
 use crate::low_water::LowWater;
 use crate::transport::{Tapped, TransportError};
 
-/// Events that a tap holds for a slow listener; more wait in its queue.
+/// Number of events buffered for a slow listener. Further events wait in the tap's queue.
 const TAPPED_AHEAD: usize = 1000;
-/// Events read at once.
+/// Maximum number of events per read.
 const BATCH: u16 = 500;
 
 const OPEN: &str = "SELECT messaging.open_tap($1, $2, $3)";
-/// Transactions that have begun to write and may still commit are before this point.
+/// Returns a transaction id above those of all writing transactions that may still commit.
 const HORIZON: &str = "SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS horizon";
-/// Have all of them ended?
+/// Checks whether all transactions below that id have ended.
 const IS_REACHED: &str = "SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= $1 AS is_reached";
 const DRAIN: &str = "SELECT id, body FROM messaging.drain($1, $2, $3) ORDER BY id";
 
-/// A short-lived queue of this process. A task of its own empties it, so that dropping
-/// [`PostgresTap::next`] half-way loses nothing.
+/// A temporary queue of this process. A background task drains it, so [`PostgresTap::next`] is cancel-safe.
 pub(crate) struct PostgresTap {
     tapped: mpsc::Receiver<Tapped>,
     _end: DropGuard,
@@ -58,7 +57,7 @@ struct Pipe {
 }
 
 impl Pipe {
-    /// Opens the tap, tells of a gap, hands out what comes; and again, whenever that is interrupted.
+    /// Opens the tap, reports a gap and forwards events. Starts over after any failure.
     async fn run(self) {
         let mut delay = Duration::from_millis(100);
         loop {
@@ -87,8 +86,8 @@ impl Pipe {
         Ok(())
     }
 
-    /// A transaction that was open when the tap came has looked before for queues to send to: what it sends does not
-    /// come here, and was not committed when the first gap was told. So there is another gap once all of them have ended.
+    /// Reports a second gap once all transactions that were open when the tap was created have ended. Such a
+    /// transaction may have routed its events before the tap existed and committed them after the first gap.
     async fn tell_of_latecomers(&self) -> Result<(), TransportError> {
         let horizon: i64 = self.transport.database.read().await?.query_one(HORIZON, &[]).await?.get("horizon");
         let mut pause = Duration::from_millis(10);
@@ -104,8 +103,8 @@ impl Pipe {
         Ok(())
     }
 
-    /// Read and deleted by one statement: if its answer is lost, so is the connection, and the gap is told.
-    /// `Ok`: nobody listens any more.
+    /// Forwards events until the listener is dropped, then returns `Ok`. One statement reads and deletes the events. If
+    /// its response is lost, the connection has failed too, and a gap is reported.
     async fn pour(&self) -> Result<(), TransportError> {
         let wake = self.transport.wakes.of(&self.queue);
         if self.tell.send(Tapped::Gap).await.is_err() {
@@ -118,14 +117,14 @@ impl Pipe {
             let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &walk.from.unwrap_or(BEGINNING)]).await?;
             drop(db);
             low_water.end(walk, found(&rows, usize::from(BATCH)), Instant::now());
-            // Only the durable queues park what cannot be read.
+            // Skip unreadable messages. Only durable queues dead-letter them.
             for envelope in rows.iter().filter_map(|row| Envelope::parse(row.get::<_, &str>("body").as_bytes()).ok()) {
                 if self.tell.send(Tapped::Event(Box::new(envelope))).await.is_err() {
                     return Ok(());
                 }
             }
             if rows.len() < usize::from(BATCH) {
-                // No hint: look nevertheless.
+                // Poll after the timeout even without a wake-up.
                 if tokio::time::timeout(SWEEP, wake.notified()).await.is_err() {
                     self.transport.sweep().await?;
                 }

@@ -1,4 +1,4 @@
-//! Who is told that a queue got something: consumers of this process in memory, those of others by one hint.
+//! Consumer wake-ups for the Postgres transport: in memory within a process, and by LISTEN/NOTIFY between processes.
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,11 +12,12 @@ use uuid::Uuid;
 
 /// The longest pause before LISTEN is tried again.
 const LISTEN_PAUSE: Duration = Duration::from_secs(5);
-/// Queues named in one hint: its payload is limited.
+/// Maximum number of queue names per notification, because NOTIFY payloads are limited in size.
 const NAMED_AT_ONCE: usize = 50;
 const HINT: &str = "SELECT pg_notify('prost_messages', $1)";
 
-/// Wake-ups of this process: from its own commits in memory, from other processes by LISTEN.
+/// Wakes this process's consumers when their queues get messages: in memory for its own commits, and by LISTEN for
+/// those of other processes.
 #[derive(Clone)]
 pub struct Wakes {
     queues: Arc<Mutex<HashMap<String, Arc<Notify>>>>,
@@ -24,7 +25,7 @@ pub struct Wakes {
     others: Option<Arc<Others>>,
 }
 
-/// What other processes are to be told: all that gathers while one hint is on its way is the next hint.
+/// Queues to announce to other processes. Names that accumulate while one NOTIFY is in flight go into the next.
 #[derive(Default)]
 struct Others {
     filled: Mutex<BTreeSet<String>>,
@@ -32,13 +33,14 @@ struct Others {
 }
 
 impl Wakes {
-    /// Without LISTEN, and without hints to others: enough where every service runs in this process.
+    /// Creates in-memory wake-ups without LISTEN/NOTIFY. This is enough when every service runs in this process.
     #[expect(clippy::new_without_default, reason = "each has an identity of its own")]
     pub fn new() -> Wakes {
         Wakes { queues: Arc::default(), origin: Uuid::new_v4().simple().to_string().into(), others: None }
     }
 
-    /// With LISTEN and hints on a connection of its own, until `shutdown`. Any service's login will do.
+    /// Creates wake-ups that also use LISTEN/NOTIFY on a dedicated connection, until `shutdown`. Any service's login
+    /// works.
     pub fn listening(login: Login, shutdown: CancellationToken) -> Wakes {
         let wakes = Wakes { others: Some(Arc::default()), ..Wakes::new() };
         let listener = wakes.clone();
@@ -88,7 +90,7 @@ impl Wakes {
                 }
             }
         };
-        // Both at once: an answer to a hint comes only as long as notices are read.
+        // Run both concurrently: the response to a NOTIFY only arrives while notifications are being read.
         tokio::select! {
             () = hear => {}
             told = self.tell_others(&client) => return told,
@@ -107,7 +109,8 @@ impl Wakes {
         }
     }
 
-    /// A hint reads `origin queue queue …`; our own were told in memory already.
+    /// Handles a payload of the form `origin queue queue …`. This process's own are ignored, because it has already
+    /// woken its consumers in memory.
     fn heard(&self, payload: &str) {
         let mut words = payload.split(' ');
         if words.next() != Some(&self.origin) {
@@ -117,12 +120,13 @@ impl Wakes {
         }
     }
 
-    /// Names this process in hints.
+    /// Returns the id of this process in notifications.
     pub(super) fn origin(&self) -> &str {
         &self.origin
     }
 
-    /// What wakes the reader of a queue. Queues that have none any more are forgotten: each live view has one of its own.
+    /// Returns the wake-up signal of a queue. Also removes the signals that have no reader left, because each tap adds
+    /// one.
     pub(super) fn of(&self, queue: &str) -> Arc<Notify> {
         let mut queues = self.queues.lock().unwrap_or_else(PoisonError::into_inner);
         queues.retain(|_, reader| Arc::strong_count(reader) > 1);
@@ -136,7 +140,7 @@ impl Wakes {
         }
     }
 
-    /// These queues got something by a commit of this process.
+    /// Wakes local and remote consumers of the queues that a commit of this process added messages to.
     pub(super) fn filled(&self, queues: &[String]) {
         for queue in queues {
             self.wake(queue);

@@ -1,8 +1,8 @@
-//! Dead letters of RabbitMQ: a queue can only be looked at by taking its messages and giving them back.
+//! Dead letters on RabbitMQ, where a queue can only be browsed by fetching its messages and requeueing them.
 //!
-//! Whoever looks holds what he has seen until he has seen enough; meanwhile others see less, so within a process
-//! only one looks at a time. What is given back returns to its place. Quorum queues count that as a delivery, but
-//! their limit is out of reach (see the topology), and a replayed message starts anew.
+//! Fetched messages are invisible to others until they are requeued, so a process browses one queue at a time. Requeued
+//! messages keep their position. Quorum queues count each fetch as a delivery, but the topology sets their delivery
+//! limit out of reach, and a replay resets the count.
 
 use chrono::{DateTime, Utc};
 use events::topology::Queue;
@@ -18,13 +18,13 @@ use super::{RabbitTransport, topology};
 use crate::dead_letters::{DeadLetter, DeadLetterFilter, Glance};
 use crate::transport::TransportError;
 
-/// Of a queue that is longer, the rest is seen once these are gone.
+/// Maximum number of dead letters to browse. In a longer queue, the rest become visible as these are removed.
 const MOST_SEEN: usize = 10_000;
 
-/// For ids of messages that have none: those of other programs.
+/// UUID namespace for deriving ids for messages that have none, i.e. those of other programs.
 const NAMESPACE: Uuid = Uuid::from_u128(0x2f1c_6e0a_95d4_4b7e_8a53_d1c0_7be4_6f98);
 
-/// What to do with a message that was wanted.
+/// The action to apply to a selected dead letter.
 #[derive(Clone, Copy)]
 enum Act {
     Replay,
@@ -38,7 +38,7 @@ impl RabbitTransport {
         filter: &DeadLetterFilter,
         limit: usize,
     ) -> Result<Vec<DeadLetter>, TransportError> {
-        // A round of an act on all starts at the head. A page has to see all, for its order.
+        // A round of a bulk action only needs the head of the queue. A page needs all messages, to sort them.
         let most = if filter.until.is_some() && filter.about.is_none() { limit } else { MOST_SEEN };
         let mut letters = self.look(queue, most).await?;
         letters.retain(|letter| filter.admits(letter));
@@ -61,7 +61,7 @@ impl RabbitTransport {
         self.act(queue, letters, Act::Discard).await
     }
 
-    /// The oldest messages, all given back.
+    /// Fetches up to `most` of the oldest messages and requeues them all.
     async fn look(&self, queue: &Queue, most: usize) -> Result<Vec<DeadLetter>, TransportError> {
         let _alone = self.looking.lock().await;
         let channel = self.connections.consuming.link().await?.channel().await?;
@@ -77,7 +77,7 @@ impl RabbitTransport {
         Ok(letters)
     }
 
-    /// Does it to the messages with these ids, each on its own; gives the others back.
+    /// Applies the action to each message with a `wanted` id, one at a time, and requeues the others.
     async fn act(&self, queue: &Queue, wanted: &[Uuid], act: Act) -> Result<Vec<Uuid>, TransportError> {
         let _alone = self.looking.lock().await;
         let channel = self.connections.consuming.link().await?.channel().await?;
@@ -104,7 +104,7 @@ impl RabbitTransport {
         Ok(done)
     }
 
-    /// Confirmed in its queue before it leaves the dead letters.
+    /// Republishes a dead letter to its queue and waits for the confirm. Only then may it be removed.
     async fn put_back(
         &self,
         queue: &Queue,
@@ -138,7 +138,7 @@ async fn next(channel: &Channel, queue: &Queue) -> Result<Option<BasicGetMessage
     Ok(channel.basic_get(ShortString::from(queue.dead_letter_queue()), BasicGetOptions::default()).await?)
 }
 
-/// Everything unsettled up to this one; closed in order, so that it is back when the caller goes on.
+/// Requeues all unacknowledged messages up to `last`. Closes the channel cleanly, so that they are back on return.
 async fn give_back(channel: &Channel, last: Option<u64>) -> Result<(), TransportError> {
     if let Some(last) = last {
         channel.basic_nack(last, BasicNackOptions { multiple: true, requeue: true }).await?;

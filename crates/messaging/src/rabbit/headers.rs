@@ -1,25 +1,25 @@
-//! The headers that we write, and how headers are read.
+//! AMQP headers: the names that Prost uses, and helpers to read them.
 
 use lapin::BasicProperties;
 use lapin::types::{AMQPValue, FieldTable};
 
 /// Failed attempts before this delivery.
 pub(super) const ATTEMPTS: &str = "x-prost-attempts";
-/// Where a message was first published, and for which queue it is.
+/// The original exchange and routing key of a message, and the queue that it belongs to.
 pub(super) const EXCHANGE: &str = "x-prost-exchange";
 pub(super) const ROUTING_KEY: &str = "x-prost-routing-key";
 pub(super) const QUEUE: &str = "x-prost-queue";
-/// Why and when a message was parked, and its id as a dead letter.
+/// Why and when a message was dead-lettered, and its dead letter id.
 pub(super) const REASON: &str = "x-prost-reason";
 pub(super) const DEAD_AT: &str = "x-prost-dead-at";
 pub(super) const LETTER: &str = "x-prost-letter";
-/// The trace context, as everybody calls it: it survives retries and dead letters with the other foreign headers.
+/// W3C trace context. Like other publisher headers, it is preserved through retries and dead-lettering.
 pub(super) const TRACEPARENT: &str = "traceparent";
-/// Written by quorum queues: how often a message came back unsettled.
+/// Set by quorum queues: the number of times a message was returned unacknowledged.
 pub(super) const DELIVERY_COUNT: &str = "x-delivery-count";
 
-/// The headers of whoever published it, without the broker's and ours. RabbitMQ's `x-death` must not travel
-/// on: a message that seems to circle between queues is dropped.
+/// Returns the publisher's headers, without those of the broker and of Prost. RabbitMQ's `x-death` must not be
+/// forwarded, because the broker drops a message that appears to cycle between queues.
 pub(super) fn foreign(properties: &BasicProperties) -> FieldTable {
     let mut headers = FieldTable::default();
     let is_foreign = |name: &str| !name.starts_with("x-") && !matches!(name, "CC" | "BCC");

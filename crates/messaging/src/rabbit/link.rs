@@ -1,5 +1,5 @@
-//! Connections. Whatever fails is dropped, and the next use builds it anew: connect, declare the topology.
-//! lapin's own recovery stays off: it replays a channel without saying that messages were missed.
+//! RabbitMQ connections. A failed connection is dropped, and the next use reconnects and redeclares the topology.
+//! lapin's automatic recovery is off, because it restores a channel without reporting that messages were missed.
 
 use std::io;
 use std::net::SocketAddr;
@@ -18,14 +18,14 @@ use tokio::time::timeout;
 use super::{Declares, RabbitConfig, topology};
 use crate::transport::TransportError;
 
-/// For each address of the broker: one of a node that is gone may be silent, and the next one waits for its turn.
+/// Connect timeout for each address of the broker. A dead node may not respond, which delays the next address.
 const ADDRESS_LIMIT: Duration = Duration::from_secs(2);
-/// To find the addresses, and then for what a broker that was reached takes to let a connection in.
+/// Timeout for the DNS lookup, and again for the handshake once the broker has been reached.
 const CONNECT_LIMIT: Duration = Duration::from_secs(3);
-/// The very first declaration makes some two dozen replicated queues.
+/// Timeout for declaring the topology. The first declaration creates about two dozen replicated queues.
 const DECLARE_LIMIT: Duration = Duration::from_secs(30);
 const OPEN_LIMIT: Duration = Duration::from_secs(5);
-/// Seconds; a silent broker is given up after twice that.
+/// Heartbeat interval in seconds. A silent broker is considered dead after two intervals.
 const HEARTBEAT: u16 = 10;
 
 /// A connection on which the topology is declared.
@@ -39,7 +39,7 @@ pub(super) struct Link {
 impl Link {
     async fn open(uri: &AMQPUri, name: &str, declares: Declares) -> Result<Link, TransportError> {
         let addresses = addresses(uri).await?;
-        // Longer than all addresses take, so that no late socket outlives a connection that was given up.
+        // Longer than trying all addresses, so that no late socket outlives a connection attempt that timed out.
         let limit = addresses.iter().map(|_| ADDRESS_LIMIT).sum::<Duration>() + CONNECT_LIMIT;
         let socket = Arc::new(Socket::default());
         let opened = Arc::clone(&socket);
@@ -79,7 +79,7 @@ impl Link {
         self.connection.status().connected()
     }
 
-    /// Why the broker takes no publishes at the moment, if it takes none (memory or disk alarm).
+    /// Returns a watch with the reason while the broker blocks publishing (a memory or disk alarm).
     pub fn blocked(&self) -> watch::Receiver<Option<String>> {
         self.blocked.clone()
     }
@@ -91,7 +91,7 @@ impl Link {
         }
     }
 
-    /// Everything, if this connection may.
+    /// Declares the whole topology, unless this login may only declare its own queues.
     pub async fn declare_topology(&self) -> Result<(), TransportError> {
         if self.declares == Declares::OwnQueues {
             return Ok(());
@@ -112,7 +112,7 @@ async fn addresses(uri: &AMQPUri) -> Result<Vec<SocketAddr>, TransportError> {
     }
 }
 
-/// What connects first, one address after the other.
+/// Tries the addresses in order and returns the first successful connection.
 async fn first<S>(addresses: &[SocketAddr], connect: impl AsyncFn(SocketAddr) -> io::Result<S>) -> io::Result<S> {
     let mut failure = io::Error::new(io::ErrorKind::NotFound, "the broker's name has no address");
     for address in addresses {
@@ -156,7 +156,7 @@ fn watch_blocked(connection: &Connection) -> watch::Receiver<Option<String>> {
     blocked
 }
 
-/// A handle on the connection's socket, to end it when lapin cannot: it would wait for a silent peer.
+/// A duplicate handle to the connection's socket, for closing it when lapin would keep waiting for a silent peer.
 #[derive(Default)]
 struct Socket(OnceLock<std::net::TcpStream>);
 
@@ -176,7 +176,7 @@ impl Socket {
     }
 }
 
-/// The place of one connection: empty, or with a link that worked when it was last used.
+/// Holder of one lazily opened connection. It is empty, or has a link that worked when it was last used.
 pub(super) struct Slot {
     uri: Result<AMQPUri, String>,
     name: &'static str,
@@ -187,12 +187,12 @@ pub(super) struct Slot {
 #[derive(Default)]
 struct Current {
     link: Option<Arc<Link>>,
-    /// When the last attempt to build one failed, and why.
+    /// Time and error of the last failed connection attempt.
     failure: Option<(Instant, String)>,
 }
 
 impl Slot {
-    /// `name` is what the broker shows.
+    /// Creates an empty slot. `name` is the connection name that the broker displays.
     pub fn new(config: &RabbitConfig, name: &'static str) -> Arc<Slot> {
         let uri = config.url.parse().map(|mut uri: AMQPUri| {
             uri.query.heartbeat.get_or_insert(HEARTBEAT);
@@ -201,8 +201,8 @@ impl Slot {
         Arc::new(Slot { uri, name, declares: config.declares, current: tokio::sync::Mutex::default() })
     }
 
-    /// The link, built if there is none. Building goes on if the caller gives up waiting, so that callers
-    /// with short patience do not keep each other from ever connecting.
+    /// Returns the link, connecting if necessary. Connecting continues if the caller is dropped, so that callers with
+    /// short timeouts cannot prevent it from ever completing.
     pub async fn link(self: &Arc<Self>) -> Result<Arc<Link>, TransportError> {
         if let Ok(current) = self.current.try_lock()
             && let Some(link) = current.link.as_ref().filter(|link| link.is_up())
@@ -216,7 +216,7 @@ impl Slot {
         }
     }
 
-    /// Whoever waited while an attempt failed shares its failure: however many ask, one attempt is made at a time.
+    /// Connects, one attempt at a time. Callers that waited during a failed attempt share its error.
     async fn build(&self, asked_at: Instant) -> Result<Arc<Link>, TransportError> {
         let mut current = self.current.lock().await;
         if let Some(link) = current.link.as_ref().filter(|link| link.is_up()) {
@@ -248,10 +248,10 @@ impl Slot {
         Ok(Arc::new(link))
     }
 
-    /// Ends a link that failed; the next use builds another.
+    /// Closes a failed link. The next use reconnects.
     pub fn discard(&self, link: &Arc<Link>) {
         link.socket.sever();
-        // Who holds the lock builds already, or will see that this link is down.
+        // If the lock is taken, its holder is already reconnecting or will see that this link is down.
         if let Ok(mut current) = self.current.try_lock()
             && current.link.as_ref().is_some_and(|current| Arc::ptr_eq(current, link))
         {

@@ -1,8 +1,8 @@
-//! Messages over RabbitMQ, 3.10 and later.
+//! RabbitMQ transport, for RabbitMQ 3.10 and later.
 //!
-//! A login has two connections: one to publish, which the broker may block when it is short of memory or disk, and
-//! one to consume, which it never blocks. Services of one process that share a login share them ([`Brokers`]): each
-//! has channels of its own, for each kind of publishing and for each subscription.
+//! Each login has two connections: one for publishing, which the broker may block when it is short of memory or disk,
+//! and one for consuming, which it never blocks. Services in one process that share a login also share its connections
+//! ([`Brokers`]). Each service has its own channels for each kind of publishing and for each subscription.
 
 mod dead_letters;
 mod headers;
@@ -33,51 +33,51 @@ pub(crate) use self::tap::RabbitTap;
 use crate::delivery::PublishError;
 use crate::transport::{QueueBacklog, QueueDepth, Transport, TransportError};
 
-/// As many batches of events are on their way at a time.
+/// Number of publishing channels for events, and so the maximum number of batches in flight.
 const LANES: usize = 3;
 const CHECK_LIMIT: Duration = Duration::from_secs(2);
 
-/// How to reach the broker.
+/// Connection settings for RabbitMQ.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RabbitConfig {
     /// `amqp://user:password@host:port/vhost`, or `amqps://` for TLS with the system's trust store.
     pub url: String,
-    /// What it may declare.
+    /// Which part of the topology this login declares.
     pub declares: Declares,
 }
 
 /// What a connection declares on the broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Declares {
-    /// Everything there is, so that lost queues and bindings come back. The login needs all rights.
+    /// The whole topology, so that lost queues and bindings are restored. The login needs all permissions.
     Everything,
-    /// The queues that it consumes, each when it is consumed; the rest is there already ([`Transport::declare`]). The
-    /// login needs the [`rights`] of its service, and no more.
+    /// Only the queues that it consumes, each on subscribing. The rest must already exist ([`Transport::declare`]). The
+    /// login needs only the [`rights`] of its service.
     ///
     /// [`Transport::declare`]: crate::Transport::declare
     OwnQueues,
 }
 
-/// Who logs in where, out of a broker's URL.
+/// Credentials and virtual host, parsed from a broker URL.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RabbitLogin {
-    /// The user.
+    /// The user name.
     pub user: String,
-    /// Their password.
+    /// The password.
     pub password: String,
     /// The virtual host.
     pub vhost: String,
 }
 
 impl RabbitConfig {
-    /// Whether this can be a broker's URL.
+    /// Checks that `url` is a valid AMQP URL.
     pub fn check_url(url: &str) -> Result<(), String> {
         url.parse::<AMQPUri>().map(drop)
     }
 
-    /// Who this is, as the broker's administrator has to know them.
+    /// Returns the credentials and virtual host in the URL, as needed to create the user on the broker.
     ///
-    /// Errors: it is no broker's URL.
+    /// Errors: the URL is not a valid AMQP URL.
     pub fn login(&self) -> Result<RabbitLogin, String> {
         let uri: AMQPUri = self.url.parse()?;
         let userinfo = uri.authority.userinfo;
@@ -91,14 +91,14 @@ impl From<lapin::Error> for TransportError {
     }
 }
 
-/// The connections of a process, one pair for each login. They are opened when they are first used.
+/// RabbitMQ connections of a process, one pair for each login. They are opened on first use.
 #[derive(Default)]
 pub struct Brokers {
     by_login: Mutex<Vec<(RabbitConfig, Connections)>>,
 }
 
 impl Brokers {
-    /// A service's messages over RabbitMQ. Connects in the background and for as long as it takes.
+    /// Creates a service's RabbitMQ transport. It connects in the background and keeps trying until it succeeds.
     pub fn transport(&self, config: RabbitConfig) -> Transport {
         let mut by_login = self.by_login.lock().unwrap_or_else(PoisonError::into_inner);
         let known = by_login.iter().find(|(other, _)| *other == config).map(|(_, connections)| connections.clone());
@@ -130,9 +130,9 @@ impl Connections {
 pub(crate) struct RabbitTransport {
     connections: Connections,
     events: Arc<Publisher>,
-    /// Retries, dead letters and replays, apart from the relay's batches.
+    /// Publisher for retries, dead letters and replays, separate from the relay's batches.
     redirects: Arc<Publisher>,
-    /// Held while dead letters are looked at.
+    /// Locked while dead letters are being browsed.
     looking: Arc<tokio::sync::Mutex<()>>,
 }
 
@@ -143,12 +143,13 @@ impl RabbitTransport {
         RabbitTransport { events, redirects, connections, looking: Arc::default() }
     }
 
-    /// Is there a connection, or can there be one? A blocked one is fine: the outbox takes what it does not.
+    /// Checks that a connection exists or can be opened. A blocked one passes, because the outbox buffers events
+    /// meanwhile.
     pub async fn check(&self) -> Result<(), TransportError> {
         self.link().await.map(drop)
     }
 
-    /// The same of one that is not blocked.
+    /// Like `check`, but fails if the broker is blocking the connection.
     pub async fn check_flow(&self) -> Result<(), TransportError> {
         match self.link().await?.blocked().borrow().as_ref() {
             Some(reason) => Err(TransportError::Rabbit(format!("blocked: {reason}"))),
@@ -163,7 +164,7 @@ impl RabbitTransport {
         }
     }
 
-    /// Connects, which declares what the login may.
+    /// Connects, which also declares as much of the topology as the login may.
     pub async fn declare(&self) -> Result<(), TransportError> {
         self.connections.publishing.link().await.map(drop)
     }
@@ -189,7 +190,7 @@ impl RabbitTransport {
         RabbitTap::open(Arc::clone(&self.connections.consuming), exchanges)
     }
 
-    /// Of each queue of a service what is ready, and what is dead.
+    /// Counts the ready and dead-lettered messages of each of a service's queues.
     pub async fn backlogs(&self, service: &str) -> Result<Vec<QueueBacklog>, TransportError> {
         let channel = self.connections.consuming.link().await?.channel().await?;
         let own = QUEUES.iter().filter(|queue| queue.service == service);
@@ -203,8 +204,8 @@ impl RabbitTransport {
         Ok(backlogs)
     }
 
-    /// Of each queue what is ready; what is being handled and what waits for a retry only the management
-    /// plugin could tell apart by queue. The shared retry queues stand at the end, under service `prost`.
+    /// Counts the ready and dead-lettered messages of every queue. Per-queue counts of unacknowledged and delayed
+    /// messages would need the management plugin. The shared retry queues are listed last, under service `prost`.
     pub async fn depths(&self) -> Result<Vec<QueueDepth>, TransportError> {
         let channel = self.connections.consuming.link().await?.channel().await?;
         let mut depths = try_join_all(QUEUES.iter().map(async |queue| {

@@ -1,9 +1,9 @@
-//! Publishing with confirms.
+//! RabbitMQ publisher with publisher confirms.
 //!
-//! Two traps are avoided here. An unroutable message is confirmed like any other; only its return, which
-//! comes first, tells. And lapin hands a return to whichever message is confirmed next, not to the one
-//! that was returned, once the broker confirms several at a time. So a channel carries one batch at a time,
-//! and returns are matched by message id. Batches that shall not wait for each other take channels of their own.
+//! It works around two pitfalls. First, the broker confirms an unroutable message like any other; only the return that
+//! precedes the confirm reveals the failure. Second, when the broker confirms several messages at once, lapin attaches
+//! a return to the next confirmed message instead of the returned one. So each channel carries one batch at a time, and
+//! returns are matched by message id. Concurrent batches use separate channels.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -25,10 +25,10 @@ use super::link::{Link, Slot};
 use crate::delivery::PublishError;
 use crate::transport::TransportError;
 
-/// For getting a channel, and once more for all confirms of a batch.
+/// Timeout for getting a channel, and again for all confirms of a batch.
 const LIMIT: Duration = Duration::from_secs(5);
 
-/// A message with all it takes to the broker. Its `message_id` is unique in the batch.
+/// A message to publish. Its `message_id` must be unique within the batch.
 pub(super) struct Message<'a> {
     pub exchange: &'a str,
     pub routing_key: &'a str,
@@ -36,7 +36,7 @@ pub(super) struct Message<'a> {
     pub properties: BasicProperties,
 }
 
-/// Durable, JSON, recognisable by its id.
+/// Returns the properties of a persistent JSON message with this id.
 pub(super) fn properties(message_id: ShortString) -> BasicProperties {
     const PERSISTENT: u8 = 2;
     BasicProperties::default()
@@ -45,7 +45,8 @@ pub(super) fn properties(message_id: ShortString) -> BasicProperties {
         .with_message_id(message_id)
 }
 
-/// The same for an event on its way out: its saga and its trace travel beside it, for whoever does not read bodies.
+/// Returns the properties of an event. They include its correlation id and trace context, for consumers that do not
+/// parse the body.
 pub(super) fn event_properties(outgoing: &Recorded) -> BasicProperties {
     let properties = properties(outgoing.event_id.to_string().into())
         .with_correlation_id(outgoing.correlation_id.to_string().into());
@@ -55,7 +56,7 @@ pub(super) fn event_properties(outgoing: &Recorded) -> BasicProperties {
     properties.with_headers(headers)
 }
 
-/// Some publishing channels, opened when they are needed. A batch waits for another when none of them is free.
+/// Pool of publishing channels (lanes), opened on demand. A batch waits if all of them are busy.
 pub(super) struct Publisher {
     connection: Arc<Slot>,
     lanes: Vec<Mutex<Lane>>,
@@ -65,7 +66,7 @@ pub(super) struct Publisher {
 #[derive(Default)]
 struct Lane {
     open: Option<Open>,
-    /// A message found no queue or no exchange: something that was declared may be gone.
+    /// A message found no queue or exchange, so the topology may need to be declared again.
     doubtful: bool,
 }
 
@@ -74,17 +75,17 @@ struct Open {
     channel: Channel,
 }
 
-/// What became of a batch on one channel.
+/// Result of publishing a batch on one channel.
 struct Attempt {
     answers: Vec<Result<(), PublishError>>,
-    /// Every message was answered: the channel can carry the next batch.
+    /// Every message got an ack or nack, so the channel can be reused.
     complete: bool,
-    /// The broker closed the channel, which one of the messages caused.
+    /// The error with which the broker closed the channel because of one of the messages.
     refusal: Option<String>,
 }
 
 impl Publisher {
-    /// With so many lanes, but one at least.
+    /// Creates a publisher with `lanes` channels, at least one.
     pub fn new(connection: Arc<Slot>, lanes: usize) -> Publisher {
         let lanes = (0..lanes.max(1)).map(|_| Mutex::default()).collect();
         Publisher { connection, lanes, turn: AtomicUsize::new(0) }
@@ -98,7 +99,8 @@ impl Publisher {
         self.lanes[turn % self.lanes.len()].lock().await
     }
 
-    /// One answer per message, in order. `Ok` only for what the broker confirmed and routed.
+    /// Publishes a batch and returns one result per message, in order. `Ok` means that the broker routed and confirmed
+    /// it.
     pub async fn publish(&self, messages: &[Message<'_>]) -> Vec<Result<(), PublishError>> {
         let Ok(mut lane) = timeout(LIMIT, self.lane()).await else {
             return all_unreachable(messages, "the batch before this one is still waiting for the broker");
@@ -110,7 +112,7 @@ impl Publisher {
             *answer = Err(PublishError::Refused(refusal));
             return answers;
         }
-        // One message closed the channel under all of them: find it, so that it alone is blamed.
+        // One message closed the channel for the whole batch. Retry one by one, so that only that message is rejected.
         for (message, answer) in messages.iter().zip(&mut answers).filter(|(_, answer)| answer.is_err()) {
             let mut alone = self.attempt(&mut lane, std::slice::from_ref(message)).await;
             *answer = match alone.refusal {
@@ -130,7 +132,7 @@ impl Publisher {
             Ok(Err(error)) => return Attempt::failed(messages, &error.to_string()),
             Err(_) => return Attempt::failed(messages, "no connection in time"),
         };
-        // Out of the lane while in use: a caller that gives up leaves no half-answered batch behind.
+        // The channel is out of the lane while in use, so a cancelled caller leaves no half-confirmed batch behind.
         let attempt = attempt_on(&open, messages).await;
         lane.doubtful |= attempt.answers.iter().any(|answer| matches!(answer, Err(PublishError::Refused(_))));
         if attempt.complete {
@@ -138,7 +140,7 @@ impl Publisher {
         } else if attempt.refusal.is_some() {
             lane.doubtful = true;
         } else if open.link.blocked().borrow().is_none() {
-            // Others share it, and begin anew as well: whatever is stuck in it ends with it.
+            // Drop the shared connection to clear whatever is stuck in it. Its other users reconnect too.
             self.connection.discard(&open.link);
         }
         attempt
@@ -183,7 +185,7 @@ fn all_unreachable(messages: &[Message<'_>], why: &str) -> Vec<Result<(), Publis
     messages.iter().map(|_| Err(PublishError::Unreachable(why.to_owned()))).collect()
 }
 
-/// Sends all, then awaits the confirms until the limit, the first failure or `connection.blocked`.
+/// Publishes all messages, then awaits their confirms until the timeout, the first failure or `connection.blocked`.
 #[expect(clippy::disallowed_methods, reason = "the one place from which messages leave")]
 async fn attempt_on(open: &Open, messages: &[Message<'_>]) -> Attempt {
     let options = BasicPublishOptions { mandatory: true, ..BasicPublishOptions::default() };
@@ -238,7 +240,7 @@ async fn attempt_on(open: &Open, messages: &[Message<'_>]) -> Attempt {
     Attempt { answers: judge(messages, confirmed, &failure), complete, refusal }
 }
 
-/// Turns confirms into answers. A return counts for the message it names, whoever's confirm carried it.
+/// Converts confirms into results. A return counts against the message that it names, whichever confirm carried it.
 fn judge(
     messages: &[Message<'_>],
     confirmed: Vec<Option<Confirmation>>,

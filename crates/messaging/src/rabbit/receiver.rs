@@ -1,7 +1,7 @@
-//! Receiving from one durable queue, on a channel of its own.
+//! Receiver for a durable RabbitMQ queue, on a dedicated channel.
 //!
-//! Each acknowledgement is an entry in the log of a quorum queue, and nobody waits for it. So those of messages that
-//! come one by one are gathered for a moment. After a death meanwhile a few handled messages come again, as duplicates.
+//! Each acknowledgement is an entry in a quorum queue's log, and none is urgent, so they are batched for a short time.
+//! If the process dies in that time, a few handled messages are redelivered as duplicates.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -27,11 +27,11 @@ use super::topology;
 use crate::delivery::Delivery;
 use crate::transport::TransportError;
 
-/// How long acknowledgements are gathered.
+/// How long acknowledgements are batched.
 const GATHER: Duration = Duration::from_millis(200);
-/// A broker that does not read for so long is away.
+/// Timeout for sending acknowledgements. After it, the broker is considered unreachable.
 const LIMIT: Duration = Duration::from_secs(5);
-/// This part of what may be unsettled at a time is not gathered, so that the broker goes on sending.
+/// Acknowledgements are flushed once they exceed the prefetch count divided by this, so that the broker keeps sending.
 const SHARE: usize = 4;
 
 #[derive(Clone)]
@@ -45,30 +45,31 @@ struct Inner {
     consumer: tokio::sync::Mutex<Consumer>,
     redirects: Arc<Publisher>,
     unsettled: Mutex<Unsettled>,
-    /// As many acknowledgements are gathered at most.
+    /// Maximum number of batched acknowledgements.
     most_gathered: usize,
-    /// Held while acknowledgements are sent: one for all up to a message must not overtake an earlier one.
+    /// Locked while acknowledgements are sent, so that a cumulative one cannot overtake an earlier one.
     acknowledging: tokio::sync::Mutex<()>,
 }
 
-/// What was received and not acknowledged, by delivery tag.
+/// Messages that were received but not yet acknowledged, by delivery tag.
 #[derive(Default)]
 struct Unsettled {
     received: BTreeMap<u64, BasicProperties>,
-    /// Those of them that are done with.
+    /// The tags that are ready to acknowledge.
     done: BTreeSet<u64>,
 }
 
-/// What to tell the broker.
+/// Acknowledgements to send to the broker.
 #[derive(Debug, PartialEq)]
 struct Acknowledgements {
-    /// All up to this one.
+    /// Tag for a cumulative acknowledgement.
     up_to: Option<u64>,
     single: Vec<u64>,
 }
 
 impl Unsettled {
-    /// Forgets what is done with: one acknowledgement for the oldest messages, if they are, and one for each other.
+    /// Removes the finished messages. Returns a cumulative acknowledgement for those with no unfinished message before
+    /// them, and an individual one for each of the rest.
     fn take_done(&mut self) -> Acknowledgements {
         let up_to = self.received.keys().take_while(|tag| self.done.contains(tag)).last().copied();
         let single = self.done.iter().copied().filter(|tag| up_to.is_none_or(|up_to| *tag > up_to)).collect();
@@ -79,7 +80,7 @@ impl Unsettled {
 }
 
 impl RabbitReceiver {
-    /// Declares, limits, consumes; in this order, so that the limit is there before the first message.
+    /// Declares the queue, sets the prefetch count and then consumes, so that the limit applies from the first message.
     pub(super) async fn open(
         connection: &Arc<Slot>,
         redirects: Arc<Publisher>,
@@ -110,7 +111,7 @@ impl RabbitReceiver {
         Ok(RabbitReceiver { inner: Arc::new(inner) })
     }
 
-    /// Any error means that this channel is over, and what it held is delivered again.
+    /// Waits for up to `max` messages. Any error means that the channel is closed and its messages will be redelivered.
     pub async fn receive(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
         let over = || TransportError::Rabbit("the broker ended the subscription".to_owned());
         let mut consumer = self.inner.consumer.lock().await;
@@ -147,7 +148,8 @@ impl RabbitReceiver {
             unsettled.done.extend(deliveries.iter().map(|delivery| delivery.tag));
             (was, unsettled.done.len())
         };
-        // What came again may have a killer beside it: it must not look as if it had died, too.
+        // Acknowledge a redelivered message at once. The next one may crash the consumer, and this one must not become
+        // a suspect too.
         let is_again = deliveries.iter().any(|delivery| delivery.deliveries > 1);
         if is_again || is > self.inner.most_gathered {
             return self.inner.acknowledge().await;
@@ -168,7 +170,7 @@ impl RabbitReceiver {
         self.inner.channel.status().connected()
     }
 
-    /// Acknowledges what was gathered, at the end.
+    /// Flushes the batched acknowledgements at the end of a session.
     pub async fn release(&self) {
         self.inner.acknowledge_at_leisure().await;
     }
@@ -194,7 +196,7 @@ impl RabbitReceiver {
         self.redirect(delivery, &self.inner.queue.dead_letter_exchange(), &delivery.routing_key, properties).await
     }
 
-    /// Publishes elsewhere, and only when that is confirmed settles here.
+    /// Publishes the message to another exchange, and acknowledges the original only after the confirm.
     async fn redirect(
         &self,
         delivery: &Delivery,
@@ -210,7 +212,7 @@ impl RabbitReceiver {
         self.inner.acknowledge().await
     }
 
-    /// The message's own properties, with what the broker wrote replaced by what we know.
+    /// Returns the message's properties, with the broker's headers replaced by Prost's.
     fn redirected(&self, delivery: &Delivery, attempts: u32, more: &[(&'static str, &str)]) -> BasicProperties {
         let received = self.inner.unsettled().received.get(&delivery.tag).cloned().unwrap_or_default();
         let mut headers = headers::foreign(&received);
@@ -248,13 +250,14 @@ impl Inner {
         let Acknowledgements { up_to, single } = self.unsettled().take_done();
         let oldest = up_to.map(|tag| (tag, BasicAckOptions { multiple: true }));
         let others = single.into_iter().map(|tag| (tag, BasicAckOptions::default()));
-        // All are on their way at once: whoever stops waiting takes none of them back.
+        // Send all at once, so that cancelling the caller drops none of them.
         let told = oldest.into_iter().chain(others).map(|(tag, options)| self.channel.basic_ack(tag, options));
         try_join_all(told).await?;
         Ok(())
     }
 
-    /// A channel that is over needs none: whoever receives hears of it, and the messages come again.
+    /// Flushes acknowledgements and only logs a failure. A closed channel is reported by `receive`, and its messages
+    /// are redelivered.
     async fn acknowledge_at_leisure(&self) {
         if let Err(error) = self.acknowledge().await {
             tracing::debug!(queue = self.queue.name(), %error, "handled messages are not acknowledged; they come again");

@@ -1,26 +1,26 @@
-//! What a service's login on the broker may do: what the service does, and no more.
+//! Least-privilege RabbitMQ permissions for each service's login.
 //!
-//! A service publishes to its own exchange, consumes its own queues, and sends its own messages to the retry queues,
-//! which all services share. Through those it could send to any queue, as it could with the Postgres transport; take
-//! from another service's queue it cannot.
+//! A service may publish to its own exchange, consume its own queues, and send its messages to the retry queues that
+//! all services share. Through the retry queues it could send to any queue, as it could on the Postgres transport. It
+//! cannot consume another service's queue.
 
 use events::topology::{Exchange, QUEUES, Queue};
 
 use super::topology::{BACK, tiers};
 
-/// Three regular expressions on names of exchanges and queues, as RabbitMQ's permissions have them.
+/// RabbitMQ permissions: three regular expressions over exchange and queue names.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rights {
-    /// What it may declare and delete.
+    /// Names that the login may declare and delete.
     pub configure: String,
-    /// Where it may publish, and which queues it may bind.
+    /// Exchanges that it may publish to, and queues that it may bind.
     pub write: String,
-    /// What it may consume, and which exchanges it may bind queues to.
+    /// Queues that it may consume, and exchanges that it may bind queues to.
     pub read: String,
 }
 
-/// The rights of a service. The gateway's queues are named by the broker; who publishes and consumes nothing may log
-/// in, so that it can tell whether the broker is there.
+/// Returns the permissions of a service. The gateway's match broker-generated queue names. A service that neither
+/// publishes nor consumes gets none, but can still log in to check that the broker is up.
 pub fn rights(service: &str) -> Rights {
     if service == "gateway" {
         let own = || vec![r"amq\.gen-.*".to_owned()];
@@ -47,7 +47,7 @@ fn exactly(name: &str) -> String {
     name.replace('.', r"\.")
 }
 
-/// Matches nothing if there is nothing.
+/// Joins patterns into one regular expression. With no patterns it matches no name.
 fn any_of(patterns: Vec<String>) -> String {
     if patterns.is_empty() { "^$".to_owned() } else { format!("^({})$", patterns.join("|")) }
 }

@@ -1,4 +1,4 @@
-//! A live view of what is published, in a queue that lives as long as its connection.
+//! Tap for RabbitMQ: a live feed of published events, through a queue that is deleted with its connection.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,12 +16,12 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use super::link::Slot;
 use crate::transport::{Tapped, TransportError};
 
-/// Events that wait for a slow listener; it misses the rest and is told so.
+/// Number of events buffered for a slow listener. Further events are dropped and reported as a gap.
 const TAPPED_AHEAD: usize = 2_000;
 const SHORTEST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 
-/// A task of its own follows the broker, so that dropping [`RabbitTap::next`] half-way loses nothing.
+/// A live feed of events. A background task reads from the broker, so [`RabbitTap::next`] is cancel-safe.
 pub(crate) struct RabbitTap {
     tapped: mpsc::Receiver<Tapped>,
     _end: DropGuard,
@@ -43,7 +43,7 @@ impl RabbitTap {
     }
 }
 
-/// Subscribes, tells of a gap, hands out what comes; and again, whenever that is interrupted.
+/// Subscribes, reports a gap and forwards events. Starts over after any failure.
 async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender<Tapped>) {
     let mut delay = SHORTEST_PAUSE;
     loop {
@@ -77,7 +77,7 @@ async fn subscribe(connection: &Arc<Slot>, exchanges: &[Exchange]) -> Result<(Ch
     Ok((channel, consumer))
 }
 
-/// `Ok`: nobody listens any more.
+/// Forwards events until the listener is dropped, then returns `Ok`.
 async fn pour(mut consumer: Consumer, tell: &mpsc::Sender<Tapped>) -> Result<(), TransportError> {
     let mut gap = true;
     loop {
@@ -93,7 +93,7 @@ async fn pour(mut consumer: Consumer, tell: &mpsc::Sender<Tapped>) -> Result<(),
             () = tell.closed() => return Ok(()),
         };
         let delivery = delivery.ok_or_else(|| TransportError::Rabbit("the broker ended the tap".to_owned()))??;
-        // Only the durable queues park what cannot be read.
+        // Skip unreadable messages. Only durable queues dead-letter them.
         let Ok(envelope) = Envelope::parse(&delivery.data) else { continue };
         gap |= tell.try_send(Tapped::Event(Box::new(envelope))).is_err();
     }

@@ -1,12 +1,12 @@
-//! What exists on the broker, from the one table in [`events::topology`].
+//! Declaration of RabbitMQ's exchanges, queues and bindings from the table in [`events::topology`].
 //!
-//! Declaring is idempotent and repeated on each connection, so lost queues and bindings come back. A
-//! binding that a release no longer names stays until an operator removes it: AMQP can neither list
-//! bindings nor compare them. Its messages are parked as unknown, not lost.
+//! Declaring is idempotent and repeated on each connection, which restores lost queues and bindings. A binding that a
+//! release no longer uses stays until an operator removes it, because AMQP cannot list or compare bindings. Its
+//! messages are dead-lettered as unknown, not lost.
 //!
-//! A retry waits in one of three queues that all services share. It is published to the tier's fanout
-//! exchange under the name of the queue it returns to; when its time is up, the broker dead-letters it to
-//! the direct exchange [`BACK`], where each queue is bound under its own name.
+//! A retry waits in one of three delay queues (tiers) that all services share. It is published to the tier's fanout
+//! exchange, with the name of its original queue as the routing key. When its TTL expires, the broker dead-letters it
+//! to the direct exchange [`BACK`], where each queue is bound under its own name.
 
 use std::time::Duration;
 
@@ -21,11 +21,11 @@ use crate::delivery::RETRY_DELAYS;
 /// Where messages return from the retry queues, routed by the name of their queue.
 pub(super) const BACK: &str = "prost.retry.back";
 
-/// RabbitMQ 4 gives up on a message after 20 deliveries by default, however innocent; ours decide that
-/// themselves. `-1` (no limit) is unknown to 3.10.
+/// Effectively no limit. By default RabbitMQ 4 gives up on a message after 20 deliveries, whatever the cause, but
+/// Prost's consumers decide that themselves. RabbitMQ 3.10 does not support `-1` (no limit).
 const DELIVERY_LIMIT: i32 = i32::MAX;
 
-/// Exchange and queue of the shortest tier that is at least this long; of the longest, if none is.
+/// Returns the exchange and queue name of the shortest tier of at least `delay`, or else of the longest tier.
 pub(super) fn tier(delay: Duration) -> String {
     let longest = RETRY_DELAYS[RETRY_DELAYS.len() - 1];
     tier_name(RETRY_DELAYS.into_iter().find(|tier| *tier >= delay).unwrap_or(longest))
@@ -35,12 +35,12 @@ fn tier_name(delay: Duration) -> String {
     format!("prost.retry.{}s", delay.as_secs())
 }
 
-/// The retry queues.
+/// Returns the names of the retry queues.
 pub(super) fn tiers() -> impl Iterator<Item = String> {
     RETRY_DELAYS.into_iter().map(tier_name)
 }
 
-/// Declares everything.
+/// Declares the whole topology.
 pub(super) async fn declare(channel: &Channel) -> lapin::Result<()> {
     let mut exchanges = vec![exchange(channel, BACK.to_owned(), ExchangeKind::Direct)];
     exchanges.extend(Exchange::ALL.map(|topic| exchange(channel, topic.name().to_owned(), ExchangeKind::Topic)));
@@ -66,9 +66,9 @@ pub(super) async fn declare(channel: &Channel) -> lapin::Result<()> {
     Ok(())
 }
 
-/// Declares one queue with what belongs to it; its exchanges exist.
+/// Declares one queue with its dead-letter queue and bindings. The exchanges must already exist.
 pub(super) async fn declare_queue(channel: &Channel, wanted: &Queue) -> lapin::Result<()> {
-    // In this order, so that a lost queue is bound again as soon as it is there.
+    // In this order, so that a lost queue is rebound right after it is recreated.
     queue(channel, wanted.dead_letter_queue(), FieldTable::default()).await?;
     queue(channel, wanted.name(), dead_lettering_to(&wanted.dead_letter_exchange())).await?;
     try_join_all(bindings_of(channel, wanted)).await?;
@@ -87,7 +87,8 @@ fn bindings_of(channel: &Channel, wanted: &Queue) -> Vec<impl Future<Output = la
     bindings
 }
 
-/// At-least-once, so that a message leaves its queue only when the next has it; that needs `reject-publish`.
+/// Returns the arguments for at-least-once dead-lettering, where a message leaves its queue only after the target has
+/// it. That strategy requires `reject-publish`.
 fn dead_lettering_to(exchange: &str) -> FieldTable {
     let mut arguments = FieldTable::default();
     for (name, value) in [

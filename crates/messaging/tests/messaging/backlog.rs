@@ -1,6 +1,7 @@
-//! Working off a backlog reads what it works off, however much more there is.
+//! Draining a backlog reads only about as many rows as it processes, however large the backlog is.
 //!
-//! The server counts the rows that a transaction reads, also inside functions, whose plans EXPLAIN does not show.
+//! The tests use the server's count of rows read by a transaction. It includes functions, whose plans EXPLAIN does not
+//! show.
 
 use std::time::Duration;
 
@@ -27,7 +28,7 @@ const UNSENT: &str = "
     ANALYZE catalog.events, catalog.outbox";
 
 const BATCH: i32 = 200;
-/// After five calls on a connection the server may settle on one plan for all.
+/// After five calls on a connection, the server may switch to a generic plan.
 const ROUNDS: usize = 7;
 
 async fn rows_read(tx: &Connection) -> Result<i64, Error> {

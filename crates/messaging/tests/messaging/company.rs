@@ -1,4 +1,4 @@
-//! Messages that nobody waits for.
+//! Lingering: low-priority messages wait briefly to share a transaction with the next message.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use messaging::{Handler, HandlerError};
 use crate::harness::{Harness, Kind, drafts, ids, orders};
 use crate::probe::Probe;
 
-/// Nobody waits for what it does.
+/// A handler that treats all messages as low-priority.
 struct Unhurried(Arc<Probe>);
 
 #[async_trait]

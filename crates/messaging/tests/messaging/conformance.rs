@@ -1,4 +1,4 @@
-//! What both transports promise while all is well around them.
+//! Conformance tests: the guarantees of both transports when the infrastructure is healthy.
 
 use std::time::{Duration, Instant};
 

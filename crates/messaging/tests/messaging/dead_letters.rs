@@ -1,4 +1,4 @@
-//! What operators may rely on: looking changes nothing, and nothing is handled twice.
+//! Dead letter administration: listing changes nothing, and no message is handled twice.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use uuid::Uuid;
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders, queue};
 use crate::probe::{Act, Probe};
 
-/// A shop in which orders parked these events.
+/// Sets up a shop in which the orders service has dead-lettered `count` events.
 async fn with_parked(kind: Kind, count: usize) -> (Harness, Vec<EventId>, Transport) {
     let shop = Harness::new(kind).await;
     let poison = drafts(count);

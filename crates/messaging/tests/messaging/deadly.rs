@@ -1,5 +1,5 @@
-//! A message that takes its consumer down, or its whole process. Such a consumer runs in a child: this very test, started
-//! again with [`CHILD`] set.
+//! Messages that crash their consumer or its whole process. Such a consumer runs in a child process, which is this test
+//! restarted with [`CHILD`] set.
 
 use std::os::unix::process::ExitStatusExt;
 use std::process::Stdio;
@@ -15,11 +15,11 @@ use crate::doomed::Doomed;
 use crate::harness::{Harness, Kind, LIMIT, body, drafts, ids, orders};
 use crate::probe::{Act, Probe};
 
-/// Which message aborts, and the URLs of database and broker.
+/// Environment variable with the message that aborts the process, and the database and broker URLs.
 const CHILD: &str = "MESSAGING_ABORTING_CHILD";
 const SIGABRT: i32 = 6;
 
-/// Seven messages wait in orders' queue; one of them takes down whoever handles it.
+/// Seven messages in the orders queue, one of which crashes any consumer that handles it.
 struct Deadly {
     shop: Harness,
     killer: EventId,
@@ -40,7 +40,8 @@ impl Deadly {
         Deadly { shop, killer, letter: body(&batch[3]), rest }
     }
 
-    /// The others were applied, by the last consumer if by nobody before.
+    /// Checks that only the crashing message is dead-lettered, and that all others were applied by the last consumer at
+    /// the latest.
     async fn is_parked_alone_after(&self, deaths: usize) {
         self.shop.until_applied("orders", &self.rest).await;
         assert_eq!(self.shop.effects("orders", &[self.killer]).await, [0]);

@@ -1,5 +1,5 @@
-//! A consumer or a relay in a runtime of its own, to be killed: whatever it was doing, detached tasks too, ends
-//! mid-statement, as in a process that dies.
+//! Killable consumers and relays. Each runs in its own runtime, so killing it stops all its tasks mid-statement,
+//! including detached ones, as in a process crash.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What both transports promise when something dies, hangs or goes away.
+//! Fault tests: the guarantees of both transports when a component crashes, hangs or is unreachable.
 
 use std::time::Duration;
 
@@ -187,7 +187,7 @@ pub async fn a_paused_relay_doubles_nothing(kind: Kind) {
     successor.stop().await;
 }
 
-/// Numbers are given when something is written: whoever has the lower ones may commit after many others.
+/// Ids are assigned on insert, so a transaction with lower ids may commit after many others.
 pub async fn what_commits_late_is_applied_like_all_the_rest(kind: Kind) {
     let shop = Harness::new(kind).await;
     let _running = (shop.relay(), shop.consumer(orders(), Probe::new()));
@@ -204,7 +204,7 @@ pub async fn what_commits_late_is_applied_like_all_the_rest(kind: Kind) {
     shop.until_idle(&["orders"]).await;
 }
 
-/// One replica handles a message while another receives a copy of it.
+/// One replica handles a message while another receives a duplicate.
 pub async fn two_copies_at_once_in_two_replicas_are_one_effect(kind: Kind) {
     let shop = Harness::new(kind).await;
     let one = drafts(1);
@@ -234,7 +234,7 @@ pub async fn two_copies_at_once_in_two_replicas_are_one_effect(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-/// So often somebody asks for the database that is away: far more often than a message is tried before it has to wait.
+/// Number of failed database calls to wait for. Far more than the attempts that a message gets before it is delayed.
 const IN_VAIN: usize = 6;
 
 pub async fn while_its_database_is_away_a_consumer_parks_nothing(kind: Kind) {

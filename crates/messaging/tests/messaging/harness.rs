@@ -1,4 +1,4 @@
-//! One shop per test: products publishes, the others consume, on the transport asked for.
+//! Test harness: one shop per test, in which products publishes and other services consume on the chosen transport.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -19,18 +19,18 @@ use crate::rabbit_probe;
 pub const LIMIT: Duration = Duration::from_secs(60);
 pub const PRODUCTS: &str = "product.stock_released";
 
-/// How messages travel.
+/// The transport under test.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
-    /// In PostgreSQL, beside the tables: events go straight into the queues, and are taken with their effects.
+    /// PostgreSQL queues in the services' database, with direct enqueue and transactional dequeue.
     Straight,
-    /// In PostgreSQL, reached through a pool of its own: by a relay, and under leases.
+    /// PostgreSQL queues reached through a separate pool, with a relay and leases.
     Apart,
     /// Over RabbitMQ.
     Rabbit,
 }
 
-/// The schemas of services, each with a table that shows every effect, doubled ones too.
+/// The services' schemas. Each has a table that records every effect, including duplicates.
 const SERVICES: [(&str, &str); 4] =
     [("products", "catalog"), ("orders", "orders"), ("cart", "cart"), ("analytics", "analytics")];
 const EFFECTS: &str =
@@ -47,11 +47,11 @@ pub struct Harness {
     pub owner: Client,
     pub products: Database,
     broker: Option<TestBroker>,
-    /// For looking at depths.
+    /// Transport for reading queue depths.
     looking: Transport,
 }
 
-/// A consumer or a relay at work.
+/// A running consumer or relay.
 pub struct Running {
     shutdown: CancellationToken,
     task: JoinHandle<()>,
@@ -123,7 +123,7 @@ impl Harness {
         }
     }
 
-    /// A proxy before whatever carries the messages.
+    /// Starts a fault proxy in front of the broker or queue database.
     pub async fn proxy(&self) -> FaultProxy {
         match self.kind {
             Kind::Straight | Kind::Apart => FaultProxy::of_url(self.db.owner_url()).await,
@@ -178,7 +178,7 @@ impl Harness {
         record_in(&self.products, drafts).await;
     }
 
-    /// Records events in a transaction that stays open until it is told to commit, and changes them there as `sql` says.
+    /// Records events, modifies them with `sql`, and keeps the transaction open until the test commits it.
     pub async fn record_and_wait(&self, database: Database, drafts: &[Draft], sql: &'static str) -> OpenTransaction {
         let drafts = drafts.to_vec();
         let (opened, is_open) = oneshot::channel();
@@ -200,7 +200,7 @@ impl Harness {
         OpenTransaction { commit, task }
     }
 
-    /// Puts bodies on the way as no relay would.
+    /// Publishes raw message bodies, bypassing the relay.
     pub async fn publish_raw(&self, exchange: Exchange, routing_key: &str, bodies: &[String]) {
         match self.kind {
             Kind::Straight | Kind::Apart => {
@@ -216,7 +216,7 @@ impl Harness {
         }
     }
 
-    /// What is parked of a queue: bodies and reasons, oldest first.
+    /// Returns the bodies and reasons of a queue's dead letters, oldest first.
     pub async fn dead_letters(&self, queue: &Queue) -> Vec<(String, String)> {
         match self.kind {
             Kind::Straight | Kind::Apart => {
@@ -230,7 +230,7 @@ impl Harness {
         }
     }
 
-    /// Time passes: what waits for its next try, or for the lease of a dead consumer to end, is due now.
+    /// Simulates the passing of time: retries become due and the leases of dead consumers expire.
     pub async fn fast_forward(&self) {
         match self.kind {
             Kind::Straight | Kind::Apart => self
@@ -275,7 +275,7 @@ impl Harness {
         self.owner.query_one(&sql, &[]).await.expect("the last effect").get("event_id")
     }
 
-    /// Some events pass, so that all are at work: whoever sends, and orders.
+    /// Sends a few events through, so that the sender and the orders consumer are known to be running.
     pub async fn warm_up(&self) {
         let some = drafts(5);
         self.record(&some).await;
@@ -287,8 +287,8 @@ impl Harness {
         self.until_applied_within(LIMIT, service, events).await;
     }
 
-    /// Of some events, each recorded as soon as the one before has had its effect in orders, at least one is quick. Relay
-    /// and consumer look once a second anyhow: without a hint each would wait nearly so long for the next look.
+    /// Asserts that wake-ups work. Records events one after another, and requires at least one to be applied quickly.
+    /// Without wake-ups, each would wait almost a second for the next poll.
     pub async fn is_told_at_once(&self) {
         let mut quickest = Duration::MAX;
         for _ in 0..20 {
@@ -312,7 +312,7 @@ impl Harness {
         .await;
     }
 
-    /// Waits until so many messages of a queue are parked.
+    /// Waits until a queue has `count` dead letters.
     pub async fn until_dead(&self, queue: &Queue, count: usize) -> Vec<(String, String)> {
         eventually(LIMIT, || async {
             let dead = self.dead_letters(queue).await;
@@ -327,7 +327,7 @@ impl Harness {
             .await;
     }
 
-    /// Waits until so many messages are ready in a queue.
+    /// Waits until `count` messages are ready in a queue.
     pub async fn until_ready(&self, queue: &Queue, count: i64) {
         eventually(LIMIT, || async {
             let depth = self.depth(queue).await;
@@ -369,7 +369,7 @@ impl Harness {
         .await;
     }
 
-    /// Waits until a relay has tried in vain, and told why.
+    /// Waits until a relay has failed to publish and recorded the error.
     pub async fn until_tried_in_vain(&self) {
         if self.kind == Kind::Straight {
             return; // what carries the messages is away with the outbox
@@ -398,13 +398,13 @@ impl Harness {
         }
     }
 
-    /// Waits until nothing is on the way to these consumers.
+    /// Waits until no messages are pending for these consumers.
     pub async fn until_idle(&self, consumers: &[&str]) {
         testkit::drain_until_idle(&self.db, &self.looking, consumers, LIMIT).await;
     }
 }
 
-/// As the wiring does it where a service's tables lie beside the queues.
+/// Enables direct enqueue, as production does when a service's tables and the queues share a database.
 fn straight(transport: Transport, database: &Database) -> Transport {
     transport.carry_straight(database);
     transport
@@ -431,7 +431,7 @@ pub fn orders() -> &'static Queue {
     queue("orders", Exchange::Products)
 }
 
-/// Some event of products.
+/// Returns an arbitrary event of the products service.
 pub fn draft() -> Draft {
     let event = StockReleased { order_id: OrderId::new(), reservation_id: None, lines: Vec::new() };
     Draft::new(&event, 1, CorrelationId::new(), "products")

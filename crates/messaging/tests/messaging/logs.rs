@@ -1,4 +1,4 @@
-//! Log lines about one message name it.
+//! Log lines about a message carry its ids.
 
 use std::io;
 use std::sync::{Arc, Mutex};

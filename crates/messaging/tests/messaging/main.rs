@@ -1,4 +1,4 @@
-//! What every transport promises, as one suite that each of them runs, and what is PostgreSQL's own.
+//! Integration tests of the messaging crate: one suite that runs on every transport, plus transport-specific tests.
 
 mod backlog;
 mod company;

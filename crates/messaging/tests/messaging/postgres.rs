@@ -1,4 +1,4 @@
-//! What is the Postgres transport's own.
+//! Tests specific to the Postgres transport.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -52,7 +52,7 @@ async fn another_process_hears_of_a_message_at_once() {
     shutdown.cancel();
 }
 
-/// A consumer of orders that is woken in no other way than another process is.
+/// Starts an orders consumer that is only woken the way another process would be.
 fn consume_in_another_process(shop: &Harness, shutdown: &CancellationToken) {
     let wakes = Wakes::listening(login(&shop.db), shutdown.clone());
     let database = shop.db.database("orders", "orders");
@@ -87,7 +87,7 @@ async fn the_queue_of_a_tap_that_nobody_reads_goes_and_the_tap_says_gap() {
     .await;
 }
 
-/// It has looked for queues to send to before the tap was there, and nobody sees what it wrote before it commits.
+/// The transaction routed its events before the tap existed, and they stay invisible until it commits.
 #[tokio::test]
 async fn what_was_not_committed_when_a_tap_came_is_a_gap_of_its_own() {
     let shop = Harness::new(Kind::Apart).await;
@@ -177,7 +177,7 @@ async fn the_shutdown_breaks_off_no_receiving() {
     relay.stop().await;
 }
 
-/// Events of products that are recorded, that is: acknowledged to whoever asked for them.
+/// Returns the committed events of products, i.e. those acknowledged to their callers.
 async fn recorded(db: &TestDatabase) -> Vec<EventId> {
     let rows = connect(db.owner_url()).await.query("SELECT event_id FROM catalog.events", &[]).await.expect("read");
     rows.iter().map(|row| row.get("event_id")).collect()
@@ -241,7 +241,7 @@ async fn the_suite_notices_a_forgotten_idempotency_record() {
     conformance::duplicates_change_nothing_in(shop).await;
 }
 
-/// A mutant: whoever acknowledges need not hold the lease, and does it before the effect is committed.
+/// A mutant: messages are acknowledged without holding the lease, and before the effect commits.
 #[tokio::test]
 #[should_panic(expected = "events not applied")]
 async fn the_suite_notices_an_acknowledgement_before_the_commit() {
@@ -261,7 +261,7 @@ async fn the_suite_notices_an_acknowledgement_before_the_commit() {
     crate::faults::a_consumer_that_dies_half_way_in(shop, Duration::from_secs(3)).await;
 }
 
-/// Only what was sent straight is taken in the transaction of its effect; copies come under a lease, and may be first.
+/// Only directly enqueued messages are dequeued transactionally. Duplicates are leased, and may arrive first.
 #[tokio::test]
 async fn what_is_taken_after_its_copy_changes_nothing() {
     let shop = Harness::new(Kind::Straight).await;
@@ -334,10 +334,10 @@ async fn dead_letters_of_another_service_are_out_of_reach() {
     }
 }
 
-/// So long others pass: longer than walks over a queue take to begin where others came.
+/// How long other messages keep flowing: long enough for scans to start at the low-water mark.
 const PASSING: Duration = Duration::from_secs(12);
 
-/// Of both kinds: sent straight, which are taken, and others, which are leased.
+/// Covers both directly enqueued messages, which are dequeued transactionally, and leased ones.
 #[tokio::test]
 async fn what_commits_long_after_all_others_is_found_all_the_same() {
     let shop = Harness::new(Kind::Straight).await;

@@ -1,4 +1,4 @@
-//! A handler that leaves a trace of each effect and does what its test says.
+//! Scriptable test handler that records each effect.
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -15,20 +15,20 @@ use tokio::sync::Semaphore;
 pub enum Act {
     Apply,
     Reject,
-    /// `Retry` so many times, then apply.
+    /// Return `Retry` this many times, then apply.
     Retry(usize),
     Panic,
     /// End the process at once.
     Abort,
-    /// Run a statement that the server ends.
+    /// Run a statement that times out.
     Dawdle,
-    /// Need a lock that somebody else keeps.
+    /// Wait for a lock that another session holds.
     NeedLock,
-    /// Say so, then wait for a permit.
+    /// Signal the pause, then wait for a permit.
     Pause,
 }
 
-/// Whoever limits the wait for locks waits only briefly here; for everybody else the statement takes too long.
+/// With a lock timeout set, this fails after a short lock wait. Without one, it hits the statement timeout.
 const NEED_LOCK: &str = "SET LOCAL statement_timeout = '200ms';
     SELECT set_config('lock_timeout', '10ms', true) WHERE current_setting('lock_timeout') <> '0';
     SELECT pg_advisory_xact_lock(1)";
@@ -39,7 +39,7 @@ pub struct Probe {
     /// Attempts per event.
     attempts: Mutex<HashMap<EventId, usize>>,
     largest: AtomicUsize,
-    /// What it was told of as committed, in that order.
+    /// The events whose after-commit callback ran, in that order.
     committed: Arc<Mutex<Vec<EventId>>>,
     /// One permit for each event that began to pause.
     pub paused: Semaphore,
@@ -74,7 +74,7 @@ impl Probe {
         self.largest.load(Ordering::Relaxed)
     }
 
-    /// How often it was told that this event is committed.
+    /// Returns how often the after-commit callback ran for this event.
     pub fn committed(&self, event: EventId) -> usize {
         self.committed.lock().expect("lock").iter().filter(|committed| **committed == event).count()
     }

@@ -1,4 +1,4 @@
-//! Looking into RabbitMQ's queues, and making time pass in them.
+//! Test helpers that inspect RabbitMQ's queues and skip retry delays.
 
 use lapin::message::BasicGetMessage;
 use lapin::options::{BasicAckOptions, BasicGetOptions, BasicNackOptions, BasicPublishOptions, ConfirmSelectOptions};
@@ -17,7 +17,7 @@ async fn take(channel: &Channel, queue: &str) -> Option<BasicGetMessage> {
     channel.basic_get(queue.into(), BasicGetOptions::default()).await.expect("get a message")
 }
 
-/// Bodies and reasons of what is parked, oldest first. They stay where they are.
+/// Returns the bodies and reasons of dead letters, oldest first, without removing them.
 pub async fn dead_letters(url: &str, queue: &str) -> Vec<(String, String)> {
     let (connection, channel) = connect(url).await;
     let mut dead = Vec::new();
@@ -38,7 +38,7 @@ pub async fn dead_letters(url: &str, queue: &str) -> Vec<(String, String)> {
     dead
 }
 
-/// What waits for its next try comes back now, as when its time is up.
+/// Returns all delayed messages to their queues now, as if their delay had expired.
 #[expect(clippy::disallowed_methods, reason = "stands in for the broker's clock")]
 pub async fn end_all_delays(url: &str) {
     let (connection, channel) = connect(url).await;

@@ -1,5 +1,5 @@
-//! What is RabbitMQ's own: confirms and returns, alarms, connections and channels that end, retry queues,
-//! dead letters. What both transports promise is in `conformance`.
+//! Tests specific to RabbitMQ: confirms and returns, alarms, closed connections and channels, retry queues and dead
+//! letters. The guarantees of both transports are tested in `conformance`.
 
 mod broker;
 mod consuming;

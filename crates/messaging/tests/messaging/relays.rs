@@ -1,4 +1,4 @@
-//! Relays that publish under a lease: stalled for longer than it, and killed before they could delete.
+//! Relay leases: relays that stall beyond their lease, or are killed before deleting published rows.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -122,7 +122,7 @@ async fn what_commits_late_is_sent_however_far_the_relay_has_come_over_rabbitmq(
     what_commits_late_is_sent_however_far_the_relay_has_come(Kind::Rabbit).await;
 }
 
-/// Twice what a relay carries at once: it goes on from where the first half ended, far beyond what commits late.
+/// Two full batches. The relay resumes where the first ended, far past the row that commits late.
 const BACKLOG: usize = 400;
 
 async fn what_commits_late_is_sent_however_far_the_relay_has_come(kind: Kind) {

@@ -1,4 +1,4 @@
-//! A release and the one before it at the same queues: who was at work when a migration came goes on.
+//! Rolling upgrades: consumers of the previous release keep working on the same queues after a migration.
 
 use database::migrate::{self, DataLoss};
 use events::EventId;
@@ -9,10 +9,10 @@ use uuid::Uuid;
 
 use crate::harness::{Harness, Kind, PRODUCTS, body, drafts, orders};
 
-/// The last migration before walks began where others came.
+/// The last migration before scans used a low-water mark.
 const BEFORE_LOW_WATER: i32 = 6;
 
-/// A consumer as it was then: its statements name no beginning, and were prepared before there was one.
+/// A consumer of that release. Its statements have no start position and were prepared before the migration.
 struct Former {
     client: Client,
     take: Statement,
@@ -65,7 +65,8 @@ async fn who_walked_from_the_very_beginning_goes_on_after_walks_begin_anywhere()
     gets_everything(&former, &shop).await;
 }
 
-/// What is sent straight is taken, what was published is leased, as in its own time. Whoever sends prepared that then, too.
+/// Checks that directly enqueued messages are dequeued and published ones are leased, as in that release. The sender's
+/// statements were also prepared before the migration.
 async fn gets_everything(former: &Former, shop: &Harness) {
     let (sent, published) = (drafts(1), drafts(1));
     shop.record(&sent).await;

@@ -1,4 +1,4 @@
-//! What an operator follows an event by: its trace, and the attempts that failed.
+//! Event diagnostics: trace propagation and the record of failed attempts.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::probe::{Act, Probe};
 
 const GIVEN: &str = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
-/// Records an event for each that it gets.
+/// A handler that records a new event for each one it receives.
 struct Causes;
 
 #[async_trait]

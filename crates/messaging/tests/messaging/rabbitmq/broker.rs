@@ -1,4 +1,4 @@
-//! An operator's hands on the broker.
+//! Test helper for direct administrative access to the broker.
 
 use events::topology::Queue;
 use lapin::message::BasicGetMessage;
@@ -21,7 +21,7 @@ impl Operator {
         Operator { channel, _connection: connection }
     }
 
-    /// Takes all bindings to its topic exchange away.
+    /// Removes all of the queue's bindings to its topic exchange.
     pub async fn unbind(&self, queue: &Queue) {
         for key in queue.routing_keys {
             let (name, exchange) = (queue.name().into(), queue.exchange.name().into());
@@ -29,7 +29,7 @@ impl Operator {
         }
     }
 
-    /// A queue of somebody else that wants what this one does, and has no room.
+    /// Declares a full third-party queue with the same bindings as `like`.
     pub async fn bind_full(&self, like: &Queue) {
         let mut arguments = FieldTable::default();
         arguments.insert("x-max-length".into(), AMQPValue::LongInt(0));
@@ -54,7 +54,7 @@ impl Operator {
         self.channel.queue_delete(queue.name().into(), QueueDeleteOptions::default()).await.expect("delete");
     }
 
-    /// Messages that wait and that no consumer holds.
+    /// Counts the messages that are ready and not delivered to a consumer.
     pub async fn ready(&self, queue: &str) -> u32 {
         self.look(queue).await.message_count()
     }
@@ -64,7 +64,7 @@ impl Operator {
         self.channel.queue_declare(queue.into(), passive, FieldTable::default()).await.expect("look")
     }
 
-    /// Waits until so many messages are ready, and so many consumers there.
+    /// Waits until the queue has `ready` ready messages and `consumers` consumers.
     pub async fn until(&self, queue: &Queue, ready: u32, consumers: u32) {
         let name = queue.name();
         eventually(LIMIT, || async {

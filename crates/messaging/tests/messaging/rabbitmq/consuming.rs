@@ -1,3 +1,5 @@
+//! Consuming from RabbitMQ: retries, acknowledgements, dead letters and lost subscriptions.
+
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 
@@ -40,7 +42,7 @@ async fn a_retry_returns_to_its_own_queue_only() {
     }
 }
 
-/// Acknowledgements are gathered for a moment; at the end none may be left.
+/// Acknowledgements are batched briefly, and none may be left unsent at the end.
 #[tokio::test]
 async fn what_a_consumer_handled_last_does_not_wait_for_the_next() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
@@ -107,7 +109,7 @@ async fn a_deleted_queue_comes_back_with_its_consumer() {
     shop.until_applied("analytics", recorded.get()).await;
 }
 
-/// Whoever acknowledges what it never got loses its channel, and that alone: others on its connection notice nothing.
+/// Acknowledging an unknown delivery closes only that channel. Others on the same connection are unaffected.
 #[tokio::test]
 async fn a_consumer_whose_channel_is_closed_subscribes_again() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);

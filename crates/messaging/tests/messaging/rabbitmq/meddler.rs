@@ -1,4 +1,4 @@
-//! A proxy that speaks out of turn: it slips a frame of its own between those of a client.
+//! AMQP test proxy that injects a frame between those of a client.
 
 use std::io;
 use std::net::SocketAddr;
@@ -19,7 +19,7 @@ const FRAME_END: u8 = 0xCE;
 const BASIC_CONSUME: [u8; 4] = [0, 60, 0, 20];
 const BASIC_ACK: [u8; 4] = [0, 60, 0, 80];
 
-/// Stands between a client and the broker; knows on which channel a queue is consumed.
+/// Proxy between a client and the broker. It tracks the channel on which a queue is consumed.
 pub struct Meddler {
     address: SocketAddr,
     target: SocketAddr,
@@ -56,7 +56,7 @@ impl Meddler {
         url.replacen(&self.target.to_string(), &self.address.to_string(), 1)
     }
 
-    /// Connections there ever were.
+    /// Returns the total number of connections so far.
     pub fn connections(&self) -> usize {
         self.shared.connections.load(Ordering::SeqCst)
     }
@@ -66,7 +66,7 @@ impl Meddler {
         self.shared.subscriptions.load(Ordering::SeqCst)
     }
 
-    /// On the queue's channel, acknowledges a delivery that there never was.
+    /// Acknowledges a nonexistent delivery on the queue's channel.
     pub fn acknowledge_the_unknown(&self) {
         self.shared.meddle.notify_one();
     }
@@ -79,7 +79,7 @@ async fn accept(listener: TcpListener, target: SocketAddr, shared: Arc<Shared>) 
     }
 }
 
-/// Until either end closes.
+/// Proxies one connection until either end closes.
 async fn serve(client: TcpStream, target: SocketAddr, shared: Arc<Shared>) -> io::Result<()> {
     let (mut server_read, server_write) = TcpStream::connect(target).await?.into_split();
     let (client_read, mut client_write) = client.into_split();

@@ -1,4 +1,4 @@
-//! Faults of a whole node, on one of the test's own.
+//! Outages of a whole RabbitMQ node, tested on a private node.
 
 use std::time::{Duration, Instant};
 
@@ -120,7 +120,7 @@ async fn after_kill_9_and_restart_all_goes_on_within_its_limits() {
     assert_eq!(operator.ready(&queue_of("orders").dead_letter_queue()).await, 0);
 }
 
-/// How everybody loses the broker.
+/// How all clients lose the broker.
 #[derive(Debug, Clone, Copy)]
 enum Loss {
     /// The broker closes all connections.
@@ -129,8 +129,8 @@ enum Loss {
     Node,
 }
 
-/// Twenty, quick ones; `CHAOS_RESTARTS=20` adds as many kills. They take minutes: with `cargo test`, because nextest ends
-/// what takes five.
+/// Returns twenty connection losses, which are quick. `CHAOS_RESTARTS=20` adds twenty node kills. Those take minutes,
+/// so run them with `cargo test`: nextest stops a test after five minutes.
 fn losses() -> Vec<Loss> {
     let kills = std::env::var("CHAOS_RESTARTS").map_or(0, |kills| kills.parse().expect("CHAOS_RESTARTS is a number"));
     [vec![Loss::Connections; 20], vec![Loss::Node; kills]].concat()
@@ -158,7 +158,7 @@ async fn however_often_the_broker_is_lost_the_prefetch_is_bounded() {
     assert_eq!(Operator::at(broker.url()).await.ready(&queue.dead_letter_queue()).await, 0);
 }
 
-/// The loss of this number, while one consumer holds as much as it may.
+/// Causes loss number `number` while one consumer has a full prefetch window, then waits for recovery.
 async fn lose_and_recover(shop: &Shop, node: &PrivateRabbit, url: &str, hands: &Hands, loss: Loss, number: usize) {
     const MORE: u32 = PREFETCH + 50;
     let queue = queue_of("orders");

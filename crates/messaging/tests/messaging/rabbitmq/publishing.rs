@@ -1,3 +1,5 @@
+//! Publishing to RabbitMQ: unroutable messages, full queues, closed channels and connection errors.
+
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
@@ -68,7 +70,7 @@ async fn a_full_queue_of_somebody_else_slows_nobody() {
     assert!(unsent.len() == 30 && unsent.iter().all(|row| row.attempts == 0), "{unsent:?}");
 }
 
-/// A message to an exchange that does not exist closes the channel under all others.
+/// A message to a nonexistent exchange closes the channel for the whole batch.
 #[tokio::test]
 async fn who_closes_the_channel_is_blamed_alone() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);

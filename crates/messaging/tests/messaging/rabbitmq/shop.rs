@@ -1,4 +1,4 @@
-//! Payments publishes; orders and analytics consume.
+//! Fixture for the RabbitMQ tests: payments publishes, and orders and analytics consume.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
@@ -22,7 +22,7 @@ pub struct Shop {
     pub payments: Database,
 }
 
-/// What the outbox knows of an unsent event.
+/// The outbox row of an unsent event.
 #[derive(Debug)]
 pub struct Unsent {
     pub event_id: EventId,
@@ -52,7 +52,7 @@ impl Shop {
         self.relay(transport).run(ended).await;
     }
 
-    /// A relay until the guard is dropped.
+    /// Runs a relay until the guard is dropped.
     pub fn relaying(&self, transport: &Transport) -> DropGuard {
         let end = CancellationToken::new();
         tokio::spawn(self.relay(transport).run(end.clone()));
@@ -63,7 +63,7 @@ impl Shop {
         Relay::new("payments", self.payments.clone(), transport.clone())
     }
 
-    /// A consumer until the guard is dropped.
+    /// Runs a consumer until the guard is dropped.
     pub fn consuming(&self, queue: &'static Queue, handler: Arc<Hands>, transport: &Transport) -> DropGuard {
         let end = CancellationToken::new();
         let database = self.db.database(queue.service, queue.service);
@@ -83,7 +83,7 @@ impl Shop {
             .collect()
     }
 
-    /// Waits until the broker has confirmed everything: what it has and did not confirm would come again.
+    /// Waits until the broker has confirmed every event. An event received but not confirmed would be sent again.
     pub async fn until_sent(&self) {
         eventually(LIMIT, || async {
             match self.unsent().await.len() {
@@ -94,7 +94,7 @@ impl Shop {
         .await;
     }
 
-    /// What waits for its next attempt is due now.
+    /// Makes all events that are waiting for a retry due now.
     pub async fn fast_forward(&self) {
         self.owner.execute("UPDATE payments.outbox SET next_attempt_at = now()", &[]).await.expect("fast forward");
     }
@@ -112,7 +112,7 @@ impl Shop {
         u32::try_from(effects).expect("a small number")
     }
 
-    /// Waits until the service has applied so many events, each once.
+    /// Waits until the service has applied `count` events, each once.
     pub async fn until_applied(&self, service: &str, count: usize) {
         let sql = format!("SELECT count(*) AS all, count(DISTINCT event_id) AS events FROM {service}.effects");
         eventually(LIMIT, || async {
@@ -172,14 +172,14 @@ impl Hands {
         })
     }
 
-    /// One that applies nothing until [`Hands::let_through`].
+    /// Creates a handler that applies nothing until [`Hands::let_through`].
     pub fn shut() -> Arc<Hands> {
         let hands = Hands::new([]);
         hands.close();
         hands
     }
 
-    /// Lets so many batches through.
+    /// Lets `batches` batches through.
     pub fn let_through(&self, batches: usize) {
         self.gate.add_permits(batches);
     }
@@ -193,7 +193,7 @@ impl Hands {
         self.gate.forget_permits(Semaphore::MAX_PERMITS);
     }
 
-    /// How often an event came.
+    /// Returns how often an event was delivered.
     pub fn seen(&self, event: EventId) -> usize {
         self.seen.lock().expect("lock").get(&event).copied().unwrap_or(0)
     }
