@@ -23,7 +23,7 @@ pub fn embedded<Bundle: RustEmbed>(path: &str) -> Option<File> {
 }
 
 /// A web bundle: a built folder with an `index.html`.
-pub struct WebPart {
+pub struct WebBundle {
     /// Finds a file by its path in the folder. Finds nothing if the bundle has not been built.
     pub find: fn(&str) -> Option<File>,
     /// The content security policy of the bundle's pages.
@@ -35,7 +35,7 @@ pub struct WebPart {
 /// Encodings and file extensions of precompressed files, in order of preference.
 const COMPRESSED: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];
 
-impl WebPart {
+impl WebBundle {
     /// Serves `index.html`, or build instructions if the bundle has not been built.
     pub fn page(&self, headers: &HeaderMap) -> Response {
         let missing = || (StatusCode::NOT_FOUND, self.own_headers("index.html"), Html(self.not_built)).into_response();
@@ -44,7 +44,7 @@ impl WebPart {
 
     /// Serves a file, or 404 if it does not exist.
     pub fn asset(&self, path: &str, headers: &HeaderMap) -> Response {
-        self.file(path, headers).unwrap_or_else(|| nothing_here().into_response())
+        self.file(path, headers).unwrap_or_else(|| path_not_found().into_response())
     }
 
     /// Serves a file in the smallest encoding that the client accepts; `None` if it does not exist.
@@ -73,7 +73,7 @@ impl WebPart {
 }
 
 /// Returns the 404 error for an unknown path.
-pub fn nothing_here() -> Error {
+pub fn path_not_found() -> Error {
     Error::not_found("not_found", "path not found")
 }
 
@@ -125,8 +125,8 @@ fn content_type(path: &str) -> &'static str {
 mod tests {
     use super::*;
 
-    static PART: WebPart = WebPart { find, policy: POLICY, not_built: "run the build" };
-    static NOTHING: WebPart = WebPart { find: |_| None, policy: POLICY, not_built: "run the build" };
+    static PART: WebBundle = WebBundle { find, policy: POLICY, not_built: "run the build" };
+    static NOTHING: WebBundle = WebBundle { find: |_| None, policy: POLICY, not_built: "run the build" };
     const POLICY: HeaderValue = HeaderValue::from_static("default-src 'none'");
 
     fn find(path: &str) -> Option<File> {

@@ -132,7 +132,7 @@ pub fn coded(mut error: ServerError, code: &str) -> ServerError {
     error
 }
 
-fn beyond(code: &str, message: String, pos: Option<Pos>) -> ServerError {
+fn document_error(code: &str, message: String, pos: Option<Pos>) -> ServerError {
     coded(ServerError::new(message, pos), code)
 }
 
@@ -164,15 +164,15 @@ fn check_tokens(text: &str, max_tokens: usize) -> Result<(), ServerError> {
         }
         if tokens > max_tokens {
             let message = format!("the document has more than {max_tokens} tokens");
-            return Err(beyond("TOKEN_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("TOKEN_LIMIT_EXCEEDED", message, None));
         }
         if is_word(bytes[start]) && at - start > MAX_WORD_BYTES {
             let message = format!("a name is longer than {MAX_WORD_BYTES} bytes");
-            return Err(beyond("TOKEN_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("TOKEN_LIMIT_EXCEEDED", message, None));
         }
         if nesting > MAX_NESTING {
             let message = format!("brackets are nested deeper than {MAX_NESTING}");
-            return Err(beyond("DEPTH_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, None));
         }
     }
     Ok(())
@@ -242,7 +242,7 @@ impl<'a> Expansion<'a> {
             let size = self.measure(&operation.node.selection_set.node)?;
             if size.depth > limits.max_depth {
                 let message = format!("the operation is {} levels deep; the limit is {}", size.depth, limits.max_depth);
-                return Err(beyond("DEPTH_LIMIT_EXCEEDED", message, Some(operation.pos)));
+                return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, Some(operation.pos)));
             }
             whole = whole.beside(size);
         }
@@ -250,19 +250,19 @@ impl<'a> Expansion<'a> {
         let mut fragments = document.fragments.iter();
         if let Some((name, fragment)) = fragments.find(|(name, _)| !self.measured.contains_key(name.as_str())) {
             let message = format!("the fragment {name} is never used");
-            return Err(beyond("GRAPHQL_VALIDATION_FAILED", message, Some(fragment.pos)));
+            return Err(document_error("GRAPHQL_VALIDATION_FAILED", message, Some(fragment.pos)));
         }
         if whole.introspection_lists > MAX_INTROSPECTION_LISTS {
             let message = "introspection lists (such as fields) are nested more than 2 levels deep".to_owned();
-            return Err(beyond("DEPTH_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, None));
         }
         if whole.aliases > limits.max_aliases {
             let message = format!("the document has {} aliases; the limit is {}", whole.aliases, limits.max_aliases);
-            return Err(beyond("ALIAS_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("ALIAS_LIMIT_EXCEEDED", message, None));
         }
         if whole.fields > MAX_FIELDS {
             let message = format!("the document expands to more than {MAX_FIELDS} fields");
-            return Err(beyond("COMPLEXITY_LIMIT_EXCEEDED", message, None));
+            return Err(document_error("COMPLEXITY_LIMIT_EXCEEDED", message, None));
         }
         let mut operations = document.operations.iter();
         operations
@@ -298,7 +298,7 @@ impl<'a> Expansion<'a> {
             Some(Some(size)) => return Ok(*size),
             Some(None) => {
                 let message = format!("the fragment {name} spreads itself");
-                return Err(beyond("GRAPHQL_VALIDATION_FAILED", message, Some(pos)));
+                return Err(document_error("GRAPHQL_VALIDATION_FAILED", message, Some(pos)));
             }
             None => {}
         }

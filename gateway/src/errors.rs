@@ -102,14 +102,14 @@ pub fn found<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
 }
 
 /// Adds a top-level error for the current field to the response, without failing the field.
-pub fn tell(ctx: &Context<'_>, error: Error) {
+pub fn add_field_error(ctx: &Context<'_>, error: Error) {
     ctx.add_error(ctx.set_error_path(fault(error).into_server_error(ctx.item.pos)));
 }
 
 /// Turns an error into `None` and adds it to the response, for fields that another service resolves. If the resolver
 /// returned the error instead, the field would be omitted and not null.
 pub fn or_null<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
-    asked.map_err(|error| tell(ctx, error)).ok()
+    asked.map_err(|error| add_field_error(ctx, error)).ok()
 }
 
 /// Splits a mutation's result into the object and user errors. `request_in_flight` is a top-level error: the first

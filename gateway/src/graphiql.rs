@@ -6,7 +6,7 @@ use axum::http::header::HeaderValue;
 use axum::response::Response;
 use rust_embed::RustEmbed;
 
-use crate::assets::{WebPart, embedded};
+use crate::assets::{WebBundle, embedded};
 
 /// The embedded bundle; empty if it has not been built.
 #[derive(RustEmbed)]
@@ -14,7 +14,7 @@ use crate::assets::{WebPart, embedded};
 #[allow_missing = true]
 struct Bundle;
 
-static GRAPHIQL: WebPart = WebPart { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
+static GRAPHIQL: WebBundle = WebBundle { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
 
 /// Content security policy: no inline or third-party scripts. The editor needs inline styles, and embeds its fonts in
 /// its style sheet.

@@ -24,11 +24,11 @@ use serde_json::value::RawValue;
 use service::{Caller, Error, HoldsToken};
 use traces::Span;
 
-use crate::answers::{self, Place};
 use crate::document::{asks_only_for, check_variables, coded, executed, operation, with_defaults};
 use crate::loaders::Loaders;
+use crate::response_cache::{self, CacheKey};
 use crate::scope::Scope;
-use crate::session::{OF_SESSIONS, Session};
+use crate::session::{SESSION_FIELDS, Session};
 use crate::{Gateway, spans, websocket};
 
 /// Maximum number of errors in a response. Validation can find more, as it checks shared fragments once per operation.
@@ -148,7 +148,7 @@ impl QueryString {
 
 /// The response body. `data` is present only if the operation was executed.
 #[derive(Serialize)]
-struct Answer<'a> {
+struct ResponseBody<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     errors: &'a [ServerError],
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -158,7 +158,7 @@ struct Answer<'a> {
 /// Serialises a response as JSON.
 pub fn to_json(response: &Response) -> Result<String, serde_json::Error> {
     let data = (!is_request_error(response)).then_some(&response.data);
-    serde_json::to_string(&Answer { errors: &response.errors, data })
+    serde_json::to_string(&ResponseBody { errors: &response.errors, data })
 }
 
 /// Whether the request failed before execution. Resolver errors have a path; request errors do not.
@@ -168,7 +168,7 @@ pub fn is_request_error(response: &Response) -> bool {
 
 /// The transport by which an operation arrived, which determines the allowed operation types.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
+pub enum RequestTransport {
     /// Queries only.
     Get,
     /// Queries and mutations.
@@ -177,12 +177,12 @@ pub enum Way {
     WebSocket,
 }
 
-impl Way {
-    fn takes(self, operation: OperationType) -> bool {
+impl RequestTransport {
+    fn allows(self, operation: OperationType) -> bool {
         match operation {
             OperationType::Query => true,
-            OperationType::Mutation => self == Way::Post,
-            OperationType::Subscription => self == Way::WebSocket,
+            OperationType::Mutation => self == RequestTransport::Post,
+            OperationType::Subscription => self == RequestTransport::WebSocket,
         }
     }
 }
@@ -194,7 +194,7 @@ pub enum Refused {
     /// The document is invalid or exceeds a limit.
     Document(ServerError),
     /// This transport does not allow this operation type.
-    Way(ServerError),
+    WrongTransport(ServerError),
 }
 
 /// An operation within its limits, ready to be executed.
@@ -204,23 +204,23 @@ pub struct Prepared {
     /// The operation's type; `None` if the request selects no operation of its document.
     pub kind: Option<OperationType>,
     /// Whether the response depends only on the catalogue.
-    pub is_of_the_catalogue: bool,
+    pub is_catalogue_query: bool,
     /// Whether the operation selects only session mutations. These ignore an invalid or expired bearer token.
-    pub is_of_sessions: bool,
+    pub is_session_mutation: bool,
     /// The operation's tracing span.
     pub span: Span,
 }
 
 /// The context of a request: its caller, its transport, and how to send and cache the response.
-struct Asked<'a> {
+struct RequestContext<'a> {
     caller: Caller,
     /// Why the request's token is invalid. If set, `caller` is anonymous.
     invalid_token: Option<Error>,
     session: Arc<Session>,
-    way: Way,
+    transport: RequestTransport,
     media_type: MediaType,
     /// The response cache entry, if the response may be cached.
-    place: Option<Place<'a>>,
+    cache_key: Option<CacheKey<'a>>,
 }
 
 impl Gateway {
@@ -230,28 +230,28 @@ impl Gateway {
         parameters: Parameters,
         caller: Caller,
         session: Arc<Session>,
-        way: Way,
+        transport: RequestTransport,
     ) -> Result<Prepared, Refused> {
         let Some(text) = parameters.query.filter(|text| !text.trim().is_empty()) else {
             let error = ServerError::new("`query` is missing: it must contain the GraphQL document", None);
             return Err(Refused::Malformed(coded(error, "BAD_REQUEST")));
         };
-        if holds_nul(&text, &parameters.variables) {
+        if contains_nul(&text, &parameters.variables) {
             let error = ServerError::new("the request must not contain the NUL character", None);
             return Err(Refused::Malformed(coded(error, "BAD_USER_INPUT")));
         }
         let document = self.documents.parse(&text).await.map_err(Refused::Document)?;
         let operation = operation(&document, parameters.operation_name.as_deref());
-        if let Some(operation) = operation.filter(|operation| !way.takes(operation.ty)) {
+        if let Some(operation) = operation.filter(|operation| !transport.allows(operation.ty)) {
             let message = match operation.ty {
                 OperationType::Query | OperationType::Mutation => "mutations must be sent by POST",
                 OperationType::Subscription => "subscriptions must be sent over WebSocket (graphql-transport-ws)",
             };
-            return Err(Refused::Way(coded(ServerError::new(message, None), "OPERATION_NOT_ALLOWED")));
+            return Err(Refused::WrongTransport(coded(ServerError::new(message, None), "OPERATION_NOT_ALLOWED")));
         }
         let kind = operation.map(|operation| operation.ty);
-        let is_of_the_catalogue = operation.is_some_and(answers::is_of_the_catalogue);
-        let is_of_sessions = operation.is_some_and(|operation| asks_only_for(operation, &OF_SESSIONS));
+        let is_catalogue_query = operation.is_some_and(response_cache::is_catalogue_query);
+        let is_session_mutation = operation.is_some_and(|operation| asks_only_for(operation, &SESSION_FIELDS));
         let span = operation.map_or_else(Span::none, spans::begin);
         let scope = Scope {
             caller,
@@ -270,14 +270,14 @@ impl Gateway {
         };
         check_variables(&document, &request.variables).map_err(Refused::Document)?;
         request.set_parsed_query(executed(&document, request.operation_name.as_deref(), &request.variables));
-        Ok(Prepared { request, kind, is_of_the_catalogue, is_of_sessions, span })
+        Ok(Prepared { request, kind, is_catalogue_query, is_session_mutation, span })
     }
 
-    async fn answer(&self, parameters: Parameters, asked: Asked<'_>) -> axum::response::Response {
-        let Asked { caller, invalid_token, session, way, media_type, place } = asked;
-        let prepared = self.prepare(parameters, caller, session.clone(), way).await;
+    async fn respond(&self, parameters: Parameters, context: RequestContext<'_>) -> axum::response::Response {
+        let RequestContext { caller, invalid_token, session, transport, media_type, cache_key } = context;
+        let prepared = self.prepare(parameters, caller, session.clone(), transport).await;
         if let Some(error) = invalid_token
-            && !prepared.as_ref().is_ok_and(|prepared| prepared.is_of_sessions)
+            && !prepared.as_ref().is_ok_and(|prepared| prepared.is_session_mutation)
         {
             return unauthenticated(error, media_type);
         }
@@ -285,12 +285,12 @@ impl Gateway {
             Ok(prepared) => prepared,
             Err(Refused::Malformed(error)) => return refuse(error, StatusCode::BAD_REQUEST, media_type),
             Err(Refused::Document(error)) => return refuse(error, media_type.refusal(), media_type),
-            Err(Refused::Way(error)) if way == Way::Get => {
+            Err(Refused::WrongTransport(error)) if transport == RequestTransport::Get => {
                 let mut response = refuse(error, StatusCode::METHOD_NOT_ALLOWED, media_type);
                 response.headers_mut().insert(ALLOW, HeaderValue::from_static("POST"));
                 return response;
             }
-            Err(Refused::Way(error)) => return refuse(error, media_type.refusal(), media_type),
+            Err(Refused::WrongTransport(error)) => return refuse(error, media_type.refusal(), media_type),
         };
         let started = Instant::now();
         let response = with_codes(prepared.span.around(self.schema.execute(prepared.request)).await);
@@ -301,10 +301,10 @@ impl Gateway {
             Ok(json) => json,
             Err(error) => return Error::internal(error).into_response(),
         };
-        if let Some(place) = place.filter(|_| prepared.is_of_the_catalogue && response.errors.is_empty()) {
-            self.answers.keep(place, &json).await;
+        if let Some(cache_key) = cache_key.filter(|_| prepared.is_catalogue_query && response.errors.is_empty()) {
+            self.response_cache.insert(cache_key, &json).await;
         }
-        let mut answer = sent(json, status, media_type);
+        let mut answer = json_response(json, status, media_type);
         if let Some(cookie) = session.cookie() {
             answer.headers_mut().append(SET_COOKIE, cookie);
         }
@@ -316,7 +316,7 @@ impl Gateway {
 }
 
 /// Whether the request contains NUL, which PostgreSQL cannot store. In a document it may be escaped.
-fn holds_nul(document: &str, variables: &Variables) -> bool {
+fn contains_nul(document: &str, variables: &Variables) -> bool {
     fn is_in(value: &Value) -> bool {
         match value {
             Value::String(text) => text.contains('\0'),
@@ -356,12 +356,12 @@ fn refuse(error: ServerError, status: StatusCode, media_type: MediaType) -> axum
 
 fn render(response: &Response, status: StatusCode, media_type: MediaType) -> axum::response::Response {
     match to_json(response) {
-        Ok(json) => sent(json, status, media_type),
+        Ok(json) => json_response(json, status, media_type),
         Err(error) => Error::internal(error).into_response(),
     }
 }
 
-fn sent(json: impl Into<Body>, status: StatusCode, media_type: MediaType) -> axum::response::Response {
+fn json_response(json: impl Into<Body>, status: StatusCode, media_type: MediaType) -> axum::response::Response {
     let headers = [
         (CONTENT_TYPE, media_type.content_type()),
         (CACHE_CONTROL, HeaderValue::from_static("no-store")),
@@ -421,18 +421,25 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     // in the meantime.
     let is_anonymous = caller.claims.is_none() && invalid_token.is_none();
     let version = gateway.clients.products.version().filter(|_| is_anonymous);
-    let place = version.map(|version| Place { question: body.get(), version });
-    if let Some(place) = place
-        && let Some(json) = gateway.answers.find(place).await
+    let cache_key = version.map(|version| CacheKey { body: body.get(), version });
+    if let Some(cache_key) = cache_key
+        && let Some(json) = gateway.response_cache.get(cache_key).await
     {
         record(Some(OperationType::Query), &[], started);
-        return sent(json, StatusCode::OK, media_type);
+        return json_response(json, StatusCode::OK, media_type);
     }
     match Parameters::parse(&body) {
         Ok(parameters) => {
             let session = Arc::new(session);
-            let asked = Asked { caller, invalid_token, session, way: Way::Post, media_type, place };
-            gateway.answer(parameters, asked).await
+            let context = RequestContext {
+                caller,
+                invalid_token,
+                session,
+                transport: RequestTransport::Post,
+                media_type,
+                cache_key,
+            };
+            gateway.respond(parameters, context).await
         }
         Err(message) => bad_request(message, media_type),
     }
@@ -459,8 +466,15 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
     match query.parameters() {
         Ok(parameters) => {
             let session = Arc::default();
-            let asked = Asked { caller, invalid_token: None, session, way: Way::Get, media_type, place: None };
-            gateway.answer(parameters, asked).await
+            let context = RequestContext {
+                caller,
+                invalid_token: None,
+                session,
+                transport: RequestTransport::Get,
+                media_type,
+                cache_key: None,
+            };
+            gateway.respond(parameters, context).await
         }
         Err(error) => bad_request(format!("`variables` and `extensions` must be JSON objects: {error}"), media_type),
     }

@@ -3,7 +3,6 @@
 //! Each domain has a module with its types, queries and mutations. [`router`] returns the HTTP routes. The gateway
 //! makes no business decisions, and each service verifies the forwarded caller itself.
 
-mod answers;
 mod assets;
 mod cart;
 mod connections;
@@ -22,6 +21,7 @@ mod orders;
 mod pictures;
 mod products;
 mod reports;
+mod response_cache;
 mod scalars;
 mod schema;
 mod scope;
@@ -58,9 +58,9 @@ pub use operations::Operated;
 pub use schema::sdl;
 pub use websocket::WebSocketLimits;
 
-use answers::Answers;
 use document::Documents;
 use live::LiveOrders;
+use response_cache::ResponseCache;
 use schema::Schema;
 
 /// The service's name in logs, metrics and configuration.
@@ -109,7 +109,7 @@ pub struct GatewayConfig {
     /// The demo features; `None` unless the shop has demo data.
     pub demo: Option<Arc<Demo>>,
     /// Maximum age of an entry in the response cache; 1 second by default.
-    pub max_answer_age: Duration,
+    pub response_cache_max_age: Duration,
     /// How long the order event tap stays open after the last subscription ends; 30 seconds by default.
     pub tap_linger: Duration,
 }
@@ -124,7 +124,7 @@ impl GatewayConfig {
             max_complexity: MAX_COMPLEXITY,
             websocket: WebSocketLimits::default(),
             demo: None,
-            max_answer_age: answers::MAX_AGE,
+            response_cache_max_age: response_cache::MAX_AGE,
             tap_linger: Duration::from_secs(30),
         }
     }
@@ -136,7 +136,7 @@ pub struct Gateway {
     config: GatewayConfig,
     schema: Schema,
     documents: Documents,
-    answers: Answers,
+    response_cache: ResponseCache,
     live: LiveOrders,
     places: Places,
     shutdown: Shutdown,
@@ -150,7 +150,7 @@ impl Gateway {
             clients: Arc::new(clients),
             schema: schema::build(config.max_complexity),
             documents: Documents::new(config.document.clone()),
-            answers: Answers::new(config.max_answer_age),
+            response_cache: ResponseCache::new(config.response_cache_max_age),
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),
             places: Places::new(config.websocket.max_connections),
             config,

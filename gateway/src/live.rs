@@ -110,7 +110,7 @@ impl Topic {
         Self { changes: broadcast::channel(BACKLOG).0, watchers: 0 }
     }
 
-    fn tell(&self, change: Change) {
+    fn publish(&self, change: Change) {
         if self.changes.send(change).is_err() {
             tracing::trace!("the last watcher has just left");
         }
@@ -145,15 +145,15 @@ impl Inner {
         self.watched.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn tell(&self, tapped: &Tapped) {
+    fn publish(&self, tapped: &Tapped) {
         let watched = self.lock();
         match tapped {
-            Tapped::Gap => watched.orders.values().for_each(|topic| topic.tell(Change::Unknown)),
+            Tapped::Gap => watched.orders.values().for_each(|topic| topic.publish(Change::Unknown)),
             Tapped::Event(envelope) => {
                 if let Some(topic) = watched.orders.get(&OrderId(envelope.aggregate_id))
                     && let Some(change) = Change::of(envelope)
                 {
-                    topic.tell(change);
+                    topic.publish(change);
                 }
             }
         }
@@ -165,13 +165,13 @@ fn count(watched: &Watched) -> f64 {
 }
 
 /// Guard of the tap task. If the task ends by shutdown or panic, dropping the guard closes all watchers' channels.
-struct Tapping {
+struct TapGuard {
     inner: Arc<Inner>,
     /// The tap stopped because no order was watched. Watchers that arrived since have started a new tap.
     is_over: bool,
 }
 
-impl Tapping {
+impl TapGuard {
     /// Stops the tap unless a watcher has arrived in the meantime. Returns whether it stopped.
     fn stop_if_unwatched(&mut self) -> bool {
         let mut watched = self.inner.lock();
@@ -181,7 +181,7 @@ impl Tapping {
     }
 }
 
-impl Drop for Tapping {
+impl Drop for TapGuard {
     fn drop(&mut self) {
         if !self.is_over {
             let mut watched = self.inner.lock();
@@ -192,7 +192,7 @@ impl Drop for Tapping {
 }
 
 async fn tap(inner: Arc<Inner>) {
-    let mut tapping = Tapping { inner: inner.clone(), is_over: false };
+    let mut guard = TapGuard { inner: inner.clone(), is_over: false };
     let draining = inner.shutdown.token();
     let mut events = (inner.source)();
     loop {
@@ -200,18 +200,18 @@ async fn tap(inner: Arc<Inner>) {
         tokio::select! {
             () = draining.cancelled() => break,
             tapped = events.next() => match tapped {
-                Some(tapped) => inner.tell(&tapped),
+                Some(tapped) => inner.publish(&tapped),
                 None => break,
             },
             () = inner.changed.notified() => {}
             () = tokio::time::sleep(inner.linger), if !is_watched => {
-                if tapping.stop_if_unwatched() {
+                if guard.stop_if_unwatched() {
                     break;
                 }
             }
         }
     }
-    drop(tapping);
+    drop(guard);
 }
 
 /// A subscription to the changes of one order.
@@ -260,10 +260,10 @@ mod tests {
     #[tokio::test]
     async fn a_tapping_that_is_over_takes_nothing_from_whoever_came_since() {
         let live = LiveOrders::new(Arc::new(|| stream::pending().boxed()), Duration::ZERO, Shutdown::default());
-        let mut tapping = Tapping { inner: live.0.clone(), is_over: false };
-        assert!(tapping.stop_if_unwatched());
+        let mut guard = TapGuard { inner: live.0.clone(), is_over: false };
+        assert!(guard.stop_if_unwatched());
         let mut watcher = live.watch(OrderId::new());
-        drop(tapping);
+        drop(guard);
         assert!(watcher.next().now_or_never().is_none(), "there is more to come");
         assert!(live.0.lock().is_tapping, "one tapping is enough");
     }

@@ -28,14 +28,14 @@ use crate::products::{Category, Product, ProductGroup, StockChange};
 /// Maximum number of keys in one call.
 const MAX_BATCH: usize = 100;
 
-type Answers<K, V> = Shared<BoxFuture<'static, Result<Arc<HashMap<K, V>>, Error>>>;
+type BatchResult<K, V> = Shared<BoxFuture<'static, Result<Arc<HashMap<K, V>>, Error>>>;
 
 /// A data loader: batches the keys that are requested together, and caches the results.
 pub struct Batch<K, V>(Mutex<State<K, V>>);
 
 struct State<K, V> {
-    asked: HashMap<K, Answers<K, V>>,
-    open: Option<(Keys<K>, Answers<K, V>)>,
+    asked: HashMap<K, BatchResult<K, V>>,
+    open: Option<(Keys<K>, BatchResult<K, V>)>,
 }
 
 /// The keys of a batch; `None` once it has been dispatched.
@@ -57,28 +57,28 @@ where
     where
         F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
     {
-        let answers = self.ask(&key, fetch);
-        Ok(answers.await?.get(&key).cloned())
+        let result = self.enqueue(&key, fetch);
+        Ok(result.await?.get(&key).cloned())
     }
 
-    fn ask<F>(&self, key: &K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> Answers<K, V>
+    fn enqueue<F>(&self, key: &K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> BatchResult<K, V>
     where
         F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
     {
         let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(answers) = state.asked.get(key) {
-            return answers.clone();
+        if let Some(result) = state.asked.get(key) {
+            return result.clone();
         }
-        let answers = match &state.open {
-            Some((keys, answers)) if join(keys, key) => answers.clone(),
+        let result = match &state.open {
+            Some((keys, result)) if join(keys, key) => result.clone(),
             _ => {
-                let (keys, answers) = open(key.clone(), fetch);
-                state.open = Some((keys, answers.clone()));
-                answers
+                let (keys, result) = open(key.clone(), fetch);
+                state.open = Some((keys, result.clone()));
+                result
             }
         };
-        state.asked.insert(key.clone(), answers.clone());
-        answers
+        state.asked.insert(key.clone(), result.clone());
+        result
     }
 }
 
@@ -90,7 +90,7 @@ fn join<K: Clone>(keys: &Keys<K>, key: &K) -> bool {
     true
 }
 
-fn open<K, V, F>(key: K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> (Keys<K>, Answers<K, V>)
+fn open<K, V, F>(key: K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> (Keys<K>, BatchResult<K, V>)
 where
     K: Send + Sync + 'static,
     V: Send + Sync + 'static,
@@ -98,12 +98,12 @@ where
 {
     let keys: Keys<K> = Arc::new(Mutex::new(Some(vec![key])));
     let gathered = keys.clone();
-    let answers = async move {
+    let result = async move {
         Turn::default().await; // let the other fields of this level add their keys
         let keys = gathered.lock().unwrap_or_else(PoisonError::into_inner).take();
         fetch(keys.unwrap_or_default()).await.map(Arc::new)
     };
-    (keys, answers.boxed().shared())
+    (keys, result.boxed().shared())
 }
 
 /// A future that completes after the runtime's current turn. Unlike `yield_now`, it stays pending however often it is

@@ -22,7 +22,7 @@ use crate::connections::cost;
 use crate::errors::{fault, found};
 use crate::scope::Scope;
 
-use merged::{acts, letters, unsent};
+use merged::{list_audit_entries, list_dead_letters, list_unsent_events};
 pub use mutations::OperationMutations;
 use search::Findings;
 use trace::{Saga, SagaList};
@@ -59,7 +59,7 @@ impl OperationQueries {
     ) -> Result<DeadLetterList> {
         let scope = Scope::of(ctx);
         let page = PageQuery { limit: first.map(Into::into), cursor: after, with_cursors: None };
-        letters(scope, service.as_deref(), DeadLetterFilter { queue, about }, page).await.map_err(fault)
+        list_dead_letters(scope, service.as_deref(), DeadLetterFilter { queue, about }, page).await.map_err(fault)
     }
 
     /// A dead letter with its message body (admin); null if it does not exist.
@@ -83,11 +83,9 @@ impl OperationQueries {
     async fn outboxes(&self, ctx: &Context<'_>) -> Result<Vec<Outbox>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
-        let answers =
-            each(
-                scope,
-                |api| async move { api.outbox(&scope.caller, OutboxFilter::default(), PageQuery::first(1)).await },
-            );
+        let answers = call_all(scope, |api| async move {
+            api.outbox(&scope.caller, OutboxFilter::default(), PageQuery::first(1)).await
+        });
         let outbox = |(service, answer): (&'static str, Result<operations::Outbox, Error>)| match answer {
             Ok(operations::Outbox { status, .. }) => Outbox {
                 service,
@@ -117,7 +115,7 @@ impl OperationQueries {
         let scope = Scope::of(ctx);
         let page = PageQuery { limit: first.map(Into::into), cursor: after, with_cursors: None };
         let filter = OutboxFilter { status: status.map(Into::into), about: None };
-        unsent(scope, service.as_deref(), filter, page).await.map_err(fault)
+        list_unsent_events(scope, service.as_deref(), filter, page).await.map_err(fault)
     }
 
     /// An unpublished outbox event with its message body (admin); null if it does not exist.
@@ -168,8 +166,8 @@ impl OperationQueries {
     async fn queues(&self, ctx: &Context<'_>) -> Result<Vec<Queue>> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
-        let answers = each(scope, |api| async move { api.queues(&scope.caller).await }).await;
-        let (queues, _) = unless_away(answers).map_err(fault)?;
+        let answers = call_all(scope, |api| async move { api.queues(&scope.caller).await }).await;
+        let (queues, _) = partition_unavailable(answers).map_err(fault)?;
         Ok(queues.into_iter().flatten().map(Queue::from).collect())
     }
 
@@ -191,7 +189,7 @@ impl OperationQueries {
             Ok(about) => about,
             Err(_) => return Ok(Vec::new()),
         };
-        acts(scope, ActFilter { about }, first, after).await.map_err(fault)
+        list_audit_entries(scope, ActFilter { about }, first, after).await.map_err(fault)
     }
 
     /// Searches all services (admin). Accepts the id of an order, saga, correlation, event, dead letter or account; an
@@ -209,7 +207,7 @@ impl OperationQueries {
 }
 
 /// Calls all services concurrently.
-async fn each<'a, T, F>(
+async fn call_all<'a, T, F>(
     scope: &'a Scope,
     ask: impl Fn(&'a dyn OperationsApi) -> F,
 ) -> Vec<(&'static str, Result<T, Error>)>
@@ -226,7 +224,7 @@ where
 /// Splits results into the successful ones and the names of unavailable services, which it logs.
 ///
 /// Errors: any error other than a 5xx.
-fn unless_away<T>(
+fn partition_unavailable<T>(
     answers: impl IntoIterator<Item = (&'static str, Result<T, Error>)>,
 ) -> Result<(Vec<T>, Vec<&'static str>), Error> {
     let (mut found, mut away) = (Vec::new(), Vec::new());

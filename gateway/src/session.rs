@@ -23,7 +23,7 @@ use crate::scope::Scope;
 use crate::users::{logged_in, session_payload};
 
 /// The fields of `Mutation` that start, renew or end a session. None of them needs a bearer token.
-pub const OF_SESSIONS: [&str; 7] = [
+pub const SESSION_FIELDS: [&str; 7] = [
     "loginUser",
     "registerUser",
     "continueAsGuest",

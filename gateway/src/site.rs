@@ -6,7 +6,7 @@ use axum::http::{HeaderMap, Method, Uri};
 use axum::response::{IntoResponse, Response};
 use rust_embed::RustEmbed;
 
-use crate::assets::{WebPart, embedded, nothing_here};
+use crate::assets::{WebBundle, embedded, path_not_found};
 use crate::http::accepts_html;
 
 /// The embedded bundle; empty if it has not been built.
@@ -15,7 +15,7 @@ use crate::http::accepts_html;
 #[allow_missing = true]
 struct Bundle;
 
-static SHOP: WebPart = WebPart { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
+static SHOP: WebBundle = WebBundle { find: embedded::<Bundle>, policy: POLICY, not_built: NOT_BUILT };
 
 /// Content security policy: nothing inline, and only images from other origins, because a product image can have any
 /// `https` URL. `'self'` covers WebSockets to the same host.
@@ -35,7 +35,7 @@ const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-
 /// 404 otherwise.
 pub async fn page_or_file(method: Method, uri: Uri, headers: HeaderMap) -> Response {
     if method != Method::GET && method != Method::HEAD {
-        return nothing_here().into_response();
+        return path_not_found().into_response();
     }
     let path = uri.path().trim_start_matches('/');
     let file = (!path.is_empty()).then(|| SHOP.file(path, &headers)).flatten();
@@ -44,6 +44,6 @@ pub async fn page_or_file(method: Method, uri: Uri, headers: HeaderMap) -> Respo
     match file {
         Some(file) => file,
         None if is_page => SHOP.page(&headers),
-        None => nothing_here().into_response(),
+        None => path_not_found().into_response(),
     }
 }

@@ -39,11 +39,11 @@ impl Subscriptions {
         let id: OrderId = id_of(&order_id, "order_id").map_err(|_| fault(not_found()))?;
         let changes = scope.live.watch(id);
         let order = read(&scope.clients, &scope.caller, id).await.map_err(fault)?;
-        let following = Following { view: View::new(order), changes, id, scope };
-        Ok(stream::unfold(Some(following), async |following| {
-            let mut following = following?;
-            match following.next().await {
-                Some(Ok(order)) => Some((Ok(order), Some(following))),
+        let subscriber = Subscriber { view: View::new(order), changes, id, scope };
+        Ok(stream::unfold(Some(subscriber), async |subscriber| {
+            let mut subscriber = subscriber?;
+            match subscriber.next().await {
+                Some(Ok(order)) => Some((Ok(order), Some(subscriber))),
                 Some(Err(error)) => Some((Err(fault(error)), None)),
                 None => None,
             }
@@ -52,14 +52,14 @@ impl Subscriptions {
 }
 
 /// The state of one `orderStatus` subscription.
-struct Following {
+struct Subscriber {
     id: OrderId,
     scope: Arc<Scope>,
     changes: Watcher,
     view: View,
 }
 
-impl Following {
+impl Subscriber {
     async fn next(&mut self) -> Option<Result<Order, Error>> {
         loop {
             if let Some(order) = self.view.unshown.pop_front() {

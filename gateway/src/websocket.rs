@@ -27,7 +27,7 @@ use tracing::Instrument;
 use crate::Gateway;
 use crate::document::coded;
 use crate::errors::fault;
-use crate::http::{Parameters, Refused, Way, is_request_error, record, to_json, with_codes};
+use crate::http::{Parameters, Refused, RequestTransport, is_request_error, record, to_json, with_codes};
 use crate::session::is_own_origin;
 
 const PROTOCOL: &str = "graphql-transport-ws";
@@ -182,7 +182,7 @@ fn is_allowed_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> bool {
 }
 
 /// Maximum number of messages sent before flushing and reading from the client again.
-const TOLD_AT_ONCE: usize = 8;
+const MAX_MESSAGES_PER_FLUSH: usize = 8;
 
 /// An item of an operation's output stream.
 enum Output {
@@ -244,7 +244,7 @@ impl Connection {
                 message = socket.recv() => {
                     unanswered_pings = 0;
                     match message {
-                        Some(Ok(Message::Text(text))) => self.hear(socket, text.as_str()).await?,
+                        Some(Ok(Message::Text(text))) => self.handle_message(socket, text.as_str()).await?,
                         Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
                         Some(Ok(Message::Binary(_))) => return Err(Close::NOT_A_MESSAGE),
                         Some(Ok(Message::Close(_))) | None => return Ok(()),
@@ -255,8 +255,8 @@ impl Connection {
                     }
                 }
                 Some((id, output)) = self.outputs.next(), if !self.outputs.is_empty() => {
-                    self.tell(socket, &id, output).await?;
-                    self.tell_what_is_at_hand(socket).await?;
+                    self.send_output(socket, &id, output).await?;
+                    self.send_ready_outputs(socket).await?;
                 }
             }
             in_time(socket.flush()).await?;
@@ -264,15 +264,15 @@ impl Connection {
     }
 
     /// Buffers the outputs that are already available, so that an order's last three messages are sent in one packet.
-    async fn tell_what_is_at_hand(&mut self, socket: &mut WebSocket) -> Result<(), Close> {
-        for _ in 1..TOLD_AT_ONCE {
+    async fn send_ready_outputs(&mut self, socket: &mut WebSocket) -> Result<(), Close> {
+        for _ in 1..MAX_MESSAGES_PER_FLUSH {
             let Some((id, output)) = self.outputs.next().now_or_never().flatten() else { break };
-            self.tell(socket, &id, output).await?;
+            self.send_output(socket, &id, output).await?;
         }
         Ok(())
     }
 
-    async fn hear(&mut self, socket: &mut WebSocket, text: &str) -> Result<(), Close> {
+    async fn handle_message(&mut self, socket: &mut WebSocket, text: &str) -> Result<(), Close> {
         match serde_json::from_str(text).map_err(|_| Close::NOT_A_MESSAGE)? {
             Incoming::ConnectionInit { payload } => {
                 if self.is_initialised {
@@ -282,9 +282,9 @@ impl Connection {
                     self.authenticate(&authorization)?;
                 }
                 self.is_initialised = true;
-                say(socket, &Outgoing::ConnectionAck).await
+                send_message(socket, &Outgoing::ConnectionAck).await
             }
-            Incoming::Ping { payload } => say(socket, &Outgoing::Pong { payload: payload.as_ref() }).await,
+            Incoming::Ping { payload } => send_message(socket, &Outgoing::Pong { payload: payload.as_ref() }).await,
             Incoming::Pong {} => Ok(()),
             Incoming::Subscribe { id, payload } => {
                 let payload = RawValue::from_string(payload.to_string()).map_err(|_| Close::NOT_A_MESSAGE)?;
@@ -320,10 +320,10 @@ impl Connection {
         if self.operations.len() >= max_operations {
             let message = format!("a connection can run at most {max_operations} operations at a time");
             let error = coded(ServerError::new(message, None), "TOO_MANY_OPERATIONS");
-            return say(socket, &Outgoing::Error { id: &id, payload: &[error] }).await;
+            return send_message(socket, &Outgoing::Error { id: &id, payload: &[error] }).await;
         }
         if let Some(Err(error)) = self.limit.as_ref().map(AddressLimit::count) {
-            return say(
+            return send_message(
                 socket,
                 &Outgoing::Error { id: &id, payload: &[fault(error).into_server_error(Pos::default())] },
             )
@@ -333,12 +333,12 @@ impl Connection {
             Ok(parameters) => parameters,
             Err(message) => {
                 let error = coded(ServerError::new(message, None), "BAD_REQUEST");
-                return say(socket, &Outgoing::Error { id: &id, payload: &[error] }).await;
+                return send_message(socket, &Outgoing::Error { id: &id, payload: &[error] }).await;
             }
         };
-        match self.gateway.prepare(parameters, self.caller.clone(), Arc::default(), Way::WebSocket).await {
-            Err(Refused::Malformed(error) | Refused::Document(error) | Refused::Way(error)) => {
-                say(socket, &Outgoing::Error { id: &id, payload: &[error] }).await
+        match self.gateway.prepare(parameters, self.caller.clone(), Arc::default(), RequestTransport::WebSocket).await {
+            Err(Refused::Malformed(error) | Refused::Document(error) | Refused::WrongTransport(error)) => {
+                send_message(socket, &Outgoing::Error { id: &id, payload: &[error] }).await
             }
             Ok(prepared) => {
                 let cancelled = CancellationToken::new();
@@ -359,7 +359,7 @@ impl Connection {
     }
 
     /// Sends an operation's output. An operation that could not start ends with `error`, any other with `complete`.
-    async fn tell(&mut self, socket: &mut WebSocket, id: &str, output: Output) -> Result<(), Close> {
+    async fn send_output(&mut self, socket: &mut WebSocket, id: &str, output: Output) -> Result<(), Close> {
         // Shutdown ends all streams. If the client received `complete`, it would not resubscribe after reconnecting.
         if self.gateway.shutdown.is_draining() {
             return Err(Close::GOING_AWAY);
@@ -368,7 +368,7 @@ impl Connection {
             Output::Result(response) => response,
             Output::End => {
                 self.operations.remove(id);
-                return say(socket, &Outgoing::Complete { id }).await;
+                return send_message(socket, &Outgoing::Complete { id }).await;
             }
         };
         let could_not_begin = is_request_error(&response) || (response.is_err() && response.data == Value::Null);
@@ -376,10 +376,10 @@ impl Connection {
             if let Some(operation) = self.operations.remove(id) {
                 operation.cancel();
             }
-            return say(socket, &Outgoing::Error { id, payload: &response.errors }).await;
+            return send_message(socket, &Outgoing::Error { id, payload: &response.errors }).await;
         }
         let json = to_json(&response).and_then(RawValue::from_string).map_err(|_| Close::INTERNAL)?;
-        say(socket, &Outgoing::Next { id, payload: &json }).await
+        send_message(socket, &Outgoing::Next { id, payload: &json }).await
     }
 }
 
@@ -391,7 +391,7 @@ async fn expiry(caller: &Caller) {
 }
 
 /// Buffers a message until the next flush.
-async fn say(socket: &mut WebSocket, message: &Outgoing<'_>) -> Result<(), Close> {
+async fn send_message(socket: &mut WebSocket, message: &Outgoing<'_>) -> Result<(), Close> {
     let json = serde_json::to_string(message).map_err(|error| {
         tracing::error!(%error, "cannot serialise a WebSocket message");
         Close::INTERNAL

@@ -49,7 +49,7 @@ pub enum Action {
     /// The deadline of an order's current state passes.
     Deadline(u8),
     /// A user sends a command for an order, such as cancel or ship.
-    Wish(u8, Input),
+    UserCommand(u8, Input),
     /// An admin refunds part of an order's payment.
     RefundPart(u8),
 }
@@ -209,12 +209,12 @@ impl World {
         if self.left.deadlines > 0 && !state.is_at_rest() && !matches!(state, State::Stuck(..)) {
             actions.push(Action::Deadline(order));
         }
-        if self.left.wishes == 0 {
+        if self.left.commands == 0 {
             return;
         }
-        let granted = |wish: &Input| saga::next(state, *wish).is_ok_and(|transition| transition.to != *state);
-        let wishes = [Input::Cancel, Input::Ship, Input::Deliver].into_iter().filter(granted);
-        actions.extend(wishes.map(|wish| Action::Wish(order, wish)));
+        let granted = |command: &Input| saga::next(state, *command).is_ok_and(|transition| transition.to != *state);
+        let commands = [Input::Cancel, Input::Ship, Input::Deliver].into_iter().filter(granted);
+        actions.extend(commands.map(|command| Action::UserCommand(order, command)));
         if self.payments[usize::from(order)].as_ref().is_some_and(|row| row.captured > row.promised) {
             actions.push(Action::RefundPart(order));
         }
@@ -278,20 +278,20 @@ impl World {
             }
             Action::Ask(worker, outcome) => self.ask(setup, *worker, *outcome),
             Action::Note(worker) => self.note(setup, *worker),
-            Action::Fault(fault) => self.suffer(setup, fault),
+            Action::Fault(fault) => self.inject(setup, fault),
             Action::Deadline(order) => {
                 self.left.deadlines = self.left.deadlines.saturating_sub(1);
-                self.wish(setup, *order, Input::Deadline);
+                self.send_command(setup, *order, Input::Deadline);
             }
-            Action::Wish(order, input) => {
-                if self.wish(setup, *order, *input) {
-                    self.left.wishes = self.left.wishes.saturating_sub(1);
+            Action::UserCommand(order, input) => {
+                if self.send_command(setup, *order, *input) {
+                    self.left.commands = self.left.commands.saturating_sub(1);
                 }
             }
             Action::RefundPart(order) => {
                 let Some(row) = &mut self.payments[usize::from(*order)] else { return };
                 if money::refund_part(row, *order, 3) {
-                    self.left.wishes = self.left.wishes.saturating_sub(1);
+                    self.left.commands = self.left.commands.saturating_sub(1);
                 }
             }
         }
@@ -308,7 +308,7 @@ impl World {
         }
     }
 
-    fn wish(&mut self, setup: &Setup, order: u8, input: Input) -> bool {
+    fn send_command(&mut self, setup: &Setup, order: u8, input: Input) -> bool {
         let before = self.sagas[usize::from(order)].clone();
         if let Some(Ok(kinds)) = feed(self, setup, order, input) {
             self.commit(setup, Service::Orders, order, &kinds);

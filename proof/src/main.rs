@@ -9,7 +9,7 @@ use std::time::Instant;
 use clap::{Parser, Subcommand};
 use indicatif::{ProgressBar, ProgressStyle};
 use proof::model::small_shops;
-use proof::mutants::{Copy, Fate, Mutant};
+use proof::mutants::{Copy, Mutant, MutantResult};
 use proof::setup::Mistake;
 use proof::simulation::{Broken, Report, simulate};
 use stateright::{Checker, Model};
@@ -131,13 +131,13 @@ fn play(seed: u64) -> bool {
             true
         }
         Err(broken) => {
-            tell(&broken);
+            print_history(&broken);
             false
         }
     }
 }
 
-fn tell(broken: &Broken) {
+fn print_history(broken: &Broken) {
     for (number, action) in broken.history.iter().enumerate() {
         println!("{number:>5}  {action:?}");
     }
@@ -181,13 +181,13 @@ fn mutants(names: &[String], folder: &Path) -> io::Result<bool> {
     for mutant in &chosen {
         let begun = Instant::now();
         let fate = copy.try_out(mutant)?;
-        caught += usize::from(fate == Fate::Caught);
+        caught += usize::from(fate == MutantResult::Caught);
         let (Mutant { name, breaks, .. }, test) = (mutant, &mutant.killer.test);
         let seconds = begun.elapsed().as_secs();
         match fate {
-            Fate::Caught => println!("caught    {seconds:>4} s  {name}: by {test}"),
-            Fate::Survived => println!("SURVIVED  {seconds:>4} s  {name}: {test} passes. {breaks}"),
-            Fate::Invalid(reason) => println!("INVALID   {seconds:>4} s  {name}: {reason}"),
+            MutantResult::Caught => println!("caught    {seconds:>4} s  {name}: by {test}"),
+            MutantResult::Survived => println!("SURVIVED  {seconds:>4} s  {name}: {test} passes. {breaks}"),
+            MutantResult::Invalid(reason) => println!("INVALID   {seconds:>4} s  {name}: {reason}"),
         }
     }
     println!("{caught} of {} mutants caught", chosen.len());

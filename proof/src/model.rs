@@ -36,14 +36,14 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
             scope: coarse,
             replicas: Replicas { relays: 1, workers: 2 },
-            budget: Budget { faults: 2, deadlines: 1, wishes: 1 },
+            budget: Budget { faults: 2, deadlines: 1, commands: 1 },
         },
         SmallShop {
             name: "one order, two relays that take one step at a time, a fault",
             setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
             scope: Scope { relays_in_steps: true, ..coarse },
             replicas: Replicas { relays: 2, workers: 1 },
-            budget: Budget { faults: 1, deadlines: 0, wishes: 0 },
+            budget: Budget { faults: 1, deadlines: 0, commands: 0 },
         },
         SmallShop {
             name: "two orders for one unit, a fault or a user command",
@@ -55,7 +55,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             },
             scope: coarse,
             replicas: single,
-            budget: Budget { faults: 1, deadlines: 0, wishes: 1 },
+            budget: Budget { faults: 1, deadlines: 0, commands: 1 },
         },
         SmallShop {
             name: "a cart that is reopened and checked out again",
@@ -67,7 +67,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             },
             scope: coarse,
             replicas: single,
-            budget: Budget { faults: 1, deadlines: 1, wishes: 1 },
+            budget: Budget { faults: 1, deadlines: 1, commands: 1 },
         },
         SmallShop {
             name: "a backorder and an untracked product, neither in stock, a fault and a user command",
@@ -79,7 +79,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             },
             scope: coarse,
             replicas: single,
-            budget: Budget { faults: 1, deadlines: 0, wishes: 1 },
+            budget: Budget { faults: 1, deadlines: 0, commands: 1 },
         },
     ]
 }

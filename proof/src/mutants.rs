@@ -43,7 +43,7 @@ pub struct Killer {
 
 /// The result of running a mutant.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Fate {
+pub enum MutantResult {
     /// The named test failed.
     Caught,
     /// The named test passed.
@@ -121,20 +121,20 @@ impl Copy {
     /// Applies one mutant, runs its test, and reverts the patch.
     ///
     /// Errors: git or cargo cannot be run.
-    pub fn try_out(&self, mutant: &Mutant) -> io::Result<Fate> {
+    pub fn try_out(&self, mutant: &Mutant) -> io::Result<MutantResult> {
         if !self.git().args(["apply", "--unidiff-zero"]).arg(&mutant.file).status()?.success() {
-            return Ok(Fate::Invalid("the patch does not apply to the last commit".to_owned()));
+            return Ok(MutantResult::Invalid("the patch does not apply to the last commit".to_owned()));
         }
         let fate = self.judge(mutant);
         succeed(self.git().args(["checkout", "--quiet", "--", "."]))?;
         fate
     }
 
-    fn judge(&self, mutant: &Mutant) -> io::Result<Fate> {
+    fn judge(&self, mutant: &Mutant) -> io::Result<MutantResult> {
         if !self.cargo(&mutant.killer).arg("--no-run").stderr(Stdio::inherit()).status()?.success() {
-            return Ok(Fate::Invalid("it does not build".to_owned()));
+            return Ok(MutantResult::Invalid("it does not build".to_owned()));
         }
-        Ok(if self.passes(&mutant.killer)? { Fate::Survived } else { Fate::Caught })
+        Ok(if self.passes(&mutant.killer)? { MutantResult::Survived } else { MutantResult::Caught })
     }
 
     /// Runs a test and returns whether it passed.

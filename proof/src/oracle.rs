@@ -7,7 +7,7 @@ use products_client::StockPolicy;
 use crate::message::{Kind, Message};
 use crate::rules::products::{product_number, stock_lines};
 use crate::setup::Setup;
-use crate::world::{ChargeEntry, HoldRow, World};
+use crate::world::{ChargeEntry, ReservationRow, World};
 
 /// The description of a violated invariant.
 pub type Violation = &'static str;
@@ -20,7 +20,8 @@ pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
     if !stock_adds_up(world, setup) {
         return Some("available + reserved + sold differs from the initial stock");
     }
-    if (0..).zip(&world.holds).any(|(order, hold)| *hold == Some(HoldRow::Refused) && !needs_stock(setup, order)) {
+    if (0..).zip(&world.holds).any(|(order, hold)| *hold == Some(ReservationRow::Refused) && !needs_stock(setup, order))
+    {
         return Some("an order was refused although stock limits none of its products");
     }
     if world.applied.values().any(|times| *times > 1) {
@@ -42,7 +43,7 @@ fn needs_stock(setup: &Setup, order: usize) -> bool {
 fn stock_adds_up(world: &World, setup: &Setup) -> bool {
     let mut bound = vec![0_i16; setup.stock.len()];
     for (order, hold) in (0..).zip(&world.holds) {
-        if matches!(hold, Some(HoldRow::Held | HoldRow::Committed)) {
+        if matches!(hold, Some(ReservationRow::Held | ReservationRow::Committed)) {
             for line in stock_lines(setup, order) {
                 bound[product_number(line.product_id)] += i16::try_from(line.quantity).unwrap_or(i16::MAX);
             }
@@ -67,14 +68,14 @@ fn is_sold(state: &State) -> bool {
 fn wrong_with(world: &World, order: usize) -> Option<Violation> {
     let captures = world.charges[order].iter().filter(|entry| **entry == ChargeEntry::Captured).count();
     let kept = world.kept(order);
-    let bound = matches!(world.holds[order], Some(HoldRow::Held | HoldRow::Committed));
+    let bound = matches!(world.holds[order], Some(ReservationRow::Held | ReservationRow::Committed));
     if captures > 1 {
         return Some("an order was charged twice");
     }
     if kept < 0 {
         return Some("more was refunded than was captured");
     }
-    if world.holds[order] == Some(HoldRow::Committed) && captures == 0 {
+    if world.holds[order] == Some(ReservationRow::Committed) && captures == 0 {
         return Some("stock was sold without payment");
     }
     let asked =
@@ -132,7 +133,7 @@ fn unfinished(world: &World) -> Option<Violation> {
 
 fn unfinished_order(world: &World, order: usize) -> Option<Violation> {
     let state = world.sagas[order].as_ref()?;
-    let committed = world.holds[order] == Some(HoldRow::Committed);
+    let committed = world.holds[order] == Some(ReservationRow::Committed);
     if !state.is_at_rest() {
         return Some("an order never ended");
     }

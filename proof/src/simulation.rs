@@ -73,7 +73,7 @@ impl Run {
         let budget = Budget {
             faults: random.random_range(0..=30),
             deadlines: random.random_range(0..=3),
-            wishes: random.random_range(0..=3),
+            commands: random.random_range(0..=3),
         };
         let world = World::new(&setup, replicas, budget);
         Run { setup, scope, world, random, history: Vec::new(), report: Report::default() }
@@ -97,7 +97,7 @@ impl Run {
     /// Finishes the run without further faults. The remaining orders must end through deadlines, or an admin's retry if
     /// they are stuck.
     fn finish(&mut self) -> Result<(), Violation> {
-        self.world.left = Budget { faults: 0, deadlines: 0, wishes: 0 };
+        self.world.left = Budget { faults: 0, deadlines: 0, commands: 0 };
         for _ in 0..MOST_DEADLINES {
             while let Some(action) = self.choose() {
                 self.take(action)?;
@@ -107,7 +107,7 @@ impl Run {
                 Some((order, if matches!(saga, State::Stuck(..)) { Input::Retry } else { Input::Deadline }))
             });
             let Some((order, input)) = waiting else { break };
-            self.take(Action::Wish(order, input))?;
+            self.take(Action::UserCommand(order, input))?;
         }
         violation_at_the_end(&self.world, &self.setup).map_or(Ok(()), Err)
     }
@@ -146,7 +146,7 @@ impl Run {
         match action {
             Action::Fault(Fault::RelayPauses(..) | Fault::WorkerPauses(..)) if self.world.left.faults == 0 => 1,
             Action::Fault(_) => 2,
-            Action::Deadline(_) | Action::Wish(..) | Action::RefundPart(_) => 1,
+            Action::Deadline(_) | Action::UserCommand(..) | Action::RefundPart(_) => 1,
             Action::CheckOut(_) => 4,
             Action::DeliverBatch(..) => 12,
             _ => 10,

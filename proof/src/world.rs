@@ -18,7 +18,7 @@ pub struct World {
     /// Available stock, by product number.
     pub shelf: Vec<i16>,
     /// Stock reservations, by order number.
-    pub holds: Vec<Option<HoldRow>>,
+    pub holds: Vec<Option<ReservationRow>>,
     /// Saga states, by order number.
     pub sagas: Vec<Option<State>>,
     /// Payment rows, by order number.
@@ -55,7 +55,7 @@ pub struct Budget {
     /// Deadlines that pass without a fault.
     pub deadlines: u8,
     /// User commands: cancellations, shipments and refunds.
-    pub wishes: u8,
+    pub commands: u8,
 }
 
 /// A row of `cart.carts`.
@@ -69,7 +69,7 @@ pub struct CartRow {
 
 /// A row of `catalog.order_holds`: an order's stock reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum HoldRow {
+pub enum ReservationRow {
     /// The order's lines are reserved.
     Held,
     /// The order's lines are sold.

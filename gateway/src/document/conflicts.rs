@@ -10,7 +10,7 @@ use std::collections::{HashMap, HashSet};
 use async_graphql::parser::types::{Field, Selection, SelectionSet};
 use async_graphql::{Name, ServerError};
 
-use super::{Fragments, beyond};
+use super::{Fragments, document_error};
 
 /// Checks selections that merge into one object for conflicting fields, at any depth. The fragments must have no
 /// cycles.
@@ -37,7 +37,7 @@ impl<'a> Merged<'a> {
                     if !is_same(first, &field.node) {
                         let message =
                             format!("two different fields have the response key {key}: give one of them an alias");
-                        return Err(beyond("GRAPHQL_VALIDATION_FAILED", message, Some(field.pos)));
+                        return Err(document_error("GRAPHQL_VALIDATION_FAILED", message, Some(field.pos)));
                     }
                     selections.push(&field.node.selection_set.node);
                 }

@@ -7,7 +7,7 @@ use async_graphql::parser::types::{Directive, ExecutableDocument, OperationDefin
 use async_graphql::{Name, Positioned, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
 
-use super::{Fragments, beyond};
+use super::{Fragments, document_error};
 
 /// Maximum total size of repeated variable uses. The first use is free, because an image upload is one large variable.
 const MAX_REPEATED_BYTES: usize = 1024 * 1024;
@@ -79,7 +79,7 @@ pub fn check_variables(document: &ExecutableDocument, variables: &Variables) -> 
         });
         if repeated.fold(0, usize::saturating_add) > MAX_REPEATED_BYTES {
             let message = "large variables are used too many times: use each of them only once".to_owned();
-            return Err(beyond("COMPLEXITY_LIMIT_EXCEEDED", message, Some(operation.pos)));
+            return Err(document_error("COMPLEXITY_LIMIT_EXCEEDED", message, Some(operation.pos)));
         }
     }
     Ok(())

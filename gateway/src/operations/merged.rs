@@ -10,11 +10,11 @@ use service::{Error, PageQuery, pagination};
 use uuid::Uuid;
 
 use super::types::{DeadLetter, DeadLetterList, OperatorAct, UnsentEvent, UnsentEventList};
-use super::{Operated, each, unless_away};
+use super::{Operated, call_all, partition_unavailable};
 use crate::scope::Scope;
 
 /// One service's part of a page.
-struct Share<T> {
+struct PartialPage<T> {
     items: Vec<T>,
     has_more: bool,
 }
@@ -31,12 +31,12 @@ impl<T> Merged<T> {
     ///
     /// Errors: any error other than a 5xx.
     fn of<P: Ord + Serialize>(
-        answers: impl IntoIterator<Item = (&'static str, Result<Share<T>, Error>)>,
+        answers: impl IntoIterator<Item = (&'static str, Result<PartialPage<T>, Error>)>,
         page: &PageQuery,
         place: impl Fn(&T) -> P,
     ) -> Result<Merged<T>, Error> {
         let limit = usize::from(page.limit()?);
-        let (shares, unreachable) = unless_away(answers)?;
+        let (shares, unreachable) = partition_unavailable(answers)?;
         let is_cut = shares.iter().any(|share| share.has_more);
         let mut items: Vec<T> = shares.into_iter().flat_map(|share| share.items).collect();
         items.sort_by_key(&place);
@@ -48,7 +48,7 @@ impl<T> Merged<T> {
 }
 
 /// Lists the dead letters of one service or of all, oldest first.
-pub(super) async fn letters(
+pub(super) async fn list_dead_letters(
     scope: &Scope,
     service: Option<&str>,
     filter: DeadLetterFilter,
@@ -65,7 +65,7 @@ pub(super) async fn letters(
     let shares = answers.await.into_iter().map(|(service, answer)| {
         let share = answer.map(|found| {
             total += found.total;
-            Share { items: found.items, has_more: found.next_cursor.is_some() }
+            PartialPage { items: found.items, has_more: found.next_cursor.is_some() }
         });
         (service, share)
     });
@@ -74,7 +74,7 @@ pub(super) async fn letters(
 }
 
 /// Lists the unpublished events of one service or of all, oldest first.
-pub(super) async fn unsent(
+pub(super) async fn list_unsent_events(
     scope: &Scope,
     service: Option<&str>,
     filter: OutboxFilter,
@@ -86,7 +86,7 @@ pub(super) async fn unsent(
         async move { (one.service, one.api.outbox(&scope.caller, filter, page).await) }
     }));
     let shares = answers.await.into_iter().map(|(service, answer)| {
-        (service, answer.map(|found| Share { items: found.items, has_more: found.next_cursor.is_some() }))
+        (service, answer.map(|found| PartialPage { items: found.items, has_more: found.next_cursor.is_some() }))
     });
     let Merged { items, next_cursor, unreachable } = Merged::of(shares, &page, |event| event.event_id)?;
     Ok(UnsentEventList { items: items.into_iter().map(UnsentEvent::from).collect(), next_cursor, unreachable })
@@ -94,27 +94,27 @@ pub(super) async fn unsent(
 
 /// Lists audit entries of all services, newest first. Entry ids are time-ordered across services, so the last id is a
 /// cursor into every audit log. Unavailable services are not reported to the caller: the log is for later review.
-pub(super) async fn acts(
+pub(super) async fn list_audit_entries(
     scope: &Scope,
     filter: ActFilter,
     first: Option<i32>,
     after: Option<ID>,
 ) -> Result<Vec<OperatorAct>, Error> {
-    let cursor = after.map(|id| act_cursor(&id)).transpose()?;
+    let cursor = after.map(|id| audit_cursor(&id)).transpose()?;
     let page = PageQuery { limit: first.map(Into::into), cursor, with_cursors: None };
     let limit = usize::from(page.limit()?);
-    let answers = each(scope, |api| {
+    let answers = call_all(scope, |api| {
         let page = page.clone();
         async move { api.acts(&scope.caller, filter, page).await }
     });
-    let (pages, _) = unless_away(answers.await)?;
+    let (pages, _) = partition_unavailable(answers.await)?;
     let mut acts: Vec<Act> = pages.into_iter().flat_map(|page| page.items).collect();
     acts.sort_by_key(|act| std::cmp::Reverse(act.id));
     acts.truncate(limit);
     Ok(acts.into_iter().map(OperatorAct::from).collect())
 }
 
-fn act_cursor(id: &ID) -> Result<String, Error> {
+fn audit_cursor(id: &ID) -> Result<String, Error> {
     let place: Uuid =
         id.parse().map_err(|_| Error::bad_request("invalid_cursor", "after must be the id of an audit entry"))?;
     pagination::encode(&place)

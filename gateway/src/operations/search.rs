@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::trace::Saga;
 use super::types::{DeadLetterList, OperatorAct, UnsentEvent};
-use super::{acts, each, letters, unless_away, unsent};
+use super::{call_all, list_audit_entries, list_dead_letters, list_unsent_events, partition_unavailable};
 use crate::orders::Order;
 use crate::scope::Scope;
 use crate::users::User;
@@ -42,9 +42,13 @@ pub struct Findings {
 
 /// Searches all services. The caller must be an admin.
 pub(super) async fn search(scope: &Scope, text: &str) -> Result<Findings, Error> {
-    let dead_letters =
-        letters(scope, None, DeadLetterFilter { queue: None, about: Some(text.to_owned()) }, PageQuery::first(100))
-            .await?;
+    let dead_letters = list_dead_letters(
+        scope,
+        None,
+        DeadLetterFilter { queue: None, about: Some(text.to_owned()) },
+        PageQuery::first(100),
+    )
+    .await?;
     let id = match text.parse() {
         Ok(id) => Some(id),
         Err(_) => numbered(scope, text).await?,
@@ -86,8 +90,10 @@ async fn by_id(scope: &Scope, id: Uuid, dead_letters: DeadLetterList) -> Result<
         orders: orders.into_iter().map(|order| Order::new(order, scope.caller.clone())).collect(),
         users: users.into_iter().map(|user| User::new(user, scope.caller.clone())).collect(),
         dead_letters,
-        unsent_events: unsent(scope, None, OutboxFilter { status: None, about }, PageQuery::first(100)).await?.items,
-        acts: acts(scope, ActFilter { about }, Some(100), None).await?,
+        unsent_events: list_unsent_events(scope, None, OutboxFilter { status: None, about }, PageQuery::first(100))
+            .await?
+            .items,
+        acts: list_audit_entries(scope, ActFilter { about }, Some(100), None).await?,
     })
 }
 
@@ -99,8 +105,9 @@ async fn correlation_of(scope: &Scope, id: Uuid, dead_letters: &DeadLetterList) 
         return Ok(correlation_id.parse().ok());
     }
     let filter = EventFilter { correlation_id: None, event_id: Some(id) };
-    let events = each(scope, |api| async move { api.events(&scope.caller, filter, PageQuery::first(1)).await }).await;
-    let (found, _) = unless_away(events)?;
+    let events =
+        call_all(scope, |api| async move { api.events(&scope.caller, filter, PageQuery::first(1)).await }).await;
+    let (found, _) = partition_unavailable(events)?;
     let found = found.into_iter().flat_map(|page| page.items).next();
     Ok(found.map(|event| event.correlation_id))
 }

@@ -6,7 +6,7 @@ use operations::{ActFilter, TracedEvent};
 use service::Error;
 use uuid::Uuid;
 
-use super::acts;
+use super::list_audit_entries;
 use super::types::OperatorAct;
 use crate::errors::{fault, or_null};
 use crate::orders::TimelineEntry;
@@ -64,7 +64,9 @@ impl Saga {
     /// Up to 100 audit entries about the saga, its order, events, dead letters and payments, newest first.
     #[graphql(complexity = "100 * child_complexity")]
     async fn acts(&self, ctx: &Context<'_>) -> Result<Vec<OperatorAct>> {
-        acts(Scope::of(ctx), ActFilter { about: Some(self.correlation) }, Some(100), None).await.map_err(fault)
+        list_audit_entries(Scope::of(ctx), ActFilter { about: Some(self.correlation) }, Some(100), None)
+            .await
+            .map_err(fault)
     }
 
     /// The customer's email address; null if the account no longer exists.

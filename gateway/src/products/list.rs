@@ -100,11 +100,11 @@ pub enum ProductSort {
 /// One page of a product list, with the counts and facets of the whole list.
 pub struct ProductConnection {
     page: Connection<Product>,
-    whole: Whole,
+    source: ListSource,
 }
 
 /// The product list that a page belongs to.
-pub enum Whole {
+pub enum ListSource {
     /// The products that match a filter.
     Filter(Box<products_client::ProductFilter>),
     /// The products of a category.
@@ -113,18 +113,18 @@ pub enum Whole {
 
 impl ProductConnection {
     /// Creates a connection for one page of a list.
-    pub fn new(page: Connection<Product>, whole: Whole) -> Self {
-        Self { page, whole }
+    pub fn new(page: Connection<Product>, source: ListSource) -> Self {
+        Self { page, source }
     }
 
     /// Loads the list's counts and facets, once for all fields that need them.
-    async fn told(&self, ctx: &Context<'_>) -> Result<Arc<products_client::ProductFacets>> {
+    async fn load_facets(&self, ctx: &Context<'_>) -> Result<Arc<products_client::ProductFacets>> {
         let scope = Scope::of(ctx);
-        let told = match &self.whole {
-            Whole::Filter(filter) => scope.loaders.facets(&scope.caller, filter).await,
-            Whole::Category(id) => scope.loaders.facets_of_category(&scope.caller, *id).await,
+        let loaded = match &self.source {
+            ListSource::Filter(filter) => scope.loaders.facets(&scope.caller, filter).await,
+            ListSource::Category(id) => scope.loaders.facets_of_category(&scope.caller, *id).await,
         };
-        told.map_err(fault)
+        loaded.map_err(fault)
     }
 }
 
@@ -143,21 +143,21 @@ impl ProductConnection {
 
     /// The number of products on all pages. Counting stops at 10,000.
     async fn total_count(&self, ctx: &Context<'_>) -> Result<i32> {
-        Ok(self.told(ctx).await?.total_count)
+        Ok(self.load_facets(ctx).await?.total_count)
     }
 
     /// false if there are more products than totalCount.
     async fn total_count_is_exact(&self, ctx: &Context<'_>) -> Result<bool> {
-        Ok(self.told(ctx).await?.total_count_is_exact)
+        Ok(self.load_facets(ctx).await?.total_count_is_exact)
     }
 
     /// Counts and price range for building filter controls.
     async fn facets(&self, ctx: &Context<'_>) -> Result<ProductFacets> {
-        let filter = match &self.whole {
-            Whole::Filter(filter) => products_client::ProductFilter::clone(filter),
-            Whole::Category(id) => products_client::ProductFilter { category: Some(*id), ..Default::default() },
+        let filter = match &self.source {
+            ListSource::Filter(filter) => products_client::ProductFilter::clone(filter),
+            ListSource::Category(id) => products_client::ProductFilter { category: Some(*id), ..Default::default() },
         };
-        Ok(ProductFacets(self.told(ctx).await?, filter))
+        Ok(ProductFacets(self.load_facets(ctx).await?, filter))
     }
 }
 

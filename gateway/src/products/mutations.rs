@@ -133,7 +133,7 @@ impl ProductMutations {
             let caller = scope.admin_with_key(input.idempotency_key.as_deref())?;
             let id: ProductId = id_of(&input.product_id, "product_id")?;
             let adjusted = scope.clients.products.adjust_stock(&caller, id, input.adjustment()).await;
-            adjusted.map_err(in_words_of_the_input)?;
+            adjusted.map_err(with_input_field_names)?;
             scope.clients.products.product(&caller, id).await
         };
         AdjustStockPayload::new(adjust.await.map(Product::from))
@@ -192,7 +192,7 @@ impl ProductMutations {
         let upload = async {
             let caller = scope.admin_with_key(input.idempotency_key.as_deref())?;
             let uploaded = scope.clients.products.upload_picture(&caller, input.picture()?).await;
-            uploaded.map_err(in_words_of_the_input)
+            uploaded.map_err(with_input_field_names)
         };
         UploadPicturePayload::new(upload.await.map(|picture| picture.url))
     }
@@ -211,7 +211,7 @@ async fn update(scope: &Scope, input: UpdateProductInput) -> Result<products_cli
 
 /// Translates REST field names in an error (`set`, `adjust`, `content`) to those of the GraphQL inputs (`setTo`,
 /// `change`, `contentBase64`).
-fn in_words_of_the_input(mut error: Error) -> Error {
+fn with_input_field_names(mut error: Error) -> Error {
     for field in &mut error.fields {
         match field.field.as_str() {
             "set" => field.field = "set_to".to_owned(),

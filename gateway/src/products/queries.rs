@@ -4,7 +4,7 @@ use async_graphql::{Context, ID, Object, Result};
 use events::{CategoryId, Currency, ProductId};
 use products_client::SuggestionQuery;
 
-use super::list::{ProductConnection, ProductFilter, ProductSort, Whole};
+use super::list::{ListSource, ProductConnection, ProductFilter, ProductSort};
 use super::types::{Category, Product};
 use crate::connections::{PageArguments, cost};
 use crate::errors::{fault, found};
@@ -32,7 +32,7 @@ impl ProductQueries {
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = filter.unwrap_or_default().service_filter(sort).map_err(fault)?;
         let products = scope.clients.products.products(&scope.caller, &filter, &page.query()).await.map_err(fault)?;
-        Ok(ProductConnection::new(page.connection(products, Product::from), Whole::Filter(Box::new(filter))))
+        Ok(ProductConnection::new(page.connection(products, Product::from), ListSource::Filter(Box::new(filter))))
     }
 
     /// A product by id; null if it is not in the catalogue. Only admins get drafts.

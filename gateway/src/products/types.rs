@@ -7,7 +7,7 @@ use futures_util::future::try_join_all;
 
 use super::details::{NetContent, PastPrice, ProductOption, StockPolicy, UnitPrice};
 use super::groups::ProductGroup;
-use super::list::{ProductConnection, Whole};
+use super::list::{ListSource, ProductConnection};
 use super::stock::StockChange;
 use crate::connections::{Connection, PageArguments, cost};
 use crate::errors::{fault, or_null};
@@ -270,6 +270,6 @@ impl Category {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let products = scope.loaders.products_of_category(&scope.caller, self.0.id, page);
-        Ok(ProductConnection::new(products.await.map_err(fault)?, Whole::Category(self.0.id)))
+        Ok(ProductConnection::new(products.await.map_err(fault)?, ListSource::Category(self.0.id)))
     }
 }

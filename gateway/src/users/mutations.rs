@@ -8,7 +8,7 @@ use users_client::{
     ResetPassword, Secret, SetRole, UpdateProfile,
 };
 
-use crate::errors::{UserError, at_field, fault, payload, settle, tell};
+use crate::errors::{UserError, add_field_error, at_field, fault, payload, settle};
 use crate::scalars::id_of;
 use crate::scope::Scope;
 
@@ -469,7 +469,7 @@ async fn adopt(ctx: &Context<'_>, scope: &Scope, caller: &Caller, cart: Option<I
         Ok(()) => Vec::new(),
         Err(error) if error.is_domain() => UserError::of(&at_field(error, "cart_id")),
         Err(error) => {
-            tell(ctx, error);
+            add_field_error(ctx, error);
             Vec::new()
         }
     }

@@ -3,7 +3,6 @@
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
-mod answers;
 mod catalogue;
 mod demo;
 mod destinations;
@@ -13,6 +12,7 @@ mod keys;
 mod orders;
 mod reports;
 mod resolvers;
+mod response_cache;
 mod schema;
 mod sessions;
 mod shop;

@@ -40,7 +40,7 @@ pub enum Fault {
 
 impl World {
     /// Applies a fault to this state.
-    pub(super) fn suffer(&mut self, setup: &Setup, fault: &Fault) {
+    pub(super) fn inject(&mut self, setup: &Setup, fault: &Fault) {
         if self.is_at_fault(fault) {
             self.left.faults = self.left.faults.saturating_sub(1);
         }

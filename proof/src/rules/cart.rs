@@ -28,7 +28,7 @@ fn begin(world: &mut World, cart: u8, order: u8) -> Option<(u8, Vec<Kind>)> {
 }
 
 /// Handles an event from the orders service, and returns the events to publish.
-pub(crate) fn hear(world: &mut World, message: Message) -> Vec<Kind> {
+pub(crate) fn handle(world: &mut World, message: Message) -> Vec<Kind> {
     let order_id = OrderId(id(message.order));
     let Some(cart) = world.carts.iter_mut().find(|cart| cart.order == Some(message.order)) else {
         // The cart already belongs to another order.

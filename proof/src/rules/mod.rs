@@ -36,10 +36,10 @@ pub(crate) fn apply(
         return Err(Refusal::Reject);
     }
     match service {
-        Service::Cart => Ok(cart::hear(world, message)),
-        Service::Orders => orders::hear(world, setup, message),
-        Service::Products => products::hear(world, setup, message),
-        Service::Payments => Ok(payments::hear(world, setup, message)),
+        Service::Cart => Ok(cart::handle(world, message)),
+        Service::Orders => orders::handle(world, setup, message),
+        Service::Products => products::handle(world, setup, message),
+        Service::Payments => Ok(payments::handle(world, setup, message)),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::setup::{Mistake, Setup};
 use crate::world::World;
 
 /// Handles an event from another service, and returns the events to publish.
-pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
+pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
     let input = match message.kind {
         Kind::CheckoutInitiated => Input::CheckoutInitiated,
         Kind::StockReserved => Input::StockReserved,

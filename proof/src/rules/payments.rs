@@ -13,7 +13,7 @@ use crate::setup::{Mistake, Setup};
 use crate::world::{Answer, Call, ChargeEntry, PRICE, PaymentRow, RefundRow, Task, World};
 
 /// Handles an event from the orders service, and returns the events to publish.
-pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Vec<Kind> {
+pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Vec<Kind> {
     let row = &mut world.payments[usize::from(message.order)];
     if message.kind == Kind::PaymentRequested {
         return match row {

@@ -10,10 +10,10 @@ use products_client::StockPolicy;
 use super::{EUR, Refusal, id};
 use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
-use crate::world::{HoldRow, World};
+use crate::world::{ReservationRow, World};
 
 /// Handles an event from the orders service, and returns the events to publish.
-pub(crate) fn hear(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
+pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
     let units = world.shelf.clone();
     decide(world, setup, message, &units)
 }
@@ -85,17 +85,17 @@ fn shelf(setup: &Setup, units: &[i16]) -> Shelf {
     Shelf { products: (0..).zip(units).map(on_shelf).collect(), hold_until: DateTime::<Utc>::UNIX_EPOCH }
 }
 
-fn order_stock(setup: &Setup, order: u8, row: HoldRow) -> OrderStock {
+fn order_stock(setup: &Setup, order: u8, row: ReservationRow) -> OrderStock {
     let hold = || Hold {
         reservation_id: ReservationId(id(order)),
         lines: stock_lines(setup, order),
         expires_at: DateTime::<Utc>::UNIX_EPOCH,
     };
     let standing = match row {
-        HoldRow::Held => Standing::Held(hold()),
-        HoldRow::Committed => Standing::Committed(hold()),
-        HoldRow::Refused => Standing::Refused(Vec::new()),
-        HoldRow::Released { was_held } => Standing::Released(was_held.then(hold)),
+        ReservationRow::Held => Standing::Held(hold()),
+        ReservationRow::Committed => Standing::Committed(hold()),
+        ReservationRow::Refused => Standing::Refused(Vec::new()),
+        ReservationRow::Released { was_held } => Standing::Released(was_held.then(hold)),
     };
     OrderStock { cart_id: CartId(id(setup.orders[usize::from(order)].cart)), standing }
 }
@@ -110,12 +110,12 @@ pub(crate) fn stock_lines(setup: &Setup, order: u8) -> Vec<StockLine> {
     wanted.into_iter().map(|(product, quantity)| StockLine { product_id: ProductId(id(product)), quantity }).collect()
 }
 
-fn row(standing: &Standing) -> HoldRow {
+fn row(standing: &Standing) -> ReservationRow {
     match standing {
-        Standing::Held(_) => HoldRow::Held,
-        Standing::Committed(_) => HoldRow::Committed,
-        Standing::Refused(_) => HoldRow::Refused,
-        Standing::Released(hold) => HoldRow::Released { was_held: hold.is_some() },
+        Standing::Held(_) => ReservationRow::Held,
+        Standing::Committed(_) => ReservationRow::Committed,
+        Standing::Refused(_) => ReservationRow::Refused,
+        Standing::Released(hold) => ReservationRow::Released { was_held: hold.is_some() },
     }
 }
 

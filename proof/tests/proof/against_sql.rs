@@ -69,7 +69,7 @@ impl Both {
         let orders = (0..3).map(|order| OrderPlan { cart: order % 2, lines: vec![(0, 1)] }).collect();
         let policies = vec![products_client::StockPolicy::Tracked];
         let setup = Setup { stock: vec![random.random_range(0..=2)], policies, orders, mistake: None };
-        let budget = Budget { faults: 20, deadlines: 2, wishes: 2 };
+        let budget = Budget { faults: 20, deadlines: 2, commands: 2 };
         let world = World::new(&setup, Replicas { relays: 2, workers: 2 }, budget);
         for (_, schema) in SCHEMAS {
             let empty = format!("DELETE FROM {schema}.outbox; DELETE FROM {schema}.idempotency_records");

@@ -37,12 +37,12 @@ fn a_mistake_is_found_by_exploring() {
 #[test]
 fn from_every_state_everything_can_still_end_well() {
     let troubles = [
-        Budget { faults: 1, deadlines: 0, wishes: 0 },
-        Budget { faults: 0, deadlines: 1, wishes: 0 },
-        Budget { faults: 0, deadlines: 0, wishes: 1 },
+        Budget { faults: 1, deadlines: 0, commands: 0 },
+        Budget { faults: 0, deadlines: 1, commands: 0 },
+        Budget { faults: 0, deadlines: 0, commands: 1 },
     ];
     let with = |number: usize, budget| SmallShop { budget, ..small_shops(None).swap_remove(number) };
-    let one_order = with(0, Budget { faults: 1, deadlines: 1, wishes: 0 });
+    let one_order = with(0, Budget { faults: 1, deadlines: 1, commands: 0 });
     let two_orders = [2, 3].into_iter().flat_map(|number| troubles.map(|budget| with(number, budget)));
     for shop in two_orders.chain([one_order]) {
         let (states, dead_end) = dead_end_of(&shop);
@@ -54,7 +54,7 @@ fn from_every_state_everything_can_still_end_well() {
 #[test]
 fn a_dead_end_is_found() {
     let lost = small_shops(Some(Mistake::DeleteBeforeConfirm)).swap_remove(0);
-    let shop = SmallShop { budget: Budget { faults: 1, deadlines: 0, wishes: 0 }, ..lost };
+    let shop = SmallShop { budget: Budget { faults: 1, deadlines: 0, commands: 0 }, ..lost };
     assert!(dead_end_of(&shop).1.is_some());
 }
 
@@ -62,7 +62,7 @@ fn a_dead_end_is_found() {
 fn comes_by_itself(action: &Action, before: &World, after: &World) -> bool {
     match action {
         Action::Fault(Fault::RelayPauses(..) | Fault::WorkerPauses(..)) => before.left == after.left,
-        Action::Fault(_) | Action::Wish(..) | Action::RefundPart(_) => false,
+        Action::Fault(_) | Action::UserCommand(..) | Action::RefundPart(_) => false,
         _ => true,
     }
 }

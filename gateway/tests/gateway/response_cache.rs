@@ -19,7 +19,7 @@ const LIST: &str = "{ products(first: 2) { edges { node { id sku stockQuantity }
 
 /// Starts a gateway whose catalogue has this version.
 fn at(version: u128) -> Running {
-    let running = Running::with(|config| config.max_answer_age = Duration::from_secs(3600));
+    let running = Running::with(|config| config.response_cache_max_age = Duration::from_secs(3600));
     set(&running, Some(version));
     running
 }
