@@ -74,7 +74,7 @@ impl WebBundle {
 
 /// Returns the 404 error for an unknown path.
 pub fn path_not_found() -> Error {
-    Error::not_found("not_found", "path not found")
+    Error::not_found("not_found", "no endpoint matches this path")
 }
 
 /// Whether `If-None-Match` matches this ETag. Uses weak comparison, as caches do.
