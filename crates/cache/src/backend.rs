@@ -144,7 +144,7 @@ impl Backend {
 }
 
 /// Guard for a change in progress. Its tags have no version until it is dropped, so readers bypass the cache.
-#[must_use = "the change is over when this is dropped"]
+#[must_use = "the change ends when this guard is dropped"]
 #[derive(Debug)]
 pub struct Change {
     versions: Arc<Versions>,

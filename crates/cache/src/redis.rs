@@ -114,11 +114,11 @@ impl Shared {
         let error = match tokio::time::timeout(CALL_LIMIT, bounded).await {
             Ok(Ok(answer)) => return Some(answer),
             Ok(Err(error)) => error,
-            Err(_) => format!("no answer in {CALL_LIMIT:?}"),
+            Err(_) => format!("no response within {CALL_LIMIT:?}"),
         };
         metrics::counter!("cache_redis_failures_total").increment(1);
         if !self.distrust() {
-            tracing::warn!(error, "Redis fails; the cache is passed by");
+            tracing::warn!(error, "a Redis call failed; bypassing the cache");
         }
         None
     }

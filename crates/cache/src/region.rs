@@ -169,7 +169,9 @@ where
 
     /// Parses a value from Redis. Another release may have written a different format, which counts as a miss.
     fn parse(&self, json: &[u8]) -> Option<V> {
-        serde_json::from_slice(json).inspect_err(|error| tracing::debug!(cache = self.name, %error, "unreadable")).ok()
+        serde_json::from_slice(json)
+            .inspect_err(|error| tracing::debug!(cache = self.name, %error, "cannot parse a cached value"))
+            .ok()
     }
 
     async fn offer(&self, values: &[(String, &V)]) {

@@ -165,7 +165,7 @@ async fn a_hit_asks_nobody_and_a_change_is_seen_at_once() {
     for backend in [trusted(), redis] {
         let shop = Shop::new(backend);
         for written in 0..3 {
-            // A call to Redis may take too long on a busy machine; then the cache is passed by for a second.
+            // A call to Redis may take too long on a busy machine; then the cache is bypassed for a second.
             eventually(SOON, async || {
                 let loads = shop.loads.load(Ordering::SeqCst);
                 assert_eq!((shop.read().await, shop.read().await), (written, written));

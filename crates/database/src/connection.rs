@@ -205,7 +205,7 @@ impl Connection {
     fn lost(&self) -> Error {
         if let Some(pool) = Object::pool(self.client()) {
             let gone = pool.retain(|_, _| false).removed.len();
-            tracing::warn!(gone, "the database does not answer; connections that rest are opened anew");
+            tracing::warn!(gone, "the database is not responding; closed all idle connections");
         }
         Error::TimedOut(ANSWER_TIMEOUT)
     }

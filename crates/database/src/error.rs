@@ -15,13 +15,13 @@ pub enum Error {
     #[error("{}", describe(.0))]
     Postgres(#[from] tokio_postgres::Error),
     /// The server did not respond in time, not even to report that it cancelled the statement.
-    #[error("the database did not answer within {0:?}")]
+    #[error("the database did not respond within {0:?}")]
     TimedOut(Duration),
     /// A statement was run after its transaction had ended.
     #[error("the transaction has ended")]
     Ended,
     /// The batcher's queue is full.
-    #[error("too many requests wait for the database")]
+    #[error("too many requests are waiting for the database")]
     Crowded,
     /// A detached transaction panicked; it was rolled back.
     #[error("the transaction was aborted by a panic")]

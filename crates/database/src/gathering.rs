@@ -159,7 +159,7 @@ where
             tokio::select! {
                 served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
                     if let Err(error) = served {
-                        tracing::error!(%error, "work for several callers was aborted");
+                        tracing::error!(%error, "a batch was aborted");
                     }
                 }
                 () = tokio::time::sleep(READ_PATIENCE), if self.kind == Kind::Read => {}
@@ -196,7 +196,7 @@ where
             }
             Err(error) => {
                 // Retry even a batch of one: an individual attempt waits longer for a lock.
-                tracing::debug!(%error, callers = callers.len(), "work for several failed; each goes alone");
+                tracing::debug!(%error, callers = callers.len(), "a batch failed; retrying its items one by one");
                 Vec::new().into_iter()
             }
         };
@@ -220,7 +220,7 @@ impl<I, A, E> Caller<I, A, E> {
     fn tell(self, result: Result<A, E>) {
         let Caller { answer, span, .. } = self;
         if answer.send(result).is_err() {
-            tracing::debug!(parent: &span, "the caller has gone; what it asked for is done");
+            tracing::debug!(parent: &span, "the caller was dropped before its result was ready");
         }
     }
 }

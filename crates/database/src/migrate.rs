@@ -110,7 +110,7 @@ pub enum MigrateError {
         undone: String,
     },
     /// A DOWN script would destroy data, and data loss was not allowed.
-    #[error("{schema}: going down from {label} throws data away. Add --allow-data-loss if that is meant")]
+    #[error("{schema}: reverting {label} would delete data. Add --allow-data-loss to confirm")]
     DataLoss {
         /// The schema.
         schema: String,
@@ -119,7 +119,7 @@ pub enum MigrateError {
     },
     /// The schema holds a migration this release does not know.
     #[error(
-        "{schema}: migration {version:04} is applied but unknown to this release; go down with the release that brought it"
+        "{schema}: migration {version:04} is applied but unknown to this release; revert it with the release that added it"
     )]
     Unknown {
         /// The schema.

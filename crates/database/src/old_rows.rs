@@ -69,8 +69,10 @@ impl OldRows {
         loop {
             match self.walk::<Error>(database).await {
                 Ok(0) => {}
-                Ok(rows) => tracing::info!(rows, what, "old rows are done"),
-                Err(error) => tracing::warn!(%error, what, "old rows could not be done; the next walk tries again"),
+                Ok(rows) => tracing::info!(rows, what, "cleaned up old rows"),
+                Err(error) => {
+                    tracing::warn!(%error, what, "could not clean up old rows; the next daily run will retry")
+                }
             }
             tokio::select! {
                 () = tokio::time::sleep(EVERY) => {}

@@ -220,7 +220,7 @@ impl Database {
                 }
                 Err(error) => {
                     if connection.has_committed() {
-                        tracing::error!("work failed after its last statements, which are committed");
+                        tracing::error!("a transaction returned an error after it had already committed");
                     }
                     // The work's own error matters more; a failed rollback closes the connection.
                     if let Err(rollback) = connection.rollback().await {
@@ -260,7 +260,7 @@ impl Database {
     /// commit, `wake` receives the names of the queues with new messages. Call it once, at startup.
     pub fn send_straight(&self, wake: impl Fn(&[String]) + Send + Sync + 'static) {
         if self.queues_beside.set(Arc::new(wake)).is_err() {
-            tracing::debug!("recorded events go straight into the queues already");
+            tracing::debug!("direct enqueue is already enabled");
         }
     }
 

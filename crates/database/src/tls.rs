@@ -55,7 +55,7 @@ pub(crate) fn connector(config: &Config) -> MakeRustlsConnect {
 fn trusted() -> RootCertStore {
     let store = rustls_native_certs::load_native_certs();
     for error in &store.errors {
-        tracing::warn!(%error, "cannot read a certificate that this machine trusts");
+        tracing::warn!(%error, "cannot load a trusted root certificate");
     }
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(store.certs);

@@ -53,7 +53,7 @@ impl Language {
 
 impl utoipa::PartialSchema for Language {
     fn schema() -> RefOr<Schema> {
-        let description = "A language tag, e.g. `de` or `de-AT`. Whatever the shop does not speak is English.";
+        let description = "A language tag, e.g. `de` or `de-AT`. Unsupported languages fall back to English.";
         ObjectBuilder::new().schema_type(Type::String).description(Some(description)).examples(["de"]).into()
     }
 }

@@ -81,7 +81,7 @@ pub enum MoneyError {
     #[error("`{0}` is not an amount; write a decimal string such as 12.99")]
     NotANumber(String),
     /// The amount has more decimal places than the currency allows.
-    #[error("{currency} has {digits} digits after the point; `{amount}` has more")]
+    #[error("{currency} allows {digits} decimal places; `{amount}` has more")]
     TooPrecise {
         /// The amount as given.
         amount: String,

@@ -99,7 +99,7 @@ impl Consumer {
         while !shutdown.is_cancelled() {
             let started = Instant::now();
             let Err(error) = self.session(&transport, &mut held, &shutdown).await else { return };
-            tracing::warn!(queue = self.queue.name(), %error, "consuming is interrupted; it starts again");
+            tracing::warn!(queue = self.queue.name(), %error, "the consumer was interrupted; restarting it");
             if started.elapsed() > LONGEST_PAUSE {
                 delay = SHORTEST_PAUSE;
             }

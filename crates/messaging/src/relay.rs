@@ -122,7 +122,7 @@ impl Relay {
             rest = if still_away { (rest * 2).min(LONGEST_REST) } else { SHORTEST_REST };
         }
         if let Err(error) = self.finish().await {
-            tracing::warn!(service = self.service, %error, "the relay leaves events in the outbox, for another or for later");
+            tracing::warn!(service = self.service, %error, "the relay stopped with events left in the outbox; another relay or the next start will publish them");
         }
     }
 
@@ -246,7 +246,7 @@ impl Relay {
             tracing::warn!(
                 service = self.service,
                 events = answers.not_kept.len(),
-                "a queue is full; what it misses is sent again"
+                "a queue is full; the events will be sent again"
             );
             outbox::not_sent(&db, &answers.not_kept, lease, "a queue is full", Cause::QueueFull).await?;
         }
@@ -309,7 +309,7 @@ async fn next_answers(sending: &mut JoinSet<Answers>) -> Option<Answers> {
         Ok(answers) => Some(answers),
         Err(error) => {
             // The events are claimed again when their leases expire.
-            tracing::error!(%error, "a batch of events was dropped on its way");
+            tracing::error!(%error, "publishing a batch of events was aborted; they will be retried when their leases expire");
             Some(Answers::default())
         }
     }

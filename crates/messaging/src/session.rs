@@ -147,7 +147,7 @@ impl<'a> Session<'a> {
                 Some(took.count)
             }
             Err(error) => {
-                tracing::debug!(queue = queue.name(), %error, "a batch failed; its messages go one by one");
+                tracing::debug!(queue = queue.name(), %error, "a batch failed; retrying its messages one by one");
                 self.note_lock_out(&error);
                 self.took("failed", started);
                 self.receiver.took(None, max);
@@ -177,7 +177,7 @@ impl<'a> Session<'a> {
             && let Some(at) = alone.iter().position(|message| message.delivery.deliveries > MAX_DELIVERIES)
         {
             let Readable { delivery, envelope } = alone.remove(at);
-            let error = format!("delivered {} times without an answer", delivery.deliveries - 1);
+            let error = format!("delivered {} times without being acknowledged", delivery.deliveries - 1);
             let span = span_of(&delivery, &envelope);
             let set_aside = self.retry(&delivery, &envelope, &error).instrument(span).await;
             self.setback.note(set_aside);
@@ -237,11 +237,11 @@ impl<'a> Session<'a> {
                 HandlerError::Database(error) if error.is_locked_out() => {
                     let delay = if waits_long { LOCKED_OUT_DELAY } else { SHORTLY_LOCKED_OUT_DELAY };
                     self.note_failure(envelope, &error.to_string()).await;
-                    tracing::warn!(queue = queue.name(), %error, "a message waits for a lock that somebody keeps; it is tried again later");
+                    tracing::warn!(queue = queue.name(), %error, "a message timed out waiting for a database lock; it will be retried later");
                     return self.receiver.postpone(delivery, delay).await;
                 }
                 HandlerError::Database(error) if error.is_unavailable() || error.is_conflict() => {
-                    tracing::debug!(queue = queue.name(), %error, "a message waits for the database");
+                    tracing::debug!(queue = queue.name(), %error, "the database is unavailable or busy; retrying the message");
                     tokio::select! {
                         () = tokio::time::sleep(delay) => {}
                         // Unsettled, so it is delivered again.
@@ -266,7 +266,7 @@ impl<'a> Session<'a> {
         let tier = usize::try_from(delivery.attempts).unwrap_or(usize::MAX);
         match RETRY_DELAYS.get(tier) {
             Some(delay) => {
-                tracing::warn!(queue = queue.name(), attempts = delivery.attempts + 1, %error, "a message is tried again later");
+                tracing::warn!(queue = queue.name(), attempts = delivery.attempts + 1, %error, "a message failed and will be retried later");
                 metrics::counter!("consumer_retries_total", "queue" => queue.name()).increment(1);
                 self.receiver.retry(delivery, *delay).await
             }
@@ -283,13 +283,13 @@ impl<'a> Session<'a> {
             attempts::note(&db, envelope.event_id, &queue, &legible(error)).await
         };
         if let Err(error) = note.await {
-            tracing::warn!(queue, %error, "a failed attempt is told here alone");
+            tracing::warn!(queue, %error, "could not record a failed attempt in the database");
         }
     }
 
     async fn park(&self, delivery: &Delivery, reason: &str) -> Result<(), TransportError> {
         let (queue, reason) = (self.consumer.queue.name(), legible(reason));
-        tracing::error!(queue, reason, "a message is parked in the dead-letter queue");
+        tracing::error!(queue, reason, "moving a message to the dead-letter queue");
         metrics::counter!("consumer_dead_letters_total", "queue" => queue).increment(1);
         self.receiver.park(delivery, &reason).await
     }

@@ -46,7 +46,9 @@ impl Taking {
         for Taken { delivery, event_id, is_fresh } in taken {
             let envelope = read(self.queue, &delivery)?;
             if envelope.event_id != event_id {
-                return Err(HandlerError::Reject(format!("a message of event {event_id} names another")));
+                return Err(HandlerError::Reject(format!(
+                    "the message for event {event_id} has a different event id in its envelope"
+                )));
             }
             // One batch may contain the same event twice.
             if is_fresh && seen.insert(event_id) {

@@ -34,12 +34,12 @@ pub enum StartError {
     #[error("traces cannot be exported: {0}")]
     Setting(#[from] ExporterBuildError),
     /// An exporter has already been started in this process.
-    #[error("traces are exported already")]
+    #[error("the trace exporter has already been started")]
     Again,
 }
 
 /// Exports the spans of this process to a collector until [`Exporter::finish`] is called.
-#[must_use = "what it still holds is sent by `finish`"]
+#[must_use = "call `finish` to flush the remaining spans"]
 pub struct Exporter {
     providers: Vec<SdkTracerProvider>,
 }
@@ -80,8 +80,10 @@ impl Exporter {
         for ended in ends {
             match ended.await {
                 Ok(Ok(())) => {}
-                Ok(Err(error)) => tracing::warn!(%error, "the last spans did not get to the collector in time"),
-                Err(error) => tracing::warn!(%error, "an exporter of spans ended badly"),
+                Ok(Err(error)) => {
+                    tracing::warn!(%error, "could not flush the remaining spans to the collector in time")
+                }
+                Err(error) => tracing::warn!(%error, "a span exporter failed to shut down"),
             }
         }
     }
@@ -146,7 +148,7 @@ impl sdk::SpanExporter for Watched {
         if let Err(error) = self.inner.export(batch).await {
             metrics::counter!("trace_spans_lost_total", "service" => self.service).increment(spans as u64);
             if self.may_complain() {
-                tracing::warn!(service = self.service, spans, %error, "the collector does not take traces; the shop goes on without");
+                tracing::warn!(service = self.service, spans, %error, "could not export spans to the collector; dropping them");
             }
         }
         Ok(())

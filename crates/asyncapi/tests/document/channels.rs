@@ -30,11 +30,11 @@ fn exchange_channel(exchange: Exchange) -> Value {
     json!({
         "address": "{routing_key}",
         "title": exchange.name(),
-        "summary": format!("What {} publishes.", exchange.publisher()),
-        "description": "Bind a queue of your own to this exchange.",
+        "summary": format!("Events published by the {} service.", exchange.publisher()),
+        "description": "Bind your own queue to this exchange.",
         "servers": servers(),
         "parameters": {
-            "routing_key": { "description": "Each event has its own: `x-routing-key` of its message.", "enum": keys },
+            "routing_key": { "description": "The event's routing key; see `x-routing-key` of its message.", "enum": keys },
         },
         "messages": messages_of(&published),
         "bindings": { "amqp": {
@@ -51,8 +51,8 @@ fn queue_channel(queue: &Queue) -> Value {
     json!({
         "address": queue.name(),
         "title": queue.name(),
-        "summary": format!("What {} consumes of {}.", queue.service, queue.exchange),
-        "description": "The service's own: who else reads from it takes messages away from the shop.",
+        "summary": format!("Events that the {} service consumes from {}.", queue.service, queue.exchange),
+        "description": "Reserved for this service. Any other consumer would take messages away from the shop.",
         "servers": servers(),
         "messages": messages_of(&received(queue)),
         "bindings": { "amqp": {

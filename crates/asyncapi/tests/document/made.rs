@@ -7,20 +7,21 @@ use crate::messages::Messages;
 
 /// The document's introduction: delivery guarantees and rules for consumers.
 const DESCRIPTION: &str = "\
-What happens in the shop, told by the service in which it happens. Each event is recorded in the transaction of the \
-change it tells of, and published after its commit.
+Events published by the shop's services. Each event is recorded in the same transaction as the change it describes, \
+and published after the commit.
 
-- **At least once.** A copy of an event has its `event_id`: remember what was applied, and skip it.
-- **In no order.** `aggregate_version` counts the changes of the thing with `aggregate_id`, and each `source` counts for \
-itself: compare it within one `source` only. Where the latest state matters, skip what is older than what you have. \
-Events of one change share a version, and amounts add up by event, whatever its version.
-- **Immutable.** An event of another shape is another `version`. Refuse types and versions that are not known, and \
-ignore fields that are not.
-- **Listen with a queue of your own**: declare it, and bind it to the exchanges with the routing keys that matter. The \
-queues below belong to the services; who reads from one takes messages away from the shop.
+- **Delivery is at least once.** A duplicate has the same `event_id`. Store the ids you have applied, and skip repeats.
+- **Ordering is not guaranteed.** `aggregate_version` counts the changes of the aggregate with `aggregate_id`. Each \
+`source` counts separately, so only compare versions from the same `source`. If you need the latest state, skip events \
+older than the version you have. Events of one change share a version. When summing amounts, count every event, \
+whatever its version.
+- **Events are immutable.** A payload with a different schema gets a new `version`. Reject unknown event types and \
+versions, and ignore unknown fields.
+- **Consume from your own queue.** Declare it, and bind it to the exchanges with the routing keys you need. The queues \
+below belong to the shop's services; reading from one takes messages away from the shop.
 
-In AMQP's properties, `message_id` is the `event_id`, `correlation_id` that of the body, `content_type` is \
-`application/json`, and messages are persistent.";
+In the AMQP properties, `message_id` is the `event_id`, `correlation_id` is the same as in the body, and \
+`content_type` is `application/json`. Messages are persistent.";
 
 /// Generates the document.
 pub fn document() -> Value {
@@ -42,11 +43,11 @@ pub fn document() -> Value {
             "messages": messages,
             "correlationIds": {
                 "saga": {
-                    "description": "One per saga, from checkout to its last event.",
+                    "description": "Id shared by all events of one saga, from checkout to its last event.",
                     "location": "$message.payload#/correlation_id",
                 },
             },
-            "securitySchemes": { "login": { "type": "userPassword", "description": "A user of the broker." } },
+            "securitySchemes": { "login": { "type": "userPassword", "description": "RabbitMQ user name and password." } },
         },
     })
 }
@@ -58,11 +59,11 @@ fn server() -> Value {
         "protocol": "amqp",
         "protocolVersion": "0.9.1",
         "title": "RabbitMQ",
-        "description": "The broker that AMQP_URL names. A shop without one carries the same messages, under the same \
-                        names, in its PostgreSQL, for its own services alone.",
+        "description": "The broker configured in AMQP_URL. Without a broker, the shop carries the same messages under \
+                        the same names in PostgreSQL, where only its own services can read them.",
         "variables": {
             "host": { "default": "localhost:5672", "description": "Host and port of AMQP_URL." },
-            "vhost": { "default": "%2F", "description": "The virtual host in which the services meet." },
+            "vhost": { "default": "%2F", "description": "The virtual host that the shop's services use." },
         },
         "security": [{ "$ref": "#/components/securitySchemes/login" }],
     })

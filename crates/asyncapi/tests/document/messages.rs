@@ -100,11 +100,11 @@ fn example<E: Event>(payload: &Value, schemas: &Map<String, Value>) -> Value {
 fn headers() -> Value {
     json!({
         "type": "object",
-        "description": "AMQP's headers.",
+        "description": "AMQP message headers.",
         "properties": {
             "traceparent": {
                 "type": "string",
-                "description": "The trace that the event belongs to, as W3C Trace Context writes it; absent without one.",
+                "description": "The event's trace in W3C Trace Context format; absent if it has none.",
                 "pattern": "^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}",
             },
         },

@@ -117,7 +117,7 @@ async fn apply_all<'a>(
         }
         grant(owner, migrations)
             .await
-            .map_err(|error| Failure { at: Err(format!("{}: granting rights", migrations.schema)), error })?;
+            .map_err(|error| Failure { at: Err(format!("{}: granting privileges", migrations.schema)), error })?;
     }
     Ok(())
 }
@@ -174,19 +174,19 @@ async fn apply(owner: &Client, migrations: &Migrations, migration: &Migration) -
 /// Reverts the migrations of a partly failed deploy, newest first. Returns a summary for the error message.
 async fn undo(applied: &[Applied<'_>]) -> String {
     if applied.is_empty() {
-        return "Nothing had been applied before it".to_owned();
+        return "No migrations needed to be reverted".to_owned();
     }
     let mut undone = Vec::new();
     for Applied { owner, migrations, migration, .. } in applied.iter().rev() {
         let label = format!("{}.{}", migrations.schema, migration.label());
         if let Err(error) = revert(owner, migrations, migration).await {
             return format!(
-                "Undone: {}; but undoing {label} failed too: {}. Look at it before you deploy again",
+                "Reverted: {}; but reverting {label} also failed: {}. Check the schema before you deploy again",
                 undone.join(", "),
                 describe(&error)
             );
         }
         undone.push(label);
     }
-    format!("Undone, newest first: {}", undone.join(", "))
+    format!("Reverted, newest first: {}", undone.join(", "))
 }

@@ -188,7 +188,7 @@ async fn rights_that_cannot_be_granted_undo_the_deploy() {
     let users = of("users", &[A]);
     let refusal = up(&owner, &[users.clone(), odd.clone()]).await.expect_err("nobody to grant to");
     let text = refusal.to_string();
-    assert!(text.contains("odd: granting rights failed"), "{text}");
+    assert!(text.contains("odd: granting privileges failed"), "{text}");
     assert!(text.contains("newest first: odd.0001_odd, users.0001_a"), "{text}");
     assert!(versions(&owner, &users).await.is_empty() && versions(&owner, &odd).await.is_empty());
 }
@@ -213,7 +213,7 @@ async fn an_undo_that_fails_too_is_told() {
     let stuck = ("stuck", "CREATE TABLE s (id integer)", "SELECT broken_down()");
     let refusal = up(&owner, &[of("users", &[stuck]), of("cart", &[BROKEN])]).await.expect_err("broken");
     let text = refusal.to_string();
-    assert!(text.contains("undoing users.0001_stuck failed too") && text.contains("broken_down"), "{text}");
+    assert!(text.contains("reverting users.0001_stuck also failed") && text.contains("broken_down"), "{text}");
 }
 
 #[tokio::test]

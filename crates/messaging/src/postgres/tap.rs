@@ -69,7 +69,7 @@ impl Pipe {
                 }
                 Err(error) => error,
             };
-            tracing::debug!(%error, "the live view of events is interrupted");
+            tracing::debug!(%error, "the live event feed was interrupted; reconnecting");
             tokio::time::sleep(delay).await;
             delay = (delay * 2).min(Duration::from_secs(2));
         }

@@ -53,7 +53,7 @@ impl Wakes {
                     () = shutdown.cancelled() => return,
                 };
                 if let Err(error) = listening {
-                    tracing::warn!(%error, "lost the message hints; consumers look once a second until they are back");
+                    tracing::warn!(%error, "lost the LISTEN connection; consumers poll once a second until it is restored");
                 }
                 if started.elapsed() > LISTEN_PAUSE {
                     delay = Duration::from_millis(100);

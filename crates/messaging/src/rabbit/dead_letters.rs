@@ -168,7 +168,7 @@ fn letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
         routing_key: text(headers::ROUTING_KEY).unwrap_or_else(|| message.routing_key.to_string()),
         reason: text(headers::REASON)
             .or_else(|| text("x-first-death-reason"))
-            .unwrap_or_else(|| "parked by another program".to_owned()),
+            .unwrap_or_else(|| "dead-lettered by another program".to_owned()),
         attempts: number_of(table, headers::ATTEMPTS).unwrap_or(0).saturating_add(1),
         dead_at: text(headers::DEAD_AT)
             .and_then(|at| DateTime::parse_from_rfc3339(&at).ok())

@@ -114,7 +114,7 @@ async fn addresses(uri: &AMQPUri) -> Result<Vec<SocketAddr>, TransportError> {
 
 /// Tries the addresses in order and returns the first successful connection.
 async fn first<S>(addresses: &[SocketAddr], connect: impl AsyncFn(SocketAddr) -> io::Result<S>) -> io::Result<S> {
-    let mut failure = io::Error::new(io::ErrorKind::NotFound, "the broker's name has no address");
+    let mut failure = io::Error::new(io::ErrorKind::NotFound, "the broker's host name resolves to no address");
     for address in addresses {
         match timeout(ADDRESS_LIMIT, connect(*address)).await {
             Ok(Ok(stream)) => return Ok(stream),
@@ -141,11 +141,11 @@ fn watch_blocked(connection: &Connection) -> watch::Receiver<Option<String>> {
             };
             match event {
                 Some(Event::ConnectionBlocked(reason)) => {
-                    tracing::warn!(reason, "RabbitMQ takes no messages; they wait in the outbox");
+                    tracing::warn!(reason, "RabbitMQ is blocking publishers; events wait in the outbox");
                     tell.send_replace(Some(reason));
                 }
                 Some(Event::ConnectionUnblocked) => {
-                    tracing::info!("RabbitMQ takes messages again");
+                    tracing::info!("RabbitMQ is accepting messages again");
                     tell.send_replace(None);
                 }
                 Some(_) => {}
@@ -238,7 +238,7 @@ impl Slot {
     }
 
     async fn attempt(&self) -> Result<Arc<Link>, TransportError> {
-        let uri = self.uri.as_ref().map_err(|error| TransportError::Rabbit(format!("the broker's URL: {error}")))?;
+        let uri = self.uri.as_ref().map_err(|error| TransportError::Rabbit(format!("invalid broker URL: {error}")))?;
         let link = Link::open(uri, self.name, self.declares).await?;
         if let Err(error) = link.declare_topology().await {
             link.socket.sever();

@@ -103,7 +103,7 @@ impl Publisher {
     /// it.
     pub async fn publish(&self, messages: &[Message<'_>]) -> Vec<Result<(), PublishError>> {
         let Ok(mut lane) = timeout(LIMIT, self.lane()).await else {
-            return all_unreachable(messages, "the batch before this one is still waiting for the broker");
+            return all_unreachable(messages, "the previous batch is still waiting for the broker");
         };
         let attempt = self.attempt(&mut lane, messages).await;
         let Some(refusal) = attempt.refusal else { return attempt.answers };
@@ -130,7 +130,7 @@ impl Publisher {
         let open = match timeout(LIMIT, self.open(lane)).await {
             Ok(Ok(open)) => open,
             Ok(Err(error)) => return Attempt::failed(messages, &error.to_string()),
-            Err(_) => return Attempt::failed(messages, "no connection in time"),
+            Err(_) => return Attempt::failed(messages, "timed out opening a publishing channel"),
         };
         // The channel is out of the lane while in use, so a cancelled caller leaves no half-confirmed batch behind.
         let attempt = attempt_on(&open, messages).await;
@@ -226,7 +226,7 @@ async fn attempt_on(open: &Open, messages: &[Message<'_>]) -> Attempt {
             reason = blocked.wait_for(Option::is_some) => {
                 failure = match reason {
                     Ok(reason) => format!("blocked: {}", reason.as_deref().unwrap_or_default()),
-                    Err(_) => "the connection is gone".to_owned(),
+                    Err(_) => "the connection was closed".to_owned(),
                 };
                 break;
             }
@@ -253,7 +253,7 @@ fn judge(
         let (verdict, message) = match confirmation {
             Some(Confirmation::Ack(message)) => (Ok(()), message),
             Some(Confirmation::Nack(message)) => (Err(PublishError::NotKept("a queue is full".to_owned())), message),
-            Some(Confirmation::NotRequested) => (unreachable("the channel does not confirm"), None),
+            Some(Confirmation::NotRequested) => (unreachable("the channel is not in confirm mode"), None),
             None => (unreachable(failure), None),
         };
         if let Some(message) = message {
@@ -274,7 +274,7 @@ fn id_of(properties: &BasicProperties) -> &str {
 
 fn reason_of(message: &BasicReturnMessage) -> String {
     let (exchange, key) = (&message.delivery.exchange, &message.delivery.routing_key);
-    format!("no queue of {exchange} takes {key} ({} {})", message.reply_code, message.reply_text)
+    format!("no queue is bound to {exchange} for {key} ({} {})", message.reply_code, message.reply_text)
 }
 
 #[cfg(test)]

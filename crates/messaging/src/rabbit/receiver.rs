@@ -260,7 +260,7 @@ impl Inner {
     /// are redelivered.
     async fn acknowledge_at_leisure(&self) {
         if let Err(error) = self.acknowledge().await {
-            tracing::debug!(queue = self.queue.name(), %error, "handled messages are not acknowledged; they come again");
+            tracing::debug!(queue = self.queue.name(), %error, "could not acknowledge handled messages; they will be redelivered");
         }
     }
 }

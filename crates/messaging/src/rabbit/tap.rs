@@ -55,7 +55,7 @@ async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender
             }
             Err(error) => error,
         };
-        tracing::debug!(%error, "the live view of events is interrupted");
+        tracing::debug!(%error, "the live event feed was interrupted; reconnecting");
         tokio::time::sleep(delay).await;
         delay = (delay * 2).min(LONGEST_PAUSE);
     }
@@ -92,7 +92,8 @@ async fn pour(mut consumer: Consumer, tell: &mpsc::Sender<Tapped>) -> Result<(),
             delivery = consumer.next() => delivery,
             () = tell.closed() => return Ok(()),
         };
-        let delivery = delivery.ok_or_else(|| TransportError::Rabbit("the broker ended the tap".to_owned()))??;
+        let delivery =
+            delivery.ok_or_else(|| TransportError::Rabbit("the broker closed the live event feed".to_owned()))??;
         // Skip unreadable messages. Only durable queues dead-letter them.
         let Ok(envelope) = Envelope::parse(&delivery.data) else { continue };
         gap |= tell.try_send(Tapped::Event(Box::new(envelope))).is_err();

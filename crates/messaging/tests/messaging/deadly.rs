@@ -46,7 +46,7 @@ impl Deadly {
         self.shop.until_applied("orders", &self.rest).await;
         assert_eq!(self.shop.effects("orders", &[self.killer]).await, [0]);
         let dead = self.shop.until_dead(orders(), 1).await;
-        assert_eq!(dead, [(self.letter.clone(), "delivered 2 times without an answer".to_owned())]);
+        assert_eq!(dead, [(self.letter.clone(), "delivered 2 times without being acknowledged".to_owned())]);
         assert_eq!(deaths, 2 * 4, "twice in each tier");
     }
 }

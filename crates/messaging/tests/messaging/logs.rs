@@ -57,11 +57,11 @@ async fn a_message_that_is_retried_or_parked_is_named() {
     shop.until_dead(orders(), 3).await;
     // The first time: it may have come again by now.
     let retried = eventually(LIMIT, || async {
-        let first = log.lines_with("tried again later").into_iter().find(|line| line.contains("attempts=1 "));
+        let first = log.lines_with("will be retried later").into_iter().find(|line| line.contains("attempts=1 "));
         first.map(|line| vec![line]).ok_or_else(|| "nothing was retried".to_owned())
     })
     .await;
-    let parked = log.lines_with("is parked");
+    let parked = log.lines_with("to the dead-letter queue");
     assert_eq!(parked.len(), 3, "{parked:?}");
     for (lines, envelope) in [(&retried, late), (&parked, poison), (&parked, &unreadable.envelope)] {
         let (event_id, correlation_id) = (envelope.event_id, envelope.correlation_id);
