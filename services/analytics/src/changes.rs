@@ -7,19 +7,19 @@ use crate::facts::{Addition, CartChange, Changes, OrderChange, Refund, Sale};
 
 /// The order and cart changes in a batch of events.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct News {
+pub(crate) struct BatchChanges {
     pub orders: Changes<OrderChange>,
     pub carts: Changes<CartChange>,
 }
 
-impl News {
+impl BatchChanges {
     /// Decodes a batch. Parses every payload, even if it affects no report, so that malformed events are not archived.
-    pub(crate) fn read(batch: &[Envelope]) -> Result<News, DecodeError> {
-        let mut news = News::default();
+    pub(crate) fn read(batch: &[Envelope]) -> Result<BatchChanges, DecodeError> {
+        let mut decoded = BatchChanges::default();
         for envelope in batch {
-            news.add(envelope)?;
+            decoded.add(envelope)?;
         }
-        Ok(news)
+        Ok(decoded)
     }
 
     /// Returns the ids of the affected orders and carts.

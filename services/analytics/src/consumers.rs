@@ -7,7 +7,7 @@ use database::Connection;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
 
-use crate::changes::News;
+use crate::changes::BatchChanges;
 use crate::facts::{self, CartFacts, OrderFacts, Tally};
 use crate::repository::{self, Known};
 
@@ -21,9 +21,9 @@ pub(crate) struct Recorder;
 #[async_trait]
 impl Handler for Recorder {
     async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
-        let news = News::read(batch)?;
+        let decoded = BatchChanges::read(batch)?;
         repository::archive(tx, batch).await?;
-        Ok(record(tx, news).await?)
+        Ok(record(tx, decoded).await?)
     }
 
     fn rest(&self, _handled: usize) -> Duration {
@@ -51,27 +51,32 @@ impl From<RecordError> for HandlerError {
 
 /// Updates the facts and reports of all active generations. Holds the writer lock, so the facts cannot change between
 /// read and write.
-pub(crate) async fn record(tx: &Connection, news: News) -> Result<(), RecordError> {
-    let ids = news.ids();
+pub(crate) async fn record(tx: &Connection, decoded: BatchChanges) -> Result<(), RecordError> {
+    let ids = decoded.ids();
     if ids.is_empty() {
         return Ok(());
     }
     let (generations, known) = repository::lock_and_load(tx, &ids).await?;
     for generation in generations.growing() {
-        merge(tx, generation, &known, news.clone()).await?;
+        merge(tx, generation, &known, decoded.clone()).await?;
     }
     Ok(())
 }
 
 /// Updates one generation. `known` holds the stored facts of the affected orders and carts.
-pub(crate) async fn merge(tx: &Connection, generation: i32, known: &Known, news: News) -> Result<(), RecordError> {
+pub(crate) async fn merge(
+    tx: &Connection,
+    generation: i32,
+    known: &Known,
+    decoded: BatchChanges,
+) -> Result<(), RecordError> {
     let (mut tally, mut changed) = (Tally::default(), Vec::new());
     let known = |id| known.get(&(generation, id)).map(String::as_str);
-    for (id, changes) in news.orders {
+    for (id, changes) in decoded.orders {
         let state = facts::merge::<OrderFacts>(known(id), changes, &mut tally)?;
         changed.extend(state.map(|state| (id, state)));
     }
-    for (id, changes) in news.carts {
+    for (id, changes) in decoded.carts {
         let state = facts::merge::<CartFacts>(known(id), changes, &mut tally)?;
         changed.extend(state.map(|state| (id, state)));
     }

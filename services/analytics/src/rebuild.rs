@@ -12,7 +12,7 @@ use events::{DecodeError, Envelope, EventId};
 use uuid::Uuid;
 
 use crate::Analytics;
-use crate::changes::News;
+use crate::changes::BatchChanges;
 use crate::consumers::{RecordError, merge};
 use crate::repository::{self, Generations};
 
@@ -62,14 +62,18 @@ pub enum Next {
 }
 
 impl Analytics {
-    /// Rebuilds the reports. Calls `told` with the progress after each page; its result decides whether to continue.
-    pub async fn rebuild(&self, actor: String, mut told: impl FnMut(Rebuild) -> Next) -> Result<Rebuilt, RebuildError> {
+    /// Rebuilds the reports. Calls `on_progress` with the progress after each page; its result decides whether to continue.
+    pub async fn rebuild(
+        &self,
+        actor: String,
+        mut on_progress: impl FnMut(Rebuild) -> Next,
+    ) -> Result<Rebuilt, RebuildError> {
         let database = &self.database;
         let begun = database.write(move |tx| Box::pin(async move { begin(tx, &actor).await })).await?;
-        if told(shown(&begun)) == Next::Stop {
+        if on_progress(shown(&begun)) == Next::Stop {
             stop(database, begun.building).await?;
         }
-        continue_with(database, begun, told).await
+        continue_with(database, begun, on_progress).await
     }
 }
 
@@ -91,10 +95,10 @@ pub(crate) async fn stop(database: &Database, generation: Option<i32>) -> Result
 pub(crate) async fn continue_with(
     database: &Database,
     begun: Generations,
-    mut told: impl FnMut(Rebuild) -> Next,
+    mut on_progress: impl FnMut(Rebuild) -> Next,
 ) -> Result<Rebuilt, RebuildError> {
     let Some(generation) = begun.building else { return Ok(Rebuilt::GivenUp) };
-    let built = build(database, generation, &mut told).await;
+    let built = build(database, generation, &mut on_progress).await;
     if built.is_err() {
         stop(database, Some(generation)).await?;
     }
@@ -105,16 +109,16 @@ pub(crate) async fn continue_with(
 async fn build(
     database: &Database,
     generation: i32,
-    told: &mut impl FnMut(Rebuild) -> Next,
+    on_progress: &mut impl FnMut(Rebuild) -> Next,
 ) -> Result<Rebuilt, RebuildError> {
     let mut after = EventId(Uuid::nil());
     loop {
-        let page = database.write(move |tx| Box::pin(async move { read_on(tx, generation, after).await })).await?;
+        let page = database.write(move |tx| Box::pin(async move { read_page(tx, generation, after).await })).await?;
         match page {
             Page::GivenUp => return Ok(Rebuilt::GivenUp),
             Page::Read(last, state) => {
                 after = last;
-                if told(shown(&state)) == Next::Stop {
+                if on_progress(shown(&state)) == Next::Stop {
                     stop(database, Some(generation)).await?;
                 }
             }
@@ -135,17 +139,17 @@ enum Page {
 }
 
 /// Reads a page of the archive into a generation.
-async fn read_on(tx: &Connection, generation: i32, after: EventId) -> Result<Page, RebuildError> {
+async fn read_page(tx: &Connection, generation: i32, after: EventId) -> Result<Page, RebuildError> {
     let page = repository::read_archive(tx, after, PAGE).await?;
     let Some(last) = page.last().map(|archived| archived.event_id) else { return Ok(Page::End) };
     let envelopes: Result<Vec<Envelope>, _> =
         page.iter().map(|archived| Envelope::parse(archived.envelope.as_bytes())).collect();
-    let news = News::read(&envelopes?)?;
-    let (generations, known) = repository::lock_and_load(tx, &news.ids()).await?;
+    let decoded = BatchChanges::read(&envelopes?)?;
+    let (generations, known) = repository::lock_and_load(tx, &decoded.ids()).await?;
     if generations.building != Some(generation) {
         return Ok(Page::GivenUp);
     }
-    merge(tx, generation, &known, news).await?;
+    merge(tx, generation, &known, decoded).await?;
     let read = i64::try_from(page.len()).unwrap_or(PAGE);
     repository::move_on(tx, generation, read).await?;
     Ok(Page::Read(last, Generations { done: generations.done + read, ..generations }))

@@ -7,7 +7,7 @@ use events::{OrderId, OrderStatus};
 use crate::saga::State;
 
 /// Records the time taken to reach `state`, and the saga's total duration if `state` is an outcome.
-pub(crate) fn tell(order_id: OrderId, state: &State) {
+pub(crate) fn record(order_id: OrderId, state: &State) {
     let Some(duration_s) = since(order_id) else { return };
     let status = state.name();
     metrics::histogram!("saga_state_reached_seconds", "status" => status).record(duration_s);

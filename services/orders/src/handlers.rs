@@ -218,7 +218,7 @@ impl Orders {
                 // No audit entry if nothing changed, or if users cancel their own order.
                 let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
                 if before.version != order.version && !is_own_cancel {
-                    note_act(tx, &caller, act, &order, step.note).await?;
+                    record_audit_entry(tx, &caller, act, &order, step.note).await?;
                 }
                 Ok(order)
             })
@@ -228,7 +228,7 @@ impl Orders {
 }
 
 /// Records an admin's action on an order, and its reason, in the audit log.
-async fn note_act(
+async fn record_audit_entry(
     tx: &Connection,
     caller: &Caller,
     act: Action,
@@ -290,7 +290,7 @@ async fn ship(
     if let Some(tracking) = &tracking {
         repository::track(tx, id, tracking).await?;
     }
-    note_act(tx, caller, SHIP_ORDER, &order, None).await?;
+    record_audit_entry(tx, caller, SHIP_ORDER, &order, None).await?;
     repository::order(tx, id).await?.ok_or_else(not_found)
 }
 
@@ -309,7 +309,7 @@ async fn correct_address(tx: &Connection, caller: &Caller, id: OrderId, address:
     }
     repository::correct_address(tx, id, address).await?;
     if !is_owner(caller, order.user_id) {
-        note_act(tx, caller, CORRECT_ADDRESS, &order, None).await?;
+        record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
     }
     repository::order(tx, id).await?.ok_or_else(not_found)
 }

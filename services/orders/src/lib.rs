@@ -3,8 +3,8 @@
 mod api;
 mod consumers;
 mod durations;
+mod emails;
 mod handlers;
-mod letters;
 mod model;
 mod placement;
 mod privacy;
@@ -29,7 +29,7 @@ use service::idempotency::EarlierAnswers;
 
 pub use api::router;
 pub use consumers::consumers;
-pub use letters::deliver_letters;
+pub use emails::deliver_letters;
 pub use reconciliation::reconcile;
 pub use watchdog::background;
 
@@ -124,7 +124,7 @@ impl Orders {
     /// Creates the service. `cart` is called to check out carts.
     pub fn new(database: Database, cart: Arc<dyn CartApi>, config: OrdersConfig) -> Arc<Orders> {
         let addresses = privacy::addresses(config.addresses_kept_days);
-        let placements = placement::gathering(database.clone(), config.reservation_deadline);
+        let placements = placement::batcher(database.clone(), config.reservation_deadline);
         let earlier_answers = EarlierAnswers::new(database.clone());
         let by_id = Lookup::new(database.clone(), |db, ids| Box::pin(async { Ok(repository::by_id(db, ids).await?) }));
         Arc::new(Orders { database, cart, placements, earlier_answers, by_id, addresses, config })

@@ -166,7 +166,7 @@ pub fn deadline(state: &State, config: &OrdersConfig) -> Option<Duration> {
 
 /// Returns the status of the order's local record of its stock reservation. It is derived from the saga state because
 /// `StockReserved` can arrive after the reservation has ended.
-pub fn hold_status(state: &State) -> &'static str {
+pub fn reservation_status(state: &State) -> &'static str {
     match state {
         State::Pending | State::CartValidated | State::InventoryReserved => "held",
         State::Confirmed | State::Shipped | State::Delivered => "committed",
@@ -210,7 +210,7 @@ pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
         tax_total,
         included_tax: Some(included_tax),
         total,
-        address_stamp: Some(stamp_of(&shipping_address)),
+        address_stamp: Some(address_fingerprint(&shipping_address)),
         shipping_address: Some(shipping_address),
         correlation_id,
         failure_code: None,
@@ -226,7 +226,7 @@ pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
 
 /// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
 /// enough for a label.
-pub fn stamp_of(address: &Address) -> String {
+pub fn address_fingerprint(address: &Address) -> String {
     let text = serde_json::to_vec(address).expect("event types serialise to JSON");
     let (digits, ..) = Uuid::new_v5(&ADDRESSES, &text).as_fields();
     format!("{digits:08X}")

@@ -15,7 +15,7 @@ use crate::{model, repository};
 pub type Placements = Requests<CartCheckoutInitiated, Order>;
 
 /// Creates the placement batcher. `patience` is the timeout of a new saga.
-pub fn gathering(database: Database, patience: Duration) -> Placements {
+pub fn batcher(database: Database, patience: Duration) -> Placements {
     // New rows cannot be locked by others, so no request has to be skipped.
     idempotency::gathering(database, move |db, checkouts, _| Box::pin(place(db, checkouts, patience)))
 }

@@ -98,7 +98,7 @@ fn is_at_rest(payment: &Payment) -> bool {
 
 /// Reconciliation progress: one cursor per scan, and the mismatches found.
 #[derive(Default)]
-struct Books {
+struct Reconciler {
     /// Cursor over all orders. With millions of orders a full pass takes days.
     all: Option<OrderId>,
     /// Cursor over the last day's orders, where a problem can still be caught in time.
@@ -116,10 +116,10 @@ pub async fn reconcile(
     keys: TokenKeys,
     shutdown: CancellationToken,
 ) {
-    let mut books = Books::default();
+    let mut reconciler = Reconciler::default();
     let rounds = async {
         loop {
-            if let Err(error) = books.round(&service, &*payments, &keys).await {
+            if let Err(error) = reconciler.round(&service, &*payments, &keys).await {
                 tracing::warn!(?error, "payment reconciliation failed; retrying in the next round");
             }
             tokio::time::sleep(service.config.reconcile_interval).await;
@@ -129,7 +129,7 @@ pub async fn reconcile(
     shutdown.run_until_cancelled(rounds).await;
 }
 
-impl Books {
+impl Reconciler {
     async fn round(&mut self, service: &Orders, payments: &dyn PaymentsApi, keys: &TokenKeys) -> Result<(), Error> {
         let caller = Caller::of_service(SERVICE, keys)?;
         let known: Vec<OrderId> = self.differing.keys().copied().collect();
@@ -142,12 +142,12 @@ impl Books {
             self.compare(&orders, payments, &caller).await?;
         }
         let a_day_ago = OrderId(first_id_of(Utc::now() - TimeDelta::days(1)));
-        self.latest = self.walk(service, payments, &caller, self.latest.or(Some(a_day_ago))).await?;
+        self.latest = self.scan(service, payments, &caller, self.latest.or(Some(a_day_ago))).await?;
         // Stop where the scan of the last day begins.
-        self.all = self.walk(service, payments, &caller, self.all).await?.filter(|after| *after < a_day_ago);
+        self.all = self.scan(service, payments, &caller, self.all).await?.filter(|after| *after < a_day_ago);
         if let Some(days) = service.config.kept_days {
             let kept = OrderId(first_id_of(Utc::now() - TimeDelta::days(days.into())));
-            self.oldest = self.walk(service, payments, &caller, self.oldest).await?.filter(|after| *after < kept);
+            self.oldest = self.scan(service, payments, &caller, self.oldest).await?.filter(|after| *after < kept);
         }
         for kind in Difference::ALL {
             let count = self.differing.values().filter(|difference| **difference == kind).count();
@@ -158,7 +158,7 @@ impl Books {
 
     /// Compares up to [`PAGES`] pages of orders after `after`, pausing between pages to limit the impact on shoppers.
     /// Returns the new cursor, or `None` at the end.
-    async fn walk(
+    async fn scan(
         &mut self,
         service: &Orders,
         payments: &dyn PaymentsApi,

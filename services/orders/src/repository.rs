@@ -257,7 +257,7 @@ pub async fn postpone(tx: &Connection, orders: &[OrderId], patience: Duration) -
 }
 
 /// Builds the command that saves new saga and order states and appends timeline entries.
-pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [Happened]) -> Command<'a> {
+pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewTimelineEntry]) -> Command<'a> {
     let states: Vec<_> = moved.iter().map(|saga| model::columns(&saga.state)).collect();
     Command::new(SAVE)
         .column(moved, |saga| saga.order_id)
@@ -280,7 +280,7 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [Happ
 }
 
 /// A new timeline entry.
-pub struct Happened {
+pub struct NewTimelineEntry {
     /// Order id.
     pub order_id: OrderId,
     /// The event to record.
@@ -307,7 +307,7 @@ pub fn end_undos<'a>(answered: &[(OrderId, &'a str)]) -> Option<Command<'a>> {
 }
 
 /// Builds the command that records stock reservations on their orders, each with its status.
-pub fn hold<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
+pub fn record_reservations<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
     let lines = || holds.iter().flat_map(|(hold, status)| hold.lines.iter().map(move |line| (hold, line, *status)));
     (!holds.is_empty()).then(|| {
         Command::new(HOLD)
@@ -321,12 +321,12 @@ pub fn hold<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
 }
 
 /// Builds the command that marks these orders' stock reservations as committed.
-pub fn commit_holds(orders: &[OrderId]) -> Option<Command<'_>> {
+pub fn commit_reservations(orders: &[OrderId]) -> Option<Command<'_>> {
     (!orders.is_empty()).then(|| Command::new(COMMIT_HOLDS).with(orders))
 }
 
 /// Builds the command that marks these orders' stock reservations as released.
-pub fn release_holds(orders: &[OrderId]) -> Option<Command<'_>> {
+pub fn release_reservations(orders: &[OrderId]) -> Option<Command<'_>> {
     (!orders.is_empty()).then(|| Command::new(RELEASE_HOLDS).with(orders))
 }
 
@@ -432,7 +432,7 @@ fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result
         tax_total: money("tax_total")?,
         included_tax: Some(money("included_tax")?),
         total: money("total")?,
-        address_stamp: shipping_address.as_ref().map(model::stamp_of),
+        address_stamp: shipping_address.as_ref().map(model::address_fingerprint),
         shipping_address,
         correlation_id: row.try_get("saga_correlation_id")?,
         failure_code: row.try_get("failure_code")?,

@@ -12,9 +12,9 @@ use events::{
 use mail::Mail;
 
 use crate::model::{self, Cause, Step, Stored};
-use crate::repository::{self, Happened, Locked};
+use crate::repository::{self, Locked, NewTimelineEntry};
 use crate::saga::{self, Command, Input, State, Transition, Undo};
-use crate::{OrdersConfig, durations, letters};
+use crate::{OrdersConfig, durations, emails};
 
 /// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,21 +30,21 @@ pub enum Outcome {
 }
 
 /// Delay before the watchdog reports an unreadable saga again.
-const UNREADABLE_PATIENCE: Duration = Duration::from_secs(5 * 60);
+const UNREADABLE_RETRY_DELAY: Duration = Duration::from_secs(5 * 60);
 
 /// Everything that a batch of steps changes besides the sagas, collected before anything is written.
 #[derive(Default)]
 struct Changes {
     moved: BTreeSet<OrderId>,
     reached: Vec<(OrderId, State)>,
-    happened: Vec<Happened>,
+    happened: Vec<NewTimelineEntry>,
     undos: Vec<Envelope>,
     answered: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
     released: Vec<OrderId>,
     holds: Vec<StockReserved>,
     drafts: Vec<Draft>,
-    letters: Vec<Mail>,
+    emails: Vec<Mail>,
 }
 
 /// The outcomes and changes of a batch of steps, not yet written.
@@ -99,7 +99,7 @@ pub async fn expire(
     let unreadable: Vec<OrderId> = locked.iter().filter(|(_, saga)| saga.is_err()).map(|(id, _)| *id).collect();
     let steps: Vec<Step> = locked.keys().map(|id| Step::of(*id, Input::Deadline)).collect();
     Decided::of(config, locked, &steps).write(tx, config).await?;
-    repository::postpone(tx, &unreadable, UNREADABLE_PATIENCE).await?;
+    repository::postpone(tx, &unreadable, UNREADABLE_RETRY_DELAY).await?;
     Ok(steps.len())
 }
 
@@ -133,18 +133,18 @@ impl Decided {
         }
         let saga = |id: &OrderId| self.sagas.get(id)?.as_ref().ok();
         let moved: Vec<&Stored> = changes.moved.iter().filter_map(saga).collect();
-        let status = |hold: &StockReserved| saga(&hold.order_id).map(|saga| model::hold_status(&saga.state));
+        let status = |hold: &StockReserved| saga(&hold.order_id).map(|saga| model::reservation_status(&saga.state));
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
         let mut commands = vec![repository::save(config, &moved, &changes.happened)];
         commands.extend(repository::begin_undos(&changes.undos));
         commands.extend(repository::end_undos(&changes.answered));
-        commands.extend(repository::hold(&holds));
-        commands.extend(repository::commit_holds(&changes.confirmed));
-        commands.extend(repository::release_holds(&changes.released));
-        commands.extend(mail::recording(&changes.letters));
+        commands.extend(repository::record_reservations(&holds));
+        commands.extend(repository::commit_reservations(&changes.confirmed));
+        commands.extend(repository::release_reservations(&changes.released));
+        commands.extend(mail::recording(&changes.emails));
         Box::pin(outbox::record_with(tx, commands, &changes.drafts)).await?;
         for (order_id, state) in &changes.reached {
-            durations::tell(*order_id, state);
+            durations::record(*order_id, state);
         }
         Ok(())
     }
@@ -155,7 +155,7 @@ impl Changes {
         let Ok(Transition { to, commands }) = saga::next(&saga.state, step.input) else { return Outcome::Illegal };
         if let Some(cause) = &step.cause {
             let detail = step.failure.as_ref().map(|failure| failure.code.clone());
-            self.happened.push(Happened { order_id: saga.order_id, cause: cause.clone(), detail });
+            self.happened.push(NewTimelineEntry { order_id: saga.order_id, cause: cause.clone(), detail });
         }
         self.holds.extend(step.hold.clone());
         if to == saga.state && commands.is_empty() {
@@ -170,7 +170,7 @@ impl Changes {
             self.note(saga, step, command, draft);
         }
         if config.sends_letters {
-            self.letters.extend(commands.iter().filter_map(|command| letters::about(saga, command)));
+            self.emails.extend(commands.iter().filter_map(|command| emails::for_command(saga, command)));
         }
         self.log_answer(saga, &to);
         if matches!(to, State::Stuck(..)) {
@@ -214,7 +214,7 @@ impl Changes {
             Command::EndCancelled => saga.cancel_reason.clone(),
             Command::Place | Command::RequestPayment | Command::RollBack | Command::Ship | Command::Deliver => None,
         };
-        self.happened.push(Happened { order_id: saga.order_id, cause: Cause::of(&draft.envelope), detail });
+        self.happened.push(NewTimelineEntry { order_id: saga.order_id, cause: Cause::of(&draft.envelope), detail });
     }
 }
 

@@ -81,7 +81,7 @@ impl OrdersHandler {
             }
         }
         if !late.is_empty() {
-            call_off(tx, &late).await?;
+            expire_payments(tx, &late).await?;
         }
         if !repeated.is_empty() {
             answer_again(tx, &repeated).await?;
@@ -117,7 +117,7 @@ impl OrdersHandler {
 }
 
 /// Fails newly stored payments whose deadline has passed, without charging them.
-async fn call_off(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError> {
+async fn expire_payments(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError> {
     let orders: Vec<OrderId> = late.iter().map(|new| new.order_id).collect();
     let mut payments = repository::lock_payments_of_orders(tx, &orders).await?;
     let mut drafts = Vec::with_capacity(payments.len());

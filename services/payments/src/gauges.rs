@@ -14,7 +14,7 @@ const INTERVAL: Duration = Duration::from_secs(15);
 
 /// Updates the gauges until `shutdown`. `providers` names the configured providers.
 pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &CancellationToken) {
-    if let Err(error) = tell_what_is_out_of_reach(database, providers).await {
+    if let Err(error) = log_unconfigured_providers(database, providers).await {
         tracing::warn!(%error, "failed to check for open payments of unconfigured providers");
     }
     // Export the counter from the start, or the first failure would not register as an increase.
@@ -34,7 +34,7 @@ pub(crate) fn refunds_failed() -> metrics::Counter {
     metrics::counter!("refunds_failed_total")
 }
 
-async fn tell_what_is_out_of_reach(database: &Database, providers: &[&str]) -> Result<(), database::Error> {
+async fn log_unconfigured_providers(database: &Database, providers: &[&str]) -> Result<(), database::Error> {
     for (provider, open) in repository::out_of_reach(&database.read().await?, providers).await? {
         tracing::error!(provider, open, "charges or refunds are waiting for a provider that is not configured");
     }

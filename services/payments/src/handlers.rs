@@ -63,8 +63,8 @@ impl PaymentsApi for Payments {
                 let (name, mut payment) = found.filter(|(_, payment)| payment.bill.is_some()).ok_or_else(not_found)?;
                 payment.check_promised(request.expected_refunded).map_err(refused)?;
                 let refund = match (request.returned_elsewhere, providers.named(&name)) {
-                    (true, provider) => book(tx, &mut payment, provider, request, admin).await?,
-                    (false, Some(_)) => promise(tx, &mut payment, request, admin).await?,
+                    (true, provider) => record_manual_refund(tx, &mut payment, provider, request, admin).await?,
+                    (false, Some(_)) => insert_pending_refund(tx, &mut payment, request, admin).await?,
                     (false, None) => return Err(provider_missing(&name)),
                 };
                 repository::save_payments(tx, &[&payment]).await?;
@@ -148,7 +148,7 @@ fn check(reason: &str) -> Result<(), Error> {
 }
 
 /// Stores a pending refund and deducts it from the refundable amount.
-async fn promise(
+async fn insert_pending_refund(
     tx: &Connection,
     payment: &mut model::Payment,
     request: CreateRefund,
@@ -162,7 +162,7 @@ async fn promise(
 
 /// Records a manual refund and publishes its events. A full manual refund also completes pending refunds, but only if
 /// their provider is not configured; otherwise the provider could still pay them out. Returns the last refund.
-async fn book(
+async fn record_manual_refund(
     tx: &Connection,
     payment: &mut model::Payment,
     provider: Option<&Arc<dyn PaymentProvider>>,
@@ -182,7 +182,7 @@ async fn book(
         refund.attempts = refund.attempts.max(1);
     }
     if refunds.is_empty() || !payment.is_all_promised() {
-        refunds.push(promise(tx, payment, request, admin).await?);
+        refunds.push(insert_pending_refund(tx, payment, request, admin).await?);
     }
     let returned = Ok(ReversalOutcome::Reversed { reference: model::RETURNED_ELSEWHERE.to_owned() });
     let mut drafts = Vec::with_capacity(refunds.len());

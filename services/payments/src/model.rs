@@ -118,7 +118,7 @@ impl Refund {
 
 /// The order's latest request: to pay or to be refunded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wish {
+pub enum Request {
     Pay,
     /// The order requested a refund.
     Refund,
@@ -153,33 +153,41 @@ pub enum Verdict {
 }
 
 /// Decides how to handle a provider's response to a charge. An unknown outcome is never a failure.
-pub fn settle(status: PaymentStatus, wish: Wish, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
+pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
     use ChargeOutcome::{Captured, Declined, Voided};
     use PaymentStatus as S;
-    match (status, wish, said) {
-        (S::Pending | S::Authorized, Wish::Pay, Ok(Captured { .. })) => Verdict::Settle(S::Captured, Answer::Processed),
-        (S::Pending | S::Authorized, Wish::Refund, Ok(Captured { .. })) => Verdict::CaptureAndRefund,
-        (S::Pending | S::Authorized, Wish::Pay, Ok(Declined { .. })) => Verdict::Settle(S::Declined, Answer::Failed),
-        (S::Pending | S::Authorized, Wish::Refund, Ok(Declined { .. })) => {
+    match (status, request, said) {
+        (S::Pending | S::Authorized, Request::Pay, Ok(Captured { .. })) => {
+            Verdict::Settle(S::Captured, Answer::Processed)
+        }
+        (S::Pending | S::Authorized, Request::Refund, Ok(Captured { .. })) => Verdict::CaptureAndRefund,
+        (S::Pending | S::Authorized, Request::Pay, Ok(Declined { .. })) => Verdict::Settle(S::Declined, Answer::Failed),
+        (S::Pending | S::Authorized, Request::Refund, Ok(Declined { .. })) => {
             Verdict::Settle(S::Declined, Answer::NothingCaptured)
         }
-        (S::Pending | S::Authorized, Wish::Pay, Ok(Voided)) => Verdict::Settle(S::Failed, Answer::Failed),
-        (S::Pending | S::Authorized, Wish::Refund, Ok(Voided)) => Verdict::Settle(S::Failed, Answer::NothingCaptured),
-        (S::Pending | S::Authorized, Wish::Pay | Wish::Refund, Err(Unanswered(_))) => Verdict::AskAgain,
+        (S::Pending | S::Authorized, Request::Pay, Ok(Voided)) => Verdict::Settle(S::Failed, Answer::Failed),
+        (S::Pending | S::Authorized, Request::Refund, Ok(Voided)) => {
+            Verdict::Settle(S::Failed, Answer::NothingCaptured)
+        }
+        (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(Unanswered(_))) => Verdict::AskAgain,
 
-        (S::Captured | S::Refunded | S::PartiallyRefunded, Wish::Pay | Wish::Refund, Ok(Captured { .. }))
-        | (S::Declined, Wish::Pay | Wish::Refund, Ok(Declined { .. }))
-        | (S::Failed, Wish::Pay | Wish::Refund, Ok(Voided)) => Verdict::Keep,
+        (S::Captured | S::Refunded | S::PartiallyRefunded, Request::Pay | Request::Refund, Ok(Captured { .. }))
+        | (S::Declined, Request::Pay | Request::Refund, Ok(Declined { .. }))
+        | (S::Failed, Request::Pay | Request::Refund, Ok(Voided)) => Verdict::Keep,
 
         (
             S::Captured | S::Refunded | S::PartiallyRefunded | S::Declined | S::Failed,
-            Wish::Pay | Wish::Refund,
+            Request::Pay | Request::Refund,
             Err(Unanswered(_)),
         ) => Verdict::Keep,
 
-        (S::Captured | S::Refunded | S::PartiallyRefunded, Wish::Pay | Wish::Refund, Ok(Declined { .. } | Voided))
-        | (S::Declined, Wish::Pay | Wish::Refund, Ok(Captured { .. } | Voided))
-        | (S::Failed, Wish::Pay | Wish::Refund, Ok(Captured { .. } | Declined { .. })) => Verdict::Contradiction,
+        (
+            S::Captured | S::Refunded | S::PartiallyRefunded,
+            Request::Pay | Request::Refund,
+            Ok(Declined { .. } | Voided),
+        )
+        | (S::Declined, Request::Pay | Request::Refund, Ok(Captured { .. } | Voided))
+        | (S::Failed, Request::Pay | Request::Refund, Ok(Captured { .. } | Declined { .. })) => Verdict::Contradiction,
     }
 }
 
@@ -223,13 +231,13 @@ impl Payment {
         }
     }
 
-    pub fn wish(&self) -> Wish {
-        if self.refund_request.is_some() { Wish::Refund } else { Wish::Pay }
+    pub fn request(&self) -> Request {
+        if self.refund_request.is_some() { Request::Refund } else { Request::Pay }
     }
 
     /// Applies a provider's response to the charge.
     pub fn settle(&mut self, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
-        let verdict = settle(self.status, self.wish(), said);
+        let verdict = settle(self.status, self.request(), said);
         match verdict {
             Verdict::Settle(status, answer) => {
                 self.status = status;
@@ -258,9 +266,9 @@ impl Payment {
                 self.failure = Some(Failure { code: code.clone(), reason: reason.clone() });
             }
             Ok(ChargeOutcome::Voided) => {
-                self.failure = Some(match self.wish() {
-                    Wish::Pay => Failure::too_late(),
-                    Wish::Refund => Failure::called_off(),
+                self.failure = Some(match self.request() {
+                    Request::Pay => Failure::too_late(),
+                    Request::Refund => Failure::called_off(),
                 });
             }
             Err(Unanswered(_)) => {}
@@ -286,15 +294,15 @@ impl Payment {
     /// Returns the reply to a duplicate payment request, if there is one.
     pub fn answer_again(&self) -> Option<Answer> {
         use PaymentStatus as S;
-        match (self.status, self.wish()) {
-            (S::Captured | S::PartiallyRefunded, Wish::Pay) => Some(Answer::Processed),
-            (S::Declined | S::Failed, Wish::Pay) => Some(Answer::Failed),
-            (S::Refunded, Wish::Pay | Wish::Refund) => Some(Answer::AllRefunded),
+        match (self.status, self.request()) {
+            (S::Captured | S::PartiallyRefunded, Request::Pay) => Some(Answer::Processed),
+            (S::Declined | S::Failed, Request::Pay) => Some(Answer::Failed),
+            (S::Refunded, Request::Pay | Request::Refund) => Some(Answer::AllRefunded),
             // A reply will follow.
-            (S::Pending | S::Authorized, Wish::Pay | Wish::Refund)
-            | (S::Captured | S::PartiallyRefunded, Wish::Refund) => None,
+            (S::Pending | S::Authorized, Request::Pay | Request::Refund)
+            | (S::Captured | S::PartiallyRefunded, Request::Refund) => None,
             // Its refund request was already answered: nothing was captured.
-            (S::Declined | S::Failed, Wish::Refund) => None,
+            (S::Declined | S::Failed, Request::Refund) => None,
         }
     }
 
@@ -457,12 +465,12 @@ fn reopen(payment: &mut Payment, refund: &mut Refund) -> Result<bool, MoneyError
 
 /// After this many attempts (eight minutes), the outcome is likely to stay open for hours, e.g. for a refund that waits
 /// for funds in the shop's account.
-const PATIENT_AFTER: u32 = 100;
+const SLOW_RETRY_AFTER: u32 = 100;
 
 /// Returns the retry delay after `attempts` inconclusive calls: 0.5 s, 1 s, 2 s, 4 s, then 5 s, and 30 s after 100
 /// attempts.
 pub fn ask_again_after(attempts: u32) -> Duration {
-    if attempts > PATIENT_AFTER {
+    if attempts > SLOW_RETRY_AFTER {
         return Duration::from_secs(30);
     }
     let doublings = attempts.saturating_sub(1).min(4);

@@ -34,12 +34,12 @@ pub(crate) async fn run(worker: &Arc<Worker>, answers: &mut mpsc::Receiver<Answe
             _ = answers.recv_many(&mut batch, BATCH) => {}
             () = finished.cancelled() => return,
         }
-        record_surely(worker, std::mem::take(&mut batch)).await;
+        record_with_retries(worker, std::mem::take(&mut batch)).await;
     }
 }
 
 /// Records a batch, retrying until the leases expire. After that, a worker repeats the calls with the same keys.
-async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
+async fn record_with_retries(worker: &Arc<Worker>, batch: Vec<Answered>) {
     let started = Instant::now();
     let mut delay = Duration::from_millis(50);
     let mut parts = vec![batch];
@@ -49,7 +49,7 @@ async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
             tracing::warn!(%error, "failed to record provider responses; the calls will be retried");
             return;
         }
-        if is_passing(&error) {
+        if is_transient(&error) {
             tokio::time::sleep(delay).await;
             delay = (delay * 2).min(Duration::from_secs(1));
             parts.push(part);
@@ -62,7 +62,7 @@ async fn record_surely(worker: &Arc<Worker>, batch: Vec<Answered>) {
     }
 }
 
-fn is_passing(error: &StoreError) -> bool {
+fn is_transient(error: &StoreError) -> bool {
     match error {
         StoreError::Database(error) => error.is_unavailable() || error.is_overdue() || error.is_conflict(),
         StoreError::Money(_) | StoreError::Status(_) => false,

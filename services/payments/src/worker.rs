@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
-use crate::model::{Payment, Refund, Wish};
+use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, Unanswered};
 use crate::repository::{self, StoreError};
 
@@ -219,7 +219,7 @@ impl Worker {
 
 /// Returns the provider call for an open payment.
 fn call_of(payment: Payment) -> Option<Call> {
-    let is_wanted = payment.wish() == Wish::Pay && !payment.is_overdue;
+    let is_wanted = payment.request() == Request::Pay && !payment.is_overdue;
     let bill = payment.bill?;
     let charge = Charge { key: payment.id, order_id: payment.order_id, amount: bill.amount, method: bill.method };
     Some(if is_wanted { Call::Charge(charge) } else { Call::Void(charge) })

@@ -57,9 +57,9 @@ fn lost<T>() -> Result<T, Unanswered> {
 #[test]
 fn an_unknown_outcome_is_never_a_failure() {
     for status in PaymentStatus::ALL {
-        for wish in [Wish::Pay, Wish::Refund] {
-            let verdict = settle(status, wish, &lost());
-            assert!(matches!(verdict, Verdict::AskAgain | Verdict::Keep), "{status:?} {wish:?}: {verdict:?}");
+        for request in [Request::Pay, Request::Refund] {
+            let verdict = settle(status, request, &lost());
+            assert!(matches!(verdict, Verdict::AskAgain | Verdict::Keep), "{status:?} {request:?}: {verdict:?}");
         }
     }
 }

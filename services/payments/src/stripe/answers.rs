@@ -77,7 +77,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
             "The total is above the maximum for card payments. Please split your order.",
         )),
         // Nothing that the shopper can fix, e.g. a currency that the account does not accept.
-        _ => Err(told(fault)),
+        _ => Err(rejection(fault)),
     }
 }
 
@@ -91,7 +91,7 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, Unanswered> {
             Ok(Next::Wait("the payment intent was changed by a concurrent request"))
         }
         // The API key belongs to another account.
-        (_, Some("resource_missing"), Some("intent")) => Err(told(fault)),
+        (_, Some("resource_missing"), Some("intent")) => Err(rejection(fault)),
         _ => Ok(Next::Decline(decline(
             "INVALID_PAYMENT_METHOD",
             "This payment method cannot be used. Please choose another one, or enter your card again.",
@@ -134,7 +134,7 @@ fn decline(code: &str, reason: &str) -> ChargeOutcome {
     ChargeOutcome::Declined { code: code.to_owned(), reason: reason.to_owned() }
 }
 
-fn told(fault: &Fault) -> Unanswered {
+fn rejection(fault: &Fault) -> Unanswered {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     Unanswered(format!(
         "Stripe rejected the request ({} {} {}): {}",
@@ -212,7 +212,7 @@ pub(super) fn not_refunded(fault: &Fault) -> ReversalOutcome {
     match fault.code.as_deref() {
         // Refunded manually in Stripe. The shopper has the full amount back, so this counts as success.
         Some("charge_already_refunded") => ReversalOutcome::Reversed { reference: "refunded at Stripe".to_owned() },
-        _ => ReversalOutcome::Refused { reason: told(fault).0 },
+        _ => ReversalOutcome::Refused { reason: rejection(fault).0 },
     }
 }
 

@@ -36,7 +36,7 @@ pub(super) struct Answer {
 
 /// A conclusive response.
 #[derive(Debug, PartialEq)]
-pub(super) enum Said<T> {
+pub(super) enum Reply<T> {
     Object(T),
     Refused(Fault),
 }
@@ -116,14 +116,14 @@ impl Answer {
 
     /// Parses the response. Server, authentication and idempotency errors are inconclusive: they never settle a
     /// payment.
-    pub fn read<T: DeserializeOwned>(&self) -> Result<Said<T>, Unanswered> {
+    pub fn read<T: DeserializeOwned>(&self) -> Result<Reply<T>, Unanswered> {
         let request_id = &self.request_id;
         match self.status {
             status if status.is_success() => serde_json::from_slice(&self.body)
-                .map(Said::Object)
+                .map(Reply::Object)
                 .map_err(|error| Unanswered(format!("cannot parse Stripe's response to {request_id}: {error}"))),
             StatusCode::BAD_REQUEST | StatusCode::PAYMENT_REQUIRED | StatusCode::NOT_FOUND if !self.is_spent() => {
-                Ok(Said::Refused(self.fault()))
+                Ok(Reply::Refused(self.fault()))
             }
             // Omit Stripe's message, which contains part of the API key.
             StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {

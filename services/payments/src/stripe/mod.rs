@@ -21,7 +21,7 @@ use service::ConfigError;
 
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, Unanswered};
 use answers::{Intent, Next, Refund, Refunds};
-use api::{Answer, Api, Fault, Fields, Said};
+use api::{Answer, Api, Fault, Fields, Reply};
 use repository::Entry;
 
 pub(crate) use repository::{ALL, make_due};
@@ -59,7 +59,7 @@ impl Stripe {
 
     /// Returns the charge's intent, creating it if necessary.
     async fn begin(&self, charge: &Charge) -> Result<Begun, Unanswered> {
-        let known = repository::find(&self.database, charge.key).await.map_err(unwritten)?;
+        let known = repository::find(&self.database, charge.key).await.map_err(storage_error)?;
         let (known, made) = match known {
             Some(known) => (known, None),
             None if age(charge.key) > BEGIN_WITHIN => (self.enter(charge.key, Entry::Forbidden).await?, None),
@@ -80,7 +80,7 @@ impl Stripe {
     }
 
     async fn enter(&self, payment: PaymentId, entry: Entry) -> Result<Entry, Unanswered> {
-        repository::enter(&self.database, payment, entry).await.map_err(unwritten)
+        repository::enter(&self.database, payment, entry).await.map_err(storage_error)
     }
 
     async fn make_intent(&self, charge: &Charge) -> Result<Begun, Unanswered> {
@@ -94,17 +94,17 @@ impl Stripe {
             ("metadata[order_id]", charge.order_id.to_string()),
         ];
         let form: Vec<(&str, &str)> = form.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        match self.post_surely("/v1/payment_intents", &format!("{}:make", charge.key), &form).await?.read()? {
-            Said::Object(intent) => Ok(Begun::Intent(intent)),
-            Said::Refused(fault) => answers::not_made(&fault).map(Begun::Over).map_err(loudly),
+        match self.post_with_retries("/v1/payment_intents", &format!("{}:make", charge.key), &form).await?.read()? {
+            Reply::Object(intent) => Ok(Begun::Intent(intent)),
+            Reply::Refused(fault) => answers::not_made(&fault).map(Begun::Over).map_err(log_misconfiguration),
         }
     }
 
     async fn look_at(&self, intent: &str) -> Result<Intent, Unanswered> {
         match self.api.get(&format!("/v1/payment_intents/{intent}"), &[]).await?.read()? {
-            Said::Object(intent) => Ok(intent),
+            Reply::Object(intent) => Ok(intent),
             // The API key belongs to another account.
-            Said::Refused(_) => Err(loudly(Unanswered(format!(
+            Reply::Refused(_) => Err(log_misconfiguration(Unanswered(format!(
                 "Stripe cannot find {intent}; check that STRIPE_SECRET_KEY belongs to the right account"
             )))),
         }
@@ -115,11 +115,11 @@ impl Stripe {
         let path = format!("/v1/payment_intents/{intent}/confirm");
         // The shopper is no longer present to authenticate the payment.
         let form = [("payment_method", charge.method.as_str()), ("error_on_requires_action", "true")];
-        match self.post_surely(&path, &format!("{}:pay", charge.key), &form).await?.read()? {
-            Said::Object(intent) => Ok(answers::next(&intent)),
-            Said::Refused(fault) => {
+        match self.post_with_retries(&path, &format!("{}:pay", charge.key), &form).await?.read()? {
+            Reply::Object(intent) => Ok(answers::next(&intent)),
+            Reply::Refused(fault) => {
                 tracing::debug!(payment_id = %charge.key, ?fault, "Stripe declined a payment");
-                answers::not_confirmed(&fault).map_err(loudly)
+                answers::not_confirmed(&fault).map_err(log_misconfiguration)
             }
         }
     }
@@ -132,7 +132,7 @@ impl Stripe {
     async fn cancel(&self, intent: &str, why: &str, outcome: ChargeOutcome) -> Result<ChargeOutcome, Unanswered> {
         let path = format!("/v1/payment_intents/{intent}/cancel");
         let answer = self.api.post(&path, None, &[("cancellation_reason", why)]).await?;
-        if let Said::Object(Intent { .. }) = answer.read()? {
+        if let Reply::Object(Intent { .. }) = answer.read()? {
             return Ok(outcome);
         }
         match answers::next(&self.look_at(intent).await?) {
@@ -143,7 +143,7 @@ impl Stripe {
     }
 
     /// Sends a POST, retrying with a new idempotency key if one is spent. Only for requests that are safe to repeat.
-    async fn post_surely(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, Unanswered> {
+    async fn post_with_retries(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, Unanswered> {
         for attempt in 1..=KEYS {
             let answer = self.api.post(path, Some(&format!("{key}:{attempt}")), form).await?;
             if !answer.is_spent() {
@@ -154,23 +154,23 @@ impl Stripe {
     }
 
     /// Finds the Stripe refund that carries our id. Returns `Refused` if Stripe does not know the payment.
-    async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Said<Option<Refund>>, Unanswered> {
+    async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Reply<Option<Refund>>, Unanswered> {
         let wanted = reversal.key.to_string();
         let mut last: Option<String> = None;
         loop {
             let mut query = vec![("payment_intent", intent), ("limit", "100")];
             query.extend(last.as_deref().map(|last| ("starting_after", last)));
             let page: Refunds = match self.api.get("/v1/refunds", &query).await?.read()? {
-                Said::Object(page) => page,
-                Said::Refused(fault) if fault.is_missing() => return Ok(Said::Refused(fault)),
-                Said::Refused(_) => {
+                Reply::Object(page) => page,
+                Reply::Refused(fault) if fault.is_missing() => return Ok(Reply::Refused(fault)),
+                Reply::Refused(_) => {
                     return Err(Unanswered(format!("Stripe rejected the request to list the refunds of {intent}")));
                 }
             };
             last = page.data.last().map(|refund| refund.id.clone()).filter(|_| page.has_more);
             let found = page.data.into_iter().find(|refund| refund.metadata.refund_id.as_ref() == Some(&wanted));
             if found.is_some() || last.is_none() {
-                return Ok(Said::Object(found));
+                return Ok(Reply::Object(found));
             }
         }
     }
@@ -180,7 +180,7 @@ impl Stripe {
     /// inconclusive.
     async fn not_refunded(&self, fault: &Fault) -> Result<ReversalOutcome, Unanswered> {
         if fault.is_missing() {
-            let last = repository::last_paid(&self.database).await.map_err(unwritten)?;
+            let last = repository::last_paid(&self.database).await.map_err(storage_error)?;
             self.look_at(&last).await?;
         }
         Ok(answers::not_refunded(fault))
@@ -218,7 +218,8 @@ impl PaymentProvider for Stripe {
     }
 
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
-        let Some(Entry::Intent(intent)) = repository::find(&self.database, reversal.charge).await.map_err(unwritten)?
+        let Some(Entry::Intent(intent)) =
+            repository::find(&self.database, reversal.charge).await.map_err(storage_error)?
         else {
             return Err(Unanswered("no payment intent is recorded for this payment".to_owned()));
         };
@@ -236,15 +237,15 @@ impl PaymentProvider for Stripe {
             // Check before each attempt: idempotency keys expire, and a request that failed may still have taken
             // effect.
             match self.find_refund(&intent, reversal).await? {
-                Said::Object(Some(refund)) => return answers::reversal(&refund),
-                Said::Object(None) => {}
-                Said::Refused(fault) => return self.not_refunded(&fault).await,
+                Reply::Object(Some(refund)) => return answers::reversal(&refund),
+                Reply::Object(None) => {}
+                Reply::Refused(fault) => return self.not_refunded(&fault).await,
             }
             let answer = self.api.post("/v1/refunds", Some(&format!("{refund}:{attempt}")), &form).await?;
             if !answer.is_spent() {
                 return match answer.read()? {
-                    Said::Object(refund) => answers::reversal(&refund),
-                    Said::Refused(fault) => self.not_refunded(&fault).await,
+                    Reply::Object(refund) => answers::reversal(&refund),
+                    Reply::Refused(fault) => self.not_refunded(&fault).await,
                 };
             }
         }
@@ -253,7 +254,7 @@ impl PaymentProvider for Stripe {
 }
 
 /// Logs an error that retries will not fix: the request or the configuration is wrong.
-fn loudly(unanswered: Unanswered) -> Unanswered {
+fn log_misconfiguration(unanswered: Unanswered) -> Unanswered {
     tracing::error!(%unanswered, "Stripe rejected the request itself, not the card; check the configuration");
     unanswered
 }
@@ -267,6 +268,6 @@ fn age(payment: PaymentId) -> Duration {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().saturating_sub(born)
 }
 
-fn unwritten(error: database::Error) -> Unanswered {
+fn storage_error(error: database::Error) -> Unanswered {
     Unanswered(format!("cannot read or store the payment intent: {error}"))
 }

@@ -6,7 +6,7 @@ use reqwest::Url;
 use serde::de::IgnoredAny;
 use service::{ConfigError, Env, Token};
 
-use super::api::{Api, Said};
+use super::api::{Api, Reply};
 use crate::provider::Unanswered;
 
 const SECRET_KEY: &str = "STRIPE_SECRET_KEY";
@@ -81,8 +81,8 @@ impl StripeConfig {
     pub async fn check(&self) -> Result<(), Unanswered> {
         let api = Api::new(self).map_err(|error| Unanswered(error.to_string()))?;
         match api.get("/v1/payment_intents", &[("limit", "1")]).await?.read::<IgnoredAny>()? {
-            Said::Object(IgnoredAny) => Ok(()),
-            Said::Refused(fault) => {
+            Reply::Object(IgnoredAny) => Ok(()),
+            Reply::Refused(fault) => {
                 Err(Unanswered(format!("Stripe rejected the request to list payments: {}", fault.status)))
             }
         }

@@ -138,7 +138,7 @@ impl TestProvider {
     /// `pm_test_slow`. Must be called inside a tokio runtime.
     pub fn new(database: Database, slow_answer: Duration) -> TestProvider {
         let (till, requests) = mpsc::channel(BATCH);
-        tokio::spawn(keep_books(database.clone(), requests));
+        tokio::spawn(write_ledger(database.clone(), requests));
         TestProvider { database, slow_answer, till }
     }
 
@@ -177,7 +177,7 @@ impl PaymentProvider for TestProvider {
 }
 
 /// Writes queued charges to the ledger, one statement and commit per batch.
-async fn keep_books(database: Database, mut requests: mpsc::Receiver<Request>) {
+async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>) {
     let mut batch = Vec::with_capacity(BATCH);
     while requests.recv_many(&mut batch, BATCH).await > 0 {
         let mut waiting: HashMap<PaymentId, Vec<oneshot::Sender<_>>> = HashMap::with_capacity(batch.len());

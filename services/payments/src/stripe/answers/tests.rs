@@ -1,6 +1,6 @@
 //! Tests with shortened responses from Stripe's documentation.
 
-use super::super::api::{Answer, Said};
+use super::super::api::{Answer, Reply};
 use super::*;
 
 fn intent(more: &str) -> Intent {
@@ -9,14 +9,14 @@ fn intent(more: &str) -> Intent {
              "capture_method": "automatic", "client_secret": "pi_1_secret", "livemode": false, {more}}}"#
     );
     match Answer::of(200, false, &body).read() {
-        Ok(Said::Object(intent)) => intent,
+        Ok(Reply::Object(intent)) => intent,
         other => panic!("{body}: {other:?}"),
     }
 }
 
 fn fault(status: u16, body: &str) -> Fault {
     match Answer::of(status, false, body).read::<Intent>() {
-        Ok(Said::Refused(fault)) => fault,
+        Ok(Reply::Refused(fault)) => fault,
         other => panic!("{body}: {other:?}"),
     }
 }
@@ -163,7 +163,7 @@ fn a_refund_is_over_once_the_money_is_on_its_way() {
     let said = |more: &str| {
         let body = format!(r#"{{"id": "re_1", "object": "refund", "amount": 1000, "metadata": {{}}, {more}}}"#);
         match Answer::of(200, false, &body).read() {
-            Ok(Said::Object(refund)) => reversal(&refund),
+            Ok(Reply::Object(refund)) => reversal(&refund),
             other => panic!("{body}: {other:?}"),
         }
     };

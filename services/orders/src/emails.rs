@@ -17,7 +17,7 @@ use crate::{Orders, SERVICE, repository};
 
 /// Returns the email for a saga command, if any. Failure and cancellation emails are sent only after all compensations
 /// complete.
-pub fn about(saga: &Stored, command: &Command) -> Option<Mail> {
+pub fn for_command(saga: &Stored, command: &Command) -> Option<Mail> {
     let template = match command {
         Command::Confirm => "order_confirmed",
         Command::Ship => "order_shipped",
@@ -30,14 +30,14 @@ pub fn about(saga: &Stored, command: &Command) -> Option<Mail> {
     Some(Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, data))
 }
 
-struct Letters {
+struct OrderRecipients {
     orders: Arc<Orders>,
     users: Arc<dyn UsersApi>,
     keys: TokenKeys,
 }
 
 #[async_trait]
-impl Recipients for Letters {
+impl Recipients for OrderRecipients {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
         let caller = Caller::of_service(SERVICE, &self.keys)?;
         let found = self.users.users_by_ids(&caller, &[user]).await?.pop();
@@ -63,5 +63,5 @@ pub async fn deliver_letters(
     shutdown: CancellationToken,
 ) {
     let database = orders.database.clone();
-    mail::deliver(SERVICE, database, Arc::new(Letters { orders, users, keys }), mailer, shutdown).await;
+    mail::deliver(SERVICE, database, Arc::new(OrderRecipients { orders, users, keys }), mailer, shutdown).await;
 }
