@@ -62,7 +62,7 @@ pub enum Next {
 }
 
 impl Analytics {
-    /// Rebuilds the reports. Calls `on_progress` with the progress after each page; its result decides whether to continue.
+    /// Rebuilds the reports. Calls `on_progress` after each page; its result decides whether to continue.
     pub async fn rebuild(
         &self,
         actor: String,
