@@ -95,7 +95,7 @@ impl Pipe {
             tokio::time::sleep(pause).await;
             let row = self.transport.database.read().await?.query_one(IS_REACHED, &[&horizon]).await?;
             if row.get("is_reached") {
-                drop(self.tell.send(Tapped::Gap).await); // whoever listened may be gone
+                drop(self.tell.send(Tapped::Gap).await); // the listener may have been dropped
                 return Ok(());
             }
             pause = (pause * 2).min(SWEEP);

@@ -67,7 +67,7 @@ pub async fn looking_at_dead_letters_changes_nothing(kind: Kind) {
     let about = one.correlation_id.map(|id| id.to_string());
     let found = transport.dead_letters(orders(), &DeadLetterFilter { about, ..Default::default() }, 10).await;
     assert_eq!(found.expect("by correlation id"), std::slice::from_ref(one));
-    // A broker puts back what was looked at a moment after the look.
+    // The broker requeues browsed messages with a short delay.
     shop.until_dead(orders(), 25).await;
 }
 

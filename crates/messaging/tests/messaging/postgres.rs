@@ -361,6 +361,6 @@ async fn what_commits_long_after_all_others_is_found_all_the_same() {
         shop.until_applied("orders", &ids(&[sent, put].concat())).await;
     }
     slow.batch_execute("COMMIT").await.expect("commit");
-    // From the very beginning somebody walks every ten seconds at the least.
+    // A full scan runs at least every ten seconds.
     shop.until_applied_within(3 * LIMIT, "orders", &ids(&late)).await;
 }

@@ -173,7 +173,7 @@ async fn lose_and_recover(shop: &Shop, node: &PrivateRabbit, url: &str, hands: &
         }
     }
     let operator = Operator::at(url).await;
-    // All that was held is back, and whoever held it waits in its handler.
+    // All unacknowledged messages are requeued, and their consumer is blocked in its handler.
     operator.until(queue, MORE, 0).await;
     hands.open();
     shop.until_applied("orders", number * MORE as usize).await;
