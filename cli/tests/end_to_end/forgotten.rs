@@ -28,7 +28,7 @@ async fn who_forgot_a_password_gets_in_by_a_letter() {
         assert_eq!(answer["requestPasswordReset"]["userErrors"], json!([]), "{answer}");
     }
     let letter = mail.letter().await;
-    assert_eq!((&*letter.to, letter.subject.as_str()), (&[email.to_owned()][..], "Ein neues Passwort wählen"));
+    assert_eq!((&*letter.to, letter.subject.as_str()), (&[email.to_owned()][..], "Passwort zurücksetzen"));
     let link = letter.text.lines().find_map(|line| line.strip_prefix("https://shop.test/reset-password#token="));
     let input = json!({"token": link.expect("a link"), "newPassword": chosen});
     let opened = ask(RESET, input.clone()).await;

@@ -37,7 +37,7 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let confirmed = mail.letter().await;
     assert_eq!(
         (confirmed.subject, &*confirmed.to),
-        (format!("Ihre Bestellung {number}"), &["ada@reader.test".to_owned()][..])
+        (format!("Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
     );
     for told in ["2 × Ceylon: 2.500,00 EUR", "Gesamt: 2.500,00 EUR", "Hauptstraße 1\n1010 Wien", &link] {
         assert!(confirmed.text.contains(told), "{told} is missing in {}", confirmed.text);
@@ -55,9 +55,9 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let declined = shopper.checkout(&cart, "pm_card_chargeDeclined").await;
     shopper.order_in(&declined, &["COMPENSATED"], SOON).await;
     let failed = mail.letter().await;
-    assert!(failed.subject.ends_with("did not go through"), "{}", failed.subject);
+    assert!(failed.subject.ends_with("could not be completed"), "{}", failed.subject);
     assert!(
-        failed.text.contains("The payment was declined.") && failed.text.contains("You pay nothing"),
+        failed.text.contains("The payment was declined.") && failed.text.contains("You do not owe anything"),
         "{}",
         failed.text
     );

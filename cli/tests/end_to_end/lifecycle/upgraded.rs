@@ -113,7 +113,7 @@ fn a_shop_opens_on_a_system_that_lost_the_postgresql_of_its_data() {
 
     system.say_data_is_of(99);
     let (opened, told) = system.open();
-    assert!(opened.status.success() && told.contains("the data is of PostgreSQL 99"), "{told}");
+    assert!(opened.status.success() && told.contains("the data needs PostgreSQL 99"), "{told}");
     assert_eq!(system.shop.status()["ready"], true);
 }
 

@@ -85,7 +85,7 @@ async fn keeps_every_secret(transport: Transport, settings: &[(&str, &str)]) -> 
     secrets.keep("the password of the database", password_of(world.shop.setting("DATABASE_URL")));
 
     let log = log.read();
-    assert!(log.contains("DEBUG") && log.contains("request refused"), "the log says too little to prove anything");
+    assert!(log.contains("DEBUG") && log.contains("request rejected"), "the log says too little to prove anything");
     let told: Vec<String> = secrets
         .0
         .iter()

@@ -12,7 +12,7 @@ pub const SECRETS: [&str; 3] = ["eyJ0eXAi", "eyJhbGci", "$2b$10$"];
 
 /// Errors that tests make themselves: letters that nobody can read, and sagas that are stuck by hand.
 const MADE_BY_TESTS: [&str; 2] = [
-    "messaging::session: a message is parked in the dead-letter queue",
+    "messaging::session: moving a message to the dead-letter queue",
     "orders::reconciliation: an order and its payment",
 ];
 
@@ -35,7 +35,7 @@ impl Log {
     /// secrets, and any of the `sent` texts.
     pub fn complaints(&self, sent: &[&str]) -> Vec<String> {
         let log = self.read();
-        assert!(log.contains("request refused"), "the log says too little to prove anything");
+        assert!(log.contains("request rejected"), "the log says too little to prove anything");
         let address = address();
         let private = ["full_name", "line1", "city", "phone"].map(|line| address[line].as_str().expect("a line"));
         let unsaid: Vec<&str> =
