@@ -18,7 +18,7 @@ use tokio_postgres_rustls::MakeRustlsConnect;
 use traces::{KeyValue, Span, SpanKind};
 use uuid::Uuid;
 
-use crate::fresh::{self, Handover};
+use crate::handover::{self, Handover};
 use crate::outbox::Recorded;
 use crate::{Command, Error};
 
@@ -126,12 +126,12 @@ impl Connection {
 
     /// Associates events with traces. Events that they cause in this transaction join the same traces.
     pub fn note_traces(&self, traces: impl IntoIterator<Item = (EventId, TraceParent)>) {
-        held(&self.traces_of_events).extend(traces);
+        lock(&self.traces_of_events).extend(traces);
     }
 
     /// Returns the trace associated with an event in this transaction.
     pub fn trace_of(&self, cause: EventId) -> Option<TraceParent> {
-        held(&self.traces_of_events).get(&cause).copied()
+        lock(&self.traces_of_events).get(&cause).copied()
     }
 
     /// Returns the `traceparent` of each draft, or `None` if no draft has one. When traces are exported, each event
@@ -265,16 +265,16 @@ impl Connection {
     /// registered, before that savepoint.
     pub async fn roll_back_to(&self, savepoint: &str) -> Result<(), Error> {
         self.batch_execute(&format!("ROLLBACK TO SAVEPOINT {savepoint}")).await?;
-        held(&self.after_commit).clear();
+        lock(&self.after_commit).clear();
         Ok(())
     }
 
     fn phase(&self) -> Phase {
-        *held(&self.phase)
+        *lock(&self.phase)
     }
 
     fn enter(&self, phase: Phase) {
-        *held(&self.phase) = phase;
+        *lock(&self.phase) = phase;
     }
 
     pub(crate) fn is_in_transaction(&self) -> bool {
@@ -409,7 +409,7 @@ impl Connection {
     /// an event in their own statement; they must then call [`Connection::note_recorded`].
     pub fn lease_from_birth(&self) -> Option<(Uuid, f64)> {
         match &self.destination {
-            Destination::Relay(relay) => Some((relay.lease(), fresh::LEASE.as_secs_f64())),
+            Destination::Relay(relay) => Some((relay.lease(), handover::LEASE.as_secs_f64())),
             Destination::Outbox | Destination::Queues(_) => None,
         }
     }
@@ -425,18 +425,18 @@ impl Connection {
     /// Registers a callback that runs only if this transaction of [`crate::Database::write`] or a variant commits, e.g.
     /// to invalidate cache entries or wake workers. It must not block.
     pub fn after_commit(&self, work: impl FnOnce() + Send + 'static) {
-        held(&self.after_commit).push(Box::new(work));
+        lock(&self.after_commit).push(Box::new(work));
     }
 
-    pub(crate) fn do_what_was_left(&self) {
-        let left = std::mem::take(&mut *held(&self.after_commit));
+    pub(crate) fn run_after_commit(&self) {
+        let left = std::mem::take(&mut *lock(&self.after_commit));
         left.into_iter().for_each(|work| work());
     }
 
     /// Keeps `guard` until the transaction has committed or rolled back, and drops it before [`crate::Database::write`]
     /// returns.
     pub fn keep_until_end(&self, guard: impl Any + Send) {
-        held(&self.kept).push(Box::new(guard));
+        lock(&self.kept).push(Box::new(guard));
     }
 
     /// Returns whether direct enqueue is on: the queues are in this database, and events are inserted into them. A
@@ -455,7 +455,7 @@ impl Connection {
     }
 }
 
-fn held<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

@@ -22,7 +22,7 @@ pub enum Error {
     Ended,
     /// The batcher's queue is full.
     #[error("too many requests are waiting for the database")]
-    Crowded,
+    Overloaded,
     /// A detached transaction panicked; it was rolled back.
     #[error("the transaction was aborted by a panic")]
     Panicked,
@@ -54,7 +54,7 @@ impl Error {
     pub fn constraint(&self) -> Option<&str> {
         match self {
             Error::Postgres(error) => error.as_db_error().and_then(|db| db.constraint()),
-            Error::Pool(_) | Error::TimedOut(_) | Error::Crowded | Error::Ended | Error::Panicked => None,
+            Error::Pool(_) | Error::TimedOut(_) | Error::Overloaded | Error::Ended | Error::Panicked => None,
         }
     }
 
@@ -62,7 +62,7 @@ impl Error {
     pub fn sql_state(&self) -> Option<&SqlState> {
         match self {
             Error::Postgres(error) => error.code(),
-            Error::Pool(_) | Error::TimedOut(_) | Error::Crowded | Error::Ended | Error::Panicked => None,
+            Error::Pool(_) | Error::TimedOut(_) | Error::Overloaded | Error::Ended | Error::Panicked => None,
         }
     }
 
@@ -76,7 +76,7 @@ impl Error {
     pub fn is_unavailable(&self) -> bool {
         match self {
             // `TimedOut` means an unresponsive server, because the statement timeout is shorter.
-            Error::Pool(_) | Error::TimedOut(_) | Error::Crowded => true,
+            Error::Pool(_) | Error::TimedOut(_) | Error::Overloaded => true,
             Error::Ended | Error::Panicked => false,
             Error::Postgres(error) => match error.code() {
                 // No SQLSTATE: the connection itself broke, unless a value did not fit its column.
@@ -92,7 +92,7 @@ impl Error {
     }
 
     /// Returns whether the statement timed out waiting for a lock.
-    pub fn is_locked_out(&self) -> bool {
+    pub fn is_lock_timeout(&self) -> bool {
         self.sql_state() == Some(&SqlState::LOCK_NOT_AVAILABLE)
     }
 

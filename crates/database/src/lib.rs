@@ -5,12 +5,12 @@
 
 pub mod attempts;
 pub mod audit;
+mod batcher;
 mod command;
 mod connection;
 mod destructive;
 mod error;
-mod fresh;
-mod gathering;
+mod handover;
 pub mod idempotency;
 mod lookup;
 pub mod maintenance;
@@ -21,11 +21,11 @@ mod pool;
 pub mod startup;
 mod tls;
 
+pub use batcher::{Answers, Attempt, Failure, Gathering};
 pub use command::Command;
 pub use connection::Connection;
 pub use error::{Error, is_conflict};
-pub use fresh::FreshEvents;
-pub use gathering::{Answers, Attempt, Failure, Gathering};
+pub use handover::HandoverReceiver;
 pub use lookup::Lookup;
 pub use old_rows::OldRows;
 pub use pool::{Database, Login, PoolLimits};

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::hash::Hash;
 use std::sync::Arc;
 
-use crate::gathering::Kind;
+use crate::batcher::Kind;
 use crate::{BoxFuture, Connection, Database, Failure, Gathering};
 
 /// Finds values by key, using a [`Gathering`] to combine concurrent lookups into one statement. Cheap to clone.

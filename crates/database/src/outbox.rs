@@ -2,8 +2,9 @@
 //!
 //! The `events` table is the event log: append-only and partitioned by day. The `outbox` table has one small row for
 //! each unsent event. Both are written in the business transaction, and the relay drains the outbox. With direct
-//! enqueue ([`crate::Database::send_straight`]), the queues of the Postgres transport are in the same database and that
-//! transaction inserts the messages itself. Only events that no durable queue is bound to then go to the outbox.
+//! enqueue ([`crate::Database::enable_direct_enqueue`]), the queues of the Postgres transport are in the same database
+//! and that transaction inserts the messages itself. Only events that no durable queue is bound to then go to the
+//! outbox.
 
 use std::time::Duration;
 

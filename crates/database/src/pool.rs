@@ -10,7 +10,7 @@ use tokio_postgres_rustls::MakeRustlsConnect;
 use tracing::Instrument;
 
 use crate::connection::{Destination, STATEMENT_TIMEOUT, Wake};
-use crate::fresh::{self, FreshEvents, Handover};
+use crate::handover::{self, Handover, HandoverReceiver};
 use crate::tls::{self, ADDRESS_LIMIT};
 use crate::{BoxFuture, Connection, Driver, Error};
 
@@ -215,7 +215,7 @@ impl Database {
             match result {
                 Ok(value) => {
                     connection.commit().await.map_err(E::from)?;
-                    connection.do_what_was_left();
+                    connection.run_after_commit();
                     Ok(value)
                 }
                 Err(error) => {
@@ -247,7 +247,7 @@ impl Database {
             let mut connection = database.read().await.map_err(E::from)?;
             connection.set_trace(trace);
             let value = work(&connection).await?;
-            connection.do_what_was_left();
+            connection.run_after_commit();
             Ok(value)
         };
         // Its log lines carry the caller's correlation id.
@@ -258,7 +258,7 @@ impl Database {
     /// Enables direct enqueue: recorded events bypass the outbox and are inserted into the queues of the Postgres
     /// transport. The queues must be in this database, where they give the same guarantee as an outbox. After each
     /// commit, `wake` receives the names of the queues with new messages. Call it once, at startup.
-    pub fn send_straight(&self, wake: impl Fn(&[String]) + Send + Sync + 'static) {
+    pub fn enable_direct_enqueue(&self, wake: impl Fn(&[String]) + Send + Sync + 'static) {
         if self.queues_beside.set(Arc::new(wake)).is_err() {
             tracing::debug!("direct enqueue is already enabled");
         }
@@ -272,8 +272,8 @@ impl Database {
     /// Starts pre-leasing recorded events to a relay of this process, which receives them after each commit. This lasts
     /// until the returned receiver is dropped or a later call replaces it. Has no effect when direct enqueue is
     /// enabled.
-    pub fn fresh_events(&self) -> FreshEvents {
-        let (handover, fresh) = fresh::way();
+    pub fn start_handover(&self) -> HandoverReceiver {
+        let (handover, fresh) = handover::channel();
         *self.handover.write().unwrap_or_else(PoisonError::into_inner) = Some(handover);
         fresh
     }

@@ -9,7 +9,7 @@ use events::topology::Queue;
 use serde_json::Value;
 use uuid::Uuid;
 
-use crate::delivery::legible;
+use crate::delivery::sanitise;
 use crate::transport::{Inner, Transport, TransportError};
 
 /// A message in a dead-letter queue.
@@ -68,20 +68,20 @@ impl DeadLetterFilter {
 
 /// Identifying fields, extracted leniently from a message body that may be malformed.
 #[derive(Default)]
-pub(crate) struct Glance {
+pub(crate) struct BodyFields {
     pub event_id: Option<Uuid>,
     pub event_type: Option<String>,
     pub correlation_id: Option<Uuid>,
 }
 
-impl Glance {
-    pub fn at(body: &str) -> Glance {
-        let Ok(Value::Object(fields)) = serde_json::from_str(body) else { return Glance::default() };
+impl BodyFields {
+    pub fn extract(body: &str) -> BodyFields {
+        let Ok(Value::Object(fields)) = serde_json::from_str(body) else { return BodyFields::default() };
         let text = |name: &str| fields.get(name).and_then(Value::as_str);
         let id = |name: &str| text(name).and_then(|text| Uuid::parse_str(text).ok());
-        Glance {
+        BodyFields {
             event_id: id("event_id"),
-            event_type: text("event_type").map(legible),
+            event_type: text("event_type").map(sanitise),
             correlation_id: id("correlation_id"),
         }
     }
@@ -136,13 +136,15 @@ mod tests {
     #[test]
     fn whatever_a_message_holds_it_can_be_looked_at() {
         let id = Uuid::now_v7();
-        let whole = Glance::at(&format!(r#"{{"event_id": "{id}", "event_type": "OrderPlaced", "correlation_id": 7}}"#));
+        let whole = BodyFields::extract(&format!(
+            r#"{{"event_id": "{id}", "event_type": "OrderPlaced", "correlation_id": 7}}"#
+        ));
         assert_eq!((whole.event_id, whole.event_type.as_deref()), (Some(id), Some("OrderPlaced")));
         assert_eq!(whole.correlation_id, None);
-        let unspeakable = Glance::at(r#"{"event_type": "a\u0000b"}"#).event_type;
+        let unspeakable = BodyFields::extract(r#"{"event_type": "a\u0000b"}"#).event_type;
         assert_eq!(unspeakable.as_deref(), Some("a\u{fffd}b"), "the trail of operators' acts can hold it");
         for odd in ["", "{ not json", "[]", "null", "{}", r#"{"event_id": "x"}"#] {
-            assert_eq!(Glance::at(odd).event_id, None, "{odd}");
+            assert_eq!(BodyFields::extract(odd).event_id, None, "{odd}");
         }
     }
 }

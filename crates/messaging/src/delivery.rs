@@ -16,7 +16,7 @@ const LONGEST_TEXT: usize = 2_000;
 
 /// Replaces NUL characters and truncates text that may quote a message, so that every transport and column can store
 /// it. Otherwise a malformed message could prevent its own dead-lettering.
-pub(crate) fn legible(text: &str) -> String {
+pub(crate) fn sanitise(text: &str) -> String {
     let text = text[..text.floor_char_boundary(LONGEST_TEXT)].replace('\0', "\u{fffd}");
     text[..text.floor_char_boundary(LONGEST_TEXT)].to_owned()
 }
@@ -63,7 +63,7 @@ pub(crate) enum Received {
 
 /// A message received by transactional dequeue.
 #[derive(Debug)]
-pub(crate) struct Taken {
+pub(crate) struct Dequeued {
     pub delivery: Delivery,
     /// The event id under which its idempotency record was checked.
     pub event_id: EventId,
@@ -77,10 +77,10 @@ mod tests {
 
     #[test]
     fn what_is_said_about_a_message_can_be_kept_whatever_it_quotes() {
-        assert_eq!(legible("unknown event `Ünknown`"), "unknown event `Ünknown`");
-        assert_eq!(legible("a\0b"), "a\u{fffd}b");
+        assert_eq!(sanitise("unknown event `Ünknown`"), "unknown event `Ünknown`");
+        assert_eq!(sanitise("a\0b"), "a\u{fffd}b");
         for endless in ["é".repeat(5_000), "\0".repeat(5_000), format!("x{}", "🫖".repeat(5_000))] {
-            let kept = legible(&endless);
+            let kept = sanitise(&endless);
             assert!((LONGEST_TEXT - 3..=LONGEST_TEXT).contains(&kept.len()) && !kept.contains('\0'), "{}", kept.len());
         }
     }

@@ -8,6 +8,7 @@ mod batch;
 mod consumer;
 mod dead_letters;
 mod delivery;
+mod dequeue;
 mod low_water;
 mod poison;
 mod postgres;
@@ -15,7 +16,6 @@ mod rabbit;
 mod relay;
 mod session;
 mod spans;
-mod taking;
 mod transport;
 
 pub use consumer::{Consumer, Handler, HandlerError};

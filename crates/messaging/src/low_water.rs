@@ -29,7 +29,7 @@ pub(crate) struct LowWater<P> {
 
 /// A scan in progress. A scan that fails immediately or is cancelled need not be ended; it leaves the mark unchanged.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Walk<P> {
+pub(crate) struct Scan<P> {
     /// Start position, or `None` for a full scan.
     pub from: Option<P>,
     begun_at: Instant,
@@ -59,14 +59,14 @@ impl<P: Copy + Ord> LowWater<P> {
         LowWater { last: None, passing: None, passed: None, moved_at: now, whole_due_at: now }
     }
 
-    pub fn begin(&self, now: Instant) -> Walk<P> {
-        Walk { from: self.passed.filter(|_| now < self.whole_due_at), begun_at: now }
+    pub fn begin(&self, now: Instant) -> Scan<P> {
+        Scan { from: self.passed.filter(|_| now < self.whole_due_at), begun_at: now }
     }
 
-    pub fn end(&mut self, walk: Walk<P>, found: Found<P>, now: Instant) {
-        self.rest_after(walk, now);
+    pub fn end(&mut self, scan: Scan<P>, found: Found<P>, now: Instant) {
+        self.rest_after(scan, now);
         match found {
-            Found::Part(last) if walk.from.is_none() => {
+            Found::Part(last) if scan.from.is_none() => {
                 (self.last, self.passing, self.passed, self.moved_at) = (Some(last), Some(last), Some(last), now);
             }
             Found::Part(last) => self.pass(Some(last), now),
@@ -75,8 +75,8 @@ impl<P: Copy + Ord> LowWater<P> {
     }
 
     /// Records that a scan timed out.
-    pub fn give_up(&mut self, walk: Walk<P>, now: Instant) {
-        self.rest_after(walk, now);
+    pub fn give_up(&mut self, scan: Scan<P>, now: Instant) {
+        self.rest_after(scan, now);
     }
 
     /// Advances the mark: every visible row up to `last` has been found.
@@ -87,9 +87,9 @@ impl<P: Copy + Ord> LowWater<P> {
         self.last = self.last.max(last);
     }
 
-    fn rest_after(&mut self, walk: Walk<P>, now: Instant) {
-        if walk.from.is_none() {
-            let rest = (now - walk.begun_at) * SHARE;
+    fn rest_after(&mut self, scan: Scan<P>, now: Instant) {
+        if scan.from.is_none() {
+            let rest = (now - scan.begun_at) * SHARE;
             self.whole_due_at = now + rest.min(LONGEST_REST);
         }
     }
@@ -107,8 +107,8 @@ mod tests {
         let mut mark = LowWater::new(begin);
         for second in 0..seconds {
             let now = begin + Duration::from_secs(second);
-            let walk = mark.begin(now);
-            mark.end(walk, Found::All(Some(second * 100)), now + each);
+            let scan = mark.begin(now);
+            mark.end(scan, Found::All(Some(second * 100)), now + each);
         }
         (mark, begin + Duration::from_secs(seconds))
     }
@@ -134,10 +134,10 @@ mod tests {
         let mut whole = 0;
         for second in 0..1_000_u64 {
             let now = begin + Duration::from_secs(second);
-            let walk = mark.begin(now);
-            let took = if walk.from.is_none() { SLOW } else { QUICK };
-            whole += u32::from(walk.from.is_none() && second > 15);
-            mark.end(walk, Found::All(Some(second)), now + took);
+            let scan = mark.begin(now);
+            let took = if scan.from.is_none() { SLOW } else { QUICK };
+            whole += u32::from(scan.from.is_none() && second > 15);
+            mark.end(scan, Found::All(Some(second)), now + took);
         }
         assert!((150..=170).contains(&whole), "{whole} of 1,000 s");
     }
@@ -177,8 +177,8 @@ mod tests {
     fn a_queue_in_which_nothing_was_found_is_walked_whole() {
         let begin = Instant::now();
         let mut mark = LowWater::<u64>::new(begin);
-        let walk = mark.begin(begin);
-        mark.end(walk, Found::All(None), begin + SLOW);
+        let scan = mark.begin(begin);
+        mark.end(scan, Found::All(None), begin + SLOW);
         assert_eq!(mark.begin(begin + SLOW).from, None);
     }
 }

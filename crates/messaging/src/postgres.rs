@@ -151,7 +151,7 @@ impl PostgresTransport {
     pub fn carry_straight(&self, database: &Database) {
         if self.database.is_same_pool(database) {
             let wakes = self.wakes.clone();
-            database.send_straight(move |queues| wakes.filled(queues));
+            database.enable_direct_enqueue(move |queues| wakes.filled(queues));
         }
     }
 

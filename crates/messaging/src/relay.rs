@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
 use database::outbox::{self, Cause, Recorded};
-use database::{Database, Error, FreshEvents};
+use database::{Database, Error, HandoverReceiver};
 use events::EventId;
 use futures_util::FutureExt;
 use tokio::task::JoinSet;
@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::delivery::PublishError;
-use crate::low_water::{Found, LowWater, Walk};
+use crate::low_water::{Found, LowWater, Scan};
 use crate::spans::Publishing;
 use crate::transport::Transport;
 
@@ -25,10 +25,10 @@ const LEASE: Duration = Duration::from_secs(15);
 /// Polling interval for rows left by a crash. All other events are handed over in memory or announced by a wake-up.
 const SWEEP: Duration = Duration::from_secs(1);
 /// Maximum number of pre-leased batches in flight, so that a batch need not wait for the previous one's confirm.
-const ON_THEIR_WAY: usize = 3;
+const MAX_IN_FLIGHT: usize = 3;
 /// How long the rows of published pre-leased events accumulate before they are deleted together. Nothing waits for
 /// this.
-const GATHER: Duration = Duration::from_millis(200);
+const DELETE_DELAY: Duration = Duration::from_millis(200);
 
 /// First retry delay while the broker is unreachable. It doubles on each failure.
 const SHORTEST_REST: Duration = Duration::from_millis(100);
@@ -51,11 +51,11 @@ enum Task {
     /// Publish events that this process has just committed.
     Send(Vec<Recorded>),
     /// Record the results of publishing them.
-    Note(Answers),
+    Note(PublishResults),
     /// Delete the outbox rows of published events.
-    Forget,
+    Delete,
     /// Poll the outbox.
-    Look,
+    Poll,
 }
 
 /// Outbox relay: publishes one service's events to the transport, at least once.
@@ -68,23 +68,23 @@ pub struct Relay {
     transport: Transport,
     due_from: LowWater<DateTime<Utc>>,
     sweep_at: Instant,
-    fresh: FreshEvents,
-    sending: JoinSet<Answers>,
-    forgetting: Forgetting,
+    handover: HandoverReceiver,
+    sending: JoinSet<PublishResults>,
+    pending_deletes: PendingDeletes,
 }
 
 /// Published pre-leased events whose outbox rows have not been deleted yet.
 #[derive(Default)]
-struct Forgetting {
+struct PendingDeletes {
     sent: Vec<EventId>,
     due_at: Option<Instant>,
 }
 
-impl Forgetting {
+impl PendingDeletes {
     fn add(&mut self, sent: &[EventId]) {
         if !sent.is_empty() {
             self.sent.extend(sent);
-            self.due_at.get_or_insert_with(|| Instant::now() + GATHER);
+            self.due_at.get_or_insert_with(|| Instant::now() + DELETE_DELAY);
         }
     }
 
@@ -99,16 +99,16 @@ impl Forgetting {
 impl Relay {
     /// Creates a relay for the outbox of `service` in `database`. Events recorded from now on are pre-leased to it.
     pub fn new(service: &'static str, database: Database, transport: Transport) -> Relay {
-        let (now, fresh) = (Instant::now(), database.fresh_events());
+        let (now, handover) = (Instant::now(), database.start_handover());
         Relay {
             service,
             database,
             transport,
             due_from: LowWater::new(now),
             sweep_at: now,
-            fresh,
+            handover,
             sending: JoinSet::new(),
-            forgetting: Forgetting::default(),
+            pending_deletes: PendingDeletes::default(),
         }
     }
 
@@ -129,15 +129,15 @@ impl Relay {
     /// Publishes the events already handed over, releases this relay's remaining leases, and drains the outbox if the
     /// broker is reachable.
     async fn finish(&mut self) -> Result<(), Error> {
-        self.fresh.close();
-        while let Some(events) = self.fresh.next(ROWS).now_or_never() {
+        self.handover.close();
+        while let Some(events) = self.handover.next(ROWS).now_or_never() {
             let answers = publish(self.service, self.transport.clone(), events).await;
             if self.note(answers).await? == Round::Away {
                 break;
             }
         }
         self.settle().await?;
-        outbox::release(&self.database.read().await?, self.fresh.lease()).await?;
+        outbox::release(&self.database.read().await?, self.handover.lease()).await?;
         while self.round().await? == Round::Full {}
         Ok(())
     }
@@ -146,14 +146,14 @@ impl Relay {
     async fn next_task(&mut self, last: Round, rest: Duration) -> Task {
         if last == Round::Away {
             tokio::time::sleep(rest).await;
-            return Task::Look;
+            return Task::Poll;
         }
         tokio::select! {
-            events = self.fresh.next(ROWS), if self.sending.len() < ON_THEIR_WAY => Task::Send(events),
-            Some(answers) = next_answers(&mut self.sending) => Task::Note(answers),
-            () = self.forgetting.due() => Task::Forget,
-            () = self.database.outbox_nudge().notified() => Task::Look,
-            () = tokio::time::sleep_until(self.sweep_at.into()) => Task::Look,
+            events = self.handover.next(ROWS), if self.sending.len() < MAX_IN_FLIGHT => Task::Send(events),
+            Some(answers) = next_results(&mut self.sending) => Task::Note(answers),
+            () = self.pending_deletes.due() => Task::Delete,
+            () = self.database.outbox_nudge().notified() => Task::Poll,
+            () = tokio::time::sleep_until(self.sweep_at.into()) => Task::Poll,
         }
     }
 
@@ -165,8 +165,8 @@ impl Relay {
                 Ok(Round::Empty)
             }
             Task::Note(answers) => self.note(answers).await,
-            Task::Forget => self.forget().await,
-            Task::Look => self.look().await,
+            Task::Delete => self.delete_sent().await,
+            Task::Poll => self.poll_outbox().await,
         };
         done.unwrap_or_else(|error| {
             tracing::warn!(service = self.service, %error, "the relay could not use the outbox");
@@ -175,17 +175,17 @@ impl Relay {
     }
 
     /// Records the publish results of pre-leased events.
-    async fn note(&mut self, answers: Answers) -> Result<Round, Error> {
-        self.forgetting.add(&answers.sent);
-        self.put_back(&answers, self.fresh.lease()).await
+    async fn note(&mut self, answers: PublishResults) -> Result<Round, Error> {
+        self.pending_deletes.add(&answers.sent);
+        self.put_back(&answers, self.handover.lease()).await
     }
 
     /// Deletes the outbox rows of published events.
-    async fn forget(&mut self) -> Result<Round, Error> {
-        if !self.forgetting.sent.is_empty() {
-            outbox::sent(&self.database.read().await?, &self.forgetting.sent, self.fresh.lease()).await?;
+    async fn delete_sent(&mut self) -> Result<Round, Error> {
+        if !self.pending_deletes.sent.is_empty() {
+            outbox::sent(&self.database.read().await?, &self.pending_deletes.sent, self.handover.lease()).await?;
         }
-        self.forgetting = Forgetting::default();
+        self.pending_deletes = PendingDeletes::default();
         Ok(Round::Empty)
     }
 
@@ -193,17 +193,17 @@ impl Relay {
     /// claim and publish them again.
     async fn settle(&mut self) -> Result<Round, Error> {
         let mut round = Round::Empty;
-        while let Some(answers) = next_answers(&mut self.sending).await {
+        while let Some(answers) = next_results(&mut self.sending).await {
             if self.note(answers).await? == Round::Away {
                 round = Round::Away;
             }
         }
-        self.forget().await?;
+        self.delete_sent().await?;
         Ok(round)
     }
 
     /// Publishes one batch of due rows. If it was full, the next poll is due immediately, interleaved with new events.
-    async fn look(&mut self) -> Result<Round, Error> {
+    async fn poll_outbox(&mut self) -> Result<Round, Error> {
         if self.settle().await? == Round::Away {
             return Ok(Round::Away);
         }
@@ -217,11 +217,11 @@ impl Relay {
     async fn round(&mut self) -> Result<Round, Error> {
         let lease = Uuid::new_v4();
         let db = self.database.read().await?;
-        let walk = self.due_from.begin(Instant::now());
-        let due = outbox::claim(&db, BATCH, lease, LEASE, walk.from).await;
-        let due = due.inspect_err(|error| self.give_up(walk, error))?;
+        let scan = self.due_from.begin(Instant::now());
+        let due = outbox::claim(&db, BATCH, lease, LEASE, scan.from).await;
+        let due = due.inspect_err(|error| self.give_up(scan, error))?;
         drop(db);
-        self.due_from.end(walk, Found::new(due.claimed.len(), ROWS, Some(due.until)), Instant::now());
+        self.due_from.end(scan, Found::new(due.claimed.len(), ROWS, Some(due.until)), Instant::now());
         if due.claimed.is_empty() {
             return Ok(Round::Empty);
         }
@@ -233,7 +233,7 @@ impl Relay {
     }
 
     /// Reschedules the events that the broker did not accept.
-    async fn put_back(&self, answers: &Answers, lease: Uuid) -> Result<Round, Error> {
+    async fn put_back(&self, answers: &PublishResults, lease: Uuid) -> Result<Round, Error> {
         if answers.refused.is_empty() && answers.not_kept.is_empty() && answers.away.is_empty() {
             return Ok(Round::Empty);
         }
@@ -258,16 +258,16 @@ impl Relay {
     }
 
     /// Postpones the next full scan if this one timed out.
-    fn give_up(&mut self, walk: Walk<DateTime<Utc>>, error: &Error) {
+    fn give_up(&mut self, scan: Scan<DateTime<Utc>>, error: &Error) {
         if error.is_overdue() {
-            self.due_from.give_up(walk, Instant::now());
+            self.due_from.give_up(scan, Instant::now());
         }
     }
 }
 
 /// Publish results of a batch, grouped by outcome.
 #[derive(Default)]
-struct Answers {
+struct PublishResults {
     sent: Vec<EventId>,
     refused: Vec<(EventId, String)>,
     not_kept: Vec<EventId>,
@@ -276,11 +276,11 @@ struct Answers {
 }
 
 /// Publishes a batch and awaits the broker's confirms.
-async fn publish(service: &'static str, transport: Transport, events: Vec<Recorded>) -> Answers {
+async fn publish(service: &'static str, transport: Transport, events: Vec<Recorded>) -> PublishResults {
     let spans = Publishing::begin(service, transport.system(), &events);
     let published = transport.publish(&events).await;
     spans.end(&published);
-    let mut answers = Answers::default();
+    let mut answers = PublishResults::default();
     for (event_id, answer) in events.iter().map(|event| event.event_id).zip(published) {
         match answer {
             Ok(()) => answers.sent.push(event_id),
@@ -304,13 +304,13 @@ fn count_published(service: &'static str, published: i64) {
 }
 
 /// Waits for the next batch in flight to finish. Returns `None` if there is none.
-async fn next_answers(sending: &mut JoinSet<Answers>) -> Option<Answers> {
+async fn next_results(sending: &mut JoinSet<PublishResults>) -> Option<PublishResults> {
     match sending.join_next().await? {
         Ok(answers) => Some(answers),
         Err(error) => {
             // The events are claimed again when their leases expire.
             tracing::error!(%error, "publishing a batch of events was aborted; they will be retried when their leases expire");
-            Some(Answers::default())
+            Some(PublishResults::default())
         }
     }
 }

@@ -11,9 +11,9 @@ use tracing::{Instrument, Span};
 
 use crate::batch::{Batch, Readable, Work};
 use crate::consumer::{BATCH, Consumer, HandlerError, read};
-use crate::dead_letters::Glance;
-use crate::delivery::{Delivery, MAX_DELIVERIES, RETRY_DELAYS, Received, legible};
-use crate::taking::Taking;
+use crate::dead_letters::BodyFields;
+use crate::delivery::{Delivery, MAX_DELIVERIES, RETRY_DELAYS, Received, sanitise};
+use crate::dequeue::Dequeue;
 use crate::transport::{Receiver, TransportError};
 
 /// Lock timeout for all messages during `LOCKED_OUT_FOR` after one has timed out on a lock. The lock may cover a whole
@@ -27,7 +27,7 @@ const LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[2];
 const SHORTLY_LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[1];
 
 /// How long a low-priority message waits for others to join its batch.
-const SOON: Duration = Duration::from_millis(25);
+const LINGER: Duration = Duration::from_millis(25);
 
 /// Processes the messages of one receiver until shutdown or the first failure.
 pub(crate) struct Session<'a> {
@@ -55,10 +55,10 @@ enum Suspect {
 
 /// Whether messages on their first delivery may be applied as one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Company {
-    Welcome,
+enum BatchMode {
+    Batched,
     /// They have just failed as a batch.
-    Refused,
+    OneByOne,
 }
 
 /// The first transport error while retrying or dead-lettering a message. A blocked broker rejects publishes but still
@@ -92,34 +92,34 @@ impl<'a> Session<'a> {
     }
 
     pub async fn run(mut self) -> Result<(), TransportError> {
-        let mut company = Company::Welcome;
+        let mut mode = BatchMode::Batched;
         loop {
             let batch = match self.receiver.receive(usize::from(BATCH), self.shutdown).await? {
                 Received::Hint => {
                     let taken = self.take().await;
-                    company = if taken.is_some() { Company::Welcome } else { Company::Refused };
+                    mode = if taken.is_some() { BatchMode::Batched } else { BatchMode::OneByOne };
                     self.rest(taken.unwrap_or_default()).await;
                     continue;
                 }
                 Received::Leased(batch) if batch.is_empty() => return Ok(()),
-                Received::Leased(batch) => self.with_company(batch).await?,
+                Received::Leased(batch) => self.linger(batch).await?,
             };
             let received = batch.len();
-            self.process(batch, company).await?;
-            company = Company::Welcome;
+            self.process(batch, mode).await?;
+            mode = BatchMode::Batched;
             self.rest(received).await;
         }
     }
 
     /// Lets a batch of only low-priority messages wait briefly for more, if such messages are arriving often enough.
-    async fn with_company(&mut self, mut batch: Vec<Delivery>) -> Result<Vec<Delivery>, TransportError> {
+    async fn linger(&mut self, mut batch: Vec<Delivery>) -> Result<Vec<Delivery>, TransportError> {
         let is_awaited = |delivery: &Delivery| self.consumer.handler.is_awaited(&delivery.routing_key);
         if batch.len() >= usize::from(BATCH) || batch.iter().any(is_awaited) {
             return Ok(batch);
         }
         let last_at = self.unawaited_at.replace(Instant::now());
-        if last_at.is_some_and(|at| at.elapsed() < SOON) {
-            batch.extend(self.receiver.receive_within(SOON, usize::from(BATCH) - batch.len()).await?);
+        if last_at.is_some_and(|at| at.elapsed() < LINGER) {
+            batch.extend(self.receiver.receive_within(LINGER, usize::from(BATCH) - batch.len()).await?);
         }
         Ok(batch)
     }
@@ -138,8 +138,8 @@ impl<'a> Session<'a> {
         let started = Instant::now();
         let (queue, max) = (self.consumer.queue, usize::from(BATCH));
         let handler = Arc::clone(&self.consumer.handler);
-        let taking = Taking { queue, receiver: self.receiver.clone(), handler, max, lock_limit: self.lock_limit() };
-        match self.consumer.database.write_opening(move |tx| Box::pin(async move { taking.run(tx).await })).await {
+        let dequeue = Dequeue { queue, receiver: self.receiver.clone(), handler, max, lock_limit: self.lock_limit() };
+        match self.consumer.database.write_opening(move |tx| Box::pin(async move { dequeue.run(tx).await })).await {
             Ok(took) => {
                 took.applying.applied();
                 self.count(took.count, took.fresh, started);
@@ -156,7 +156,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    async fn process(&mut self, batch: Vec<Delivery>, company: Company) -> Result<(), TransportError> {
+    async fn process(&mut self, batch: Vec<Delivery>, mode: BatchMode) -> Result<(), TransportError> {
         let (mut together, mut alone) = (Batch::default(), Vec::new());
         for delivery in batch {
             match read(self.consumer.queue, &delivery) {
@@ -185,14 +185,14 @@ impl<'a> Session<'a> {
         }
         self.apply_one_by_one(alone.into_iter()).await;
         if !together.deliveries.is_empty() && !self.shutdown.is_cancelled() && self.receiver.is_open() {
-            self.apply_together(together, company).await;
+            self.apply_together(together, mode).await;
         }
         self.setback.outcome()
     }
 
     /// Applies the messages in one transaction, or one by one if that fails or has just failed.
-    async fn apply_together(&mut self, together: Batch, company: Company) {
-        if company == Company::Refused {
+    async fn apply_together(&mut self, together: Batch, mode: BatchMode) {
+        if mode == BatchMode::OneByOne {
             return self.apply_one_by_one(together.into_messages()).await;
         }
         let together = Arc::new(together);
@@ -234,7 +234,7 @@ impl<'a> Session<'a> {
             };
             let (delivery, envelope) = (&message.deliveries[0], &message.envelopes[0]);
             match error {
-                HandlerError::Database(error) if error.is_locked_out() => {
+                HandlerError::Database(error) if error.is_lock_timeout() => {
                     let delay = if waits_long { LOCKED_OUT_DELAY } else { SHORTLY_LOCKED_OUT_DELAY };
                     self.note_failure(envelope, &error.to_string()).await;
                     tracing::warn!(queue = queue.name(), %error, "a message timed out waiting for a database lock; it will be retried later");
@@ -280,7 +280,7 @@ impl<'a> Session<'a> {
         let queue = self.consumer.queue.name();
         let note = async {
             let db = self.consumer.database.read().await?;
-            attempts::note(&db, envelope.event_id, &queue, &legible(error)).await
+            attempts::note(&db, envelope.event_id, &queue, &sanitise(error)).await
         };
         if let Err(error) = note.await {
             tracing::warn!(queue, %error, "could not record a failed attempt in the database");
@@ -288,7 +288,7 @@ impl<'a> Session<'a> {
     }
 
     async fn park(&self, delivery: &Delivery, reason: &str) -> Result<(), TransportError> {
-        let (queue, reason) = (self.consumer.queue.name(), legible(reason));
+        let (queue, reason) = (self.consumer.queue.name(), sanitise(reason));
         tracing::error!(queue, reason, "moving a message to the dead-letter queue");
         metrics::counter!("consumer_dead_letters_total", "queue" => queue).increment(1);
         self.receiver.park(delivery, &reason).await
@@ -333,7 +333,7 @@ impl<'a> Session<'a> {
     }
 
     fn note_lock_out(&mut self, error: &HandlerError) {
-        if matches!(error, HandlerError::Database(error) if error.is_locked_out()) {
+        if matches!(error, HandlerError::Database(error) if error.is_lock_timeout()) {
             self.locked_out_at = Some(Instant::now());
         }
     }
@@ -365,7 +365,7 @@ fn span_of(delivery: &Delivery, envelope: &Envelope) -> Span {
 
 /// Like `span_of`, with whichever ids can be extracted from an unreadable message.
 fn span_of_unreadable(delivery: &Delivery) -> Span {
-    let glance = Glance::at(&String::from_utf8_lossy(&delivery.body));
-    let (correlation_id, event_id) = (glance.correlation_id.map(display), glance.event_id.map(display));
-    tracing::error_span!("message", correlation_id, event_id, event_type = glance.event_type)
+    let fields = BodyFields::extract(&String::from_utf8_lossy(&delivery.body));
+    let (correlation_id, event_id) = (fields.correlation_id.map(display), fields.event_id.map(display));
+    tracing::error_span!("message", correlation_id, event_id, event_type = fields.event_type)
 }

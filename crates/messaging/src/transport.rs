@@ -9,7 +9,7 @@ use events::topology::{Exchange, Queue};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use crate::delivery::{Delivery, PublishError, Received, Taken};
+use crate::delivery::{Delivery, Dequeued, PublishError, Received};
 use crate::postgres::{PostgresReceiver, PostgresTap, PostgresTransport, Wakes};
 use crate::rabbit::{Brokers, RabbitConfig, RabbitReceiver, RabbitTap, RabbitTransport};
 
@@ -255,7 +255,7 @@ impl Receiver {
 
     /// Opens the transaction, dequeues the available messages and inserts the idempotency records of `service`. Call it
     /// after [`Received::Hint`].
-    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Taken>, database::Error> {
+    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
         match self {
             Receiver::Postgres(receiver) => receiver.take(tx, service, max).await,
             Receiver::Rabbit(_) => Ok(Vec::new()),

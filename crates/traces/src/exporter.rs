@@ -54,7 +54,7 @@ impl Exporter {
         url: &str,
         http: reqwest::Client,
     ) -> Result<Exporter, StartError> {
-        let client: Arc<dyn HttpClient> = Arc::new(Courier { http, runtime: Handle::current() });
+        let client: Arc<dyn HttpClient> = Arc::new(RuntimeClient { http, runtime: Handle::current() });
         let complaint = Arc::new(Mutex::new(None));
         let mut providers = Vec::with_capacity(services.len());
         let mut tracers = Vec::with_capacity(services.len());
@@ -62,7 +62,7 @@ impl Exporter {
             let exporter = SpanExporter::builder().with_http().with_endpoint(url);
             let inner = exporter.with_shared_http_client(Arc::clone(&client)).build()?;
             let provider = SdkTracerProvider::builder()
-                .with_batch_exporter(Watched { inner, service, complaint: Arc::clone(&complaint) })
+                .with_batch_exporter(CountingExporter { inner, service, complaint: Arc::clone(&complaint) })
                 .with_resource(resource(service, version))
                 .build();
             tracers.push((*service, provider.tracer("prost")));
@@ -120,13 +120,13 @@ fn name_of(service: &str, given: Option<&str>) -> String {
 
 /// HTTP client that forwards requests from the exporter's thread to the tokio runtime.
 #[derive(Debug)]
-struct Courier {
+struct RuntimeClient {
     http: reqwest::Client,
     runtime: Handle,
 }
 
 #[async_trait]
-impl HttpClient for Courier {
+impl HttpClient for RuntimeClient {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
         let http = self.http.clone();
         self.runtime.spawn(async move { http.send_bytes(request).await }).await?
@@ -135,14 +135,14 @@ impl HttpClient for Courier {
 
 /// Exporter wrapper that counts lost spans and rate-limits the warning about them.
 #[derive(Debug)]
-struct Watched {
+struct CountingExporter {
     inner: SpanExporter,
     service: &'static str,
     /// Time of the last warning, shared by all services.
     complaint: Arc<Mutex<Option<Instant>>>,
 }
 
-impl sdk::SpanExporter for Watched {
+impl sdk::SpanExporter for CountingExporter {
     async fn export(&self, batch: Vec<SpanData>) -> OTelSdkResult {
         let spans = batch.len();
         if let Err(error) = self.inner.export(batch).await {
@@ -163,7 +163,7 @@ impl sdk::SpanExporter for Watched {
     }
 }
 
-impl Watched {
+impl CountingExporter {
     fn may_complain(&self) -> bool {
         let mut last = self.complaint.lock().unwrap_or_else(PoisonError::into_inner);
         let is_due = last.is_none_or(|last| last.elapsed() >= COMPLAINT_INTERVAL);

@@ -1,8 +1,8 @@
 //! Integration tests of the database crate, against a real PostgreSQL server.
 
+mod batcher;
 mod cancellation;
-mod fresh;
-mod gathering;
+mod handover;
 mod idempotency;
 mod lookup;
 mod migrations;

@@ -6,7 +6,7 @@ use events::topology::Queue;
 use uuid::Uuid;
 
 use super::PostgresTransport;
-use crate::dead_letters::{DeadLetter, DeadLetterFilter, Glance};
+use crate::dead_letters::{BodyFields, DeadLetter, DeadLetterFilter};
 use crate::transport::TransportError;
 
 const PAGE: &str = "SELECT letter_id, event_id, exchange, routing_key, body, attempts, reason, dead_at
@@ -67,13 +67,13 @@ fn is_named(row: &Row, id: Uuid) -> bool {
 
 fn letter(queue: &str, row: &Row) -> DeadLetter {
     let body: String = row.get("body");
-    let glance = Glance::at(&body);
+    let fields = BodyFields::extract(&body);
     DeadLetter {
         id: row.get("letter_id"),
         queue: queue.to_owned(),
-        event_id: row.get::<_, Option<Uuid>>("event_id").or(glance.event_id),
-        event_type: glance.event_type,
-        correlation_id: glance.correlation_id,
+        event_id: row.get::<_, Option<Uuid>>("event_id").or(fields.event_id),
+        event_type: fields.event_type,
+        correlation_id: fields.correlation_id,
         exchange: row.get("exchange"),
         routing_key: row.get("routing_key"),
         reason: row.get("reason"),

@@ -20,8 +20,8 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use super::{PostgresTransport, SWEEP};
-use crate::delivery::{Delivery, Received, Taken};
-use crate::low_water::{Found, LowWater, Walk};
+use crate::delivery::{Delivery, Dequeued, Received};
+use crate::low_water::{Found, LowWater, Scan};
 use crate::transport::TransportError;
 
 /// Lease duration. After it, another consumer may receive the messages; their effects still happen only once.
@@ -59,11 +59,11 @@ pub(crate) struct PostgresReceiver {
     emptied: Arc<AtomicBool>,
     /// Only used with transactional dequeue.
     leases: Arc<Mutex<Leases>>,
-    walks: Arc<Mutex<Walks>>,
+    scans: Arc<Mutex<Scans>>,
 }
 
 /// Low-water marks of the queue. Dequeuing and leasing have one each, because they select different messages.
-struct Walks {
+struct Scans {
     take: LowWater<i64>,
     lease: LowWater<i64>,
 }
@@ -80,9 +80,9 @@ enum Leases {
     NowAndThen { looked_at: Instant, left_some: bool },
 }
 
-impl Walks {
-    fn new(now: Instant) -> Walks {
-        Walks { take: LowWater::new(now), lease: LowWater::new(now) }
+impl Scans {
+    fn new(now: Instant) -> Scans {
+        Scans { take: LowWater::new(now), lease: LowWater::new(now) }
     }
 }
 
@@ -122,7 +122,7 @@ impl PostgresReceiver {
             lease: Uuid::new_v4(),
             emptied: Arc::default(),
             leases: Arc::new(Mutex::new(Leases::All)),
-            walks: Arc::new(Mutex::new(Walks::new(Instant::now()))),
+            scans: Arc::new(Mutex::new(Scans::new(Instant::now()))),
         }
     }
 
@@ -158,20 +158,20 @@ impl PostgresReceiver {
         self.leases.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn walks(&self) -> MutexGuard<'_, Walks> {
-        self.walks.lock().unwrap_or_else(PoisonError::into_inner)
+    fn scans(&self) -> MutexGuard<'_, Scans> {
+        self.scans.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn lease(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
         let db = self.transport.database.read().await?;
-        let walk = self.walks().lease.begin(Instant::now());
-        let from = walk.from.unwrap_or(BEGINNING);
+        let scan = self.scans().lease.begin(Instant::now());
+        let from = scan.from.unwrap_or(BEGINNING);
         let rows = db
             .query(RECEIVE, &[&&*self.queue, &limit, &self.lease, &LEASE.as_secs_f64(), &from])
             .await
-            .inspect_err(|error| give_up(&mut self.walks().lease, walk, error))?;
-        self.walks().lease.end(walk, found(&rows, max), Instant::now());
+            .inspect_err(|error| give_up(&mut self.scans().lease, scan, error))?;
+        self.scans().lease.end(scan, found(&rows, max), Instant::now());
         Ok(rows
             .iter()
             .map(|row| Delivery {
@@ -187,22 +187,22 @@ impl PostgresReceiver {
 
     /// Opens the transaction, dequeues up to `max` messages and inserts the idempotency records of `service`, all in
     /// one round trip. A rollback returns the messages to the queue.
-    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Taken>, database::Error> {
+    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
-        let walk = self.walks().take.begin(Instant::now());
-        let from = walk.from.unwrap_or(BEGINNING);
+        let scan = self.scans().take.begin(Instant::now());
+        let from = scan.from.unwrap_or(BEGINNING);
         let rows = tx
             .open_with(TAKE, &[&&*self.queue, &limit, &service, &from])
             .await
-            .inspect_err(|error| give_up(&mut self.walks().take, walk, error))?;
+            .inspect_err(|error| give_up(&mut self.scans().take, scan, error))?;
         let now = Instant::now();
-        let mut walks = self.walks();
-        walks.take.end(walk, found(&rows, max), now);
-        walks.lease.pass(last_of(&rows), now);
-        drop(walks);
+        let mut scans = self.scans();
+        scans.take.end(scan, found(&rows, max), now);
+        scans.lease.pass(last_of(&rows), now);
+        drop(scans);
         Ok(rows
             .iter()
-            .map(|row| Taken {
+            .map(|row| Dequeued {
                 delivery: Delivery {
                     tag: row.get::<_, i64>("id").cast_unsigned(),
                     routing_key: row.get("routing_key"),
@@ -282,9 +282,9 @@ impl PostgresReceiver {
 }
 
 /// Postpones the next full scan if this one timed out.
-fn give_up(mark: &mut LowWater<i64>, walk: Walk<i64>, error: &database::Error) {
+fn give_up(mark: &mut LowWater<i64>, scan: Scan<i64>, error: &database::Error) {
     if error.is_overdue() {
-        mark.give_up(walk, Instant::now());
+        mark.give_up(scan, Instant::now());
     }
 }
 

@@ -64,7 +64,7 @@ impl Pipe {
             let error = match self.open().await {
                 Ok(()) => {
                     delay = Duration::from_millis(100);
-                    let Err(error) = tokio::try_join!(self.pour(), self.tell_of_latecomers()) else { return };
+                    let Err(error) = tokio::try_join!(self.forward(), self.tell_of_latecomers()) else { return };
                     error
                 }
                 Err(error) => error,
@@ -105,7 +105,7 @@ impl Pipe {
 
     /// Forwards events until the listener is dropped, then returns `Ok`. One statement reads and deletes the events. If
     /// its response is lost, the connection has failed too, and a gap is reported.
-    async fn pour(&self) -> Result<(), TransportError> {
+    async fn forward(&self) -> Result<(), TransportError> {
         let wake = self.transport.wakes.of(&self.queue);
         if self.tell.send(Tapped::Gap).await.is_err() {
             return Ok(());
@@ -113,10 +113,10 @@ impl Pipe {
         let mut low_water = LowWater::new(Instant::now());
         loop {
             let db = self.transport.database.read().await?;
-            let walk = low_water.begin(Instant::now());
-            let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &walk.from.unwrap_or(BEGINNING)]).await?;
+            let scan = low_water.begin(Instant::now());
+            let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &scan.from.unwrap_or(BEGINNING)]).await?;
             drop(db);
-            low_water.end(walk, found(&rows, usize::from(BATCH)), Instant::now());
+            low_water.end(scan, found(&rows, usize::from(BATCH)), Instant::now());
             // Skip unreadable messages. Only durable queues dead-letter them.
             for envelope in rows.iter().filter_map(|row| Envelope::parse(row.get::<_, &str>("body").as_bytes()).ok()) {
                 if self.tell.send(Tapped::Event(Box::new(envelope))).await.is_err() {

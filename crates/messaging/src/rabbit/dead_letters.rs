@@ -15,18 +15,18 @@ use uuid::Uuid;
 use super::headers::{self, number_of, text_of};
 use super::publisher::{self, Message};
 use super::{RabbitTransport, topology};
-use crate::dead_letters::{DeadLetter, DeadLetterFilter, Glance};
+use crate::dead_letters::{BodyFields, DeadLetter, DeadLetterFilter};
 use crate::transport::TransportError;
 
 /// Maximum number of dead letters to browse. In a longer queue, the rest become visible as these are removed.
-const MOST_SEEN: usize = 10_000;
+const MAX_BROWSED: usize = 10_000;
 
 /// UUID namespace for deriving ids for messages that have none, i.e. those of other programs.
 const NAMESPACE: Uuid = Uuid::from_u128(0x2f1c_6e0a_95d4_4b7e_8a53_d1c0_7be4_6f98);
 
 /// The action to apply to a selected dead letter.
 #[derive(Clone, Copy)]
-enum Act {
+enum Action {
     Replay,
     Discard,
 }
@@ -39,8 +39,8 @@ impl RabbitTransport {
         limit: usize,
     ) -> Result<Vec<DeadLetter>, TransportError> {
         // A round of a bulk action only needs the head of the queue. A page needs all messages, to sort them.
-        let most = if filter.until.is_some() && filter.about.is_none() { limit } else { MOST_SEEN };
-        let mut letters = self.look(queue, most).await?;
+        let most = if filter.until.is_some() && filter.about.is_none() { limit } else { MAX_BROWSED };
+        let mut letters = self.browse(queue, most).await?;
         letters.retain(|letter| filter.admits(letter));
         letters.sort_by_key(DeadLetter::place);
         letters.truncate(limit);
@@ -48,21 +48,21 @@ impl RabbitTransport {
     }
 
     pub async fn dead_letters_named(&self, queue: &Queue, ids: &[Uuid]) -> Result<Vec<DeadLetter>, TransportError> {
-        let mut letters = self.look(queue, MOST_SEEN).await?;
+        let mut letters = self.browse(queue, MAX_BROWSED).await?;
         letters.retain(|letter| ids.contains(&letter.id) || letter.event_id.is_some_and(|id| ids.contains(&id)));
         Ok(letters)
     }
 
     pub async fn replay_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
-        self.act(queue, letters, Act::Replay).await
+        self.apply(queue, letters, Action::Replay).await
     }
 
     pub async fn discard_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
-        self.act(queue, letters, Act::Discard).await
+        self.apply(queue, letters, Action::Discard).await
     }
 
     /// Fetches up to `most` of the oldest messages and requeues them all.
-    async fn look(&self, queue: &Queue, most: usize) -> Result<Vec<DeadLetter>, TransportError> {
+    async fn browse(&self, queue: &Queue, most: usize) -> Result<Vec<DeadLetter>, TransportError> {
         let _alone = self.looking.lock().await;
         let channel = self.connections.consuming.link().await?.channel().await?;
         let mut letters = Vec::new();
@@ -73,19 +73,19 @@ impl RabbitTransport {
             last = Some(message.delivery_tag);
             letters.push(letter(queue, &message));
         }
-        give_back(&channel, last).await?;
+        requeue(&channel, last).await?;
         Ok(letters)
     }
 
     /// Applies the action to each message with a `wanted` id, one at a time, and requeues the others.
-    async fn act(&self, queue: &Queue, wanted: &[Uuid], act: Act) -> Result<Vec<Uuid>, TransportError> {
+    async fn apply(&self, queue: &Queue, wanted: &[Uuid], action: Action) -> Result<Vec<Uuid>, TransportError> {
         let _alone = self.looking.lock().await;
         let channel = self.connections.consuming.link().await?.channel().await?;
         let mut done = Vec::new();
         let mut last = None;
         let mut seen = 0;
         while done.len() < wanted.len()
-            && seen < MOST_SEEN + wanted.len()
+            && seen < MAX_BROWSED + wanted.len()
             && let Some(message) = next(&channel, queue).await?
         {
             seen += 1;
@@ -94,13 +94,13 @@ impl RabbitTransport {
                 last = Some(message.delivery_tag);
                 continue;
             }
-            if let Act::Replay = act {
+            if let Action::Replay = action {
                 self.put_back(queue, &message, &letter).await?;
             }
             channel.basic_ack(message.delivery_tag, BasicAckOptions::default()).await?;
             done.push(letter.id);
         }
-        give_back(&channel, last).await?;
+        requeue(&channel, last).await?;
         Ok(done)
     }
 
@@ -139,7 +139,7 @@ async fn next(channel: &Channel, queue: &Queue) -> Result<Option<BasicGetMessage
 }
 
 /// Requeues all unacknowledged messages up to `last`. Closes the channel cleanly, so that they are back on return.
-async fn give_back(channel: &Channel, last: Option<u64>) -> Result<(), TransportError> {
+async fn requeue(channel: &Channel, last: Option<u64>) -> Result<(), TransportError> {
     if let Some(last) = last {
         channel.basic_nack(last, BasicNackOptions { multiple: true, requeue: true }).await?;
     }
@@ -152,7 +152,7 @@ fn letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
     let table = message.properties.headers().as_ref().unwrap_or(&none);
     let text = |name: &str| text_of(table, name);
     let body = String::from_utf8_lossy(&message.data).into_owned();
-    let glance = Glance::at(&body);
+    let fields = BodyFields::extract(&body);
     let id_of = |text: &str| Uuid::parse_str(text).ok();
     let message_id = message.properties.message_id().as_ref().and_then(|id| id_of(id.as_str()));
     DeadLetter {
@@ -161,9 +161,9 @@ fn letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
             .or(message_id)
             .unwrap_or_else(|| Uuid::new_v5(&NAMESPACE, &message.data)),
         queue: queue.name(),
-        event_id: glance.event_id,
-        event_type: glance.event_type,
-        correlation_id: glance.correlation_id,
+        event_id: fields.event_id,
+        event_type: fields.event_type,
+        correlation_id: fields.correlation_id,
         exchange: text(headers::EXCHANGE).unwrap_or_else(|| queue.exchange.name().to_owned()),
         routing_key: text(headers::ROUTING_KEY).unwrap_or_else(|| message.routing_key.to_string()),
         reason: text(headers::REASON)

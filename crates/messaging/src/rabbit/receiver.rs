@@ -28,7 +28,7 @@ use crate::delivery::Delivery;
 use crate::transport::TransportError;
 
 /// How long acknowledgements are batched.
-const GATHER: Duration = Duration::from_millis(200);
+const ACK_DELAY: Duration = Duration::from_millis(200);
 /// Timeout for sending acknowledgements. After it, the broker is considered unreachable.
 const LIMIT: Duration = Duration::from_secs(5);
 /// Acknowledgements are flushed once they exceed the prefetch count divided by this, so that the broker keeps sending.
@@ -46,7 +46,7 @@ struct Inner {
     redirects: Arc<Publisher>,
     unsettled: Mutex<Unsettled>,
     /// Maximum number of batched acknowledgements.
-    most_gathered: usize,
+    max_batched: usize,
     /// Locked while acknowledgements are sent, so that a cumulative one cannot overtake an earlier one.
     acknowledging: tokio::sync::Mutex<()>,
 }
@@ -105,7 +105,7 @@ impl RabbitReceiver {
             consumer: tokio::sync::Mutex::new(consumer),
             redirects,
             unsettled: Mutex::default(),
-            most_gathered: usize::from(prefetch) / SHARE,
+            max_batched: usize::from(prefetch) / SHARE,
             acknowledging: tokio::sync::Mutex::default(),
         };
         Ok(RabbitReceiver { inner: Arc::new(inner) })
@@ -151,13 +151,13 @@ impl RabbitReceiver {
         // Acknowledge a redelivered message at once. The next one may crash the consumer, and this one must not become
         // a suspect too.
         let is_again = deliveries.iter().any(|delivery| delivery.deliveries > 1);
-        if is_again || is > self.inner.most_gathered {
+        if is_again || is > self.inner.max_batched {
             return self.inner.acknowledge().await;
         }
         if was == 0 {
             let inner = Arc::downgrade(&self.inner);
             tokio::spawn(async move {
-                tokio::time::sleep(GATHER).await;
+                tokio::time::sleep(ACK_DELAY).await;
                 if let Some(inner) = inner.upgrade() {
                     inner.acknowledge_at_leisure().await;
                 }

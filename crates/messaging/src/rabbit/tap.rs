@@ -50,7 +50,7 @@ async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender
         let error = match subscribe(&connection, &exchanges).await {
             Ok((_channel, consumer)) => {
                 delay = SHORTEST_PAUSE;
-                let Err(error) = pour(consumer, &tell).await else { return };
+                let Err(error) = forward(consumer, &tell).await else { return };
                 error
             }
             Err(error) => error,
@@ -78,7 +78,7 @@ async fn subscribe(connection: &Arc<Slot>, exchanges: &[Exchange]) -> Result<(Ch
 }
 
 /// Forwards events until the listener is dropped, then returns `Ok`.
-async fn pour(mut consumer: Consumer, tell: &mpsc::Sender<Tapped>) -> Result<(), TransportError> {
+async fn forward(mut consumer: Consumer, tell: &mpsc::Sender<Tapped>) -> Result<(), TransportError> {
     let mut gap = true;
     loop {
         let delivery = tokio::select! {

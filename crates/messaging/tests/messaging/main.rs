@@ -1,13 +1,13 @@
 //! Integration tests of the messaging crate: one suite that runs on every transport, plus transport-specific tests.
 
 mod backlog;
-mod company;
 mod conformance;
 mod dead_letters;
 mod deadly;
 mod doomed;
 mod faults;
 mod harness;
+mod linger;
 mod logs;
 mod postgres;
 mod probe;

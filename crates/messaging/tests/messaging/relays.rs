@@ -156,7 +156,7 @@ async fn what_a_process_recorded_and_did_not_send_is_sent_by_another_over_rabbit
 async fn what_a_process_recorded_and_did_not_send(kind: Kind) {
     let shop = Harness::new(kind).await;
     let all = drafts(20);
-    let fresh = shop.products.fresh_events();
+    let fresh = shop.products.start_handover();
     shop.record(&all).await;
     assert_eq!(holder(&shop).await, Some(fresh.lease()), "its own from birth");
     drop(fresh);

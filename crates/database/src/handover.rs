@@ -16,18 +16,18 @@ use crate::outbox::Recorded;
 pub const LEASE: Duration = Duration::from_secs(5);
 /// Events that waited longer than this are skipped until their lease expires, because another relay could claim them
 /// while they are being sent.
-const GOOD_FOR: Duration = Duration::from_secs(2);
+const MAX_AGE: Duration = Duration::from_secs(2);
 /// Channel capacity in events, about 5 MB.
-const ROOM: usize = 4_000;
+const CAPACITY: usize = 4_000;
 
 /// Creates the channel to this process's outbox relay, with a new lease id.
-pub(crate) fn way() -> (Handover, FreshEvents) {
+pub(crate) fn channel() -> (Handover, HandoverReceiver) {
     let lease = Uuid::new_v4();
-    let (sender, receiver) = mpsc::channel(ROOM);
-    (Handover { lease, sender }, FreshEvents { lease, receiver })
+    let (sender, receiver) = mpsc::channel(CAPACITY);
+    (Handover { lease, sender }, HandoverReceiver { lease, receiver })
 }
 
-struct Fresh {
+struct Queued {
     event: Recorded,
     recorded_at: Instant,
 }
@@ -36,7 +36,7 @@ struct Fresh {
 #[derive(Clone)]
 pub(crate) struct Handover {
     lease: Uuid,
-    sender: mpsc::Sender<Fresh>,
+    sender: mpsc::Sender<Queued>,
 }
 
 impl Handover {
@@ -56,7 +56,7 @@ impl Handover {
         let (sender, recorded_at) = (self.sender.clone(), Instant::now());
         move || {
             for event in events {
-                if sender.try_send(Fresh { event, recorded_at }).is_err() {
+                if sender.try_send(Queued { event, recorded_at }).is_err() {
                     return;
                 }
             }
@@ -65,12 +65,12 @@ impl Handover {
 }
 
 /// Receiving end of the channel on which a relay gets the pre-leased events that its process commits.
-pub struct FreshEvents {
+pub struct HandoverReceiver {
     lease: Uuid,
-    receiver: mpsc::Receiver<Fresh>,
+    receiver: mpsc::Receiver<Queued>,
 }
 
-impl FreshEvents {
+impl HandoverReceiver {
     /// Returns the lease id that the events' outbox rows are pre-leased to.
     pub fn lease(&self) -> Uuid {
         self.lease
@@ -89,6 +89,6 @@ impl FreshEvents {
             // Another relay has replaced this one.
             std::future::pending::<()>().await;
         }
-        batch.into_iter().filter(|fresh| fresh.recorded_at.elapsed() < GOOD_FOR).map(|fresh| fresh.event).collect()
+        batch.into_iter().filter(|queued| queued.recorded_at.elapsed() < MAX_AGE).map(|queued| queued.event).collect()
     }
 }

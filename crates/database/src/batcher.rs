@@ -16,10 +16,10 @@ use crate::{BoxFuture, Error};
 const BATCH: usize = 100;
 
 /// Maximum number of queued callers, a few seconds' worth. Further callers are rejected immediately.
-const MOST_WAITING: usize = 5_000;
+const MAX_QUEUED: usize = 5_000;
 
 /// A read that takes longer than this may be on a dead connection, so the next batch starts alongside it.
-const READ_PATIENCE: Duration = Duration::from_millis(250);
+const SLOW_READ: Duration = Duration::from_millis(250);
 
 /// Whether items are tried as a batch or individually.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub enum Attempt {
 pub(crate) enum Kind {
     /// Runs to completion even if its callers are dropped. The next batch waits for it.
     Write,
-    /// Is cancelled when all its callers are dropped. Delays the next batch by at most [`READ_PATIENCE`].
+    /// Is cancelled when all its callers are dropped. Delays the next batch by at most [`SLOW_READ`].
     Read,
 }
 
@@ -111,14 +111,14 @@ where
     /// Submits an item and returns its result. The work runs detached, so dropping the caller does not interrupt it. An
     /// item whose caller is dropped before its batch starts is not processed.
     ///
-    /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Crowded`] if the
+    /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Overloaded`] if the
     /// queue is full.
     pub async fn ask(&self, item: I) -> Result<A, E> {
         let (answer, answered) = oneshot::channel();
         match self.0.join(Caller { item, answer, span: Span::current() }) {
             Place::First => drop(tokio::spawn(Arc::clone(&self.0).run())),
             Place::InLine => {}
-            Place::None => return Err(E::from(Error::Crowded)),
+            Place::None => return Err(E::from(Error::Overloaded)),
         }
         answered.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
     }
@@ -132,7 +132,7 @@ where
 {
     fn join(&self, caller: Caller<I, A, E>) -> Place {
         let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
-        if waiting.callers.len() >= MOST_WAITING {
+        if waiting.callers.len() >= MAX_QUEUED {
             return Place::None;
         }
         waiting.callers.push_back(caller);
@@ -162,7 +162,7 @@ where
                         tracing::error!(%error, "a batch was aborted");
                     }
                 }
-                () = tokio::time::sleep(READ_PATIENCE), if self.kind == Kind::Read => {}
+                () = tokio::time::sleep(SLOW_READ), if self.kind == Kind::Read => {}
             }
         }
     }
@@ -192,7 +192,7 @@ where
         let mut answers = match answers {
             Ok(answers) => answers.into_iter(),
             Err(error) if error.is_everybodys() => {
-                return callers.into_iter().for_each(|caller| caller.tell(Err(error.clone())));
+                return callers.into_iter().for_each(|caller| caller.respond(Err(error.clone())));
             }
             Err(error) => {
                 // Retry even a batch of one: an individual attempt waits longer for a lock.
@@ -202,7 +202,7 @@ where
         };
         for caller in callers {
             match answers.next().flatten() {
-                Some(answer) => caller.tell(answer),
+                Some(answer) => caller.respond(answer),
                 // Spawned, so that it does not delay the other callers.
                 None => drop(tokio::spawn(Arc::clone(&self).serve_alone(caller))),
             }
@@ -212,12 +212,12 @@ where
     async fn serve_alone(self: Arc<Self>, mut caller: Caller<I, A, E>) {
         let Some(answers) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
         let answer = answers.and_then(|mut answers| answers.pop().flatten().unwrap_or(Err(E::from(Error::Ended))));
-        caller.tell(answer);
+        caller.respond(answer);
     }
 }
 
 impl<I, A, E> Caller<I, A, E> {
-    fn tell(self, result: Result<A, E>) {
+    fn respond(self, result: Result<A, E>) {
         let Caller { answer, span, .. } = self;
         if answer.send(result).is_err() {
             tracing::debug!(parent: &span, "the caller was dropped before its result was ready");

@@ -10,12 +10,12 @@ use events::topology::Queue;
 
 use crate::batch::limit_waiting;
 use crate::consumer::{Handler, HandlerError, read};
-use crate::delivery::Taken;
+use crate::delivery::Dequeued;
 use crate::spans::Applying;
 use crate::transport::Receiver;
 
 /// Inputs of one transactional dequeue. They are owned, because the transaction runs detached.
-pub(crate) struct Taking {
+pub(crate) struct Dequeue {
     pub queue: &'static Queue,
     pub receiver: Receiver,
     pub handler: Arc<dyn Handler>,
@@ -26,7 +26,7 @@ pub(crate) struct Taking {
 }
 
 /// Result of a transactional dequeue.
-pub(crate) struct Took {
+pub(crate) struct DequeueResult {
     /// Number of messages, including duplicates.
     pub count: usize,
     /// Number of events that were not duplicates.
@@ -35,15 +35,15 @@ pub(crate) struct Took {
     pub applying: Applying,
 }
 
-impl Taking {
+impl Dequeue {
     /// Dequeues and applies a batch. If any message cannot be parsed or applied, this fails and all stay in the queue.
-    pub async fn run(self, tx: &Connection) -> Result<Took, HandlerError> {
+    pub async fn run(self, tx: &Connection) -> Result<DequeueResult, HandlerError> {
         let taken = self.receiver.take(tx, self.queue.service, self.max).await?;
         limit_waiting(tx, self.lock_limit).await?;
         let count = taken.len();
         let (mut fresh, mut seen) = (Vec::with_capacity(count), HashSet::new());
         let mut applying = Applying::new(self.queue, self.receiver.system(), count);
-        for Taken { delivery, event_id, is_fresh } in taken {
+        for Dequeued { delivery, event_id, is_fresh } in taken {
             let envelope = read(self.queue, &delivery)?;
             if envelope.event_id != event_id {
                 return Err(HandlerError::Reject(format!(
@@ -59,6 +59,6 @@ impl Taking {
         if !fresh.is_empty() {
             self.handler.handle(tx, &fresh).await?;
         }
-        Ok(Took { count, fresh: fresh.len(), applying })
+        Ok(DequeueResult { count, fresh: fresh.len(), applying })
     }
 }

@@ -40,7 +40,7 @@ const OUTAGE: u32 = 77;
 fn doubling(permits: &Arc<Semaphore>) -> (Gathering<u32, u32, Refusal>, Batches) {
     let batches = Batches::default();
     let (seen, permits) = (Arc::clone(&batches), Arc::clone(permits));
-    let gathering = Gathering::new(move |items: Vec<u32>, attempt| {
+    let batcher = Gathering::new(move |items: Vec<u32>, attempt| {
         seen.lock().expect("unpoisoned").push((attempt, items.clone()));
         let permits = Arc::clone(&permits);
         Box::pin(async move {
@@ -56,7 +56,7 @@ fn doubling(permits: &Arc<Semaphore>) -> (Gathering<u32, u32, Refusal>, Batches)
             Ok(items.iter().map(|item| (!is_left_out(item)).then_some(Ok(item * 2))).collect())
         })
     });
-    (gathering, batches)
+    (batcher, batches)
 }
 
 fn seen(batches: &Batches) -> Vec<(Attempt, Vec<u32>)> {
@@ -65,17 +65,17 @@ fn seen(batches: &Batches) -> Vec<(Attempt, Vec<u32>)> {
 
 /// The first item's batch blocks until permits are added, so all other items queue up behind it.
 async fn ask_while_busy(
-    gathering: &Gathering<u32, u32, Refusal>,
+    batcher: &Gathering<u32, u32, Refusal>,
     batches: &Batches,
     permits: &Semaphore,
     others: &[u32],
 ) -> Vec<Result<u32, Refusal>> {
-    let first = gathering.clone();
+    let first = batcher.clone();
     let first = tokio::spawn(async move { first.ask(0).await });
     while seen(batches).is_empty() {
         tokio::task::yield_now().await;
     }
-    let others = join_all(others.iter().map(|item| gathering.ask(*item)));
+    let others = join_all(others.iter().map(|item| batcher.ask(*item)));
     let release = async { permits.add_permits(100) };
     // In this order: all others are waiting before the first is released.
     let (answers, ()) = tokio::join!(biased; others, release);
@@ -85,17 +85,17 @@ async fn ask_while_busy(
 
 #[tokio::test]
 async fn a_caller_who_is_alone_waits_for_nobody() {
-    let (gathering, batches) = doubling(&Arc::new(Semaphore::new(100)));
-    assert_eq!(gathering.ask(1).await, Ok(2));
-    assert_eq!(gathering.ask(2).await, Ok(4));
+    let (batcher, batches) = doubling(&Arc::new(Semaphore::new(100)));
+    assert_eq!(batcher.ask(1).await, Ok(2));
+    assert_eq!(batcher.ask(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![1]), (Attempt::Together, vec![2])]);
 }
 
 #[tokio::test]
 async fn those_who_come_meanwhile_are_the_next_batch() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let answers = ask_while_busy(&gathering, &batches, &permits, &[1, 2, 3]).await;
+    let (batcher, batches) = doubling(&permits);
+    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, 2, 3]).await;
     assert_eq!(answers, [Ok(2), Ok(4), Ok(6)]);
     assert_eq!(seen(&batches), [(Attempt::Together, vec![0]), (Attempt::Together, vec![1, 2, 3])]);
 }
@@ -103,20 +103,20 @@ async fn those_who_come_meanwhile_are_the_next_batch() {
 #[tokio::test]
 async fn one_who_spoils_a_batch_fails_alone() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let answers = ask_while_busy(&gathering, &batches, &permits, &[1, POISON, 3]).await;
+    let (batcher, batches) = doubling(&permits);
+    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, POISON, 3]).await;
     assert_eq!(answers, [Ok(2), Err(Refusal::Poison(POISON)), Ok(6)]);
     let alone = seen(&batches).into_iter().filter(|(attempt, _)| *attempt == Attempt::Alone).count();
     assert_eq!(alone, 3);
-    assert_eq!(gathering.ask(POISON).await, Err(Refusal::Poison(POISON)));
+    assert_eq!(batcher.ask(POISON).await, Err(Refusal::Poison(POISON)));
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![POISON])), "the only one has the same patience");
 }
 
 #[tokio::test]
 async fn in_an_outage_nobody_is_tried_twice() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let answers = ask_while_busy(&gathering, &batches, &permits, &[1, OUTAGE, 3]).await;
+    let (batcher, batches) = doubling(&permits);
+    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, OUTAGE, 3]).await;
     assert_eq!(answers, [Err(Refusal::Away), Err(Refusal::Away), Err(Refusal::Away)]);
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Together, vec![1, OUTAGE, 3])));
 }
@@ -124,51 +124,51 @@ async fn in_an_outage_nobody_is_tried_twice() {
 #[tokio::test]
 async fn one_who_would_have_to_wait_keeps_nobody_waiting() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let answers = ask_while_busy(&gathering, &batches, &permits, &[1, BUSY, 3]).await;
+    let (batcher, batches) = doubling(&permits);
+    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, BUSY, 3]).await;
     assert_eq!(answers, [Ok(2), Ok(88), Ok(6)]);
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![BUSY])));
 }
 
 #[tokio::test]
 async fn work_that_panics_is_told_and_the_next_goes_on() {
-    let (gathering, _) = doubling(&Arc::new(Semaphore::new(100)));
-    assert_eq!(gathering.ask(BOMB).await, Err(Refusal::from(Error::Panicked)));
-    assert_eq!(gathering.ask(4).await, Ok(8));
+    let (batcher, _) = doubling(&Arc::new(Semaphore::new(100)));
+    assert_eq!(batcher.ask(BOMB).await, Err(Refusal::from(Error::Panicked)));
+    assert_eq!(batcher.ask(4).await, Ok(8));
 }
 
 #[tokio::test]
 async fn a_caller_who_goes_away_tears_nothing() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let caller = gathering.clone();
+    let (batcher, batches) = doubling(&permits);
+    let caller = batcher.clone();
     let caller = tokio::spawn(async move { caller.ask(1).await });
     while seen(&batches).is_empty() {
         tokio::task::yield_now().await;
     }
     caller.abort();
     permits.add_permits(100);
-    assert_eq!(gathering.ask(2).await, Ok(4));
+    assert_eq!(batcher.ask(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![1]), (Attempt::Together, vec![2])]);
 }
 
 #[tokio::test]
 async fn a_caller_who_goes_before_his_turn_is_not_served_and_the_line_has_an_end() {
     let permits = Arc::new(Semaphore::new(0));
-    let (gathering, batches) = doubling(&permits);
-    let first = gathering.clone();
+    let (batcher, batches) = doubling(&permits);
+    let first = batcher.clone();
     let first = tokio::spawn(async move { first.ask(0).await });
     while seen(&batches).is_empty() {
         tokio::task::yield_now().await;
     }
-    let mut gone: Vec<_> = (1..=5_000).map(|item| Box::pin(gathering.ask(item))).collect();
+    let mut gone: Vec<_> = (1..=5_000).map(|item| Box::pin(batcher.ask(item))).collect();
     for caller in &mut gone {
         assert!(futures_util::poll!(caller).is_pending());
     }
-    assert_eq!(gathering.ask(7).await, Err(Refusal::from(Error::Crowded)), "one more would be too many");
+    assert_eq!(batcher.ask(7).await, Err(Refusal::from(Error::Overloaded)), "one more would be too many");
     drop(gone);
     permits.add_permits(100);
     assert_eq!(first.await.expect("no panic"), Ok(0));
-    assert_eq!(gathering.ask(2).await, Ok(4));
+    assert_eq!(batcher.ask(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![0]), (Attempt::Together, vec![2])]);
 }

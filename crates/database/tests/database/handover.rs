@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::outbox::{self, Recorded};
-use database::{Connection, Database, Error, FreshEvents};
+use database::{Connection, Database, Error, HandoverReceiver};
 use events::EventId;
 use futures_util::FutureExt;
 use testkit::TestDatabase;
@@ -11,14 +11,14 @@ use tokio::sync::Mutex;
 
 use crate::outbox::{claim, draft, make_due, products, record};
 
-async fn with_relay() -> (TestDatabase, Database, FreshEvents) {
+async fn with_relay() -> (TestDatabase, Database, HandoverReceiver) {
     let (db, database) = products().await;
-    let fresh = database.fresh_events();
+    let fresh = database.start_handover();
     (db, database, fresh)
 }
 
 /// Returns the events that are available without waiting.
-fn handed_over(fresh: &mut FreshEvents) -> Vec<Recorded> {
+fn handed_over(fresh: &mut HandoverReceiver) -> Vec<Recorded> {
     fresh.next(200).now_or_never().unwrap_or_default()
 }
 
@@ -146,7 +146,7 @@ async fn once_the_relay_is_gone_rows_are_due_at_once() {
 #[tokio::test]
 async fn a_second_relay_takes_the_place_of_the_first() {
     let (_db, database, mut first) = with_relay().await;
-    let mut second = database.fresh_events();
+    let mut second = database.start_handover();
     let recorded = record(&database, 1).await;
     assert_eq!(handed_over(&mut first), []);
     assert_eq!(ids(&handed_over(&mut second)), recorded);
