@@ -20,7 +20,7 @@
 //!   cases: when only the writer cannot reach Redis, and between a commit and the end of its change if Redis was
 //!   flushed just before that commit.
 //!
-//! Caches are bounded by entry count or weight, and by age.
+//! Caches are bounded by entry count and by age.
 
 mod backend;
 mod local;
