@@ -341,7 +341,7 @@ impl OrdersApi for Shop {
         caller.user()?;
         let order = self.order.lock().unwrap().clone();
         let is_seen = order.id == id && caller.user_id() == Some(order.user_id);
-        is_seen.then_some(order).ok_or_else(|| Error::not_found("order_not_found", "there is no such order"))
+        is_seen.then_some(order).ok_or_else(|| Error::not_found("order_not_found", "order not found"))
     }
     async fn orders(&self, caller: &Caller, filter: OrderFilter, query: PageQuery) -> Result<Page<Order>, Error> {
         self.called(caller, "orders")?;

@@ -49,7 +49,7 @@ impl PaymentsApi for Shop {
     async fn payment(&self, caller: &Caller, id: PaymentId) -> Result<Payment, Error> {
         self.called(caller, "payment")?;
         let found = (id == self.payment_id).then(|| Shop::payment(self, OrderId::new()));
-        found.ok_or_else(|| Error::not_found("payment_not_found", "there is no such payment"))
+        found.ok_or_else(|| Error::not_found("payment_not_found", "payment not found"))
     }
     async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error> {
         self.called(caller, "payments_of_orders")?;
