@@ -205,7 +205,7 @@ async fn let_services_in(settings: &Settings, service: Option<ServiceName>) -> R
             Ok(_) => {}
             Err(error) if is_refusal(&error) => {
                 let owner = connect(owner).await?;
-                migrate::let_in(&owner, name.as_str(), config.get_password()).await?;
+                migrate::enable_login(&owner, name.as_str(), config.get_password()).await?;
             }
             Err(error) => return Err(Error::Connect(error)),
         }

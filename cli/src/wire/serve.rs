@@ -272,7 +272,7 @@ impl<'a> Process<'a> {
         }
         let database = open_database(self.settings, service).await?;
         let transport = self.transport(service, Some(&database))?;
-        transport.carry_straight(&database);
+        transport.enable_direct_enqueue(&database);
         let (routes, consumers) = self.build(service, database.clone(), &transport).await?;
         let operations = Operations::new(service.as_str(), database.clone(), transport.clone());
         if self.settings.url(service).is_none() {

@@ -93,7 +93,7 @@ impl Backend {
 
     /// Returns the combined version of these tags without any I/O. Returns `None` on a Redis backend, if one of the
     /// tags is changing, or if the cache is not trusted.
-    pub fn version_at_hand(&self, tags: &[Tag]) -> Option<Version> {
+    pub fn local_version(&self, tags: &[Tag]) -> Option<Version> {
         match &*self.0 {
             Versions::Local(local) => {
                 let all = tags.iter().try_fold(Version::default(), |sum, tag| Some(sum.and(local.version(*tag)?)));
@@ -106,7 +106,7 @@ impl Backend {
     /// Returns the combined version of these tags, or `None` if one is changing or the cache is not trusted.
     pub(crate) async fn version(&self, tags: &[Tag]) -> Option<Version> {
         match &*self.0 {
-            Versions::Local(_) => self.version_at_hand(tags),
+            Versions::Local(_) => self.local_version(tags),
             Versions::Shared(..) => self
                 .versions(tags)
                 .await

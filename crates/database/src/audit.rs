@@ -88,7 +88,7 @@ impl Subject {
 
 /// An entry of the audit log.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Act {
+pub struct Entry {
     /// Id of the entry. Ids are time-ordered.
     pub id: Uuid,
     /// Time of the action.
@@ -153,14 +153,14 @@ pub async fn complete(db: &Connection, acts: &[Uuid], done: &[Uuid]) -> Result<(
 }
 
 /// Lists audit entries older than the entry `before`, newest first. `about` filters by subject, event or saga id.
-pub async fn list(db: &Connection, about: Option<Uuid>, before: Option<Uuid>, limit: i64) -> Result<Vec<Act>, Error> {
+pub async fn list(db: &Connection, about: Option<Uuid>, before: Option<Uuid>, limit: i64) -> Result<Vec<Entry>, Error> {
     let rows = match about {
         None => db.query(LIST, &[&before, &limit]).await?,
         Some(about) => db.query(LIST_ABOUT, &[&before, &limit, &about]).await?,
     };
     Ok(rows
         .iter()
-        .map(|row| Act {
+        .map(|row| Entry {
             id: row.get("id"),
             acted_at: row.get("acted_at"),
             actor: row.get("actor"),

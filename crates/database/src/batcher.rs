@@ -44,16 +44,16 @@ pub(crate) enum Kind {
 pub trait Failure: From<Error> + std::fmt::Display + Clone + Send + 'static {
     /// Returns whether the error affects every item, because a shared dependency is down. All callers then get the
     /// error and none is retried, so a recovering server is not flooded.
-    fn is_everybodys(&self) -> bool;
+    fn affects_whole_batch(&self) -> bool;
 }
 
 /// Results of a batch, in the order of its items. `None` marks a skipped item.
-pub type Answers<A, E> = Result<Vec<Option<Result<A, E>>>, E>;
+pub type BatchResults<A, E> = Result<Vec<Option<Result<A, E>>>, E>;
 
-type Work<I, A, E> = dyn Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync;
+type Work<I, A, E> = dyn Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync;
 
 /// Batcher that runs the same work for many concurrent callers at once. Cheap to clone.
-pub struct Gathering<I, A, E>(Arc<Inner<I, A, E>>);
+pub struct Batcher<I, A, E>(Arc<Inner<I, A, E>>);
 
 struct Inner<I, A, E> {
     work: Box<Work<I, A, E>>,
@@ -81,13 +81,13 @@ struct Caller<I, A, E> {
     span: Span,
 }
 
-impl<I, A, E> Clone for Gathering<I, A, E> {
+impl<I, A, E> Clone for Batcher<I, A, E> {
     fn clone(&self) -> Self {
-        Gathering(Arc::clone(&self.0))
+        Batcher(Arc::clone(&self.0))
     }
 }
 
-impl<I, A, E> Gathering<I, A, E>
+impl<I, A, E> Batcher<I, A, E>
 where
     I: Clone + Send + 'static,
     A: Send + 'static,
@@ -95,17 +95,19 @@ where
 {
     /// Creates a batcher. `work` receives up to 100 items and handles them in its own transaction. If it fails, it must
     /// leave no effects except those that a retry will find again.
-    pub fn new(work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static) -> Self {
-        Gathering::of(Kind::Write, work)
+    pub fn new(
+        work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync + 'static,
+    ) -> Self {
+        Batcher::of(Kind::Write, work)
     }
 
-    /// Like [`Gathering::new`], for either reads or writes.
+    /// Like [`Batcher::new`], for either reads or writes.
     pub(crate) fn of(
         kind: Kind,
-        work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, Answers<A, E>> + Send + Sync + 'static,
+        work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync + 'static,
     ) -> Self {
         let waiting = Mutex::new(Waiting { callers: VecDeque::new(), is_at_work: false });
-        Gathering(Arc::new(Inner { work: Box::new(work), kind, waiting }))
+        Batcher(Arc::new(Inner { work: Box::new(work), kind, waiting }))
     }
 
     /// Submits an item and returns its result. The work runs detached, so dropping the caller does not interrupt it. An
@@ -113,7 +115,7 @@ where
     ///
     /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Overloaded`] if the
     /// queue is full.
-    pub async fn ask(&self, item: I) -> Result<A, E> {
+    pub async fn submit(&self, item: I) -> Result<A, E> {
         let (answer, answered) = oneshot::channel();
         match self.0.join(Caller { item, answer, span: Span::current() }) {
             Place::First => drop(tokio::spawn(Arc::clone(&self.0).run())),
@@ -168,7 +170,7 @@ where
     }
 
     /// Runs the work for these callers. Returns `None` if it was cancelled.
-    async fn attempt(&self, callers: &mut [Caller<I, A, E>], attempt: Attempt) -> Option<Answers<A, E>> {
+    async fn attempt(&self, callers: &mut [Caller<I, A, E>], attempt: Attempt) -> Option<BatchResults<A, E>> {
         let items = callers.iter().map(|caller| caller.item.clone()).collect();
         // Log lines carry the correlation id only if the batch has a single caller.
         let span = if let [one] = callers { one.span.clone() } else { Span::none() };
@@ -191,7 +193,7 @@ where
         let Some(answers) = self.attempt(&mut callers, Attempt::Together).await else { return };
         let mut answers = match answers {
             Ok(answers) => answers.into_iter(),
-            Err(error) if error.is_everybodys() => {
+            Err(error) if error.affects_whole_batch() => {
                 return callers.into_iter().for_each(|caller| caller.respond(Err(error.clone())));
             }
             Err(error) => {

@@ -407,7 +407,7 @@ impl Connection {
     /// Returns the lease id and duration, in seconds, for new outbox rows in [`crate::Database::write`] and its
     /// variants. `None` means that rows are not pre-leased and are due immediately. Public for repositories that record
     /// an event in their own statement; they must then call [`Connection::note_recorded`].
-    pub fn lease_from_birth(&self) -> Option<(Uuid, f64)> {
+    pub fn pre_lease(&self) -> Option<(Uuid, f64)> {
         match &self.destination {
             Destination::Relay(relay) => Some((relay.lease(), handover::LEASE.as_secs_f64())),
             Destination::Outbox | Destination::Queues(_) => None,
@@ -442,7 +442,7 @@ impl Connection {
     /// Returns whether direct enqueue is on: the queues are in this database, and events are inserted into them. A
     /// repository that records an event in its own statement must then also enqueue it and call
     /// [`Connection::note_filled_queues`].
-    pub fn has_queues_beside(&self) -> bool {
+    pub fn has_direct_enqueue(&self) -> bool {
         matches!(self.destination, Destination::Queues(_))
     }
 

@@ -21,7 +21,7 @@ mod pool;
 pub mod startup;
 mod tls;
 
-pub use batcher::{Answers, Attempt, Failure, Gathering};
+pub use batcher::{Attempt, BatchResults, Batcher, Failure};
 pub use command::Command;
 pub use connection::Connection;
 pub use error::{Error, is_conflict};

@@ -5,14 +5,14 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use crate::batcher::Kind;
-use crate::{BoxFuture, Connection, Database, Failure, Gathering};
+use crate::{Batcher, BoxFuture, Connection, Database, Failure};
 
-/// Finds values by key, using a [`Gathering`] to combine concurrent lookups into one statement. Cheap to clone.
+/// Finds values by key, using a [`Batcher`] to combine concurrent lookups into one statement. Cheap to clone.
 ///
 /// Invariant: a read starts after all of its callers have submitted their keys, so each caller sees everything
 /// committed before its call. When the last caller is dropped, the statement is cancelled in the server.
 #[derive(Clone)]
-pub struct Lookup<K, V, E>(Gathering<K, Option<V>, E>);
+pub struct Lookup<K, V, E>(Batcher<K, Option<V>, E>);
 
 impl<K, V, E> Lookup<K, V, E>
 where
@@ -29,7 +29,7 @@ where
         F: for<'a> Fn(&'a Connection, &'a [K]) -> BoxFuture<'a, Result<HashMap<K, V>, E>> + Send + Sync + 'static,
     {
         let read = Arc::new(read);
-        Lookup(Gathering::of(Kind::Read, move |keys: Vec<K>, _| {
+        Lookup(Batcher::of(Kind::Read, move |keys: Vec<K>, _| {
             let (database, read) = (database.clone(), Arc::clone(&read));
             Box::pin(async move {
                 let mut distinct = keys.clone();
@@ -44,8 +44,8 @@ where
     /// Returns the value for `key`, if it exists. This takes a connection from the pool, so do not call it while
     /// holding one.
     ///
-    /// Errors: see [`Gathering::ask`].
+    /// Errors: see [`Batcher::submit`].
     pub async fn find(&self, key: K) -> Result<Option<V>, E> {
-        self.0.ask(key).await
+        self.0.submit(key).await
     }
 }

@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use tokio_postgres::Client;
 
 pub use self::deploy::{Target, up, up_everywhere};
-pub use self::logins::{let_in, role_of};
+pub use self::logins::{enable_login, role_of};
 use crate::destructive;
 use crate::error::describe;
 

@@ -44,7 +44,7 @@ impl OldRows {
     }
 
     /// Scans to the end and returns the number of rows changed. Rows modified concurrently are left to the next scan.
-    pub async fn walk<E: From<Error>>(&self, database: &Database) -> Result<i64, E> {
+    pub async fn scan<E: From<Error>>(&self, database: &Database) -> Result<i64, E> {
         let mut after = *self.begin_after.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut waits, mut done) = (None, 0);
         loop {
@@ -65,9 +65,9 @@ impl OldRows {
     }
 
     /// Scans at startup and then daily, until `shutdown`. `what` describes the cleanup in log lines.
-    pub async fn walk_daily(&self, database: &Database, what: &'static str, shutdown: &CancellationToken) {
+    pub async fn scan_daily(&self, database: &Database, what: &'static str, shutdown: &CancellationToken) {
         loop {
-            match self.walk::<Error>(database).await {
+            match self.scan::<Error>(database).await {
                 Ok(0) => {}
                 Ok(rows) => tracing::info!(rows, what, "cleaned up old rows"),
                 Err(error) => {

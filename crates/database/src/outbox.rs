@@ -135,7 +135,7 @@ impl Texts {
 }
 
 fn recording<'a>(tx: &Connection, drafts: &'a [Draft], texts: &'a Texts) -> Command<'a> {
-    let is_sent = tx.has_queues_beside();
+    let is_sent = tx.has_direct_enqueue();
     let command = Command::new(if is_sent { RECORD_AND_SEND } else { RECORD })
         .with(drafts.iter().map(|draft| draft.envelope.event_id.uuid()).collect::<Vec<Uuid>>())
         .with(drafts.iter().map(|draft| draft.envelope.event_type.as_str()).collect::<Vec<_>>())
@@ -149,13 +149,13 @@ fn recording<'a>(tx: &Connection, drafts: &'a [Draft], texts: &'a Texts) -> Comm
     if is_sent {
         return command;
     }
-    let (lease, seconds) = tx.lease_from_birth().unzip();
+    let (lease, seconds) = tx.pre_lease().unzip();
     command.with(lease).with(seconds)
 }
 
 /// Arranges for the consumers or the relay to be notified after the commit.
 fn note(tx: &Connection, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
-    if tx.has_queues_beside() {
+    if tx.has_direct_enqueue() {
         return tx.note_filled_queues(recorded.iter().map(|row| row.get("queue")));
     }
     let drafts = drafts.iter().zip(&texts.envelopes).enumerate();

@@ -265,7 +265,7 @@ impl Database {
     }
 
     /// Returns whether direct enqueue is enabled.
-    pub fn has_queues_beside(&self) -> bool {
+    pub fn has_direct_enqueue(&self) -> bool {
         self.queues_beside.get().is_some()
     }
 

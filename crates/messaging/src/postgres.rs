@@ -148,7 +148,7 @@ impl PostgresTransport {
     }
 
     /// Enables direct enqueue for `database` if it is the pool that this transport uses.
-    pub fn carry_straight(&self, database: &Database) {
+    pub fn enable_direct_enqueue(&self, database: &Database) {
         if self.database.is_same_pool(database) {
             let wakes = self.wakes.clone();
             database.enable_direct_enqueue(move |queues| wakes.filled(queues));

@@ -120,9 +120,9 @@ impl Transport {
 
     /// Enables direct enqueue and transactional dequeue if the queues are in `database`. Call it before starting any
     /// consumer.
-    pub fn carry_straight(&self, database: &Database) {
+    pub fn enable_direct_enqueue(&self, database: &Database) {
         match &self.inner {
-            Inner::Postgres(postgres) => postgres.carry_straight(database),
+            Inner::Postgres(postgres) => postgres.enable_direct_enqueue(database),
             Inner::Rabbit(_) => {}
         }
     }

@@ -313,7 +313,7 @@ pub struct Act {
 }
 
 impl Act {
-    pub(crate) fn of(service: &str, act: audit::Act) -> Act {
+    pub(crate) fn of(service: &str, act: audit::Entry) -> Act {
         Act {
             id: act.id,
             service: service.to_owned(),

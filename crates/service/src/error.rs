@@ -348,7 +348,7 @@ impl From<database::Error> for Error {
 
 impl database::Failure for Error {
     /// A transaction conflict is not an outage: each item of the batch may succeed at once when retried on its own.
-    fn is_everybodys(&self) -> bool {
+    fn affects_whole_batch(&self) -> bool {
         let failure = self.sources().find_map(|e| e.downcast_ref::<tokio_postgres::Error>());
         self.status == StatusCode::SERVICE_UNAVAILABLE && !failure.is_some_and(database::is_conflict)
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cart_client::CheckoutCart;
-use database::{Answers, Attempt, Connection, Database, outbox};
+use database::{Attempt, BatchResults, Connection, Database, outbox};
 use events::{CartCheckoutInitiated, CartId, Draft, OrderId, TraceParent, UserId};
 use service::Error;
 use service::idempotency::{self, Requests};
@@ -48,7 +48,7 @@ async fn check_out(
     attempt: Attempt,
     zones: &DestinationCache,
     overdue_after: Duration,
-) -> Answers<CartCheckoutInitiated, Error> {
+) -> BatchResults<CartCheckoutInitiated, Error> {
     let ids: Vec<CartId> = requests.iter().map(|request| request.cart_id).collect();
     let (locked, revision) = carts::lock_for_checkout(tx, &ids, attempt).await?;
     let mut carts: HashMap<CartId, StoredCart> = locked.into_iter().map(|stored| (stored.cart.id, stored)).collect();

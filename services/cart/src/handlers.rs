@@ -84,7 +84,7 @@ impl CartApi for Carts {
             let (correlation_id, trace) = (caller.correlation_id, traces::current());
             return self
                 .new_carts
-                .ask((operation, NewCartRequest { cart, input, product, correlation_id, trace }))
+                .submit((operation, NewCartRequest { cart, input, product, correlation_id, trace }))
                 .await;
         };
         let caller = caller.clone();
@@ -192,7 +192,7 @@ impl CartApi for Carts {
             let asked = CheckoutCart { language: None, ..input.clone() };
             let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &asked))?;
             let request = Request { user, cart_id, input, trace: traces::current() };
-            self.checkouts.ask((operation, request)).await
+            self.checkouts.submit((operation, request)).await
         })
         .await
     }

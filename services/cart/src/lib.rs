@@ -148,7 +148,7 @@ impl Carts {
 
 /// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
 pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
-    let prune = service.old_checkouts.walk_daily(&service.database, "delete finished checkouts", &shutdown);
+    let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
     tokio::join!(sweep(&service, &shutdown), prune);
 }
 

@@ -4,7 +4,7 @@ use std::slice;
 use std::sync::Arc;
 
 use cart_client::{AddItem, Cart};
-use database::{Answers, Attempt, Connection, Database};
+use database::{Attempt, BatchResults, Connection, Database};
 use events::{CorrelationId, Draft, TraceParent};
 use service::Error;
 use service::idempotency::{self, Requests};
@@ -55,7 +55,7 @@ pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
 }
 
 /// Stores the carts in one statement. A request whose product changed since it was read gets no result.
-async fn create(db: &Connection, requests: &[NewCartRequest]) -> Answers<Cart, Error> {
+async fn create(db: &Connection, requests: &[NewCartRequest]) -> BatchResults<Cart, Error> {
     let filled: Vec<Result<NewCart, Error>> = requests.iter().map(NewCartRequest::first_line).collect();
     let new: Vec<&NewCart> = filled.iter().flatten().collect();
     let stored = carts::create_with_items(db, &new).await?;

@@ -39,7 +39,7 @@ pub(crate) fn checkouts(kept_days: i32) -> OldRows {
 impl Carts {
     /// Deletes old finished checkouts, each with its cart if that was ordered. Returns the number of checkouts deleted.
     pub async fn prune_checkouts(&self) -> Result<i64, service::Error> {
-        self.old_checkouts.walk(&self.database).await
+        self.old_checkouts.scan(&self.database).await
     }
 
     /// Deletes carts that were abandoned more than `kept_days` days ago, and returns their number.

@@ -53,7 +53,7 @@ impl OrdersApi for Orders {
             if OrderDeleted::may_have_happened(snapshot.order_id) {
                 return self.order(caller, snapshot.order_id).await;
             }
-            self.placements.ask((operation, snapshot)).await
+            self.placements.submit((operation, snapshot)).await
         })
         .await
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::{Answers, Connection, Database};
+use database::{BatchResults, Connection, Database};
 use events::{CartCheckoutInitiated, OrderId};
 use orders_client::Order;
 use service::Error;
@@ -21,7 +21,11 @@ pub fn batcher(database: Database, patience: Duration) -> Placements {
 }
 
 /// Stores the orders. If the checkout event or a duplicate request already stored one, returns its current state.
-async fn place(db: &Connection, checkouts: Vec<CartCheckoutInitiated>, patience: Duration) -> Answers<Order, Error> {
+async fn place(
+    db: &Connection,
+    checkouts: Vec<CartCheckoutInitiated>,
+    patience: Duration,
+) -> BatchResults<Order, Error> {
     let stored = repository::insert(db, &checkouts, patience).await?;
     let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();
     let others = repository::by_id(db, &others).await?;

@@ -40,6 +40,6 @@ pub(crate) fn addresses(kept_days: i32) -> OldRows {
 impl Orders {
     /// Erases the addresses of old orders that are shipped or finished. Returns the number of orders changed.
     pub async fn forget_addresses(&self) -> Result<i64, service::Error> {
-        self.addresses.walk(&self.database).await
+        self.addresses.scan(&self.database).await
     }
 }

@@ -18,7 +18,7 @@ const UNDOING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 /// Runs the watchdog and the daily address erasure until `shutdown`. Several instances can run at once, because each
 /// skips locked rows. `transport` must be the one that the service's consumers use.
 pub async fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) {
-    let forget = service.addresses.walk_daily(&service.database, "forget addresses", &shutdown);
+    let forget = service.addresses.scan_daily(&service.database, "forget addresses", &shutdown);
     tokio::join!(watch(&service, &transport, &shutdown), forget);
 }
 

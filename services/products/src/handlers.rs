@@ -31,7 +31,7 @@ const NEIGHBOURS: i64 = 3;
 #[async_trait]
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
-        let version = self.cached.backend.version_at_hand(&EVERYTHING)?;
+        let version = self.cached.backend.local_version(&EVERYTHING)?;
         Some(CatalogueVersion(version.into()))
     }
 

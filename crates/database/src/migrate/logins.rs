@@ -14,7 +14,7 @@ pub fn role_of(service: &str) -> String {
 /// statement log does not reveal the password.
 ///
 /// Errors: the owner lacks the privilege to alter roles.
-pub async fn let_in(owner: &Client, service: &str, password: Option<&[u8]>) -> Result<(), MigrateError> {
+pub async fn enable_login(owner: &Client, service: &str, password: Option<&[u8]>) -> Result<(), MigrateError> {
     let role = role_of(service);
     let password = password.map(|password| format!(" PASSWORD '{}'", scram_sha_256(password))).unwrap_or_default();
     owner.batch_execute(&format!("ALTER ROLE {role} LOGIN{password}")).await?;

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use database::{Attempt, Error, Failure, Gathering};
+use database::{Attempt, Batcher, Error, Failure};
 use futures_util::future::join_all;
 use tokio::sync::Semaphore;
 
@@ -23,7 +23,7 @@ impl From<Error> for Refusal {
 }
 
 impl Failure for Refusal {
-    fn is_everybodys(&self) -> bool {
+    fn affects_whole_batch(&self) -> bool {
         *self == Refusal::Away
     }
 }
@@ -37,10 +37,10 @@ const BOMB: u32 = 99;
 const OUTAGE: u32 = 77;
 
 /// Doubles numbers; each batch needs a permit to end.
-fn doubling(permits: &Arc<Semaphore>) -> (Gathering<u32, u32, Refusal>, Batches) {
+fn doubling(permits: &Arc<Semaphore>) -> (Batcher<u32, u32, Refusal>, Batches) {
     let batches = Batches::default();
     let (seen, permits) = (Arc::clone(&batches), Arc::clone(permits));
-    let batcher = Gathering::new(move |items: Vec<u32>, attempt| {
+    let batcher = Batcher::new(move |items: Vec<u32>, attempt| {
         seen.lock().expect("unpoisoned").push((attempt, items.clone()));
         let permits = Arc::clone(&permits);
         Box::pin(async move {
@@ -65,17 +65,17 @@ fn seen(batches: &Batches) -> Vec<(Attempt, Vec<u32>)> {
 
 /// The first item's batch blocks until permits are added, so all other items queue up behind it.
 async fn ask_while_busy(
-    batcher: &Gathering<u32, u32, Refusal>,
+    batcher: &Batcher<u32, u32, Refusal>,
     batches: &Batches,
     permits: &Semaphore,
     others: &[u32],
 ) -> Vec<Result<u32, Refusal>> {
     let first = batcher.clone();
-    let first = tokio::spawn(async move { first.ask(0).await });
+    let first = tokio::spawn(async move { first.submit(0).await });
     while seen(batches).is_empty() {
         tokio::task::yield_now().await;
     }
-    let others = join_all(others.iter().map(|item| batcher.ask(*item)));
+    let others = join_all(others.iter().map(|item| batcher.submit(*item)));
     let release = async { permits.add_permits(100) };
     // In this order: all others are waiting before the first is released.
     let (answers, ()) = tokio::join!(biased; others, release);
@@ -86,8 +86,8 @@ async fn ask_while_busy(
 #[tokio::test]
 async fn a_caller_who_is_alone_waits_for_nobody() {
     let (batcher, batches) = doubling(&Arc::new(Semaphore::new(100)));
-    assert_eq!(batcher.ask(1).await, Ok(2));
-    assert_eq!(batcher.ask(2).await, Ok(4));
+    assert_eq!(batcher.submit(1).await, Ok(2));
+    assert_eq!(batcher.submit(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![1]), (Attempt::Together, vec![2])]);
 }
 
@@ -108,7 +108,7 @@ async fn one_who_spoils_a_batch_fails_alone() {
     assert_eq!(answers, [Ok(2), Err(Refusal::Poison(POISON)), Ok(6)]);
     let alone = seen(&batches).into_iter().filter(|(attempt, _)| *attempt == Attempt::Alone).count();
     assert_eq!(alone, 3);
-    assert_eq!(batcher.ask(POISON).await, Err(Refusal::Poison(POISON)));
+    assert_eq!(batcher.submit(POISON).await, Err(Refusal::Poison(POISON)));
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![POISON])), "the only one has the same patience");
 }
 
@@ -133,8 +133,8 @@ async fn one_who_would_have_to_wait_keeps_nobody_waiting() {
 #[tokio::test]
 async fn work_that_panics_is_told_and_the_next_goes_on() {
     let (batcher, _) = doubling(&Arc::new(Semaphore::new(100)));
-    assert_eq!(batcher.ask(BOMB).await, Err(Refusal::from(Error::Panicked)));
-    assert_eq!(batcher.ask(4).await, Ok(8));
+    assert_eq!(batcher.submit(BOMB).await, Err(Refusal::from(Error::Panicked)));
+    assert_eq!(batcher.submit(4).await, Ok(8));
 }
 
 #[tokio::test]
@@ -142,13 +142,13 @@ async fn a_caller_who_goes_away_tears_nothing() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let caller = batcher.clone();
-    let caller = tokio::spawn(async move { caller.ask(1).await });
+    let caller = tokio::spawn(async move { caller.submit(1).await });
     while seen(&batches).is_empty() {
         tokio::task::yield_now().await;
     }
     caller.abort();
     permits.add_permits(100);
-    assert_eq!(batcher.ask(2).await, Ok(4));
+    assert_eq!(batcher.submit(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![1]), (Attempt::Together, vec![2])]);
 }
 
@@ -157,18 +157,18 @@ async fn a_caller_who_goes_before_his_turn_is_not_served_and_the_line_has_an_end
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let first = batcher.clone();
-    let first = tokio::spawn(async move { first.ask(0).await });
+    let first = tokio::spawn(async move { first.submit(0).await });
     while seen(&batches).is_empty() {
         tokio::task::yield_now().await;
     }
-    let mut gone: Vec<_> = (1..=5_000).map(|item| Box::pin(batcher.ask(item))).collect();
+    let mut gone: Vec<_> = (1..=5_000).map(|item| Box::pin(batcher.submit(item))).collect();
     for caller in &mut gone {
         assert!(futures_util::poll!(caller).is_pending());
     }
-    assert_eq!(batcher.ask(7).await, Err(Refusal::from(Error::Overloaded)), "one more would be too many");
+    assert_eq!(batcher.submit(7).await, Err(Refusal::from(Error::Overloaded)), "one more would be too many");
     drop(gone);
     permits.add_permits(100);
     assert_eq!(first.await.expect("no panic"), Ok(0));
-    assert_eq!(batcher.ask(2).await, Ok(4));
+    assert_eq!(batcher.submit(2).await, Ok(4));
     assert_eq!(seen(&batches), [(Attempt::Together, vec![0]), (Attempt::Together, vec![2])]);
 }

@@ -116,7 +116,7 @@ impl PostgresReceiver {
     pub fn new(transport: PostgresTransport, queue: String, database: &Database) -> PostgresReceiver {
         PostgresReceiver {
             wake: transport.wakes.of(&queue),
-            takes: transport.database.is_same_pool(database) && database.has_queues_beside(),
+            takes: transport.database.is_same_pool(database) && database.has_direct_enqueue(),
             transport,
             queue: queue.into(),
             lease: Uuid::new_v4(),

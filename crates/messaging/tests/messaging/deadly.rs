@@ -133,7 +133,7 @@ async fn consume_until_it_aborts(kind: Kind, given: &str) {
         Kind::Rabbit => Transport::rabbit(RabbitConfig { url: broker.to_owned(), declares: Declares::Everything }),
     };
     if kind == Kind::Straight {
-        transport.carry_straight(&database);
+        transport.enable_direct_enqueue(&database);
     }
     let handler = Probe::with(Act::Apply, [(killer.parse().expect("an id"), Act::Abort)]);
     Consumer { queue: orders(), database, handler }.run(transport, CancellationToken::new()).await;

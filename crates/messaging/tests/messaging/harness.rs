@@ -406,7 +406,7 @@ impl Harness {
 
 /// Enables direct enqueue, as production does when a service's tables and the queues share a database.
 fn straight(transport: Transport, database: &Database) -> Transport {
-    transport.carry_straight(database);
+    transport.enable_direct_enqueue(database);
     transport
 }
 

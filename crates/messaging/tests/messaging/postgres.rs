@@ -310,7 +310,7 @@ async fn another_process_hears_at_once_of_what_was_sent_straight() {
     let shop = Harness::new(Kind::Apart).await;
     let shutdown = CancellationToken::new();
     let here = Wakes::listening(login(&shop.db), shutdown.clone());
-    Transport::postgres(shop.products.clone(), here).carry_straight(&shop.products);
+    Transport::postgres(shop.products.clone(), here).enable_direct_enqueue(&shop.products);
     consume_in_another_process(&shop, &shutdown);
     shop.warm_up().await;
     shop.is_told_at_once().await;

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use database::{Answers, Attempt, BoxFuture, Connection, Database, Gathering, ToSql};
+use database::{Attempt, BatchResults, Batcher, BoxFuture, Connection, Database, ToSql};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -11,7 +11,7 @@ use super::{FIND, LOCK_FREE, Operation, RecordKey, find_each, keep, replay, writ
 use crate::error::Error;
 
 /// Batcher of idempotent requests. Each request is an [`Operation`] and its input.
-pub type Requests<I, T> = Gathering<(Operation, I), T, Error>;
+pub type Requests<I, T> = Batcher<(Operation, I), T, Error>;
 
 /// Idempotency state of one request in a batch.
 enum KeyState<T> {
@@ -23,7 +23,7 @@ enum KeyState<T> {
     InFlight,
 }
 
-/// Creates a batcher ([`Gathering`]) for requests with or without keys. Submitting fails with the errors of
+/// Creates a batcher ([`Batcher`]) for requests with or without keys. Submitting fails with the errors of
 /// [`write()`].
 ///
 /// `effect` receives the inputs and returns one result for each, in order; `None` retries that request on its own. It
@@ -32,10 +32,10 @@ pub fn gathering<I, T, F>(database: Database, effect: F) -> Requests<I, T>
 where
     I: Clone + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,
-    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, Answers<T, Error>> + Send + Sync + 'static,
+    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>> + Send + Sync + 'static,
 {
     let effect = Arc::new(effect);
-    Gathering::new(move |requests: Vec<(Operation, I)>, attempt| {
+    Batcher::new(move |requests: Vec<(Operation, I)>, attempt| {
         let (database, effect) = (database.clone(), Arc::clone(&effect));
         Box::pin(async move {
             if attempt == Attempt::Alone {
@@ -64,10 +64,15 @@ fn only<T>(answers: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {
 }
 
 /// Batch version of [`super::once`]; never waits for a lock.
-async fn each_once<I, T, F>(tx: &Connection, operations: &[Operation], items: Vec<I>, effect: &F) -> Answers<T, Error>
+async fn each_once<I, T, F>(
+    tx: &Connection,
+    operations: &[Operation],
+    items: Vec<I>,
+    effect: &F,
+) -> BatchResults<T, Error>
 where
     T: Serialize + DeserializeOwned,
-    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, Answers<T, Error>>,
+    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>>,
 {
     let standings = standings(tx, operations).await?;
     let new = items.into_iter().zip(&standings).filter(|(_, standing)| matches!(standing, KeyState::New));

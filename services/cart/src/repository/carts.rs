@@ -201,7 +201,7 @@ pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<Hash
     }
     db.note_traces(new.iter().filter_map(|new| Some((new.draft.envelope.event_id, new.trace?))));
     let traces = db.traces_of(new.iter().map(|new| &new.draft));
-    let is_sent = db.has_queues_beside();
+    let is_sent = db.has_direct_enqueue();
     let envelopes: Vec<String> = new
         .iter()
         .map(|new| serde_json::to_string(&new.draft.envelope))
@@ -225,7 +225,7 @@ pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<Hash
         .column(new, |new| new.draft.routing_key)
         .with(&envelopes)
         .with(&traces);
-    let (lease, seconds) = db.lease_from_birth().unzip();
+    let (lease, seconds) = db.pre_lease().unzip();
     let command = if is_sent { command } else { command.with(lease).with(seconds) };
     let rows = db.run(&command).await?;
     let stored: HashMap<CartId, DateTime<Utc>> =

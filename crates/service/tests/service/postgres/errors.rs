@@ -83,7 +83,7 @@ async fn transactions_in_each_others_way_are_no_outage() {
     let (_test, database) = things().await;
     for (state, is_outage) in [("40P01", false), ("40001", false), ("55P03", false), ("57P03", true), ("53300", true)] {
         let error = fails(&database, &format!("DO $$ BEGIN RAISE SQLSTATE '{state}'; END $$")).await;
-        assert_eq!((summary(&error), error.is_everybodys()), ((503, "unavailable"), is_outage), "{state}");
+        assert_eq!((summary(&error), error.affects_whole_batch()), ((503, "unavailable"), is_outage), "{state}");
     }
 }
 

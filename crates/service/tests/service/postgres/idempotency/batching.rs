@@ -31,7 +31,7 @@ fn batcher(shop: &Shop) -> Requests<String, Thing> {
 }
 
 async fn ask(things: &Requests<String, Thing>, caller: &Caller, name: &str) -> Result<Thing, Error> {
-    things.ask((operation(caller, name), name.to_owned())).await
+    things.submit((operation(caller, name), name.to_owned())).await
 }
 
 #[tokio::test]
