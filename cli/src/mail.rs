@@ -2,7 +2,7 @@
 
 use database::Database;
 use database::audit::Operator;
-use mail::{Letter, LetterFilter, LetterStatus};
+use mail::{Email, EmailFilter, EmailStatus};
 use serde_json::json;
 use uuid::Uuid;
 
@@ -63,11 +63,11 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         match action {
             Action::List { status, about, limit } => {
                 let status = status.map(|status| match status {
-                    State::Pending => LetterStatus::Pending,
-                    State::Failed => LetterStatus::Failed,
-                    State::Sent => LetterStatus::Sent,
+                    State::Pending => EmailStatus::Pending,
+                    State::Failed => EmailStatus::Failed,
+                    State::Sent => EmailStatus::Sent,
                 });
-                list(&all, &LetterFilter { status, about }, limit, json).await
+                list(&all, &EmailFilter { status, about }, limit, json).await
             }
             Action::Retry { which } => retry(&all, which, json).await,
         }
@@ -75,12 +75,12 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     .await
 }
 
-async fn read(database: &Database, filter: &LetterFilter, limit: u16) -> Result<Vec<Letter>, service::Error> {
-    Ok(mail::letters(&database.read().await?, filter, limit.into()).await?)
+async fn read(database: &Database, filter: &EmailFilter, limit: u16) -> Result<Vec<Email>, service::Error> {
+    Ok(mail::list(&database.read().await?, filter, limit.into()).await?)
 }
 
-async fn list(all: &[Database], filter: &LetterFilter, limit: u16, json: bool) -> Result<()> {
-    let mut letters: Vec<Letter> = Vec::new();
+async fn list(all: &[Database], filter: &EmailFilter, limit: u16, json: bool) -> Result<()> {
+    let mut letters: Vec<Email> = Vec::new();
     for database in all {
         letters.extend(read(database, filter, limit).await?);
     }
@@ -92,7 +92,7 @@ async fn list(all: &[Database], filter: &LetterFilter, limit: u16, json: bool) -
     if letters.is_empty() {
         return terminal::print("No matching emails.\n");
     }
-    let row = |letter: &Letter| {
+    let row = |letter: &Email| {
         [
             time(letter.recorded_at),
             letter.id.to_string(),

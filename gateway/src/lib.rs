@@ -47,7 +47,7 @@ use orders_client::OrdersApi;
 use payments_client::PaymentsApi;
 use products_client::imports::ImportsApi;
 use products_client::{GroupsApi, ProductsApi};
-use service::{Places, Shutdown, TokenKeys};
+use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
 use users_client::UsersApi;
 
 pub use demo::{Demo, DemoLogin, SendPoison, poison_over};
@@ -138,7 +138,7 @@ pub struct Gateway {
     documents: Documents,
     response_cache: ResponseCache,
     live: LiveOrders,
-    places: Places,
+    places: ConcurrencyLimiter,
     shutdown: Shutdown,
 }
 
@@ -152,7 +152,7 @@ impl Gateway {
             documents: Documents::new(config.document.clone()),
             response_cache: ResponseCache::new(config.response_cache_max_age),
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),
-            places: Places::new(config.websocket.max_connections),
+            places: ConcurrencyLimiter::new(config.websocket.max_connections),
             config,
             shutdown,
         })

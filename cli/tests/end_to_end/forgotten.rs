@@ -27,13 +27,13 @@ async fn who_forgot_a_password_gets_in_by_a_letter() {
         let answer = ask(FORGOTTEN, json!({"email": asked, "language": "de-AT"})).await;
         assert_eq!(answer["requestPasswordReset"]["userErrors"], json!([]), "{answer}");
     }
-    let letter = mail.letter().await;
+    let letter = mail.next_email().await;
     assert_eq!((&*letter.to, letter.subject.as_str()), (&[email.to_owned()][..], "Passwort zurücksetzen"));
     let link = letter.text.lines().find_map(|line| line.strip_prefix("https://shop.test/reset-password#token="));
     let input = json!({"token": link.expect("a link"), "newPassword": chosen});
     let opened = ask(RESET, input.clone()).await;
     assert_eq!(opened["resetPassword"]["user"]["email"], email, "{opened}");
-    assert_eq!(mail.letter().await.subject, "Your password was changed");
+    assert_eq!(mail.next_email().await.subject, "Your password was changed");
     assert_eq!(ask(RESET, input).await["resetPassword"]["userErrors"][0]["code"], "INVALID_RESET_TOKEN");
 
     for (password, is_let_in) in [(forgotten, false), (chosen, true)] {

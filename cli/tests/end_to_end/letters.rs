@@ -34,7 +34,7 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let number = order[28..].to_uppercase();
     let link = format!("https://shop.test/orders/{order}");
 
-    let confirmed = mail.letter().await;
+    let confirmed = mail.next_email().await;
     assert_eq!(
         (confirmed.subject, &*confirmed.to),
         (format!("Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
@@ -47,14 +47,14 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let ship = "mutation($input: ShipOrderInput!) { shipOrder(input: $input) { userErrors { code } } }";
     let tracking = json!({"carrier": "Post", "number": "AT1", "url": "https://post.test/AT1"});
     admin.graphql(ship, json!({"input": {"id": order, "tracking": tracking}})).await;
-    let shipped = mail.letter().await;
+    let shipped = mail.next_email().await;
     assert_eq!(shipped.subject, format!("Ihre Bestellung {number} ist unterwegs"));
     assert!(shipped.text.contains("\nhttps://post.test/AT1\n"), "{}", shipped.text);
 
     let cart = shopper.cart_with(&product, 1).await;
     let declined = shopper.checkout(&cart, "pm_card_chargeDeclined").await;
     shopper.order_in(&declined, &["COMPENSATED"], SOON).await;
-    let failed = mail.letter().await;
+    let failed = mail.next_email().await;
     assert!(failed.subject.ends_with("could not be completed"), "{}", failed.subject);
     assert!(
         failed.text.contains("The payment was declined.") && failed.text.contains("You do not owe anything"),

@@ -24,7 +24,7 @@ use uuid::Uuid;
 pub use config::MailConfig;
 pub use delivery::{Mailer, deliver};
 pub use events::Language;
-pub use operators::{Letter, LetterFilter, LetterStatus, letters, retry};
+pub use operators::{Email, EmailFilter, EmailStatus, list, retry};
 pub use table::{record, recording};
 
 /// Name of the table that a service needs in its schema to send email.

@@ -11,9 +11,9 @@ const SEND_AGAIN: Action = Action::named("mail.retry");
 
 /// Filter for listing emails.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct LetterFilter {
+pub struct EmailFilter {
     /// Only emails with this status.
-    pub status: Option<LetterStatus>,
+    pub status: Option<EmailStatus>,
     /// Only emails with this id, to this user, or whose data contains this id (e.g. an order's).
     pub about: Option<Uuid>,
 }
@@ -21,7 +21,7 @@ pub struct LetterFilter {
 /// Delivery status of an email.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum LetterStatus {
+pub enum EmailStatus {
     /// Waiting for its next attempt.
     Pending,
     /// Failed permanently; an admin can retry it.
@@ -30,20 +30,20 @@ pub enum LetterStatus {
     Sent,
 }
 
-impl LetterStatus {
+impl EmailStatus {
     /// Returns the name used in JSON and SQL.
     pub fn as_str(self) -> &'static str {
         match self {
-            LetterStatus::Pending => "pending",
-            LetterStatus::Failed => "failed",
-            LetterStatus::Sent => "sent",
+            EmailStatus::Pending => "pending",
+            EmailStatus::Failed => "failed",
+            EmailStatus::Sent => "sent",
         }
     }
 }
 
 /// An email in a listing. The address is not stored; it is looked up from the account at send time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Letter {
+pub struct Email {
     /// Id of the email.
     pub id: Uuid,
     /// The recipient.
@@ -53,7 +53,7 @@ pub struct Letter {
     /// Language of the template.
     pub language: String,
     /// Delivery status.
-    pub status: LetterStatus,
+    pub status: EmailStatus,
     /// When the email was queued.
     pub recorded_at: DateTime<Utc>,
     /// Number of delivery attempts.
@@ -74,22 +74,22 @@ database::statements! {
 }
 
 /// Lists emails, newest first.
-pub async fn letters(db: &Connection, filter: &LetterFilter, limit: i64) -> Result<Vec<Letter>, Error> {
-    let status = filter.status.map(LetterStatus::as_str);
+pub async fn list(db: &Connection, filter: &EmailFilter, limit: i64) -> Result<Vec<Email>, Error> {
+    let status = filter.status.map(EmailStatus::as_str);
     Ok(db.query(LIST, &[&status, &filter.about, &limit]).await?.iter().map(letter).collect())
 }
 
-fn letter(row: &Row) -> Letter {
+fn letter(row: &Row) -> Email {
     let is_there = |column: &str| row.get::<_, Option<DateTime<Utc>>>(column).is_some();
-    Letter {
+    Email {
         id: row.get("id"),
         user_id: row.get("user_id"),
         template: row.get("template"),
         language: row.get("language"),
         status: match (is_there("sent_at"), is_there("failed_at")) {
-            (true, _) => LetterStatus::Sent,
-            (false, true) => LetterStatus::Failed,
-            (false, false) => LetterStatus::Pending,
+            (true, _) => EmailStatus::Sent,
+            (false, true) => EmailStatus::Failed,
+            (false, false) => EmailStatus::Pending,
         },
         recorded_at: row.get("recorded_at"),
         attempts: row.get("attempts"),

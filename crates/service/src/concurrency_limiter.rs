@@ -11,7 +11,7 @@ use crate::rate_limit::network_of;
 /// than are free. So no network can take them all, and the last ones go to the networks that hold the fewest. While
 /// fewer than half are taken there is no limit per network, because one address may be an office or a mobile carrier.
 #[derive(Clone, Debug)]
-pub struct Places(Arc<Mutex<Taken>>);
+pub struct ConcurrencyLimiter(Arc<Mutex<Taken>>);
 
 #[derive(Debug)]
 struct Taken {
@@ -21,21 +21,21 @@ struct Taken {
 
 /// A permit, released on drop.
 #[derive(Debug)]
-pub struct Place {
-    places: Places,
+pub struct Permit {
+    limiter: ConcurrencyLimiter,
     network: Option<IpAddr>,
     /// Number of permits that its network already held when this one was acquired.
     pub others: usize,
 }
 
-impl Places {
+impl ConcurrencyLimiter {
     /// Creates a limiter with `count` permits.
-    pub fn new(count: usize) -> Places {
-        Places(Arc::new(Mutex::new(Taken { free: count, by: HashMap::new() })))
+    pub fn new(count: usize) -> ConcurrencyLimiter {
+        ConcurrencyLimiter(Arc::new(Mutex::new(Taken { free: count, by: HashMap::new() })))
     }
 
     /// Acquires a permit for this address's network, or returns `None` if the network has reached its share.
-    pub fn take(&self, address: Option<IpAddr>) -> Option<Place> {
+    pub fn take(&self, address: Option<IpAddr>) -> Option<Permit> {
         let network = address.map(network_of);
         let mut taken = self.taken();
         let held = taken.by.get(&network).copied().unwrap_or(0);
@@ -44,7 +44,7 @@ impl Places {
         }
         taken.free -= 1;
         taken.by.insert(network, held + 1);
-        Some(Place { places: self.clone(), network, others: held })
+        Some(Permit { limiter: self.clone(), network, others: held })
     }
 
     fn taken(&self) -> MutexGuard<'_, Taken> {
@@ -52,9 +52,9 @@ impl Places {
     }
 }
 
-impl Drop for Place {
+impl Drop for Permit {
     fn drop(&mut self) {
-        let mut taken = self.places.taken();
+        let mut taken = self.limiter.taken();
         taken.free += 1;
         if let Entry::Occupied(mut held) = taken.by.entry(self.network) {
             *held.get_mut() -= 1;
@@ -77,19 +77,19 @@ mod tests {
 
     #[test]
     fn nobody_holds_more_places_than_stay_free_for_all_others() {
-        let places = Places::new(100);
-        let mut greedy: Vec<Place> = std::iter::from_fn(|| places.take(network(0))).collect();
+        let limiter = ConcurrencyLimiter::new(100);
+        let mut greedy: Vec<Permit> = std::iter::from_fn(|| limiter.take(network(0))).collect();
         assert_eq!(greedy.len(), 50);
-        let mut office: Vec<Place> = std::iter::from_fn(|| places.take(network(1))).collect();
+        let mut office: Vec<Permit> = std::iter::from_fn(|| limiter.take(network(1))).collect();
         assert_eq!(office.len(), 25, "half of what was left");
-        let others: Vec<Place> = (2..100).filter_map(|n| places.take(network(n))).collect();
+        let others: Vec<Permit> = (2..100).filter_map(|n| limiter.take(network(n))).collect();
         assert_eq!(others.len(), 25, "whoever has none gets one, to the last place");
 
         greedy.clear();
-        assert!(places.take(network(0)).is_some() && places.take(network(1)).is_some());
+        assert!(limiter.take(network(0)).is_some() && limiter.take(network(1)).is_some());
         office.clear();
         drop(others);
-        let taken = places.taken();
+        let taken = limiter.taken();
         assert!(taken.free == 100 && taken.by.is_empty(), "{} free, {:?}", taken.free, taken.by);
     }
 }

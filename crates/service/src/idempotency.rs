@@ -4,7 +4,7 @@
 //! is kept for 24 h. A client error (4xx other than 401 and 429) is stored like any other response, and its changes are
 //! rolled back to a savepoint. A request rejected before the lookup, such as one with a malformed body, is not stored,
 //! so it can be corrected and resent with the same key. Concurrent requests can share a transaction: see
-//! [`gathering()`].
+//! [`batcher()`].
 //!
 //! A record's id includes the caller's scope, so no caller can read another's responses. The scope is the user, or else
 //! the cart or cart line that the request refers to, whose random id acts as a credential.
@@ -37,7 +37,7 @@ use uuid::Uuid;
 use crate::caller::Caller;
 use crate::error::{Error, ErrorBody, FieldError};
 
-pub use batching::{Requests, gathering};
+pub use batching::{Requests, batcher};
 pub use earlier::EarlierAnswers;
 
 /// The `Idempotency-Key` request header.

@@ -67,7 +67,7 @@ impl MailServer {
     }
 
     /// Waits for the next accepted email.
-    pub async fn letter(&mut self) -> ReceivedEmail {
+    pub async fn next_email(&mut self) -> ReceivedEmail {
         let line = tokio::time::timeout(RECEIVE_TIMEOUT, self.letters.next_line()).await.expect("no email arrived");
         let line = line.expect("read an email").expect("the mail server ended");
         serde_json::from_str(&line).expect("an email in mail.py's format")

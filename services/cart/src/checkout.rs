@@ -35,7 +35,7 @@ pub struct Request {
 /// Creates the checkout batcher for this database.
 pub fn batcher(database: Database, overdue_after: Duration) -> Checkouts {
     let zones = Arc::new(DestinationCache::default());
-    idempotency::gathering(database, move |tx, requests, attempt| {
+    idempotency::batcher(database, move |tx, requests, attempt| {
         let zones = Arc::clone(&zones);
         Box::pin(async move { check_out(tx, &requests, attempt, &zones, overdue_after).await })
     })

@@ -37,7 +37,7 @@ pub struct NewCartRequest {
 
 /// Creates the batcher for new carts in this database.
 pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
-    idempotency::gathering(database, move |db, requests, attempt| {
+    idempotency::batcher(database, move |db, requests, attempt| {
         let catalogue = catalogue.clone();
         Box::pin(async move {
             match attempt {

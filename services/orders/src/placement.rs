@@ -17,7 +17,7 @@ pub type Placements = Requests<CartCheckoutInitiated, Order>;
 /// Creates the placement batcher. `patience` is the timeout of a new saga.
 pub fn batcher(database: Database, patience: Duration) -> Placements {
     // New rows cannot be locked by others, so no request has to be skipped.
-    idempotency::gathering(database, move |db, checkouts, _| Box::pin(place(db, checkouts, patience)))
+    idempotency::batcher(database, move |db, checkouts, _| Box::pin(place(db, checkouts, patience)))
 }
 
 /// Stores the orders. If the checkout event or a duplicate request already stored one, returns its current state.

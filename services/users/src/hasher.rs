@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use service::{Error, Place, Places};
+use service::{ConcurrencyLimiter, Error, Permit};
 use tokio::sync::{mpsc, oneshot};
 use users_client::Secret;
 
@@ -21,7 +21,7 @@ const DUMMY_HASH: &str = "abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde"
 
 struct Job {
     /// The permit, held while the job is queued.
-    place: Place,
+    place: Permit,
     work: Box<dyn FnOnce() + Send>,
 }
 
@@ -50,7 +50,7 @@ impl Queue {
 /// Handle to the hashing threads, which stop when it is dropped.
 pub(crate) struct Hasher {
     jobs: mpsc::Sender<Job>,
-    places: Places,
+    places: ConcurrencyLimiter,
     wait: Duration,
     cost: u32,
     nobody: String,
@@ -77,7 +77,10 @@ impl Hasher {
         let (jobs, arriving) = mpsc::channel(size);
         let nobody = format!("$2b${:02}${DUMMY_HASH}", config.bcrypt_cost);
         let (wait, cost) = (config.hashing_wait, config.bcrypt_cost);
-        (Hasher { jobs, places: Places::new(size), wait, cost, nobody }, Queue { arriving, waiting: Vec::new() })
+        (
+            Hasher { jobs, places: ConcurrencyLimiter::new(size), wait, cost, nobody },
+            Queue { arriving, waiting: Vec::new() },
+        )
     }
 
     /// Hashes a validated password at the configured cost. The client's `address` is used for fair queueing.

@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use database::{Connection, Database};
 use events::UserId;
 use include_dir::{Dir, include_dir};
-use mail::{Language, Letter, LetterFilter, LetterStatus, Mail, MailConfig, Mailer, Recipient, Recipients};
+use mail::{Email, EmailFilter, EmailStatus, Language, Mail, MailConfig, Mailer, Recipient, Recipients};
 use serde_json::json;
 use service::{Env, Error};
 use testkit::{FaultProxy, MailServer, TestDatabase, eventually, foundation_with};
@@ -76,11 +76,11 @@ impl Service {
         self.database.read().await.unwrap()
     }
 
-    async fn letters(&self) -> Vec<Letter> {
-        mail::letters(&self.db().await, &LetterFilter::default(), 100).await.unwrap()
+    async fn letters(&self) -> Vec<Email> {
+        mail::list(&self.db().await, &EmailFilter::default(), 100).await.unwrap()
     }
 
-    async fn wait_for(&self, what: &str, is_so: impl Fn(&Letter) -> bool) {
+    async fn wait_for(&self, what: &str, is_so: impl Fn(&Email) -> bool) {
         let is_so = &is_so;
         eventually(Duration::from_secs(30), async || {
             let letters = self.letters().await;
@@ -104,24 +104,21 @@ async fn an_occasion_writes_once_and_in_the_language_of_whoever_reads_it() {
     service.write_to(ada, occasion, Language::English).await;
     service.write_to(ada, Uuid::now_v7(), Language::German).await;
     service.deliver(server.url());
-    let letter = server.letter().await;
+    let letter = server.next_email().await;
     assert_eq!((&*letter.to, &*letter.from), (&["ada@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
     let said = "Hello Ada,\n\nBob comes, too:\nhttps://shop.test/guests\n";
     assert_eq!((&*letter.subject, &*letter.text), ("A greeting", said));
     assert!(letter.html.contains(r#"<a href="https://shop.test/guests">"#), "{}", letter.html);
 
-    let next = server.letter().await;
+    let next = server.next_email().await;
     assert_eq!(next.subject, "Ein Gruß", "the first occasion has written");
     assert!(next.text.starts_with("Guten Tag Ada,"), "{}", next.text);
     assert_eq!(next.connection, letter.connection, "one connection serves for both");
     assert_ne!(next.message_id, letter.message_id);
 
-    service.wait_for("both are sent", |letter| letter.language == "de" && letter.status == LetterStatus::Sent).await;
+    service.wait_for("both are sent", |letter| letter.language == "de" && letter.status == EmailStatus::Sent).await;
     service.write_to(ada, occasion, Language::English).await;
-    assert!(
-        service.letters().await.iter().all(|letter| letter.status == LetterStatus::Sent),
-        "nor does it write later"
-    );
+    assert!(service.letters().await.iter().all(|letter| letter.status == EmailStatus::Sent), "nor does it write later");
 }
 
 #[tokio::test]
@@ -134,12 +131,12 @@ async fn letters_wait_for_a_server_that_is_away() {
     service.write_to(service.user("ada@reader.test"), Uuid::now_v7(), Language::English).await;
     service.wait_for("it was tried", |letter| letter.last_error.is_some()).await;
     let [letter] = &service.letters().await[..] else { panic!("one letter") };
-    assert_eq!((letter.status, letter.attempts), (LetterStatus::Pending, 0), "that is not the letter's fault");
+    assert_eq!((letter.status, letter.attempts), (EmailStatus::Pending, 0), "that is not the letter's fault");
 
     proxy.pass();
     service.let_time_pass().await;
-    assert_eq!(server.letter().await.subject, "A greeting");
-    service.wait_for("it is sent", |letter| letter.status == LetterStatus::Sent).await;
+    assert_eq!(server.next_email().await.subject, "A greeting");
+    service.wait_for("it is sent", |letter| letter.status == EmailStatus::Sent).await;
 }
 
 #[tokio::test]
@@ -151,18 +148,18 @@ async fn a_refused_letter_is_given_up_alone_and_sent_again_on_an_operators_word(
         service.write_to(service.user(address), Uuid::now_v7(), Language::English).await;
     }
     service.deliver(server.url());
-    assert_eq!(server.letter().await.to, ["ada@reader.test"]);
-    service.wait_for("it is sent", |letter| letter.status == LetterStatus::Sent).await;
+    assert_eq!(server.next_email().await.to, ["ada@reader.test"]);
+    service.wait_for("it is sent", |letter| letter.status == EmailStatus::Sent).await;
     let letters = service.letters().await;
     assert_eq!(letters.len(), 3, "that to a closed account is gone: {letters:?}");
     let of = |address| letters.iter().find(|letter| letter.user_id == service.user(address)).unwrap();
     let refused = of("nobody@reader.test");
-    assert_eq!((refused.status, refused.attempts), (LetterStatus::Failed, 1));
+    assert_eq!((refused.status, refused.attempts), (EmailStatus::Failed, 1));
     let said = refused.last_error.as_deref().unwrap();
     assert!(said.contains("no such mailbox") && !said.contains("nobody@"), "{said}");
-    assert_eq!(of("later@reader.test").status, LetterStatus::Pending);
+    assert_eq!(of("later@reader.test").status, EmailStatus::Pending);
     service.let_time_pass().await;
-    assert_eq!(server.letter().await.to, ["later@reader.test"]);
+    assert_eq!(server.next_email().await.to, ["later@reader.test"]);
 
     let id = refused.id;
     let retried = service.database.write(move |tx| {
@@ -170,7 +167,7 @@ async fn a_refused_letter_is_given_up_alone_and_sent_again_on_an_operators_word(
         Box::pin(async move { mail::retry(tx, &operator, None).await })
     });
     assert_eq!(retried.await.unwrap(), [id]);
-    service.wait_for("it is tried again", |letter| letter.id == id && letter.status == LetterStatus::Failed).await;
+    service.wait_for("it is tried again", |letter| letter.id == id && letter.status == EmailStatus::Failed).await;
 }
 
 #[tokio::test]
@@ -179,15 +176,15 @@ async fn a_copy_after_a_crash_has_the_same_id() {
     let service = Service::new(&["silence@reader.test"]).await;
     let first = service.deliver(server.url());
     service.write_to(service.user("silence@reader.test"), Uuid::now_v7(), Language::English).await;
-    let taken = server.letter().await;
+    let taken = server.next_email().await;
     first.abort();
-    assert_eq!(service.letters().await[0].status, LetterStatus::Pending, "nobody noted it");
+    assert_eq!(service.letters().await[0].status, EmailStatus::Pending, "nobody noted it");
 
     service.deliver(server.url());
     service.let_time_pass().await;
-    let copy = server.letter().await;
+    let copy = server.next_email().await;
     assert_eq!(copy.message_id, taken.message_id);
-    service.wait_for("it is noted", |letter| letter.status == LetterStatus::Sent).await;
+    service.wait_for("it is noted", |letter| letter.status == EmailStatus::Sent).await;
 }
 
 #[tokio::test]

@@ -28,7 +28,7 @@ enum KeyState<T> {
 ///
 /// `effect` receives the inputs and returns one result for each, in order; `None` retries that request on its own. It
 /// must change nothing for a request that it rejects, because the batch commits as a whole.
-pub fn gathering<I, T, F>(database: Database, effect: F) -> Requests<I, T>
+pub fn batcher<I, T, F>(database: Database, effect: F) -> Requests<I, T>
 where
     I: Clone + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,

@@ -2,7 +2,7 @@
 //! tests.
 
 use events::{Language, OrderStatus};
-use mail::{Letter, LetterFilter};
+use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 
 use crate::support::{Checkout, Shop};
@@ -14,10 +14,10 @@ async fn writing() -> Shop {
 }
 
 /// Letters about an order, oldest first.
-async fn letters(shop: &Shop, it: &Checkout) -> Vec<Letter> {
+async fn letters(shop: &Shop, it: &Checkout) -> Vec<Email> {
     let db = shop.database.read().await.unwrap();
-    let filter = LetterFilter { about: Some(it.id().uuid()), status: None };
-    let mut letters = mail::letters(&db, &filter, 100).await.unwrap();
+    let filter = EmailFilter { about: Some(it.id().uuid()), status: None };
+    let mut letters = mail::list(&db, &filter, 100).await.unwrap();
     letters.reverse();
     assert!(letters.iter().all(|letter| letter.user_id == it.0.user_id));
     letters

@@ -11,7 +11,7 @@ use super::*;
 /// Makes things, all of a batch in one statement. "cracked" cannot be made for now, unless it goes alone.
 fn batcher(shop: &Shop) -> Requests<String, Thing> {
     let runs = shop.runs.clone();
-    idempotency::gathering(shop.database.clone(), move |tx, names, attempt| {
+    idempotency::batcher(shop.database.clone(), move |tx, names, attempt| {
         runs.fetch_add(1, Ordering::Relaxed);
         Box::pin(async move {
             let whole: Vec<&String> = names.iter().filter(|name| *name != "cracked").collect();
