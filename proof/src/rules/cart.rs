@@ -1,6 +1,6 @@
-//! Adapter for the cart service's logic: `StoredCart::checkout` and `Standing`.
+//! Adapter for the cart service's logic: `StoredCart::checkout` and `CartState`.
 
-use cart::model::{Checkout, Standing, StoredCart};
+use cart::model::{CartState, Checkout, StoredCart};
 use cart_client::{CartItem, CartStatus};
 use events::{CartId, CartItemId, Money, OrderId, ProductId, UserId};
 
@@ -34,7 +34,7 @@ pub(crate) fn handle(world: &mut World, message: Message) -> Vec<Kind> {
         // The cart already belongs to another order.
         return if message.kind == Kind::ReopenRequested { vec![Kind::CartReopened] } else { Vec::new() };
     };
-    let mut standing = Standing {
+    let mut standing = CartState {
         cart_id: CartId(id(0)),
         status: cart.status,
         order_id: cart.order.map(|order| OrderId(id(order))),

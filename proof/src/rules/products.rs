@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
 use events::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
-use products::model::stock::{Answer, Hold, Ledger, OnShelf, OrderStock, Placement, Request, Shelf, Standing};
+use products::model::stock::{
+    Answer, Ledger, OnShelf, OrderStock, Placement, Request, Reservation, ReservationState, Shelf,
+};
 use products_client::StockPolicy;
 
 use super::{EUR, Refusal, id};
@@ -33,7 +35,7 @@ pub(crate) fn decide(world: &mut World, setup: &Setup, message: Message, units: 
             if setup.has(Mistake::NoRowLock) { units[product] + moved } else { world.shelf[product] + moved };
     }
     if let Some((_, stock)) = changes.new_orders.into_iter().chain(changes.changed_orders).next() {
-        let forgotten = setup.has(Mistake::NoStockTombstone) && stock.standing == Standing::Released(None);
+        let forgotten = setup.has(Mistake::NoStockTombstone) && stock.standing == ReservationState::Released(None);
         world.holds[order] = if forgotten { world.holds[order] } else { Some(row(&stock.standing)) };
     }
     Ok(answer.iter().map(kind).collect())
@@ -86,16 +88,16 @@ fn shelf(setup: &Setup, units: &[i16]) -> Shelf {
 }
 
 fn order_stock(setup: &Setup, order: u8, row: ReservationRow) -> OrderStock {
-    let hold = || Hold {
+    let hold = || Reservation {
         reservation_id: ReservationId(id(order)),
         lines: stock_lines(setup, order),
         expires_at: DateTime::<Utc>::UNIX_EPOCH,
     };
     let standing = match row {
-        ReservationRow::Held => Standing::Held(hold()),
-        ReservationRow::Committed => Standing::Committed(hold()),
-        ReservationRow::Refused => Standing::Refused(Vec::new()),
-        ReservationRow::Released { was_held } => Standing::Released(was_held.then(hold)),
+        ReservationRow::Held => ReservationState::Held(hold()),
+        ReservationRow::Committed => ReservationState::Committed(hold()),
+        ReservationRow::Refused => ReservationState::Refused(Vec::new()),
+        ReservationRow::Released { was_held } => ReservationState::Released(was_held.then(hold)),
     };
     OrderStock { cart_id: CartId(id(setup.orders[usize::from(order)].cart)), standing }
 }
@@ -110,12 +112,12 @@ pub(crate) fn stock_lines(setup: &Setup, order: u8) -> Vec<StockLine> {
     wanted.into_iter().map(|(product, quantity)| StockLine { product_id: ProductId(id(product)), quantity }).collect()
 }
 
-fn row(standing: &Standing) -> ReservationRow {
+fn row(standing: &ReservationState) -> ReservationRow {
     match standing {
-        Standing::Held(_) => ReservationRow::Held,
-        Standing::Committed(_) => ReservationRow::Committed,
-        Standing::Refused(_) => ReservationRow::Refused,
-        Standing::Released(hold) => ReservationRow::Released { was_held: hold.is_some() },
+        ReservationState::Held(_) => ReservationRow::Held,
+        ReservationState::Committed(_) => ReservationRow::Committed,
+        ReservationState::Refused(_) => ReservationRow::Refused,
+        ReservationState::Released(hold) => ReservationRow::Released { was_held: hold.is_some() },
     }
 }
 

@@ -16,7 +16,7 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 
-use crate::model::{CatalogueProduct, Standing};
+use crate::model::{CartState, CatalogueProduct};
 use crate::repository::checkouts::{self, ReservationLine};
 use crate::repository::products;
 use crate::{Carts, SERVICE};
@@ -228,7 +228,7 @@ impl Handler for OrderEventHandler {
     }
 }
 
-fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, Standing>) -> Outcome {
+fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, CartState>) -> Outcome {
     let mut outcome = Outcome::default();
     for one in received {
         let (order_id, cart_id) = one.about();

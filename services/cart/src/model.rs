@@ -306,7 +306,7 @@ fn too_expensive(error: MoneyError) -> Error {
 
 /// The part of a cart's state that order events read and change.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Standing {
+pub struct CartState {
     /// Cart id.
     pub cart_id: CartId,
     /// Cart status.
@@ -317,7 +317,7 @@ pub struct Standing {
     pub version: i64,
 }
 
-impl Standing {
+impl CartState {
     /// Applies an order confirmation and returns whether the cart changed. Only the cart's pending order has an effect.
     pub fn confirm(&mut self, order_id: OrderId) -> bool {
         self.leave_checkout(order_id, CartStatus::Ordered)

@@ -18,7 +18,7 @@ use events::{
 use messaging::{Consumer, Handler, HandlerError};
 
 use crate::cached::{STOCK, product_tag};
-use crate::model::stock::{Answer, Ledger, OrderStock, Placement, Request, Shelf, Standing};
+use crate::model::stock::{Answer, Ledger, OrderStock, Placement, Request, ReservationState, Shelf};
 use crate::repository::stock;
 use crate::{Products, SERVICE};
 
@@ -101,7 +101,8 @@ fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
 /// Rejects the deletion of a compensated order that still has stock, which would otherwise count as sold. This happens
 /// only if this database was restored to an older state.
 fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
-    let has_stock = |order: &OrderStock| matches!(order.standing, Standing::Held(_) | Standing::Committed(_));
+    let has_stock =
+        |order: &OrderStock| matches!(order.standing, ReservationState::Held(_) | ReservationState::Committed(_));
     let mut undone = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
     match undone.find(|id| known.get(id).is_some_and(has_stock)) {
         Some(id) => Err(HandlerError::Reject(format!(
@@ -130,7 +131,7 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
             (Request::Place(placement), None) => {
                 products.extend(placement.lines.iter().map(|line| line.product_id));
             }
-            (Request::Release(..), Some(Standing::Held(hold) | Standing::Committed(hold))) => {
+            (Request::Release(..), Some(ReservationState::Held(hold) | ReservationState::Committed(hold))) => {
                 products.extend(hold.lines.iter().map(|line| line.product_id));
             }
             (Request::Place(_), Some(_)) | (Request::Release(..), _) | (Request::Commit(_), _) => {}

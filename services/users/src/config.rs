@@ -35,7 +35,7 @@ pub struct UsersConfig {
     /// Age after which a guest without an active session is anonymised.
     pub guests_kept: Duration,
     /// Whether the shop sends email.
-    pub sends_letters: bool,
+    pub sends_email: bool,
     /// Grace period in which a used refresh token returns its next unused successor instead of ending the session.
     pub refresh_grace: Duration,
 }
@@ -52,7 +52,7 @@ impl Default for UsersConfig {
             login_window: Duration::from_secs(15 * 60),
             refresh_lifetime: Duration::from_secs(30 * 24 * 60 * 60),
             guests_kept: Duration::from_secs(180 * 24 * 60 * 60),
-            sends_letters: false,
+            sends_email: false,
             refresh_grace: Duration::from_secs(30),
         }
     }
@@ -77,7 +77,7 @@ impl UsersConfig {
             login_window: Duration::from_secs(window_s),
             refresh_lifetime: days("REFRESH_TOKEN_DAYS", default.refresh_lifetime)?,
             guests_kept: days("GUESTS_KEPT_DAYS", default.guests_kept)?,
-            sends_letters: env.get("SMTP_URL").is_some(),
+            sends_email: env.get("SMTP_URL").is_some(),
             ..default
         })
     }

@@ -366,7 +366,7 @@ impl UsersApi for Users {
         let new =
             if tried.is_right { self.hasher.hash(caller.address, input.new_password).await? } else { String::new() };
         let (limit, checked) = (self.limit(), tried.clone());
-        let letter = self.config.sends_letters.then(|| resets::changed(id, input.language));
+        let letter = self.config.sends_email.then(|| resets::changed(id, input.language));
         // Checked inside the idempotent write: a retry finds the password changed but must get the first response.
         let changed = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -383,7 +383,7 @@ impl UsersApi for Users {
     }
 
     async fn reset_offer(&self, _caller: &Caller) -> Result<ResetOffer, Error> {
-        Ok(ResetOffer { by_mail: self.config.sends_letters })
+        Ok(ResetOffer { by_mail: self.config.sends_email })
     }
 
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
@@ -391,7 +391,7 @@ impl UsersApi for Users {
         let action = "POST /password/forgotten";
         let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
         let email = model::address(&input.email)?;
-        if !self.config.sends_letters {
+        if !self.config.sends_email {
             return Err(resets::email_disabled());
         }
         let (keys, caller) = (self.keys.clone(), caller.clone());
@@ -410,7 +410,7 @@ impl UsersApi for Users {
         let link = Link::read(input.token, Utc::now()).ok_or_else(resets::invalid_link)?;
         let new = self.hasher.hash(caller.address, input.new_password).await?;
         let (keys, token) = (self.keys.clone(), refresh.stored(self.config.refresh_lifetime));
-        let letter = self.config.sends_letters.then(|| resets::changed(link.user, input.language));
+        let letter = self.config.sends_email.then(|| resets::changed(link.user, input.language));
         // Checked inside the transaction: of two concurrent uses of a link, the second finds the password changed.
         let user = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

@@ -37,7 +37,7 @@ pub const TABLES: &[&str] = &["users", "refresh_tokens", "login_failures", mail:
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// The service's email templates.
-pub static LETTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
+pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
 
 /// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {

@@ -108,7 +108,7 @@ fn the_shop_writes_once_it_knows_a_mail_server_and_its_own_name() {
     let none = settings(&[from, shop]).unwrap();
     assert!(none.mail().unwrap().is_none() && !none.tunables.orders.sends_letters);
     let all = settings(&[server, from, shop]).unwrap();
-    assert!(all.mail().unwrap().is_some() && all.tunables.orders.sends_letters && all.tunables.users.sends_letters);
+    assert!(all.mail().unwrap().is_some() && all.tunables.orders.sends_letters && all.tunables.users.sends_email);
     for (variables, named) in [
         (&[server, shop][..], "MAIL_FROM"),
         (&[server, from], "SHOP_URL"),

@@ -165,17 +165,17 @@ fn only_the_order_that_a_cart_is_becoming_can_change_it() {
     let (current, earlier) = (OrderId::new(), OrderId::new());
     for status in CartStatus::ALL {
         for order_id in [Some(current), Some(earlier), None] {
-            let cart = Standing { cart_id: CartId::new(), status, order_id, version: 4 };
+            let cart = CartState { cart_id: CartId::new(), status, order_id, version: 4 };
             let acts = status == CartStatus::CheckingOut && order_id == Some(current);
 
             let mut confirmed = cart.clone();
             assert_eq!(confirmed.confirm(current), acts);
-            let ordered = Standing { status: CartStatus::Ordered, version: 5, ..cart.clone() };
+            let ordered = CartState { status: CartStatus::Ordered, version: 5, ..cart.clone() };
             assert_eq!(confirmed, if acts { ordered } else { cart.clone() });
 
             let mut reopened = cart.clone();
             assert_eq!(reopened.reopen(current), acts);
-            let active = Standing { status: CartStatus::Active, order_id: None, version: 5, ..cart.clone() };
+            let active = CartState { status: CartStatus::Active, order_id: None, version: 5, ..cart.clone() };
             assert_eq!(reopened, if acts { active } else { cart });
         }
     }

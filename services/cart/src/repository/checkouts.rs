@@ -8,7 +8,7 @@ use events::{CartCheckoutInitiated, CartId, EventId, OrderId, ProductId, Reserva
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::model::Standing;
+use crate::model::CartState;
 
 database::statements! {
     /// Marks carts as checking out and stores their snapshots.
@@ -127,13 +127,13 @@ pub async fn lock_with_carts(
     orders: &[OrderId],
     reopening: &[CartId],
     carts: &[CartId],
-) -> Result<Vec<Standing>, Error> {
+) -> Result<Vec<CartState>, Error> {
     let mut commands = vec![Command::new(LOCK).with(orders)];
     commands.extend((!reopening.is_empty()).then(|| Command::new(LOCK_PRICES).with(reopening)));
     commands.push(Command::new(LOCK_CARTS).with(carts));
     let standing = |row: &database::Row| {
         let status = row.get::<_, &str>("status").parse().expect("a check constraint allows only valid statuses");
-        Standing { cart_id: row.get("id"), status, order_id: row.get("order_id"), version: row.get("version") }
+        CartState { cart_id: row.get("id"), status, order_id: row.get("order_id"), version: row.get("version") }
     };
     Ok(tx.all(&commands).await?.pop().unwrap_or_default().iter().map(standing).collect())
 }

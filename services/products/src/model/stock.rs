@@ -100,7 +100,7 @@ pub struct Shelf {
 
 /// A stock reservation: the units that an order has reserved or bought.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Hold {
+pub struct Reservation {
     /// Reservation id.
     pub reservation_id: ReservationId,
     /// One line per product whose stock is counted, in the order of their ids.
@@ -111,24 +111,24 @@ pub struct Hold {
 
 /// The state of an order's stock reservation.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Standing {
+pub enum ReservationState {
     /// The lines are reserved.
-    Held(Hold),
+    Held(Reservation),
     /// The lines are sold.
-    Committed(Hold),
+    Committed(Reservation),
     /// The reservation was rejected because of these lines.
     Refused(Vec<RefusedLine>),
     /// The stock was released, which is final. `None` if the release came before any reservation.
-    Released(Option<Hold>),
+    Released(Option<Reservation>),
 }
 
-impl Standing {
+impl ReservationState {
     /// Returns the current or former reservation, if there was one.
-    pub fn hold(&self) -> Option<&Hold> {
+    pub fn hold(&self) -> Option<&Reservation> {
         match self {
-            Standing::Held(hold) | Standing::Committed(hold) => Some(hold),
-            Standing::Released(hold) => hold.as_ref(),
-            Standing::Refused(_) => None,
+            ReservationState::Held(hold) | ReservationState::Committed(hold) => Some(hold),
+            ReservationState::Released(hold) => hold.as_ref(),
+            ReservationState::Refused(_) => None,
         }
     }
 }
@@ -139,7 +139,7 @@ pub struct OrderStock {
     /// The cart.
     pub cart_id: CartId,
     /// The reservation state.
-    pub standing: Standing,
+    pub standing: ReservationState,
 }
 
 /// A request that a correct orders service never sends.
@@ -180,39 +180,50 @@ impl Ledger {
         let (cart_id, next) = match (standing, request) {
             (None, Request::Place(placement)) => (placement.cart_id, self.place(&placement)?),
             // A duplicate: repeat the reply.
-            (Some(Standing::Held(_) | Standing::Committed(_) | Standing::Refused(_)), Request::Place(_)) => {
+            (
+                Some(ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_)),
+                Request::Place(_),
+            ) => {
                 return Ok(self.first_answer(order_id));
             }
             // The release arrived before the order.
-            (Some(Standing::Released(_)), Request::Place(_)) => return Ok(None),
+            (Some(ReservationState::Released(_)), Request::Place(_)) => return Ok(None),
 
-            (Some(Standing::Held(hold)), Request::Commit(_)) => {
-                self.set(order_id, Standing::Committed(hold));
+            (Some(ReservationState::Held(hold)), Request::Commit(_)) => {
+                self.set(order_id, ReservationState::Committed(hold));
                 return Ok(None);
             }
-            (Some(Standing::Committed(_) | Standing::Released(_)), Request::Commit(_)) => return Ok(None),
-            (None | Some(Standing::Refused(_)), Request::Commit(_)) => return Err(Illegal::NeverHeld(order_id)),
+            (Some(ReservationState::Committed(_) | ReservationState::Released(_)), Request::Commit(_)) => {
+                return Ok(None);
+            }
+            (None | Some(ReservationState::Refused(_)), Request::Commit(_)) => {
+                return Err(Illegal::NeverHeld(order_id));
+            }
 
-            (None | Some(Standing::Refused(_)), Request::Release(_, cart_id)) => (cart_id, Standing::Released(None)),
-            (Some(Standing::Held(hold) | Standing::Committed(hold)), Request::Release(_, cart_id)) => {
+            (None | Some(ReservationState::Refused(_)), Request::Release(_, cart_id)) => {
+                (cart_id, ReservationState::Released(None))
+            }
+            (Some(ReservationState::Held(hold) | ReservationState::Committed(hold)), Request::Release(_, cart_id)) => {
                 for line in &hold.lines {
                     self.shift(line.product_id, line.quantity.cast_signed());
                 }
-                (cart_id, Standing::Released(Some(hold)))
+                (cart_id, ReservationState::Released(Some(hold)))
             }
-            (Some(Standing::Released(hold)), Request::Release(..)) => {
+            (Some(ReservationState::Released(hold)), Request::Release(..)) => {
                 return Ok(Some(released(order_id, hold.as_ref())));
             }
         };
         self.orders.entry(order_id).or_insert_with(|| OrderStock { cart_id, standing: next.clone() });
         self.set(order_id, next);
         Ok(match &self.orders[&order_id].standing {
-            Standing::Released(hold) => Some(released(order_id, hold.as_ref())),
-            Standing::Held(_) | Standing::Committed(_) | Standing::Refused(_) => self.first_answer(order_id),
+            ReservationState::Released(hold) => Some(released(order_id, hold.as_ref())),
+            ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_) => {
+                self.first_answer(order_id)
+            }
         })
     }
 
-    fn set(&mut self, order_id: OrderId, standing: Standing) {
+    fn set(&mut self, order_id: OrderId, standing: ReservationState) {
         if let Some(order) = self.orders.get_mut(&order_id) {
             order.standing = standing;
             self.touched_orders.insert(order_id);
@@ -220,7 +231,7 @@ impl Ledger {
     }
 
     /// Reserves all lines or none.
-    fn place(&mut self, placement: &Placement) -> Result<Standing, Illegal> {
+    fn place(&mut self, placement: &Placement) -> Result<ReservationState, Illegal> {
         if placement.lines.is_empty() || placement.lines.iter().any(|line| line.quantity == 0) {
             return Err(Illegal::AsksForNothing(placement.order_id));
         }
@@ -230,7 +241,7 @@ impl Ledger {
         }
         let refused = self.refusals(&placement.lines, &wanted);
         if !refused.is_empty() {
-            return Ok(Standing::Refused(refused));
+            return Ok(ReservationState::Refused(refused));
         }
         let mut lines = Vec::with_capacity(wanted.len());
         for (product_id, quantity) in wanted {
@@ -242,7 +253,11 @@ impl Ledger {
             self.shift(product_id, -quantity.cast_signed());
             lines.push(StockLine { product_id, quantity });
         }
-        Ok(Standing::Held(Hold { reservation_id: placement.reservation_id, lines, expires_at: self.shelf.hold_until }))
+        Ok(ReservationState::Held(Reservation {
+            reservation_id: placement.reservation_id,
+            lines,
+            expires_at: self.shelf.hold_until,
+        }))
     }
 
     /// Returns the lines that cannot be reserved, one per product.
@@ -281,20 +296,20 @@ impl Ledger {
     fn first_answer(&self, order_id: OrderId) -> Option<Answer> {
         let OrderStock { cart_id, standing } = self.orders.get(&order_id)?;
         match standing {
-            Standing::Held(hold) | Standing::Committed(hold) => Some(Answer::Reserved(StockReserved {
+            ReservationState::Held(hold) | ReservationState::Committed(hold) => Some(Answer::Reserved(StockReserved {
                 order_id,
                 cart_id: *cart_id,
                 reservation_id: hold.reservation_id,
                 lines: hold.lines.clone(),
                 expires_at: hold.expires_at,
             })),
-            Standing::Refused(lines) => Some(Answer::Failed(StockReservationFailed {
+            ReservationState::Refused(lines) => Some(Answer::Failed(StockReservationFailed {
                 order_id,
                 cart_id: *cart_id,
                 refusal: lines.first().map_or(StockRefusal::OutOfStock, |line| line.refusal),
                 lines: lines.clone(),
             })),
-            Standing::Released(_) => None,
+            ReservationState::Released(_) => None,
         }
     }
 
@@ -314,7 +329,7 @@ impl Ledger {
     }
 }
 
-fn released(order_id: OrderId, hold: Option<&Hold>) -> Answer {
+fn released(order_id: OrderId, hold: Option<&Reservation>) -> Answer {
     Answer::Released(StockReleased {
         order_id,
         reservation_id: hold.map(|hold| hold.reservation_id),

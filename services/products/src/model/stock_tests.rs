@@ -193,15 +193,15 @@ fn request(step: &Step) -> Request {
 
 /// Counts a product's available, reserved and sold units from the ledger alone.
 fn count(ledger: &Ledger, id: ProductId) -> (i64, i64, i64) {
-    let of = |hold: &Hold| -> i64 {
+    let of = |hold: &Reservation| -> i64 {
         hold.lines.iter().filter(|line| line.product_id == id).map(|line| i64::from(line.quantity)).sum()
     };
     let (mut held, mut sold) = (0, 0);
     for order in ledger.orders.values() {
         match &order.standing {
-            Standing::Held(hold) => held += of(hold),
-            Standing::Committed(hold) => sold += of(hold),
-            Standing::Refused(_) | Standing::Released(_) => {}
+            ReservationState::Held(hold) => held += of(hold),
+            ReservationState::Committed(hold) => sold += of(hold),
+            ReservationState::Refused(_) | ReservationState::Released(_) => {}
         }
     }
     (i64::from(ledger.shelf.products[&id].available), held, sold)

@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use super::{price, stock_policy};
 use crate::model::entry::StockChange;
-use crate::model::stock::{Changes, Hold, OnShelf, OrderStock, Shelf, Standing};
+use crate::model::stock::{Changes, OnShelf, OrderStock, Reservation, ReservationState, Shelf};
 
 database::statements! {
     /// The reservations of these orders, locked in id order.
@@ -108,12 +108,12 @@ pub async fn lock_orders(tx: &Connection, ids: &[OrderId]) -> Result<BTreeMap<Or
 
 fn order_stock(row: &Row) -> Result<OrderStock, HandlerError> {
     let standing = match row.get("status") {
-        "held" => Standing::Held(hold(row).ok_or_else(|| broken(row))?),
-        "committed" => Standing::Committed(hold(row).ok_or_else(|| broken(row))?),
-        "released" => Standing::Released(hold(row)),
+        "held" => ReservationState::Held(hold(row).ok_or_else(|| broken(row))?),
+        "committed" => ReservationState::Committed(hold(row).ok_or_else(|| broken(row))?),
+        "released" => ReservationState::Released(hold(row)),
         "refused" => {
             let refusal: Option<Json<Vec<RefusedLine>>> = row.get("refusal");
-            Standing::Refused(refusal.ok_or_else(|| broken(row))?.0)
+            ReservationState::Refused(refusal.ok_or_else(|| broken(row))?.0)
         }
         _ => return Err(broken(row)),
     };
@@ -121,12 +121,12 @@ fn order_stock(row: &Row) -> Result<OrderStock, HandlerError> {
 }
 
 /// Reads a reservation. `None` if the order never had one.
-fn hold(row: &Row) -> Option<Hold> {
+fn hold(row: &Row) -> Option<Reservation> {
     // An order of untracked products has no lines.
     let product_ids: Vec<ProductId> = row.get::<_, Option<_>>("product_ids").unwrap_or_default();
     let quantities: Vec<i32> = row.get::<_, Option<_>>("quantities").unwrap_or_default();
     let lines = product_ids.into_iter().zip(quantities);
-    Some(Hold {
+    Some(Reservation {
         reservation_id: row.get::<_, Option<_>>("reservation_id")?,
         lines: lines
             .map(|(product_id, quantity)| StockLine { product_id, quantity: quantity.cast_unsigned() })
@@ -197,19 +197,19 @@ pub fn forget(deleted: &[OrderDeleted]) -> Command<'_> {
     Command::new(FORGET).column(deleted, |order| order.order_id)
 }
 
-fn refusal(standing: &Standing) -> Option<Json<&[RefusedLine]>> {
+fn refusal(standing: &ReservationState) -> Option<Json<&[RefusedLine]>> {
     match standing {
-        Standing::Refused(lines) => Some(Json(lines)),
-        Standing::Held(_) | Standing::Committed(_) | Standing::Released(_) => None,
+        ReservationState::Refused(lines) => Some(Json(lines)),
+        ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Released(_) => None,
     }
 }
 
-fn status(standing: &Standing) -> &'static str {
+fn status(standing: &ReservationState) -> &'static str {
     match standing {
-        Standing::Held(_) => "held",
-        Standing::Committed(_) => "committed",
-        Standing::Refused(_) => "refused",
-        Standing::Released(_) => "released",
+        ReservationState::Held(_) => "held",
+        ReservationState::Committed(_) => "committed",
+        ReservationState::Refused(_) => "refused",
+        ReservationState::Released(_) => "released",
     }
 }
 

@@ -14,7 +14,7 @@ use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is,
 const NEW: &str = "battery staple";
 
 async fn with_letters() -> World {
-    World::with(UsersConfig { sends_letters: true, ..config() }).await
+    World::with(UsersConfig { sends_email: true, ..config() }).await
 }
 
 impl World {
@@ -165,5 +165,5 @@ async fn every_letter_can_be_written() {
         ("MAIL_FROM", "Shop <shop@example.org>"),
         ("SHOP_URL", "https://shop.example.org"),
     ]);
-    assert!(MailConfig::from_env(&env, &[&users::LETTERS]).unwrap().is_some());
+    assert!(MailConfig::from_env(&env, &[&users::EMAIL_TEMPLATES]).unwrap().is_some());
 }
