@@ -343,7 +343,7 @@ impl<'a> Process<'a> {
                 let (payments, keys) = (mounted(&self.clients.payments), self.settings.keys()?);
                 if let Some(mailer) = self.mailer.clone() {
                     let users = mounted(&self.clients.users);
-                    let letters = orders::deliver_letters(orders.clone(), users, keys.clone(), mailer, token.clone());
+                    let letters = orders::deliver_emails(orders.clone(), users, keys.clone(), mailer, token.clone());
                     self.tasks.spawn("email delivery of orders", letters);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));

@@ -250,7 +250,7 @@ impl Settings {
 
     /// Returns the SMTP settings and email templates, or `None` if email is disabled.
     pub fn mail(&self) -> Result<Option<MailConfig>, Error> {
-        Ok(MailConfig::from_env(&self.env, &[&users::EMAIL_TEMPLATES, &orders::LETTERS])?)
+        Ok(MailConfig::from_env(&self.env, &[&users::EMAIL_TEMPLATES, &orders::EMAIL_TEMPLATES])?)
     }
 
     /// Returns the keys that sign and verify tokens.

@@ -55,7 +55,7 @@ impl Recipients for OrderRecipients {
 }
 
 /// Sends queued order emails until `shutdown`.
-pub async fn deliver_letters(
+pub async fn deliver_emails(
     orders: Arc<Orders>,
     users: Arc<dyn UsersApi>,
     keys: TokenKeys,

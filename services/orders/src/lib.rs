@@ -29,7 +29,7 @@ use service::idempotency::EarlierAnswers;
 
 pub use api::router;
 pub use consumers::consumers;
-pub use emails::deliver_letters;
+pub use emails::deliver_emails;
 pub use reconciliation::reconcile;
 pub use watchdog::background;
 
@@ -52,7 +52,7 @@ pub const TABLES: &[&str] = &[
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Templates of the order emails.
-pub static LETTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
+pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
 
 /// Returns the migrations of the service's schema.
 pub fn migrations() -> Result<Migrations, MigrateError> {
@@ -88,8 +88,8 @@ pub struct OrdersConfig {
     /// How long messages must have been flowing before deadlines are enforced. Capped at a thirtieth of
     /// `reservation_deadline`.
     pub hearing_time: Duration,
-    /// Whether to queue order emails. If set, a task must run [`deliver_letters`].
-    pub sends_letters: bool,
+    /// Whether to queue order emails. If set, a task must run [`deliver_emails`].
+    pub sends_email: bool,
 }
 
 impl Default for OrdersConfig {
@@ -104,7 +104,7 @@ impl Default for OrdersConfig {
             kept_days: None,
             reconcile_interval: Duration::from_secs(60),
             hearing_time: Duration::from_secs(30),
-            sends_letters: false,
+            sends_email: false,
         }
     }
 }

@@ -169,7 +169,7 @@ impl Changes {
         for (command, draft) in commands.iter().zip(&drafts) {
             self.note(saga, step, command, draft);
         }
-        if config.sends_letters {
+        if config.sends_email {
             self.emails.extend(commands.iter().filter_map(|command| emails::for_command(saga, command)));
         }
         self.log_answer(saga, &to);

@@ -106,9 +106,9 @@ fn the_shop_writes_once_it_knows_a_mail_server_and_its_own_name() {
     let server = ("SMTP_URL", "smtps://me:s3cret@mail.example.org");
     let (from, shop) = (("MAIL_FROM", "Tea <tea@example.org>"), ("SHOP_URL", "https://example.org"));
     let none = settings(&[from, shop]).unwrap();
-    assert!(none.mail().unwrap().is_none() && !none.tunables.orders.sends_letters);
+    assert!(none.mail().unwrap().is_none() && !none.tunables.orders.sends_email);
     let all = settings(&[server, from, shop]).unwrap();
-    assert!(all.mail().unwrap().is_some() && all.tunables.orders.sends_letters && all.tunables.users.sends_email);
+    assert!(all.mail().unwrap().is_some() && all.tunables.orders.sends_email && all.tunables.users.sends_email);
     for (variables, named) in [
         (&[server, shop][..], "MAIL_FROM"),
         (&[server, from], "SHOP_URL"),

@@ -147,7 +147,7 @@ fn orders(env: &Env) -> Result<OrdersConfig, ConfigError> {
         watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
         reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,
         hearing_time: default.hearing_time,
-        sends_letters: env.get("SMTP_URL").is_some(),
+        sends_email: env.get("SMTP_URL").is_some(),
     })
 }
 

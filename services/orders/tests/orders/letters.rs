@@ -8,7 +8,7 @@ use orders::OrdersConfig;
 use crate::support::{Checkout, Shop};
 
 async fn writing() -> Shop {
-    let shop = Shop::closed(OrdersConfig { sends_letters: true, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { sends_email: true, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     shop
 }
