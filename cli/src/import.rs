@@ -38,6 +38,9 @@ pub struct Options {
     /// Set the stock of existing variants to the file's, even if units have been sold since the last import
     #[arg(long)]
     reset_stock: bool,
+    /// Download the images from their URLs and store them in the shop. Private addresses need PRODUCTS_IMAGE_HOSTS=any
+    #[arg(long)]
+    download_images: bool,
     /// Encoding of a CSV file, such as windows-1250 or macintosh [default: detected]
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
@@ -113,6 +116,7 @@ async fn import(job: &Job<'_>, upload: Upload, options: &Options) -> Result<u32>
         encoding: options.encoding.clone(),
         decimal_separator: options.decimal_separator.map(Into::into),
         reset_stock: options.reset_stock,
+        download_images: options.download_images,
     };
     let preview = job.preview(settings).await?;
     terminal::print(&text::overview(&preview))?;
@@ -132,6 +136,7 @@ async fn import(job: &Job<'_>, upload: Upload, options: &Options) -> Result<u32>
     if report.refused != preview.refused {
         print_lines(job, LineKind::Refused, &report, options).await?;
     }
+    print_lines(job, LineKind::ImageFailed, &report, options).await?;
     terminal::print(&text::report_totals(&report))?;
     Ok(report.refused)
 }
@@ -141,7 +146,7 @@ async fn print_lines(job: &Job<'_>, kind: LineKind, summary: &ImportSummary, opt
         _ if options.all_lines => usize::MAX,
         LineKind::Created => 10,
         LineKind::Changed => 20,
-        LineKind::Notice | LineKind::Skipped | LineKind::Refused => 100,
+        LineKind::Notice | LineKind::Skipped | LineKind::Refused | LineKind::ImageFailed => 100,
     };
     terminal::print(&text::section(kind, &job.lines(kind, limit).await?, summary))
 }

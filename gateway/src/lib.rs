@@ -171,6 +171,7 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
         .route("/graphiql/", get(graphiql::page))
         .route("/graphiql/{*file}", get(graphiql::asset))
         .route("/images/{file}", get(pictures::of_demo))
+        .route("/pictures", post(pictures::upload))
         .route("/pictures/{file}", get(pictures::uploaded))
         .route("/imports/{id}/chunks/{number}", put(imports::upload_chunk))
         .route("/schema.graphql", get(schema))

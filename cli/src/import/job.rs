@@ -71,13 +71,13 @@ impl<'a> Job<'a> {
     /// Runs the preview to its end.
     pub async fn preview(&self, options: ImportOptions) -> Result<ImportSummary> {
         self.importer.preview_import(&self.caller, self.id, options).await?;
-        self.wait("checking").await
+        self.wait("checking variants").await
     }
 
     /// Runs the import to its end.
     pub async fn start(&self) -> Result<ImportSummary> {
         self.importer.start_import(&self.caller, self.id).await?;
-        self.wait("importing").await
+        self.wait("importing variants").await
     }
 
     /// The first entries of a section of the preview or report.
@@ -105,13 +105,19 @@ impl<'a> Job<'a> {
         let mut shown_tenths = None;
         let import = loop {
             let import = self.importer.import(&self.caller, self.id).await?;
-            if !is_running(&import) {
+            let is_downloading = import.status == ImportStatus::Downloading;
+            if !is_running(&import) && !is_downloading {
                 break import;
             }
-            if let Some(ImportSummary { processed, total, .. }) = import.summary {
-                let tenths = Some(processed * 10 / total.max(1));
+            if let Some(summary) = import.summary {
+                let (activity, done, total) = if is_downloading {
+                    ("downloading images", summary.images_downloaded + summary.images_failed, summary.images)
+                } else {
+                    (activity, summary.processed, summary.total)
+                };
+                let tenths = Some((activity, done * 10 / total.max(1)));
                 if std::mem::replace(&mut shown_tenths, tenths) != tenths {
-                    self.progress.step(format!("{activity} variants: {processed} of {total}"));
+                    self.progress.step(format!("{activity}: {done} of {total}"));
                 }
             }
             tokio::time::sleep(POLL_INTERVAL).await;

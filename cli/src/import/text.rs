@@ -42,6 +42,7 @@ pub fn section(kind: LineKind, entries: &[ImportLine], summary: &ImportSummary) 
         LineKind::Notice => ("Notices", summary.notices),
         LineKind::Skipped => ("Skipped", summary.skipped),
         LineKind::Refused => ("Refused", summary.refused),
+        LineKind::ImageFailed => ("Images not downloaded", summary.images_failed),
     };
     if count == 0 {
         return String::new();
@@ -71,6 +72,9 @@ pub fn preview_totals(summary: &ImportSummary) -> String {
     if summary.drafts > 0 {
         lines.push(format!("Drafts, which shoppers do not see: {}.", counted(summary.drafts as usize, "variant")));
     }
+    if summary.images > 0 {
+        lines.push(format!("Images to download: {}.", summary.images));
+    }
     if summary.stock_kept > 0 {
         let variants = counted(summary.stock_kept as usize, "existing variant");
         lines.push(format!("The stock of {variants} stays different from the file's. --reset-stock overwrites it."));
@@ -78,9 +82,13 @@ pub fn preview_totals(summary: &ImportSummary) -> String {
     printable(&lines)
 }
 
-/// The last line of an import.
+/// The last lines of an import.
 pub fn report_totals(summary: &ImportSummary) -> String {
-    format!("Imported: {}\n", totals(summary, "created", "changed"))
+    let mut lines = vec![format!("Imported: {}", totals(summary, "created", "changed"))];
+    if summary.images > 0 {
+        lines.push(format!("Images: {} downloaded, {} failed.", summary.images_downloaded, summary.images_failed));
+    }
+    printable(&lines)
 }
 
 fn totals(summary: &ImportSummary, create: &str, change: &str) -> String {

@@ -286,6 +286,8 @@ impl Settings {
         let app = AppConfig {
             request_timeout: limits.timeout,
             body_limit_bytes: limits.body_bytes,
+            upload_route: matches!(service, ServiceName::Gateway | ServiceName::Products)
+                .then_some(products_client::PICTURE_UPLOAD),
             ..AppConfig::from_env(service.as_str(), &self.env)?
         };
         Ok(if service == ServiceName::Gateway { app.facing_outside(&self.env)? } else { app })

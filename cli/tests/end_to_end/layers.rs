@@ -24,6 +24,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
         ("testkit".into(), vec!["events", "database", "messaging", "service", "servers"]),
         ("demo-catalogue".into(), vec!["events"]),
         ("catalogue-files".into(), vec!["events"]),
+        ("product-images".into(), vec![]),
         (
             "proof".into(),
             vec![
@@ -70,7 +71,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
             "orders" => vec!["cart-client", "payments-client", "users-client", "mail"],
             "users" => vec!["mail"],
             "cart" => vec!["products-client"],
-            "products" => vec!["demo-catalogue", "catalogue-files", "cache"],
+            "products" => vec!["demo-catalogue", "catalogue-files", "product-images", "cache"],
             _ => vec![],
         };
         let mut may: Vec<String> = ["events", "traces", "database", "messaging", "service"].map(str::to_owned).to_vec();

@@ -129,6 +129,12 @@ impl Request<'_> {
         self
     }
 
+    /// Replaces the default timeout of 8 seconds.
+    pub fn timeout(mut self, timeout: Duration) -> Self {
+        self.builder = self.builder.map(|builder| builder.timeout(timeout));
+        self
+    }
+
     /// Sets the JSON body.
     pub fn json(mut self, body: &impl Serialize) -> Self {
         let json = serde_json::to_vec(body).map_err(Error::internal);
@@ -230,7 +236,7 @@ fn no_tls() -> Result<rustls::ClientConfig, String> {
 }
 
 /// Installs ring as the process-wide TLS provider.
-fn install_tls() {
+pub fn install_tls() {
     if rustls::crypto::CryptoProvider::get_default().is_none()
         && rustls::crypto::ring::default_provider().install_default().is_err()
     {

@@ -97,16 +97,19 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
 
 /// Innermost layer: enforces the timeout and body limit, and turns a panic into a 500.
 pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request, next: Next) -> Response {
-    let limit = config.body_limit_bytes;
+    let (mut limit, mut timeout) = (config.body_limit_bytes, config.request_timeout);
+    if let Some(upload) = config.upload_route.filter(|upload| upload.path == request.uri().path()) {
+        (limit, timeout) = (limit.max(upload.limit_bytes), timeout.max(upload.timeout));
+    }
     let request = request
         .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(DrainOnDrop(Some(body)), limit)) });
     let answer = AssertUnwindSafe(next.run(request)).catch_unwind();
-    match tokio::time::timeout(config.request_timeout, answer).await {
+    match tokio::time::timeout(timeout, answer).await {
         Ok(Ok(response)) => response,
         Ok(Err(panic)) => Error::internal(format!("panic: {}", panic_text(panic.as_ref()))).into_response(),
         Err(_) => Error::new(StatusCode::SERVICE_UNAVAILABLE, "timed_out", "the request timed out, please try again")
             .with_retry_after(Duration::from_secs(1))
-            .with_source(format!("no response within {:?}", config.request_timeout))
+            .with_source(format!("no response within {timeout:?}"))
             .into_response(),
     }
 }

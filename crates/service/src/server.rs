@@ -61,6 +61,8 @@ pub struct AppConfig {
     pub request_timeout: Duration,
     /// Maximum size of a request body; a larger one gets 413.
     pub body_limit_bytes: usize,
+    /// A route that accepts larger bodies and gives them more time.
+    pub upload_route: Option<UploadRoute>,
     /// Whether responses are compressed for clients that accept it.
     pub compression: Compression,
     /// Requests per minute from one address; unlimited if absent.
@@ -76,6 +78,17 @@ pub enum Compression {
     Gzip,
 }
 
+/// Limits of a route that receives files. They apply where they exceed the general ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UploadRoute {
+    /// The route's path. Its handler must authorise the caller before it reads the body.
+    pub path: &'static str,
+    /// Maximum size of the body.
+    pub limit_bytes: usize,
+    /// Maximum time for the whole request.
+    pub timeout: Duration,
+}
+
 impl AppConfig {
     /// Creates the defaults: 30 s timeout, 1 MiB body limit, no trusted proxies, no CORS origins, no compression.
     pub fn new(service: &'static str, keys: TokenKeys) -> Self {
@@ -86,6 +99,7 @@ impl AppConfig {
             cors_allowed_origins: Vec::new(),
             request_timeout: Duration::from_secs(30),
             body_limit_bytes: 1024 * 1024,
+            upload_route: None,
             compression: Compression::Off,
             rate_limit_per_address: None,
         }

@@ -37,6 +37,8 @@ pub struct PreviewProductImportInput {
     decimal_separator: Option<DecimalSeparator>,
     /// Sets the stock of existing variants to the file's, even if units have been sold since the last import.
     reset_stock: Option<bool>,
+    /// Downloads the images from their URLs after the import, and stores them in the shop. False by default.
+    download_images: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -140,6 +142,7 @@ impl ImportMutations {
                 encoding: input.encoding,
                 decimal_separator: input.decimal_separator.map(Into::into),
                 reset_stock: input.reset_stock.unwrap_or_default(),
+                download_images: input.download_images.unwrap_or_default(),
             };
             scope.clients.imports.preview_import(&caller, id_of(&input.id, "id")?, options).await
         };

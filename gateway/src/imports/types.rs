@@ -27,6 +27,8 @@ pub struct ProductImport {
     decimal_separator: Option<DecimalSeparator>,
     /// Whether the file's stock replaces that of existing variants.
     reset_stock: bool,
+    /// Whether the images are downloaded after the import.
+    download_images: bool,
     /// The preview's totals and, once the import has started, the report's. Null until the file has been read.
     summary: Option<ProductImportSummary>,
     /// Why the import FAILED.
@@ -51,6 +53,7 @@ impl From<Import> for ProductImport {
             encoding: options.encoding,
             decimal_separator: options.decimal_separator.map(Into::into),
             reset_stock: options.reset_stock,
+            download_images: options.download_images,
             summary: import.summary.map(Into::into),
             failure: import.failure.map(Into::into),
             standard_headings: import.standard_headings,
@@ -71,7 +74,9 @@ pub enum ProductImportStatus {
     Ready,
     /// The import is queued or running.
     Importing,
-    /// Every row was imported, skipped or refused.
+    /// Every row was imported, skipped or refused, and images are being downloaded.
+    Downloading,
+    /// Every row was imported, skipped or refused, and every requested image was downloaded or has failed.
     Completed,
     /// The file cannot be read, or the import could not continue. It can be previewed again.
     Failed,
@@ -131,6 +136,12 @@ pub struct ProductImportSummary {
     drafts: u32,
     /// Existing variants whose stock differs from the file's afterwards.
     stock_kept: u32,
+    /// Images to download, counted once per product.
+    images: u32,
+    /// Images that have been downloaded.
+    images_downloaded: u32,
+    /// Images that could not be downloaded, and stay at their URLs.
+    images_failed: u32,
     /// New categories.
     created_categories: u32,
     /// The first 100 new categories, such as "Clothing > Hats".
@@ -163,6 +174,9 @@ impl From<ImportSummary> for ProductImportSummary {
             notices: summary.notices,
             drafts: summary.drafts,
             stock_kept: summary.stock_kept,
+            images: summary.images,
+            images_downloaded: summary.images_downloaded,
+            images_failed: summary.images_failed,
             created_categories: summary.created_categories,
             category_paths: summary.category_paths,
             sample_prices: samples.map(Into::into).collect(),
@@ -203,6 +217,8 @@ pub enum ProductImportLineKind {
     Refused,
     /// Notices about rows that are imported.
     Notice,
+    /// Images that could not be downloaded.
+    ImageFailed,
 }
 
 /// A page of an import's preview or report.

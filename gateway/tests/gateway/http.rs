@@ -236,7 +236,7 @@ async fn a_large_variable_is_copied_to_one_place_only() {
         assert_eq!(codes(&running, body).await, ["COMPLEXITY_LIMIT_EXCEEDED"], "{query}");
     }
     let upload = "mutation($input: UploadPictureInput!) { uploadPicture(input: $input) { userErrors { code } } }";
-    let largest = "A".repeat(products_client::MAX_PICTURE_BYTES.div_ceil(3) * 4);
+    let largest = "A".repeat(700_000_usize.div_ceil(3) * 4);
     let variables = json!({"input": {"contentBase64": largest, "contentType": "image/png"}});
     let request =
         post(json!({"query": upload, "variables": variables}), HONEST, Some(&running.shop.token(Role::Admin)));

@@ -192,7 +192,7 @@ impl ProductsApi for Shop {
         let size = i32::try_from(picture.bytes.len()).unwrap();
         Ok(UploadedPicture { url, content_type: picture.content_type, size, created_at: time() })
     }
-    async fn picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error> {
+    async fn picture(&self, caller: &Caller, file: &str, _: products_client::PictureQuery) -> Result<Picture, Error> {
         self.called(caller, "picture")?;
         if file != "a.svg" && !products_client::is_upload_name(file) {
             return Err(Error::not_found("picture_not_found", "there is no such picture"));

@@ -11,13 +11,13 @@ use axum::http::header::{
 use axum::response::{IntoResponse, Response};
 use events::{CategoryId, ProductId};
 use products_client::{
-    Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, NewPicture, PREFER, Picture,
-    Precondition, Product, ProductFacets, ProductFilter, ProductsApi, REPRESENTATION, RelatedProducts, RelatedQuery,
-    StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct, UploadedPicture,
-    is_upload_name,
+    Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, PREFER, Picture, PictureFile,
+    PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi, REPRESENTATION, RelatedProducts,
+    RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct,
+    UploadedPicture, is_upload_name,
 };
 use serde::Serialize;
-use service::{Admin, Binary, Caller, Error, ErrorBody, IdsQuery, Json, Page, PageQuery, Path, Query};
+use service::{Admin, Caller, Error, ErrorBody, IdsQuery, Json, Page, PageQuery, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -348,27 +348,28 @@ async fn get_demo_picture(
     Path(file): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
-    let picture = service.picture(&caller, &file).await?;
+    let picture = service.picture(&caller, &file, PictureQuery::default()).await?;
     Ok(served(picture, &headers, "public, max-age=3600"))
 }
 
 /// Returns an uploaded image. Uploads are immutable.
-#[utoipa::path(get, path = "/pictures/{file}", tag = "pictures", params(("file" = String, Path)),
+#[utoipa::path(get, path = "/pictures/{file}", tag = "pictures", params(("file" = String, Path), PictureQuery),
     responses((status = 200, content_type = "image/*", body = Vec<u8>), (status = 304), (status = 404, body = ErrorBody)))]
 async fn get_picture(
     State(service): Service,
     caller: Caller,
     Path(file): Path<String>,
+    Query(query): Query<PictureQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
     if !is_upload_name(&file) {
         return Err(no_picture());
     }
-    let picture = service.picture(&caller, &file).await?;
+    let picture = service.picture(&caller, &file, query).await?;
     Ok(served(picture, &headers, "public, max-age=31536000, immutable"))
 }
 
-/// Uploads a product image (admin): PNG, JPEG, WebP or AVIF, at most 700 kB.
+/// Uploads a product image (admin): PNG, JPEG, WebP, GIF or AVIF, up to 25 MB and 110 megapixels.
 #[utoipa::path(post, path = "/pictures", tag = "pictures",
     request_body(content = Vec<u8>, content_type = "image/*"),
     responses((status = 201, body = UploadedPicture), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
@@ -376,11 +377,9 @@ async fn get_picture(
 async fn upload_picture(
     State(service): Service,
     Admin(caller): Admin,
-    headers: HeaderMap,
-    Binary(bytes): Binary,
+    PictureFile(picture): PictureFile,
 ) -> Result<Response, Error> {
-    let content_type = headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned();
-    let uploaded = service.upload_picture(&caller, NewPicture { content_type, bytes }).await?;
+    let uploaded = service.upload_picture(&caller, picture).await?;
     Ok((StatusCode::CREATED, [(LOCATION, uploaded.url.clone())], Json(uploaded)).into_response())
 }
 

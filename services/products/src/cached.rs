@@ -52,8 +52,8 @@ pub struct Cached {
     pub categories: Cache<CategoryId, Category>,
     /// Pages of the categories.
     pub category_pages: Cache<CategoryPage, Page<Category>>,
-    /// Images by file name, weighted by size.
-    pub pictures: Pictures<String, Picture>,
+    /// Images by file name and size, weighted by their bytes.
+    pub pictures: Pictures<(String, Option<u32>), Picture>,
     /// Facets of product lists.
     pub facets: Cache<FacetsKey, Vec<ProductFacets>>,
     /// Facets for brands, tags and options.

@@ -32,6 +32,11 @@ impl Editor {
         })
     }
 
+    /// An editor for changes that the service makes by itself.
+    pub fn of_service(cache: Backend) -> Editor {
+        Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), cache }
+    }
+
     /// Creates a product, or another variant of one.
     pub async fn create(self, tx: &Connection, mut new: CreateProduct) -> Result<Product, Error> {
         let id = ProductId::new();

@@ -8,9 +8,9 @@ use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
     CatalogueVersion, Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, MAX_IDS, MAX_LISTS,
-    NewPicture, Picture, Precondition, Product, ProductFacets, ProductFilter, ProductsApi, RelatedProducts,
-    RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct,
-    UploadedPicture, is_picture_name,
+    NewPicture, Picture, PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi,
+    RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory,
+    UpdateProduct, UploadedPicture, is_picture_name,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, validate};
@@ -19,11 +19,11 @@ use crate::cached::{CATALOGUE, CATEGORIES, CategoryPage, EVERYTHING, FacetsKey, 
 use crate::editor::{Editor, no_product};
 use crate::model::entry::{self, StockChange};
 use crate::model::list::{Position, Search, Unit, related, visibility};
-use crate::model::picture::{Upload, no_picture};
+use crate::model::picture::{self, Upload, no_picture};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Words};
 use crate::repository::{catalogue, categories, facets, list, pictures, stock};
-use crate::{Products, SERVICE};
+use crate::{Products, SERVICE, images};
 
 /// Candidates fetched per requested related product, because some may be sold out.
 const NEIGHBOURS: i64 = 3;
@@ -330,26 +330,26 @@ impl ProductsApi for Products {
 
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error> {
         let by = caller.admin()?.user_id;
-        let upload = Upload::parse(&picture)?;
+        let upload = Upload::parse(picture)?;
         let operation = Operation::new(SERVICE, "POST /pictures", StatusCode::CREATED, caller, None, &upload.file)?;
+        let upload = self.incoming_images.run(move || upload.accepted()).await??;
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { pictures::store(tx, &upload, &picture, by).await })
+            Box::pin(async move { pictures::store(tx, &upload, by).await })
         })
         .await
     }
 
-    async fn picture(&self, _caller: &Caller, file: &str) -> Result<Picture, Error> {
+    async fn picture(&self, _caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error> {
         if !is_picture_name(file) {
             return Err(no_picture());
         }
-        if let Some(picture) = self.cached.pictures.get(file).await {
+        let size = picture::size(file, query);
+        let key = (file.to_owned(), size);
+        if let Some(picture) = self.cached.pictures.get(&key).await {
             return Ok(picture);
         }
-        let read = async {
-            let db = self.database.read().await?;
-            pictures::find(&db, file).await?.ok_or_else(no_picture)
-        };
-        let picture = Box::pin(self.cached.pictures.try_get_with(file.to_owned(), read));
+        let read = Box::pin(images::read(&self.database, &self.served_images, file, size));
+        let picture = Box::pin(self.cached.pictures.try_get_with(key, read));
         picture.await.map_err(|error| Error::clone(&error))
     }
 }

@@ -2,10 +2,11 @@
 //!
 //! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
 //! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
-//! pure planner; only the second locks and writes.
+//! pure planner; only the second locks and writes. On request, a second worker then downloads the images.
 
 mod api;
 mod batch;
+mod downloads;
 mod handlers;
 mod model;
 mod reader;
@@ -20,16 +21,20 @@ use events::Currency;
 use tokio::sync::Notify;
 
 pub use api::router;
+pub use downloads::ImageHosts;
 pub use repository::statements;
 pub use worker::work;
 
 use crate::Products;
+use crate::images::ImageThread;
 
 /// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
 pub struct Imports {
     database: Database,
     cache: Backend,
     currency: Currency,
+    image_hosts: ImageHosts,
+    image_thread: ImageThread,
     /// Wakes this process's worker. Other processes find the job by polling.
     queued: Notify,
 }
@@ -41,6 +46,8 @@ impl Imports {
             database: products.database.clone(),
             cache: products.cached.backend.clone(),
             currency: products.config.currency,
+            image_hosts: products.config.image_hosts,
+            image_thread: products.incoming_images.clone(),
             queued: Notify::new(),
         })
     }

@@ -16,6 +16,7 @@ pub mod consumers;
 mod editor;
 mod groups;
 mod handlers;
+mod images;
 pub mod imports;
 pub mod model;
 mod presence;
@@ -33,10 +34,12 @@ use include_dir::{Dir, include_dir};
 use tokio_util::sync::CancellationToken;
 
 use cached::Cached;
+use images::ImageThread;
 use presence::Presence;
 
 pub use api::router;
 pub use consumers::consumers;
+pub use imports::ImageHosts;
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 
@@ -53,6 +56,8 @@ pub const TABLES: &[&str] = &[
     "product_groups",
     "price_history",
     "pictures",
+    "picture_sizes",
+    "picture_sources",
     "inventory_history",
     "order_holds",
     "inventory_reservations",
@@ -60,6 +65,7 @@ pub const TABLES: &[&str] = &[
     "imports",
     "import_chunks",
     "import_lines",
+    "import_downloads",
     "imported_variants",
 ];
 
@@ -87,6 +93,8 @@ pub struct ProductsConfig {
     pub picture_grace: Duration,
     /// The shop's currency, and the default for price filters.
     pub currency: Currency,
+    /// The addresses from which imports that this process starts may download images.
+    pub image_hosts: ImageHosts,
 }
 
 impl Default for ProductsConfig {
@@ -97,6 +105,7 @@ impl Default for ProductsConfig {
             sweep_interval: Duration::from_secs(60),
             picture_grace: Duration::from_secs(24 * 60 * 60),
             currency: Currency::EUR,
+            image_hosts: ImageHosts::Public,
         }
     }
 }
@@ -106,6 +115,10 @@ pub struct Products {
     database: Database,
     config: ProductsConfig,
     cached: Cached,
+    /// Processes uploads and downloads.
+    incoming_images: ImageThread,
+    /// Computes sizes. Separate, so that shoppers do not wait for an import.
+    served_images: ImageThread,
     presence: Mutex<Option<Presence>>,
 }
 
@@ -118,7 +131,14 @@ impl Products {
 
     /// Builds the service with the given cache backend, such as [`redis_cache`].
     pub fn with_cache(database: Database, config: ProductsConfig, cache: Backend) -> Arc<Products> {
-        Arc::new(Products { database, config, cached: Cached::new(cache), presence: Mutex::default() })
+        Arc::new(Products {
+            database,
+            config,
+            cached: Cached::new(cache),
+            incoming_images: ImageThread::default(),
+            served_images: ImageThread::default(),
+            presence: Mutex::default(),
+        })
     }
 
     /// Registers this process with the others on this database. Call it before writing, so that a process that was the

@@ -11,7 +11,7 @@ use events::{Currency, OrderDeleted};
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PaymentsConfig, StripeConfig};
-use products::ProductsConfig;
+use products::{ImageHosts, ProductsConfig};
 use service::{ConfigError, Env};
 use users::UsersConfig;
 
@@ -116,6 +116,9 @@ fn products(env: &Env) -> Result<ProductsConfig, ConfigError> {
         sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
         picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
         currency: currency(env, default.currency)?,
+        image_hosts: env
+            .choice("PRODUCTS_IMAGE_HOSTS", &[("public", ImageHosts::Public), ("any", ImageHosts::Any)])?
+            .unwrap_or(default.image_hosts),
     })
 }
 

@@ -11,10 +11,10 @@ use serde::de::DeserializeOwned;
 use service::{Caller, ConfigError, Error, HttpClient, IdsQuery, Page, PageQuery};
 
 use crate::{
-    Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, NewPicture, Picture, Precondition,
-    Product, ProductFacets, ProductFilter, ProductsApi, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry,
-    StockHistory, SuggestionQuery, UPLOADS, UpdateCategory, UpdateProduct, UploadedPicture, is_picture_name,
-    is_upload_name,
+    Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, NewPicture, PICTURE_UPLOAD, Picture,
+    PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi, RelatedProducts, RelatedQuery,
+    StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UPLOADS, UpdateCategory, UpdateProduct,
+    UploadedPicture, is_picture_name, is_upload_name,
 };
 
 /// The `Prefer` request header of RFC 7240.
@@ -175,15 +175,16 @@ impl ProductsApi for Http {
     }
 
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error> {
-        self.client.post(caller, "/pictures").bytes(&picture.content_type, picture.bytes).send().await
+        let request = self.client.post(caller, PICTURE_UPLOAD.path).timeout(PICTURE_UPLOAD.timeout);
+        request.bytes(&picture.content_type, picture.bytes).send().await
     }
 
-    async fn picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error> {
+    async fn picture(&self, caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error> {
         if !is_picture_name(file) {
             return Err(Error::not_found("picture_not_found", "image not found"));
         }
         let path = if is_upload_name(file) { format!("{UPLOADS}{file}") } else { format!("/images/{file}") };
-        let (headers, bytes) = self.client.get(caller, &path).send_raw().await?;
+        let (headers, bytes) = self.client.get(caller, &path).query(&query).send_raw().await?;
         Ok(Picture { content_type: text(&headers, CONTENT_TYPE)?, etag: text(&headers, ETAG)?, bytes })
     }
 }

@@ -170,6 +170,9 @@ pub struct ImportOptions {
     /// Sets the stock of existing variants to the file's, even if units have been sold since the last import.
     #[garde(skip)]
     pub reset_stock: bool,
+    /// Downloads the images from their URLs after the import, and stores them in the shop.
+    #[garde(skip)]
+    pub download_images: bool,
 }
 
 /// A heading of the file and its meaning.
@@ -229,7 +232,9 @@ pub enum ImportStatus {
     Ready,
     /// The import is queued or running.
     Importing,
-    /// Every row was imported, skipped or refused.
+    /// Every row was imported, skipped or refused, and images are being downloaded.
+    Downloading,
+    /// Every row was imported, skipped or refused, and every requested image was downloaded or has failed.
     Completed,
     /// The file cannot be read, or the import could not continue. It can be previewed again.
     Failed,
@@ -271,6 +276,12 @@ pub struct ImportSummary {
     pub drafts: u32,
     /// Existing variants whose stock differs from the file's afterwards.
     pub stock_kept: u32,
+    /// Images to download, counted once per product.
+    pub images: u32,
+    /// How many of `images` are stored in the shop.
+    pub images_downloaded: u32,
+    /// How many of `images` could not be downloaded, and stay at their URLs.
+    pub images_failed: u32,
     /// New categories.
     pub created_categories: u32,
     /// The first 100 new categories, such as `Clothing > Hats`.
@@ -317,6 +328,8 @@ pub enum LineKind {
     Refused,
     /// Notices about rows that are imported.
     Notice,
+    /// Images that could not be downloaded.
+    ImageFailed,
 }
 
 /// Selects a section of a preview or report.

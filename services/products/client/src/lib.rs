@@ -9,6 +9,7 @@ pub mod imports;
 mod rules;
 mod search;
 mod types;
+mod uploads;
 mod variant;
 
 use async_trait::async_trait;
@@ -26,10 +27,11 @@ pub use search::{
     RelatedProducts, RelatedQuery, SuggestionQuery, ValueCount,
 };
 pub use types::{
-    CatalogueVersion, Category, CategoryProducts, CreateCategory, MAX_PICTURE_BYTES, NewPicture, Picture, Precondition,
-    Product, StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,
+    CatalogueVersion, Category, CategoryProducts, CreateCategory, NewPicture, Picture, Precondition, Product,
+    StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,
     is_upload_name,
 };
+pub use uploads::{MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, picture_too_large};
 pub use variant::{ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
 
 /// Maximum number of ids in a batch read.
@@ -166,7 +168,7 @@ pub trait ProductsApi: Send + Sync {
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error>;
 
     /// Returns a demo or uploaded image by file name. 404 `picture_not_found`.
-    async fn picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error>;
+    async fn picture(&self, caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error>;
 
     /// Returns all categories, sorted by name, by reading every page of [`ProductsApi::categories`].
     async fn all_categories(&self, caller: &Caller) -> Result<Vec<Category>, Error> {

@@ -315,9 +315,6 @@ pub struct StockEntry {
 /// URL path prefix of uploaded images.
 pub const UPLOADS: &str = "/pictures/";
 
-/// Maximum size of an uploaded image in bytes, chosen to fit into a GraphQL request.
-pub const MAX_PICTURE_BYTES: usize = 700_000;
-
 /// Whether this is a valid file name for an upload: a lower-case SHA-256 hash and an image extension.
 pub fn is_upload_name(file: &str) -> bool {
     file.split_once('.').is_some_and(|(hash, ending)| {
@@ -334,9 +331,9 @@ pub fn is_picture_name(file: &str) -> bool {
 /// An image to upload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPicture {
-    /// `image/png`, `image/jpeg`, `image/webp` or `image/avif`.
+    /// `image/png`, `image/jpeg`, `image/webp`, `image/gif` or `image/avif`.
     pub content_type: String,
-    /// The file, at most [`MAX_PICTURE_BYTES`].
+    /// The file, at most [`MAX_PICTURE_BYTES`](crate::MAX_PICTURE_BYTES).
     pub bytes: axum::body::Bytes,
 }
 

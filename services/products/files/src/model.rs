@@ -141,7 +141,7 @@ pub struct Product {
     pub tags: Option<Vec<String>>,
     /// Categories, without duplicates. The first is the main one.
     pub categories: Option<Vec<CategoryPath>>,
-    /// https URLs, or local paths that start with one slash, without duplicates.
+    /// https URLs (http if the options accept it), or local paths that start with one slash, without duplicates.
     pub images: Option<Vec<String>>,
     /// At least one.
     pub variants: Vec<Variant>,

@@ -21,6 +21,8 @@ pub struct ReadOptions {
     /// Names of the shop's top-level categories. A cell in Prost's `category` column that equals one of them is that
     /// category even if it contains `>`, as in files from before categories could be nested.
     pub category_names: Vec<String>,
+    /// Accepts images at http URLs. A page cannot show them, but the shop can download them.
+    pub accepts_http_images: bool,
 }
 
 impl ReadOptions {
@@ -33,6 +35,7 @@ impl ReadOptions {
             encoding: None,
             decimal_separator: None,
             category_names: Vec::new(),
+            accepts_http_images: false,
         }
     }
 }

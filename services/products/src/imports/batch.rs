@@ -13,9 +13,9 @@ use super::Imports;
 use super::model::plan::{self, Carried, Plan, Rules};
 use super::model::report::Report;
 use super::repository::leases::{self, Job, Lease};
-use super::repository::lines;
 use super::repository::snapshot::{self, Pass};
 use super::repository::writes::{self, Author};
+use super::repository::{downloads, lines};
 use crate::SERVICE;
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
 use crate::model::entry;
@@ -109,6 +109,7 @@ impl Run {
         let clear = self.database.write(move |tx| {
             Box::pin(async move {
                 hold(tx, lease).await?;
+                downloads::delete(tx, lease.import_id).await?;
                 Ok::<_, Stop>(lines::delete(tx, lease.import_id).await?)
             })
         });
@@ -171,6 +172,9 @@ impl Run {
             tx.keep_until_end(self.cache.changing(tags).await);
         }
         let updated = writes::write(tx, plan, &self.author).await?;
+        if let Some(wanted) = &plan.images {
+            downloads::queue(tx, self.lease.import_id, &wanted.downloads).await?;
+        }
         let correlation_id = CorrelationId::new();
         let mut events = Vec::with_capacity(plan.new_variants.len() + updated.len());
         for variant in &plan.new_variants {

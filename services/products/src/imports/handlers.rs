@@ -19,7 +19,7 @@ use super::Imports;
 use super::model::categories::Tree;
 use super::model::export;
 use super::model::job::{self, Command, no_import};
-use super::repository::{files, jobs, lines, shop};
+use super::repository::{downloads, files, jobs, lines, shop};
 use crate::SERVICE;
 
 /// A part of the export ends with the product that reaches this many variants.
@@ -73,10 +73,11 @@ impl ImportsApi for Imports {
     async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
         let actor = admin_actor(caller)?;
         let operation = Operation::new(SERVICE, "POST /imports/{id}/start", StatusCode::ACCEPTED, caller, None, &id)?;
+        let hosts = self.image_hosts;
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 lock_for(tx, id, Command::Start).await?;
-                jobs::queue_import(tx, id, &actor).await
+                jobs::queue_import(tx, id, &actor, hosts).await
             })
         });
         queue.await.inspect(|_| self.queued.notify_one())
@@ -89,6 +90,7 @@ impl ImportsApi for Imports {
             Box::pin(async move {
                 lock_for(tx, id, Command::Cancel).await?;
                 files::delete(tx, id).await?;
+                downloads::delete(tx, id).await?;
                 let import = jobs::cancel(tx, id).await?;
                 if import.summary.is_none() {
                     lines::delete(tx, id).await?;

@@ -3,6 +3,7 @@
 pub mod categories;
 pub mod changes;
 pub mod export;
+pub mod images;
 pub mod job;
 pub mod matching;
 pub mod merge;

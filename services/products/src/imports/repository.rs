@@ -1,5 +1,6 @@
 //! SQL of imports and the export.
 
+pub mod downloads;
 pub mod files;
 pub mod jobs;
 pub mod leases;
@@ -10,5 +11,5 @@ pub mod writes;
 
 /// Every statement, by name, for the tests that prepare and plan them.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [files::ALL, jobs::ALL, leases::ALL, lines::ALL, shop::ALL, snapshot::ALL, writes::ALL].concat()
+    [downloads::ALL, files::ALL, jobs::ALL, leases::ALL, lines::ALL, shop::ALL, snapshot::ALL, writes::ALL].concat()
 }

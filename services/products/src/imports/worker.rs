@@ -8,12 +8,12 @@ use products_client::imports::ImportFailure;
 use service::Error;
 use tokio_util::sync::CancellationToken;
 
-use super::Imports;
 use super::batch::{self, Stop};
 use super::model::{export, report};
 use super::reader::Reader;
 use super::repository::leases::{self, Job, LEASE, Lease};
 use super::repository::{files, jobs, shop};
+use super::{Imports, downloads};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const PRUNE_INTERVAL: Duration = Duration::from_secs(60 * 60);
@@ -21,7 +21,7 @@ const KEEP_JOBS: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// Attempts without progress after which a job fails. Bounds the restarts that a file can cause by exhausting memory.
 const MAX_ATTEMPTS: i32 = 5;
 
-/// Runs previews and imports until `shutdown`. Any number of processes can do so.
+/// Runs previews, imports and image downloads until `shutdown`. Any number of processes can do so.
 pub async fn work(imports: Arc<Imports>, shutdown: CancellationToken) {
     let reader = Reader::start();
     let jobs = async {
@@ -39,7 +39,11 @@ pub async fn work(imports: Arc<Imports>, shutdown: CancellationToken) {
             shutdown.run_until_cancelled(tokio::time::timeout(POLL_INTERVAL, imports.queued.notified())).await;
         }
     };
-    tokio::join!(jobs, crate::every(PRUNE_INTERVAL, &shutdown, || imports.prune()));
+    tokio::join!(
+        jobs,
+        Box::pin(downloads::work(&imports, &shutdown)),
+        crate::every(PRUNE_INTERVAL, &shutdown, || imports.prune())
+    );
 }
 
 impl Imports {
@@ -85,6 +89,7 @@ impl Imports {
             encoding: chosen.encoding.clone(),
             decimal_separator: chosen.decimal_separator.map(export::decimal_separator),
             category_names: shop::top_category_names(&db).await?,
+            accepts_http_images: chosen.download_images,
             ..ReadOptions::new(chosen.currency.unwrap_or(self.currency), job.today)
         };
         drop(db);

@@ -1,90 +1,84 @@
-//! What may be uploaded as a picture, and what it is called then.
+//! Rules for stored images: accepted files, their names and their sizes.
 
+use axum::body::Bytes;
 use axum::http::StatusCode;
-use products_client::{MAX_PICTURE_BYTES, NewPicture, UPLOADS, is_upload_name};
+use product_images::{Encoded, Format, MAX_UNCHANGED_BYTES};
+use products_client::{MAX_PICTURE_BYTES, NewPicture, PictureQuery, UPLOADS, is_upload_name, picture_too_large};
 use service::Error;
 use sha2::{Digest, Sha256};
 
-/// Kinds of pictures that are accepted. SVG is none of them: it can carry scripts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Png,
-    Jpeg,
-    WebP,
-    Avif,
-}
+/// The longest sides, in pixels, of the smaller copies that are served.
+const SIZES: [u32; 4] = [200, 400, 800, 1200];
 
-impl Kind {
-    const ALL: [Kind; 4] = [Kind::Png, Kind::Jpeg, Kind::WebP, Kind::Avif];
-
-    fn content_type(self) -> &'static str {
-        match self {
-            Kind::Png => "image/png",
-            Kind::Jpeg => "image/jpeg",
-            Kind::WebP => "image/webp",
-            Kind::Avif => "image/avif",
-        }
-    }
-
-    fn ending(self) -> &'static str {
-        match self {
-            Kind::Png => "png",
-            Kind::Jpeg => "jpg",
-            Kind::WebP => "webp",
-            Kind::Avif => "avif",
-        }
-    }
-
-    /// Do the first bytes say so?
-    fn is_of(self, bytes: &[u8]) -> bool {
-        let has = |at: usize, magic: &[u8]| bytes.get(at..at + magic.len()) == Some(magic);
-        match self {
-            Kind::Png => has(0, b"\x89PNG\r\n\x1a\n"),
-            Kind::Jpeg => has(0, b"\xff\xd8\xff"),
-            Kind::WebP => has(0, b"RIFF") && has(8, b"WEBP"),
-            Kind::Avif => has(4, b"ftypavif") || has(4, b"ftypavis"),
-        }
-    }
-}
-
-/// A picture that may be stored.
+/// An image file with the name under which it is stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Upload {
-    /// The SHA-256 of its bytes, and an ending.
+    /// The SHA-256 of its bytes, and an extension.
     pub file: String,
-    /// What it is.
-    pub content_type: &'static str,
-    /// Strong entity tag with its quotes.
+    /// Its format.
+    pub format: Format,
+    /// Strong entity tag, with its quotes.
     pub etag: String,
+    /// Its contents.
+    pub bytes: Bytes,
 }
 
 impl Upload {
-    /// Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if its bytes are something else than it says.
-    pub fn parse(picture: &NewPicture) -> Result<Upload, Error> {
+    /// Names a file.
+    pub fn new(format: Format, bytes: Bytes) -> Upload {
+        let hash = hex::encode(Sha256::digest(&bytes));
+        Upload { file: format!("{hash}.{}", format.extension()), format, etag: format!("\"{hash}\""), bytes }
+    }
+
+    /// Checks an uploaded file's size and signature.
+    ///
+    /// Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if it is not in the declared format.
+    pub fn parse(picture: NewPicture) -> Result<Upload, Error> {
         if picture.bytes.len() > MAX_PICTURE_BYTES {
-            let message = format!("a picture has at most {MAX_PICTURE_BYTES} bytes");
-            return Err(Error::new(StatusCode::PAYLOAD_TOO_LARGE, "picture_too_large", message));
+            return Err(picture_too_large());
         }
-        let named = picture.content_type.trim().to_ascii_lowercase();
-        let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.content_type() == named) else {
-            let message = "a picture is image/png, image/jpeg, image/webp or image/avif";
+        let Some(format) = Format::of_content_type(&picture.content_type) else {
+            let message = "the content type must be image/png, image/jpeg, image/webp, image/gif or image/avif";
             return Err(Error::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported_picture", message));
         };
-        if !kind.is_of(&picture.bytes) {
-            return Err(Error::invalid("content", "mismatch", format!("these bytes are no {named}")));
+        if Format::of_file(&picture.bytes) != Some(format) {
+            return Err(Error::invalid("content", "mismatch", format!("the file is not {}", format.content_type())));
         }
-        let hash = hex::encode(Sha256::digest(&picture.bytes));
-        Ok(Upload {
-            file: format!("{hash}.{}", kind.ending()),
-            content_type: kind.content_type(),
-            etag: format!("\"{hash}\""),
-        })
+        Ok(Upload::new(format, picture.bytes))
+    }
+
+    /// The file to store: upright, scaled down and without EXIF data.
+    pub fn normalized(&self) -> Result<Upload, product_images::Error> {
+        let changed = product_images::normalize(&self.bytes, self.format)?;
+        Ok(changed.map_or_else(|| self.clone(), |Encoded { format, bytes }| Upload::new(format, bytes.into())))
+    }
+
+    /// Like [`Upload::normalized`], but keeps a small file that cannot be decoded, as API clients may rely on.
+    ///
+    /// Errors: 413 `picture_too_large`, 422 if the file is damaged.
+    pub fn accepted(self) -> Result<Upload, Error> {
+        match self.normalized() {
+            Ok(upload) => Ok(upload),
+            Err(_) if self.bytes.len() <= MAX_UNCHANGED_BYTES && self.format != Format::Gif => Ok(self),
+            Err(error @ product_images::Error::TooManyPixels(..)) => {
+                Err(Error::new(StatusCode::PAYLOAD_TOO_LARGE, "picture_too_large", error.to_string()))
+            }
+            Err(error @ product_images::Error::Unreadable(_)) => {
+                Err(Error::invalid("content", "unreadable", error.to_string()))
+            }
+        }
     }
 }
 
-/// The uploads among addresses of pictures, each once, in the order that all writers lock them in.
+/// The size to serve; `None` for the full image.
+pub fn size(file: &str, query: PictureQuery) -> Option<u32> {
+    let wanted = query.size.filter(|_| is_upload_name(file))?;
+    SIZES.into_iter().find(|size| *size >= wanted)
+}
+
+/// The distinct file names of the uploads among image URLs, sorted so that all writers lock them in one order.
 ///
-/// Errors: 422 for an address under [`UPLOADS`] that none can have.
+/// Errors: 422 for a malformed path under [`UPLOADS`].
 pub fn uploads<'a>(addresses: impl IntoIterator<Item = &'a str>) -> Result<Vec<String>, Error> {
     let mut files = Vec::new();
     for file in addresses.into_iter().filter_map(|address| address.strip_prefix(UPLOADS)) {
@@ -100,12 +94,12 @@ pub fn uploads<'a>(addresses: impl IntoIterator<Item = &'a str>) -> Result<Vec<S
 
 /// 404.
 pub fn no_picture() -> Error {
-    Error::not_found("picture_not_found", "there is no such picture")
+    Error::not_found("picture_not_found", "image not found")
 }
 
 /// 422.
 pub fn no_upload() -> Error {
-    Error::invalid("images", "unknown", "there is no such uploaded picture")
+    Error::invalid("images", "unknown", "there is no such uploaded image")
 }
 
 #[cfg(test)]
@@ -113,14 +107,14 @@ mod tests {
     use super::*;
 
     fn parse(content_type: &str, bytes: &[u8]) -> Result<Upload, Error> {
-        let bytes = axum::body::Bytes::copy_from_slice(bytes);
-        Upload::parse(&NewPicture { content_type: content_type.to_owned(), bytes })
+        let bytes = Bytes::copy_from_slice(bytes);
+        Upload::parse(NewPicture { content_type: content_type.to_owned(), bytes })?.accepted()
     }
 
     #[test]
     fn a_picture_is_called_by_what_it_is() {
         let png = parse(" Image/PNG", b"\x89PNG\r\n\x1a\n...").unwrap();
-        assert_eq!(png.content_type, "image/png");
+        assert_eq!(png.format, Format::Png);
         assert!(is_upload_name(&png.file) && png.file.ends_with(".png"), "{}", png.file);
         assert!(parse("image/jpeg", b"\xff\xd8\xff\xe0").is_ok());
         assert!(parse("image/webp", b"RIFF....WEBPVP8 ").is_ok());
@@ -136,7 +130,8 @@ mod tests {
         assert_eq!(status("image/png", b"\xff\xd8\xff"), 422, "a JPEG is no PNG");
         assert_eq!(status("image/webp", b"RIFF"), 422);
         assert_eq!(status("image/png", b""), 422);
-        assert_eq!(status("image/png", &[0; MAX_PICTURE_BYTES + 1]), 413);
+        assert_eq!(status("image/png", &vec![0; MAX_PICTURE_BYTES + 1]), 413);
+        assert_eq!(status("image/jpeg", &b"\xff\xd8\xff".repeat(MAX_UNCHANGED_BYTES)), 422, "large and damaged");
     }
 
     #[test]

@@ -22,7 +22,7 @@ async fn the_demo_catalogue_comes_once() {
     for product in &page.items {
         assert!(product.category_id.is_some() && product.description.is_some());
         let file = product.image_url.as_deref().unwrap().strip_prefix("/images/").unwrap();
-        let picture = shop.products.picture(&shop.anyone, file).await.unwrap();
+        let picture = shop.products.picture(&shop.anyone, file, Default::default()).await.unwrap();
         assert_eq!(picture.content_type, "image/svg+xml");
         assert!(picture.bytes.starts_with(b"<svg"), "{file}");
         let history = shop.products.stock_history(&shop.admin, product.id, &PageQuery::default()).await.unwrap();
@@ -31,7 +31,10 @@ async fn the_demo_catalogue_comes_once() {
     }
     let categories: std::collections::HashSet<_> = page.items.iter().map(|product| product.category_id).collect();
     assert!(categories.len() > 3, "the newest are a bit of everything");
-    assert_eq!(shop.products.picture(&shop.anyone, "nothing.svg").await.unwrap_err().code, "picture_not_found");
+    assert_eq!(
+        shop.products.picture(&shop.anyone, "nothing.svg", Default::default()).await.unwrap_err().code,
+        "picture_not_found"
+    );
 }
 
 #[tokio::test]

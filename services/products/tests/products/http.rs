@@ -19,7 +19,8 @@ use crate::support::{Shop, new_product};
 
 fn routes(shop: &Shop) -> Router {
     let (router, _) = products::router(shop.products.clone()).split_for_parts();
-    app(router, AppConfig::new(products::SERVICE, shop.keys.clone()))
+    let config = AppConfig::new(products::SERVICE, shop.keys.clone());
+    app(router, AppConfig { upload_route: Some(products_client::PICTURE_UPLOAD), ..config })
 }
 
 struct Answer {
@@ -235,9 +236,9 @@ async fn both_clients_answer_alike() {
         let picture = NewPicture { content_type: "image/png".into(), bytes: b"\x89PNG\r\n\x1a\n".as_slice().into() };
         let uploaded = api.upload_picture(&shop.admin, picture.clone()).await.unwrap();
         let file = uploaded.url.strip_prefix(UPLOADS).unwrap();
-        assert_eq!(api.picture(&shop.anyone, file).await.unwrap().bytes, picture.bytes);
+        assert_eq!(api.picture(&shop.anyone, file, Default::default()).await.unwrap().bytes, picture.bytes);
         assert_eq!(api.upload_picture(&shop.anyone, picture).await.unwrap_err().code, "unauthenticated");
-        assert_eq!(api.picture(&shop.anyone, "../x").await.unwrap_err().code, "picture_not_found");
+        assert_eq!(api.picture(&shop.anyone, "../x", Default::default()).await.unwrap_err().code, "picture_not_found");
     }
     let wide = local.products(&shop.anyone, &all, &page).await.unwrap();
     assert_eq!(http.products(&shop.anyone, &all, &page).await, Ok(wide.clone()));
@@ -253,7 +254,10 @@ async fn both_clients_answer_alike() {
     );
     both_tell_alike(&shop, &http, &filter, &ids, category.id).await;
     let file = wide.items[0].image_url.as_deref().unwrap().strip_prefix("/images/").unwrap();
-    assert_eq!(http.picture(&shop.anyone, file).await, local.picture(&shop.anyone, file).await);
+    assert_eq!(
+        http.picture(&shop.anyone, file, Default::default()).await,
+        local.picture(&shop.anyone, file, Default::default()).await
+    );
 
     shutdown.cancel();
     server.await.unwrap().unwrap();
@@ -303,8 +307,8 @@ async fn a_picture_is_uploaded_as_it_is() {
 
     post("image/svg+xml", b"<svg/>".to_vec()).await.assert_error(415, "unsupported_picture");
     post("image/png", jpeg).await.assert_error(422, "validation_failed");
-    post("image/png", vec![0; 700_001]).await.assert_error(413, "picture_too_large");
-    post("image/png", vec![0; 2_000_000]).await.assert_error(413, "payload_too_large");
+    post("image/png", vec![0; 25_000_000]).await.assert_error(422, "validation_failed");
+    post("image/png", vec![0; 25_000_001]).await.assert_error(413, "picture_too_large");
     let missing = format!("/pictures/{}.png", "0".repeat(64));
     for path in [missing.as_str(), "/pictures/a.svg", "/pictures/..%2Fsecret"] {
         call(&shop, Method::GET, path, &[], None).await.assert_error(404, "picture_not_found");

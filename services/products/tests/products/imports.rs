@@ -1,5 +1,7 @@
 //! Imports and the export: matching, stock, preconditions and the life of a job.
 
+mod downloads;
+
 use std::sync::Arc;
 
 use events::{ProductCreated, ProductUpdated};
@@ -49,7 +51,8 @@ impl Importer {
     async fn finished(&self, id: ImportId) -> Import {
         eventually(SOON * 3, || async {
             let import = self.imports.import(&self.shop.admin, id).await.unwrap();
-            let is_running = matches!(import.status, ImportStatus::Previewing | ImportStatus::Importing);
+            let is_running =
+                matches!(import.status, ImportStatus::Previewing | ImportStatus::Importing | ImportStatus::Downloading);
             if is_running { Err(format!("{:?}", import.status)) } else { Ok(import) }
         })
         .await
@@ -71,9 +74,10 @@ impl Importer {
         assert_eq!(preview.failure, None);
         self.imports.start_import(&self.shop.admin, id).await.unwrap();
         let report = self.finished(id).await;
-        assert_eq!((report.status, &report.summary), (ImportStatus::Completed, &preview.summary));
+        let planned = report.summary.clone().map(|all| ImportSummary { images_downloaded: 0, images_failed: 0, ..all });
+        assert_eq!((report.status, planned), (ImportStatus::Completed, preview.summary));
         let mut messages = String::new();
-        for kind in [LineKind::Notice, LineKind::Refused] {
+        for kind in [LineKind::Notice, LineKind::Refused, LineKind::ImageFailed] {
             for entry in
                 self.imports.import_lines(&self.shop.admin, id, kind, &PageQuery::default()).await.unwrap().items
             {

@@ -194,6 +194,14 @@ pub fn caller(keys: &TokenKeys, role: Role) -> Caller {
     Caller::anonymous(CorrelationId::new()).with_token(keys, token.reveal()).unwrap()
 }
 
+/// A grey JPEG.
+pub fn jpeg(width: u32, height: u32, shade: u8) -> Vec<u8> {
+    let mut bytes = std::io::Cursor::new(Vec::new());
+    let image = image::GrayImage::from_pixel(width, height, image::Luma([shade]));
+    image.write_to(&mut bytes, image::ImageFormat::Jpeg).unwrap();
+    bytes.into_inner()
+}
+
 pub fn euros(amount: &str) -> Money {
     Money::parse(amount, Currency::EUR).unwrap()
 }

@@ -5,12 +5,13 @@ use std::time::Duration;
 use axum::body::Bytes;
 use products::ProductsConfig;
 use products_client::{
-    CreateProduct, MAX_PICTURE_BYTES, NewPicture, Precondition, ProductsApi, UPLOADS, UpdateProduct, UploadedPicture,
+    CreateProduct, MAX_PICTURE_BYTES, NewPicture, PictureQuery, Precondition, ProductsApi, UPLOADS, UpdateProduct,
+    UploadedPicture,
 };
 use service::{Error, IdempotencyKey, Role};
 use testkit::eventually;
 
-use crate::support::{SOON, Shop, caller, new_product};
+use crate::support::{SOON, Shop, caller, jpeg, new_product};
 
 fn png(content: &str) -> NewPicture {
     let bytes = [b"\x89PNG\r\n\x1a\n", content.as_bytes()].concat();
@@ -31,13 +32,35 @@ async fn the_same_picture_is_stored_once_and_served_as_it_came() {
     let (first, second) = tokio::join!(upload(&shop, "a"), upload(&shop, "a"));
     assert_eq!(first, second);
     assert_eq!((first.content_type.as_str(), first.size), ("image/png", 9));
-    let served = shop.products.picture(&shop.anyone, file(&first)).await.unwrap();
+    let served = shop.products.picture(&shop.anyone, file(&first), Default::default()).await.unwrap();
     assert_eq!((served.bytes, served.content_type), (png("a").bytes, "image/png".to_owned()));
     let other = upload(&shop, "b").await;
     assert_ne!(first.url, other.url);
     let sql = "SELECT count(*) AS n, count(uploaded_by) AS by FROM catalog.pictures";
     let row = shop.owner.query_one(sql, &[]).await.unwrap();
     assert_eq!((row.get::<_, i64>("n"), row.get::<_, i64>("by")), (2, 2));
+}
+
+#[tokio::test]
+async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
+    let shop = Shop::quiet().await;
+    let photo = NewPicture { content_type: "image/jpeg".to_owned(), bytes: jpeg(2400, 600, 0).into() };
+    let uploaded = shop.products.upload_picture(&shop.admin, photo).await.unwrap();
+    let mut etags = std::collections::BTreeSet::new();
+    for products in [shop.products.clone(), shop.another(crate::support::trusted()).await] {
+        for (size, width) in [(None, 2048), (Some(1), 200), (Some(400), 400), (Some(401), 800), (Some(5000), 2048)] {
+            let served = products.picture(&shop.anyone, file(&uploaded), PictureQuery { size }).await.unwrap();
+            let image = image::load_from_memory(&served.bytes).unwrap();
+            assert_eq!((image.width(), image.height()), (width, width / 4));
+            etags.insert(served.etag);
+        }
+    }
+    let stored: i64 = shop.owner.query_one("SELECT count(*) FROM catalog.picture_sizes", &[]).await.unwrap().get(0);
+    assert_eq!((stored, etags.len()), (3, 4));
+
+    let unreadable = upload(&shop, "a").await;
+    let served = shop.products.picture(&shop.anyone, file(&unreadable), PictureQuery { size: Some(200) }).await;
+    assert_eq!(served.unwrap().bytes, png("a").bytes);
 }
 
 #[tokio::test]
@@ -148,7 +171,8 @@ async fn a_picture_that_is_given_to_a_product_in_this_moment_stays() {
         match shop.products.create_product(&shop.admin, new).await {
             Ok(product) => {
                 let shown = product.image_url.unwrap();
-                let found = shop.products.picture(&shop.anyone, shown.strip_prefix(UPLOADS).unwrap()).await;
+                let found =
+                    shop.products.picture(&shop.anyone, shown.strip_prefix(UPLOADS).unwrap(), Default::default()).await;
                 assert!(found.is_ok(), "round {n}: the product shows nothing");
             }
             Err(error) => assert_eq!(error.code, "validation_failed", "it came too late, and knows it"),

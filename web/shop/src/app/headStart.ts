@@ -4,6 +4,7 @@
 import { firstQuestions } from '@/catalog/firstQuestions'
 import { listPage, productPage } from '@/catalog/pages'
 import { askAhead } from '@/graphql/headStart'
+import { SIZES, srcsetOf } from '@/ui/imageSizes'
 import { numberFormat, regionOf } from '@/ui/numberFormat'
 import { preferredLocale, shellTexts } from './i18n/preferred'
 
@@ -30,5 +31,7 @@ numberFormat(regionOf(preferredLocale()))
  * `fetch` only for the shop's own images.
  */
 function fetchPicture(address: string) {
-  if (address.startsWith('/')) fetch(address, { priority: 'low' }).catch(ignore)
+  const srcset = srcsetOf(address)
+  if (srcset) Object.assign(new Image(), { fetchPriority: 'low', sizes: pathname === '/products' ? SIZES.card : SIZES.large, srcset })
+  else if (address.startsWith('/')) fetch(address, { priority: 'low' }).catch(ignore)
 }

@@ -35,6 +35,7 @@ const PLACES = [
           v-if="products[index]"
           :src="products[index].imageUrl"
           eager
+          size="large"
           class="absolute size-full rounded-md"
           :class="{ 'object-cover!': cropped }"
         />

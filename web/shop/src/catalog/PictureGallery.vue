@@ -63,6 +63,7 @@ function swiped(event: TouchEvent) {
         :src="all[at]"
         :alt="all[at] ? $t('catalog.product.picture', { name, n: at + 1, count: all.length }) : $t('catalog.product.noPicture')"
         eager
+        size="large"
         class="w-full rounded-md"
       />
       <LaterPart v-if="hasSeveral">

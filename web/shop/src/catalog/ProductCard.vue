@@ -26,6 +26,7 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
       <ProductImage
         :src="product.imageUrl"
         :eager="eager"
+        size="card"
         class="w-full rounded-md transition-transform duration-500 ease-out group-hover:scale-[1.03]"
         :class="{ 'opacity-55 grayscale': isSoldOut }"
       />

@@ -1,11 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { SIZES, srcsetOf } from './imageSizes'
 
 /**
  * A product's image in a square, or a placeholder if there is none or it fails to load. Most product photos are taken on
- * white, in any aspect ratio, so the image is shown whole on white, in the dark theme too. The caller's class sets the size.
+ * white, in any aspect ratio, so the image is shown whole on white, in the dark theme too. The caller's class sets the size on
+ * the page, and `size` tells the browser which file to load for it.
  */
-withDefaults(defineProps<{ src?: string | null; alt?: string; eager?: boolean }>(), { src: null, alt: '' })
+withDefaults(defineProps<{ src?: string | null; alt?: string; eager?: boolean; size?: keyof typeof SIZES }>(), {
+  src: null,
+  alt: '',
+  size: 'thumbnail',
+})
 
 const failedSrc = ref<string>()
 </script>
@@ -16,6 +22,8 @@ const failedSrc = ref<string>()
     :key="src"
     :loading="eager ? 'eager' : 'lazy'"
     :fetchpriority="eager ? 'high' : 'auto'"
+    :sizes="SIZES[size]"
+    :srcset="srcsetOf(src)"
     :src="src"
     :alt="alt"
     width="800"

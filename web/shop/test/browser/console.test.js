@@ -79,7 +79,10 @@ describe('products', () => {
       await page.getByRole('img', { name: 'Image 1' }).waitFor()
       await page.getByRole('button', { name: 'Save' }).click()
       await page.getByRole('heading', { level: 1, name: 'Test Tonic' }).waitFor()
-      assert.match(await page.getByRole('img', { name: 'Image 1' }).getAttribute('src'), /^\/pictures\/[0-9a-f]{64}\.webp$/)
+      const image = page.getByRole('img', { name: 'Image 1' })
+      await image.scrollIntoViewIfNeeded()
+      const loaded = await image.evaluate((element) => element.decode().then(() => element.currentSrc))
+      assert.match(loaded, /\/pictures\/[0-9a-f]{64}\.png\?size=200$/)
     }))
 
   test('a SKU that is taken is said beside the field', () =>

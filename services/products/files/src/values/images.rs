@@ -35,7 +35,7 @@ pub(crate) fn gallery<'a>(
     const REPORTED: usize = limits::IMAGES;
     let mut unusable = 0;
     let usable = addresses.filter_map(|(row, address)| {
-        check(address.as_ref())
+        check(row, address.as_ref())
             .inspect_err(|problem| {
                 unusable += 1;
                 if unusable <= REPORTED {
@@ -53,25 +53,32 @@ pub(crate) fn single(row: Row<'_>, address: Field<impl AsRef<str>>) -> Field<Str
     match address {
         Field::Absent => Field::Absent,
         Field::Empty => Field::Empty,
-        Field::Value(address) => check(address.as_ref())
+        Field::Value(address) => check(row, address.as_ref())
             .inspect_err(|problem| report(row, address.as_ref(), problem))
             .map_or(Field::Absent, Field::Value),
     }
 }
 
-fn check(address: &str) -> Result<String, &'static str> {
-    let after = |scheme: &str| address.split_at_checked(scheme.len()).filter(|(s, _)| s.eq_ignore_ascii_case(scheme));
-    let address = match after("https://") {
-        Some((_, rest)) if rest.starts_with(|c: char| c.is_alphanumeric() || c == '[') => format!("https://{rest}"),
+fn check(row: Row<'_>, address: &str) -> Result<String, &'static str> {
+    let after = |scheme: &'static str| {
+        let (start, rest) = address.split_at_checked(scheme.len())?;
+        start.eq_ignore_ascii_case(scheme).then_some((scheme, rest))
+    };
+    let address = match after("https://").or_else(|| after("http://")) {
+        Some(("http://", _)) if !row.sheet.options.accepts_http_images => {
+            return Err("it uses http. Use an https address, or choose to download the images");
+        }
+        Some((scheme, rest)) if rest.starts_with(|c: char| c.is_alphanumeric() || c == '[') => {
+            format!("{scheme}{rest}")
+        }
         None if address.starts_with('/') && !address.starts_with("//") => address.to_owned(),
-        None if after("http://").is_some() => return Err("it uses http. Use an https address"),
         _ => return Err("it is not an https address or a path such as /images/a.jpg. Upload the image in the console"),
     };
     let address = address.replace(' ', "%20");
     // Browsers read a backslash as a slash, which would make `/\host` an address on another site.
     if address.contains(|c: char| c.is_whitespace() || c.is_control() || c == '\\') {
         Err("its address contains a line break, tab or backslash")
-    } else if address.len() > limits::IMAGE_CHARS {
+    } else if address.len() + usize::from(address.starts_with("http:")) > limits::IMAGE_CHARS {
         Err("its address is longer than 2048 characters")
     } else {
         Ok(address)

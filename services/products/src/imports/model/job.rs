@@ -17,15 +17,15 @@ pub enum Command {
 /// Errors: 409 `import_status_conflict` if the status does not allow the command.
 pub fn check(status: ImportStatus, command: Command) -> Result<(), Error> {
     use Command::{Cancel, Preview, Start, Upload};
-    use ImportStatus::{Cancelled, Completed, Failed, Importing, Previewing, Ready, Uploading};
+    use ImportStatus::{Cancelled, Completed, Downloading, Failed, Importing, Previewing, Ready, Uploading};
     let reason = match (status, command) {
         (Uploading, Upload)
         | (Uploading | Previewing | Ready | Failed, Preview)
         | (Ready, Start)
-        | (Uploading | Previewing | Ready | Importing | Failed | Cancelled, Cancel) => return Ok(()),
+        | (Uploading | Previewing | Ready | Importing | Downloading | Failed | Cancelled, Cancel) => return Ok(()),
         (Previewing | Ready | Failed, Upload) => "the file has already been uploaded",
         (Uploading | Previewing | Failed, Start) => "the import needs a finished preview first",
-        (Importing, Upload | Preview | Start) => "the import has already started",
+        (Importing | Downloading, Upload | Preview | Start) => "the import has already started",
         (Completed, Upload | Preview | Start | Cancel) => "the import has already finished",
         (Cancelled, Upload | Preview | Start) => "the import was cancelled; upload the file again",
     };

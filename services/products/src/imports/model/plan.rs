@@ -8,6 +8,7 @@ use products_client::Product;
 use products_client::imports::ImportOptions;
 
 use super::categories::Node;
+use super::images::Wanted;
 use super::matching::{self, Claims, Target};
 use super::report::Report;
 use super::snapshot::{LastImport, Snapshot};
@@ -27,6 +28,7 @@ pub struct Rules {
     /// The currency that the merchant chose.
     pub currency: Option<Currency>,
     pub stock: StockMode,
+    pub downloads_images: bool,
     /// All handles of the file.
     pub handles: HashSet<String>,
 }
@@ -38,6 +40,7 @@ impl Rules {
             format: catalogue.format,
             currency: options.currency,
             stock: if options.reset_stock { StockMode::Reset } else { StockMode::of(catalogue.format) },
+            downloads_images: options.download_images,
             handles: catalogue.products.iter().filter_map(|product| product.handle.clone()).collect(),
         }
     }
@@ -72,6 +75,8 @@ pub struct Plan {
     /// Changes to the stock of existing variants.
     pub stock_changes: Vec<StockChange>,
     pub last_imports: Vec<(ProductId, LastImport)>,
+    /// `None` unless the merchant chose to download images.
+    pub images: Option<Wanted>,
 }
 
 /// An entry of the inventory history.
@@ -90,8 +95,9 @@ pub fn plan(
     carried: &mut Carried,
     report: &mut Report,
 ) -> Plan {
-    let mut plan = Plan::default();
+    let mut plan = Plan { images: rules.downloads_images.then(|| Wanted::new(products)), ..Plan::default() };
     for product in products {
+        let product = &snapshot.stored_images.in_file(product);
         let target = matching::target(product, &snapshot, rules, &mut carried.claims);
         let planned = target.and_then(|target| {
             let planned = product::plan(product, target, &snapshot, rules)?;
@@ -126,6 +132,7 @@ pub fn plan(
             }
         }
     }
+    report.summary.images += plan.images.as_ref().map_or(0, |wanted| wanted.downloads.len() as u32);
     plan
 }
 
@@ -134,6 +141,9 @@ impl Plan {
         let PlannedRow { variant, update, last_import, notices } = planned;
         notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
         self.last_imports.extend(last_import.map(|last| (variant.id, last)));
+        if let Some(wanted) = &mut self.images {
+            wanted.add(row.line, &variant);
+        }
         let Some(update) = update else {
             report.created(row.line, &variant);
             self.new_variants.push(variant);

@@ -4,6 +4,8 @@ use catalogue_files::{self as file, Catalogue, Issue, ReadError, Severity};
 use products_client::Product;
 use products_client::imports::{FieldChange, ImportFailure, ImportLine, ImportSummary, LineKind, SamplePrice};
 
+use super::images::Download;
+
 const SAMPLE_PRICES: usize = 5;
 const CATEGORY_PATHS: usize = 100;
 
@@ -78,6 +80,15 @@ impl Report {
         }
     }
 
+    /// Adds an image that could not be downloaded.
+    pub fn image_failed(&mut self, download: &Download, reason: &str) {
+        let message = format!("The image {} was not downloaded: {reason}.", download.url);
+        self.add(
+            LineKind::ImageFailed,
+            ImportLine { line: download.line, message: Some(message), ..Default::default() },
+        );
+    }
+
     fn accepted(&mut self, line: u32, variant: &Product) {
         self.summary.processed += 1;
         self.summary.drafts += u32::from(variant.draft);
@@ -94,6 +105,7 @@ impl Report {
             LineKind::Skipped => &mut self.summary.skipped,
             LineKind::Refused => &mut self.summary.refused,
             LineKind::Notice => &mut self.summary.notices,
+            LineKind::ImageFailed => &mut self.summary.images_failed,
         } += 1;
         self.lines.push((kind, line));
     }

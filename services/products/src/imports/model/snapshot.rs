@@ -6,6 +6,7 @@ use events::{ProductGroupId, ProductId};
 use products_client::Product;
 
 use super::categories::Tree;
+use super::images::Stored;
 use crate::model::variants::Group;
 
 /// The input of the planner, besides the file.
@@ -31,6 +32,8 @@ pub struct Snapshot {
     pub taken_slugs: HashSet<String>,
     /// Paths of uploaded images that the batch names and this shop lacks.
     pub missing_uploads: HashSet<String>,
+    /// The batch's image URLs that have been downloaded.
+    pub stored_images: Stored,
 }
 
 /// A product of the shop.

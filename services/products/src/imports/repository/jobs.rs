@@ -8,6 +8,8 @@ use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
+use crate::imports::ImageHosts;
+
 /// The columns that [`import`] reads.
 macro_rules! import_columns {
     () => {
@@ -28,7 +30,8 @@ database::statements! {
             lease_id = NULL, previewed_at = now(), updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
     QUEUE_IMPORT = concat!("UPDATE imports
-        SET status = 'importing', actor = $2, summary = NULL, position = 0, attempts = 0, updated_at = now()
+        SET status = 'importing', actor = $2, allows_private_hosts = $3, summary = NULL, position = 0, attempts = 0,
+            updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
     /// Keeps the summary only if it counts products that were really imported.
     CANCEL_IMPORT = concat!("UPDATE imports
@@ -37,7 +40,8 @@ database::statements! {
         WHERE id = $1 RETURNING ", import_columns!());
     PRUNE_IMPORT = "DELETE FROM imports WHERE id = (
         SELECT id FROM imports
-        WHERE status NOT IN ('previewing', 'importing') AND updated_at < now() - $1::float8 * interval '1 second'
+        WHERE status NOT IN ('previewing', 'importing', 'downloading')
+          AND updated_at < now() - $1::float8 * interval '1 second'
         LIMIT 1 FOR UPDATE SKIP LOCKED)";
 }
 
@@ -69,8 +73,8 @@ pub async fn queue_preview(tx: &Connection, id: ImportId, options: &ImportOption
 }
 
 /// Queues the import. `actor` appears in the inventory history.
-pub async fn queue_import(tx: &Connection, id: ImportId, actor: &str) -> Result<Import, Error> {
-    import(&tx.query_one(QUEUE_IMPORT, &[&id.0, &actor]).await?)
+pub async fn queue_import(tx: &Connection, id: ImportId, actor: &str, hosts: ImageHosts) -> Result<Import, Error> {
+    import(&tx.query_one(QUEUE_IMPORT, &[&id.0, &actor, &(hosts == ImageHosts::Any)]).await?)
 }
 
 /// Cancels a job and revokes its lease.

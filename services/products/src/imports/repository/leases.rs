@@ -31,8 +31,11 @@ database::statements! {
             attempts = CASE WHEN status = 'importing' AND $4::int > position THEN 0 ELSE attempts END
         WHERE id = $1 AND lease_id = $2";
     FINISH_PASS = "UPDATE imports
-        SET status = CASE status WHEN 'previewing' THEN 'ready' ELSE 'completed' END, lease_id = NULL, updated_at = now()
-        WHERE id = $1 AND lease_id = $2 RETURNING status = 'completed' AS is_completed";
+        SET status = CASE WHEN status = 'previewing' THEN 'ready'
+                          WHEN EXISTS (SELECT FROM import_downloads WHERE import_id = $1) THEN 'downloading'
+                          ELSE 'completed' END,
+            lease_id = NULL, updated_at = now()
+        WHERE id = $1 AND lease_id = $2 RETURNING status <> 'ready' AS is_imported";
     FAIL_IMPORT = "UPDATE imports
         SET status = 'failed', failure = $3, summary = CASE WHEN position > 0 THEN summary END, lease_id = NULL,
             updated_at = now()
@@ -98,10 +101,10 @@ pub async fn save(tx: &Connection, lease: Lease, position: usize, summary: &Impo
     Ok(())
 }
 
-/// Ends a preview or an import. A completed import no longer needs its file.
+/// Ends a preview or an import. After an import the file is no longer needed.
 pub async fn finish(tx: &Connection, lease: Lease) -> Result<(), Error> {
     let row = tx.query_opt(FINISH_PASS, &[&lease.import_id.0, &lease.id]).await?;
-    if row.is_some_and(|row| row.get("is_completed")) {
+    if row.is_some_and(|row| row.get("is_imported")) {
         super::files::delete(tx, lease.import_id).await?;
     }
     Ok(())

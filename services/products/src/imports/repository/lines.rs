@@ -49,5 +49,6 @@ fn name(kind: LineKind) -> &'static str {
         LineKind::Skipped => "skipped",
         LineKind::Refused => "refused",
         LineKind::Notice => "notice",
+        LineKind::ImageFailed => "image_failed",
     }
 }

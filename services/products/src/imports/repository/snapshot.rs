@@ -8,7 +8,8 @@ use events::{ProductGroupId, ProductId};
 use products_client::UPLOADS;
 use service::Error;
 
-use super::shop;
+use super::{downloads, shop};
+use crate::imports::model::images;
 use crate::imports::model::matching::is_single_row;
 use crate::imports::model::snapshot::{KnownId, LastImport, SkuOwner, Snapshot, similarity_key};
 use crate::repository::{categories, groups};
@@ -51,6 +52,8 @@ pub async fn load(tx: &Connection, products: &[file::Product], pass: Pass) -> Re
     load_products(tx, products, pass, &mut snapshot).await?;
     load_derived_slugs(tx, products, &mut snapshot).await?;
     load_missing_uploads(tx, products, &mut snapshot).await?;
+    // After the products are locked: a download that has already changed one of them is then visible.
+    snapshot.stored_images = downloads::stored(tx, images::addresses(products)).await?;
     Ok(snapshot)
 }
 
@@ -151,9 +154,7 @@ async fn load_missing_uploads(
     products: &[file::Product],
     snapshot: &mut Snapshot,
 ) -> Result<(), Error> {
-    let galleries = products.iter().flat_map(|product| &product.images).flatten();
-    let own = products.iter().flat_map(|product| &product.variants).filter_map(|row| row.image.value());
-    let files: Vec<&str> = galleries.chain(own).filter_map(|image| image.strip_prefix(UPLOADS)).collect();
+    let files: Vec<&str> = images::addresses(products).filter_map(|image| image.strip_prefix(UPLOADS)).collect();
     if files.is_empty() {
         return Ok(());
     }

@@ -22,6 +22,15 @@ const START = { name: 'console-import' }
 const isEditable = computed(() => ['PREVIEWING', 'READY', 'FAILED'].includes(job.value?.status ?? ''))
 const result = computed(() => (isRunning.value ? null : job.value?.summary))
 const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
+const isDownloading = computed(() => job.value?.status === 'DOWNLOADING')
+const isStarted = computed(() => job.value?.status === 'IMPORTING' || isDownloading.value)
+const progress = computed(() => {
+  const summary = job.value?.summary
+  if (!summary) return null
+  return isDownloading.value
+    ? { text: 'consoleImports.imageProgress', done: summary.imagesDownloaded + summary.imagesFailed, total: summary.images }
+    : { text: 'consoleImports.progress', done: summary.processed, total: summary.total }
+})
 
 async function discard() {
   if (await cancel()) await router.replace(START)
@@ -55,15 +64,15 @@ async function discard() {
 
     <div v-if="isRunning" class="max-w-xl space-y-2">
       <UProgress
-        :model-value="job.summary?.processed ?? null"
-        :max="job.summary?.total || 1"
+        :model-value="progress?.done ?? null"
+        :max="progress?.total || 1"
         :aria-label="$t(`consoleImports.statuses.${job.status}`)"
       />
       <p class="text-sm text-muted">
-        <template v-if="job.summary">
-          {{ $t('consoleImports.progress', { done: number(job.summary.processed), total: number(job.summary.total) }) }}
+        <template v-if="progress">
+          {{ $t(progress.text, { done: number(progress.done), total: number(progress.total) }) }}
         </template>
-        {{ job.status === 'IMPORTING' ? $t('consoleImports.continues') : '' }}
+        {{ isStarted ? $t('consoleImports.continues') : '' }}
       </p>
     </div>
     <ImportSummary v-if="result" :summary="result" :stage="job.status === 'READY' ? 'preview' : 'report'" />
@@ -72,9 +81,9 @@ async function discard() {
     <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
     <div class="flex flex-wrap items-center gap-3">
       <UButton v-if="job.status === 'READY'" :disabled="pending || !result?.total" @click="start">
-        {{ $t('consoleImports.start', { n: number(due) }, due) }}
+        {{ due === 0 && result?.images ? $t('consoleImports.settings.downloadImages') : $t('consoleImports.start', { n: number(due) }, due) }}
       </UButton>
-      <UButton v-if="job.status === 'IMPORTING'" color="neutral" variant="outline" icon="i-lucide-square" :disabled="pending" @click="cancel">
+      <UButton v-if="isStarted" color="neutral" variant="outline" icon="i-lucide-square" :disabled="pending" @click="cancel">
         {{ $t('consoleImports.stop') }}
       </UButton>
       <template v-else-if="job.status === 'COMPLETED' || job.status === 'CANCELLED'">

@@ -18,9 +18,10 @@ const { money, number } = useFormat()
 const { filters, withChanges } = useFilters('import', 'lines')
 
 const tabs = computed(() => {
-  const { refused, notices, skipped, changed, created } = props.summary
+  const { refused, imagesFailed, notices, skipped, changed, created } = props.summary
   const counts: [LineKind, number][] = [
     ['REFUSED', refused],
+    ['IMAGE_FAILED', imagesFailed],
     ['NOTICE', notices],
     ['SKIPPED', skipped],
     ['CHANGED', changed],

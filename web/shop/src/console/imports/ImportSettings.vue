@@ -69,6 +69,12 @@ const separatorOptions = computed(() => [
     </div>
     <p class="text-sm text-muted">{{ $t('consoleImports.settings.tax') }}</p>
     <UCheckbox
+      :model-value="settings.downloadImages"
+      :label="$t('consoleImports.settings.downloadImages')"
+      :description="$t('consoleImports.settings.downloadImagesHelp')"
+      @update:model-value="emit('change', { downloadImages: $event === true })"
+    />
+    <UCheckbox
       :model-value="settings.resetStock"
       :label="$t('consoleImports.settings.resetStock')"
       :description="$t('consoleImports.settings.resetStockHelp')"

@@ -9,6 +9,7 @@ const LOOKS = {
   PREVIEWING: { icon: 'i-lucide-loader-circle', tone: 'busy' },
   READY: { icon: 'i-lucide-eye', tone: 'busy' },
   IMPORTING: { icon: 'i-lucide-loader-circle', tone: 'busy' },
+  DOWNLOADING: { icon: 'i-lucide-loader-circle', tone: 'busy' },
   COMPLETED: { icon: 'i-lucide-circle-check', tone: 'good' },
   FAILED: { icon: 'i-lucide-circle-x', tone: 'bad' },
   CANCELLED: { icon: 'i-lucide-ban', tone: 'quiet' },

@@ -40,6 +40,11 @@ const COUNTS = ['createdProducts', 'created', 'changed', 'unchanged', 'skipped',
         <dt>{{ $t('consoleImports.summary.drafts') }}</dt>
         <dd>{{ $t('consoleImports.summary.draftsText', { n: number(summary.drafts) }, summary.drafts) }}</dd>
       </template>
+      <template v-if="summary.images > 0">
+        <dt>{{ $t('consoleImports.fields.images') }}</dt>
+        <dd v-if="stage === 'preview'">{{ $t('consoleImports.summary.images', { n: number(summary.images) }) }}</dd>
+        <dd v-else>{{ $t('consoleImports.summary.downloaded', { done: number(summary.imagesDownloaded), total: number(summary.images) }) }}</dd>
+      </template>
       <template v-if="summary.stockKept > 0">
         <dt>{{ $t('consoleImports.fields.stock') }}</dt>
         <dd>{{ $t('consoleImports.summary.stockKept', { n: number(summary.stockKept) }, summary.stockKept) }}</dd>

@@ -10,6 +10,7 @@ export const ImportFields = graphql(`
     encoding
     decimalSeparator
     resetStock
+    downloadImages
     standardHeadings
     headingMap {
       from
@@ -37,6 +38,9 @@ export const ImportFields = graphql(`
       notices
       drafts
       stockKept
+      images
+      imagesDownloaded
+      imagesFailed
       createdCategories
       categoryPaths
       samplePrices {
@@ -179,4 +183,4 @@ export const CancelImportMutation = graphql(
 export type Import = NonNullable<ResultOf<typeof ImportQuery>['productImport']>
 export type Summary = NonNullable<Import['summary']>
 export type LineKind = VariablesOf<typeof ImportLinesQuery>['kind']
-export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'headingMap'>
+export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'downloadImages' | 'headingMap'>

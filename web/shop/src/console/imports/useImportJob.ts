@@ -12,7 +12,7 @@ export function useImportJob(id: string) {
   const everyMs = ref(RUNNING_MS)
   const { data, error, fetching, refresh } = usePolledQuery({ query: ImportQuery, variables: { id } }, everyMs)
   const job = computed(() => data.value?.productImport)
-  const isRunning = computed(() => job.value?.status === 'PREVIEWING' || job.value?.status === 'IMPORTING')
+  const isRunning = computed(() => ['PREVIEWING', 'IMPORTING', 'DOWNLOADING'].includes(job.value?.status ?? ''))
   watch(isRunning, (running) => (everyMs.value = running ? RUNNING_MS : IDLE_MS), { immediate: true })
 
   const preview = useAction(PreviewImportMutation)
@@ -23,9 +23,9 @@ export function useImportJob(id: string) {
   /** Previews the file again with changed settings, so that the preview always shows what Import does. */
   function change(changes: Partial<Settings>) {
     if (!job.value) return
-    const { currencyCode, encoding, decimalSeparator, resetStock, headingMap } = { ...job.value, ...changes }
+    const { currencyCode, encoding, decimalSeparator, resetStock, downloadImages, headingMap } = { ...job.value, ...changes }
     const pairs = headingMap.map(({ from, to }) => ({ from, to }))
-    void preview.run({ id, currencyCode, encoding, decimalSeparator, resetStock, headingMap: pairs })
+    void preview.run({ id, currencyCode, encoding, decimalSeparator, resetStock, downloadImages, headingMap: pairs })
   }
 
   return {

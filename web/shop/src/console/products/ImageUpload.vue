@@ -17,6 +17,6 @@ function choose(event: Event) {
   >
     <UIcon name="i-lucide-image-plus" class="size-5" />
     {{ $t('consoleProducts.images.add') }}
-    <input type="file" class="sr-only" accept="image/*" :multiple="multiple" @change="choose" />
+    <input type="file" class="sr-only" accept="image/jpeg,image/png,image/webp,image/gif,image/avif" :multiple="multiple" @change="choose" />
   </label>
 </template>

@@ -368,16 +368,3 @@ export const DeleteCategoryMutation = graphql(`
     }
   }
 `)
-
-export const UploadPictureMutation = graphql(`
-  mutation UploadPicture($input: UploadPictureInput!) {
-    uploadPicture(input: $input) {
-      url
-      userErrors {
-        code
-        field
-        message
-      }
-    }
-  }
-`)

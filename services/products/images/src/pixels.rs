@@ -1,0 +1,108 @@
+//! Decoded images: reading, scaling and encoding.
+
+use std::io::Cursor;
+
+use fast_image_resize::images::{TypedImage, TypedImageRef};
+use fast_image_resize::pixels::{U8x3, U8x4};
+use fast_image_resize::{PixelTrait, Resizer};
+use image::codecs::jpeg::JpegEncoder;
+use image::codecs::png::PngEncoder;
+use image::metadata::Orientation;
+use image::{DynamicImage, ImageBuffer, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Pixel};
+
+use crate::{Encoded, Error, Format, MAX_MEGAPIXELS};
+
+const JPEG_QUALITY: u8 = 82;
+
+/// A decoded image, not yet rotated.
+pub struct Pixels {
+    image: DynamicImage,
+    orientation: Orientation,
+    /// Kept, or the wide-gamut photos of phones would look pale.
+    colour_profile: Option<Vec<u8>>,
+    pub has_exif: bool,
+}
+
+impl Pixels {
+    /// Returns `None` for a format without a decoder.
+    pub fn decode(bytes: &[u8], format: Format) -> Result<Option<Pixels>, Error> {
+        let format = match format {
+            Format::Png => ImageFormat::Png,
+            Format::Jpeg => ImageFormat::Jpeg,
+            Format::WebP => ImageFormat::WebP,
+            Format::Gif => ImageFormat::Gif,
+            Format::Avif => return Ok(None),
+        };
+        let mut decoder = ImageReader::with_format(Cursor::new(bytes), format).into_decoder()?;
+        let (width, height) = decoder.dimensions();
+        if u64::from(width) * u64::from(height) > MAX_MEGAPIXELS * 1_000_000 {
+            return Err(Error::TooManyPixels(width, height));
+        }
+        // Decoding converts CMYK and grey to RGB, which their profiles do not describe.
+        let is_rgb = |profile: &Vec<u8>| profile.get(16..20) == Some(b"RGB ");
+        Ok(Some(Pixels {
+            orientation: decoder.orientation()?,
+            colour_profile: decoder.icc_profile()?.filter(is_rgb),
+            has_exif: decoder.exif_metadata()?.is_some(),
+            image: DynamicImage::from_decoder(decoder)?,
+        }))
+    }
+
+    pub fn longest_side(&self) -> u32 {
+        self.image.width().max(self.image.height())
+    }
+
+    /// Scales down to at most `side` pixels, rotates and encodes.
+    pub fn encode(self, side: u32) -> Result<Encoded, Error> {
+        let size = fit(self.image.width(), self.image.height(), side);
+        let mut image = if self.image.color().has_alpha() {
+            let rgba = self.image.into_rgba8();
+            let is_opaque = rgba.pixels().all(|pixel| pixel[3] == u8::MAX);
+            let scaled = DynamicImage::from(scale::<U8x4, _>(&rgba, size)?);
+            if is_opaque { scaled.into_rgb8().into() } else { scaled }
+        } else {
+            scale::<U8x3, _>(&self.image.into_rgb8(), size)?.into()
+        };
+        image.apply_orientation(self.orientation);
+
+        let mut bytes = Vec::new();
+        let format = if image.color().has_alpha() {
+            write(&image, self.colour_profile, PngEncoder::new(&mut bytes))?;
+            Format::Png
+        } else {
+            write(&image, self.colour_profile, JpegEncoder::new_with_quality(&mut bytes, JPEG_QUALITY))?;
+            Format::Jpeg
+        };
+        Ok(Encoded { format, bytes })
+    }
+}
+
+/// The size with the same aspect ratio whose longest side is at most `side`.
+fn fit(width: u32, height: u32, side: u32) -> (u32, u32) {
+    let factor = (f64::from(side) / f64::from(width.max(height))).min(1.0);
+    let scaled = |length: u32| ((f64::from(length) * factor).round() as u32).max(1);
+    (scaled(width), scaled(height))
+}
+
+/// `Layout` is the resizer's name for the pixel type `P`.
+fn scale<Layout: PixelTrait, P: Pixel<Subpixel = u8>>(
+    source: &ImageBuffer<P, Vec<u8>>,
+    (width, height): (u32, u32),
+) -> Result<ImageBuffer<P, Vec<u8>>, Error> {
+    let mut scaled = ImageBuffer::<P, _>::new(width, height);
+    let from = TypedImageRef::<Layout>::from_buffer(source.width(), source.height(), source).map_err(unreadable)?;
+    let mut to = TypedImage::<Layout>::from_buffer(width, height, &mut scaled).map_err(unreadable)?;
+    Resizer::new().resize_typed(&from, &mut to, None).map_err(unreadable)?;
+    Ok(scaled)
+}
+
+fn write(image: &DynamicImage, colour_profile: Option<Vec<u8>>, mut encoder: impl ImageEncoder) -> Result<(), Error> {
+    if let Some(profile) = colour_profile {
+        encoder.set_icc_profile(profile).map_err(unreadable)?;
+    }
+    Ok(encoder.write_image(image.as_bytes(), image.width(), image.height(), image.color().into())?)
+}
+
+fn unreadable(error: impl std::error::Error) -> Error {
+    Error::Unreadable(error.to_string())
+}
