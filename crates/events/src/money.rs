@@ -145,7 +145,7 @@ impl Money {
 
     /// Creates an amount from minor units, e.g. cents.
     pub fn from_minor(minor: i64, currency: Currency) -> Result<Money, MoneyError> {
-        if minor.abs() > Self::MAX_MINOR {
+        if !(-Self::MAX_MINOR..=Self::MAX_MINOR).contains(&minor) {
             return Err(MoneyError::OutOfRange);
         }
         Ok(Money { minor, currency })
@@ -276,9 +276,22 @@ mod tests {
 
     #[test]
     fn bad_amounts_are_refused() {
-        for text in
-            ["", "abc", "1e3", "1,50", "NaN", "12.999", " 1", "+1", "1_000", "99999999999999999", "--1", ".", "1.2.3"]
-        {
+        for text in [
+            "",
+            "abc",
+            "1e3",
+            "1,50",
+            "NaN",
+            "12.999",
+            " 1",
+            "+1",
+            "1_000",
+            "99999999999999999",
+            "-92233720368547758.08",
+            "--1",
+            ".",
+            "1.2.3",
+        ] {
             assert!(Money::parse(text, Currency::EUR).is_err(), "{text} was accepted");
         }
         assert!("XXX".parse::<Currency>().is_err(), "a code without digits is no money");
