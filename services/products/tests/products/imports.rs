@@ -375,3 +375,24 @@ async fn cancelled_and_old_imports_leave_no_files() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn turning_tracking_on_starts_with_the_files_stock() {
+    let importer = Importer::new().await;
+    importer.import(&format!("{SHOPIFY}tee,Tee,Size,S,T-S,,4,5\n")).await.has([1, 0, 0, 0]);
+    importer.import(&format!("{SHOPIFY}tee,Tee,Size,S,T-S,shopify,4,5\n")).await.has([0, 1, 0, 0]);
+    let variant = importer.variant("T-S").await;
+    assert_eq!((variant.stock_policy, variant.stock_quantity), (products_client::StockPolicy::Tracked, 4));
+}
+
+#[tokio::test]
+async fn a_changed_variant_raises_the_version_of_its_group() {
+    use products_client::GroupsApi;
+    let importer = Importer::new().await;
+    let mut versions = Vec::new();
+    for price in [5, 5, 6] {
+        importer.import(&format!("{SHOPIFY}tee,Tee,Size,S,T-S,shopify,4,{price}\n")).await;
+        versions.push(importer.shop.products.group_by_slug(&importer.shop.admin, "tee").await.unwrap().version);
+    }
+    assert_eq!(versions, [1, 1, 2]);
+}
