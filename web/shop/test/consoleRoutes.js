@@ -32,7 +32,7 @@ const refundsTooMuch = {
   prepare: async (page) => {
     await refunds.prepare(page)
     await page.getByLabel('Amount in EUR').fill('1000000')
-    await page.getByText(/^An amount of .+ at most, please\.$/).waitFor()
+    await page.getByText(/^Enter a refund amount of up to .+\.$/).waitFor()
   },
 }
 
@@ -41,8 +41,8 @@ const readdresses = {
   ...confirmed,
   prepare: async (page) => {
     await confirmed.prepare(page)
-    await page.getByRole('button', { name: 'Correct address' }).click()
-    await page.getByRole('dialog').getByLabel('Town').waitFor()
+    await page.getByRole('button', { name: 'Edit address' }).click()
+    await page.getByRole('dialog').getByLabel('City').waitFor()
   },
 }
 
@@ -62,7 +62,7 @@ const looksAhead = (button) => {
     ...dialog,
     prepare: async (page) => {
       await prepare(page)
-      await page.getByText(/would be handled/).waitFor()
+      await page.getByText(/This affects/).waitFor()
     },
   }
 }
@@ -109,11 +109,11 @@ const allSelected = { path: '/console/products', prepare: (page) => page.getByLa
 
 const someCustomer = { path: '/console/customers', prepare: opens(/@prost\.example/, /@prost\.example/) }
 const stuck = { needs: (page) => page.getByRole('row').nth(1) }
-const unsent = { needs: (page) => page.getByRole('button', { name: 'Send again' }) }
+const unsent = { needs: (page) => page.getByRole('button', { name: 'Resend' }) }
 const unsentEvent = {
   path: '/console/messages/outbox',
   prepare: async (page) => {
-    await page.getByRole('list', { name: 'Events not sent yet' }).getByRole('listitem').filter({ hasText: 'Given up' }).getByRole('link').first().click()
+    await page.getByRole('list', { name: 'Unsent events' }).getByRole('listitem').filter({ hasText: 'Failed' }).getByRole('link').first().click()
     await page.getByRole('region', { name: 'Message' }).waitFor()
   },
 }
@@ -175,7 +175,7 @@ export const consoleRoutes = [
   { name: 'console-category-edit', ...asks({ path: '/console/categories' }, /^Edit/) },
   { name: 'console-category-delete', ...asks({ path: '/console/categories' }, /^Delete/) },
   { name: 'console-destinations', path: '/console/destinations', prepare: showDestinations },
-  { name: 'console-destination', ...asks({ path: '/console/destinations' }, 'New destination') },
+  { name: 'console-destination', ...asks({ path: '/console/destinations' }, 'Add shipping zone') },
   { name: 'console-customers', path: '/console/customers' },
   { name: 'console-customer', ...someCustomer },
   { name: 'console-role', ...asks(someCustomer, 'Change role') },
@@ -193,7 +193,7 @@ export const consoleRoutes = [
   { name: 'console-discard', ...looksAhead('Discard all') },
   { name: 'console-outbox', path: '/console/messages/outbox' },
   { name: 'console-outbox-event', ...unsent, ...unsentEvent },
-  { name: 'console-outbox-discard', ...unsent, ...asks(unsentEvent, 'Give up') },
+  { name: 'console-outbox-discard', ...unsent, ...asks(unsentEvent, 'Discard') },
   { name: 'console-audit', path: '/console/messages/audit' },
 ]
 
@@ -219,7 +219,7 @@ async function showDestinations(page) {
       : route.continue(),
   )
   await page.reload()
-  await page.getByRole('cell', { name: 'Everywhere else', exact: true }).waitFor()
+  await page.getByRole('cell', { name: 'Rest of world', exact: true }).waitFor()
 }
 
 /** Two who change the same product: the page's save comes second. */

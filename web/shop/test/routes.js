@@ -32,12 +32,12 @@ export const routes = [
   {
     name: 'login-to-order',
     path: '/login?next=/checkout',
-    prepare: (page) => page.getByRole('heading', { name: 'Order without an account' }).waitFor(),
+    prepare: (page) => page.getByRole('heading', { name: 'Guest checkout' }).waitFor(),
   },
   {
     name: 'forgotten-password',
     path: '/forgotten-password',
-    prepare: (page) => page.getByText('Please ask it for a new password').waitFor(),
+    prepare: (page) => page.getByText('Contact the store to reset your password').waitFor(),
   },
   { name: 'reset-password', path: '/reset-password' },
   { name: 'register', path: '/register' },
@@ -45,8 +45,8 @@ export const routes = [
     name: 'register-errors',
     path: '/register',
     prepare: async (page) => {
-      await page.getByRole('button', { name: 'Open an account' }).click()
-      await page.getByText('This does not look like an e-mail address.').waitFor()
+      await page.getByRole('button', { name: 'Create account' }).click()
+      await page.getByText('Enter a valid email address.').waitFor()
     },
   },
   { name: 'cart-empty', path: '/cart' },
@@ -69,7 +69,7 @@ export const routes = [
       await beginCheckout(page)
       await enterDetails(page)
       await page.goBack()
-      await page.getByRole('heading', { name: 'How would you like to pay?' }).waitFor()
+      await page.getByRole('heading', { level: 1, name: 'Payment' }).waitFor()
     },
   },
   {
@@ -86,7 +86,7 @@ export const routes = [
     path: '/login',
     prepare: async (page) => {
       await buy(page)
-      await page.getByRole('button', { name: 'Cancel this order' }).click()
+      await page.getByRole('button', { name: 'Cancel order' }).click()
       await page.getByRole('dialog').waitFor()
     },
   },
@@ -95,14 +95,14 @@ export const routes = [
     path: '/login',
     prepare: async (page) => {
       await buy(page)
-      await page.getByRole('button', { name: 'Correct the address' }).click()
-      await page.getByRole('dialog').getByLabel('Town').waitFor()
+      await page.getByRole('button', { name: 'Edit address' }).click()
+      await page.getByRole('dialog').getByLabel('City').waitFor()
     },
   },
   {
     name: 'order-declined',
     path: '/login',
-    prepare: (page) => buy(page, 'Visa, ending in 0002', 'The bank declined the payment'),
+    prepare: (page) => buy(page, 'Visa ending in 0002', 'Your payment was declined'),
   },
   {
     name: 'orders',
@@ -135,7 +135,7 @@ export const routes = [
   {
     name: 'product-gone',
     path: `/products/${NOWHERE}`,
-    prepare: (page) => page.getByRole('heading', { level: 1, name: 'This one is gone' }).waitFor(),
+    prepare: (page) => page.getByRole('heading', { level: 1, name: 'Product not found' }).waitFor(),
   },
   {
     name: 'products-fault',
@@ -162,7 +162,7 @@ export const routes = [
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto(`/orders/${NOWHERE}`)
-      await page.getByText('There is no such order in your account.').waitFor()
+      await page.getByText('This order was not found in your account.').waitFor()
     },
   },
   {
@@ -171,9 +171,9 @@ export const routes = [
     prepare: async (page) => {
       await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'lost' }))
       await beginCheckout(page)
-      await enterDetails(page, 'A slow bank')
-      await page.getByRole('button', { name: /^Order and pay/ }).click()
-      await page.getByText('The connection is lost.').waitFor()
+      await enterDetails(page, 'Slow payment')
+      await page.getByRole('button', { name: /^Pay now/ }).click()
+      await page.getByText('Connection lost.').waitFor()
     },
   },
   {
@@ -192,7 +192,7 @@ export const routes = [
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/console')
-      await page.getByRole('heading', { level: 1, name: 'For operators only' }).waitFor()
+      await page.getByRole('heading', { level: 1, name: 'Admins only' }).waitFor()
     },
   },
 ]
@@ -215,5 +215,5 @@ async function showTroubledCart(page) {
     return route.fulfill({ response, json: answer })
   })
   await page.goto('/cart')
-  await page.getByText('Sold out by now.').waitFor()
+  await page.getByText('This item is sold out.').waitFor()
 }

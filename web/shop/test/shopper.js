@@ -66,26 +66,26 @@ export async function beginCheckout(page, options = {}) {
   const token = await becomeCustomer(page)
   await fillCart(page, { ...options, token })
   await page.goto('/checkout')
-  await page.getByRole('heading', { name: 'Where does it go?' }).waitFor()
+  await page.getByRole('heading', { level: 1, name: 'Shipping address' }).waitFor()
   return token
 }
 
 /** Enters the address and the way to pay; ends at the review. */
-export async function enterDetails(page, method = 'Visa, ending in 4242') {
+export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByLabel('Full name').fill(ADDRESS.fullName)
-  await page.getByLabel('Street and number').fill(ADDRESS.line1)
-  await page.getByLabel('Postcode').fill(ADDRESS.postalCode)
-  await page.getByLabel('Town').fill(ADDRESS.city)
-  await page.getByRole('button', { name: 'On to the payment' }).click()
+  await page.getByLabel('Street and house number').fill(ADDRESS.line1)
+  await page.getByLabel('Postal code').fill(ADDRESS.postalCode)
+  await page.getByLabel('City').fill(ADDRESS.city)
+  await page.getByRole('button', { name: 'Continue to payment' }).click()
   await page.getByRole('radio', { name: method }).click()
-  await page.getByRole('button', { name: 'On to the review' }).click()
-  await page.getByRole('heading', { name: 'All as you want it?' }).waitFor()
+  await page.getByRole('button', { name: 'Review order' }).click()
+  await page.getByRole('heading', { name: 'Review your order' }).waitFor()
 }
 
 /** Buys, and waits until the shop has decided. */
-export async function buy(page, method, outcome = 'It is yours') {
+export async function buy(page, method, outcome = 'Order confirmed') {
   await beginCheckout(page)
   await enterDetails(page, method)
-  await page.getByRole('button', { name: /^Order and pay/ }).click()
+  await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByRole('heading', { level: 1, name: outcome }).waitFor()
 }

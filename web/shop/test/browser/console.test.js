@@ -57,7 +57,7 @@ const withConsole = (path, work) => visitConsole(shop, path, work)
 test('who is no operator is told so, and offered the login', async () => {
   const { page, leave } = await visitor(shop)
   await logIn(page, 'demo@prost.example', 'demo-password', '/console/orders')
-  await page.getByRole('heading', { name: 'For operators only' }).waitFor()
+  await page.getByRole('heading', { name: 'Admins only' }).waitFor()
   await page.getByRole('link', { name: 'Log in with another account' }).click()
   await page.waitForURL((url) => url.pathname === '/login' && url.searchParams.get('next') === '/console/orders')
   await leave()
@@ -208,23 +208,23 @@ describe('orders', () => {
       await page.getByRole('heading', { name: 'Payload' }).waitFor()
       assert.match(await page.getByRole('region', { name: 'Payload' }).innerText(), new RegExp(id))
 
-      await page.getByRole('button', { name: 'Ship' }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Ship' }).click()
-      await page.getByRole('button', { name: 'Deliver' }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Deliver' }).click()
+      await page.getByRole('button', { name: 'Mark as shipped' }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Mark as shipped' }).click()
+      await page.getByRole('button', { name: 'Mark as delivered' }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Mark as delivered' }).click()
       await page.getByText('Delivered', { exact: true }).first().waitFor()
 
       await page.getByRole('button', { name: 'Refund' }).click()
       const amount = page.getByLabel('Amount in EUR')
       await amount.fill('1000000')
       await amount.and(page.locator('[aria-invalid="true"]')).waitFor()
-      assert.match(await descriptionOf(amount), /^An amount of €[\d.,]+ at most, please\.$/)
+      assert.match(await descriptionOf(amount), /^Enter a refund amount of up to €[\d.,]+\.$/)
       await amount.fill('1')
       await amount.and(page.locator('[aria-invalid="false"]')).waitFor()
       await page.getByLabel('Reason').fill('A broken bottle')
       await page.getByRole('dialog').getByRole('button', { name: 'Refund' }).click()
       await page.getByText('A broken bottle').waitFor()
-      await page.getByText('Partly refunded').waitFor()
+      await page.getByText('Partially refunded').waitFor()
     })
   })
 
@@ -243,7 +243,7 @@ describe('orders', () => {
       await event.waitFor({ state: 'detached' })
       await focusIsOn(page, page.locator('[role=option][tabindex="0"]'))
 
-      const ship = page.getByRole('button', { name: 'Ship' })
+      const ship = page.getByRole('button', { name: 'Mark as shipped' })
       await enter(ship, 'Shift+Tab')
       const dialog = page.getByRole('dialog')
       await enter(dialog.getByRole('button', { name: 'Cancel', exact: true }))
@@ -268,11 +268,11 @@ describe('orders', () => {
     await withConsole('/console', async (page) => {
       await page.getByRole('link', { name: /^Stuck orders/ }).click()
       await page.getByRole('link', { name: id.slice(-8) }).click()
-      await page.getByText('Still to be undone').waitFor()
+      await page.getByText('Pending compensation').waitFor()
       await page.getByRole('button', { name: 'Retry' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Retry' }).click()
-      await page.getByText('Set an order going').waitFor()
-      await page.getByText('Still to be undone').waitFor({ state: 'detached' })
+      await page.getByText('Retried a stuck order').waitFor()
+      await page.getByText('Pending compensation').waitFor({ state: 'detached' })
       await page.getByText('Failed', { exact: true }).first().waitFor()
     })
   })
@@ -305,7 +305,7 @@ describe('many that are stuck', () => {
     withConsole('/console/orders?status=STUCK', async (page) => {
       await page.getByRole('row').nth(25).waitFor()
       await unstickAll(shop)
-      await page.getByText('Nothing is stuck').waitFor()
+      await page.getByText('No stuck orders').waitFor()
     }))
 })
 
@@ -321,10 +321,10 @@ describe('messages', () => {
       await page.getByRole('row').nth(letters).waitFor()
       await page.getByLabel('Select all on this page').click()
       await page.getByRole('button', { name: /^Discard/ }).click()
-      await page.getByLabel('Reason, for the audit trail').fill('A test')
+      await page.getByLabel('Reason for the audit log').fill('A test')
       await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click()
       await closeWhenDone(page)
-      await page.getByText('No dead letter holds that text').waitFor()
+      await page.getByText('No dead letters match your search').waitFor()
 
       await page.goto('/console/messages/audit')
       await page.getByRole('cell', { name: 'Discarded a dead letter' }).first().waitFor()
@@ -342,10 +342,10 @@ describe('messages', () => {
       await enter(letter)
       await page.getByRole('region', { name: 'Message' }).waitFor()
       await enter(page.getByRole('button', { name: 'Replay' }))
-      await page.getByText('One message would be handled.').waitFor()
+      await page.getByText('This affects 1 message.').waitFor()
       const dialog = page.getByRole('dialog')
       await enter(dialog.getByRole('button', { name: 'Replay' }))
-      await page.getByText('One message is back in its queue.').waitFor()
+      await page.getByText('1 message replayed.').waitFor()
       await enter(dialog.getByRole('button', { name: 'Close' }).nth(1))
       await dialog.waitFor({ state: 'detached' })
     })
@@ -384,7 +384,7 @@ describe('messages', () => {
       await page.waitForURL((url) => url.searchParams.get('queue') === queues[0])
       await page.getByRole('row').nth(1).waitFor()
       assert.equal(await page.getByRole('row').count(), 2, 'a heading and one letter')
-      await page.getByLabel('Queue').selectOption('Every queue (' + letters + ')')
+      await page.getByLabel('Queue').selectOption('All queues (' + letters + ')')
       await page.getByRole('row').nth(letters).waitFor()
 
       // The second round is held up until the operator has had enough.
@@ -396,14 +396,14 @@ describe('messages', () => {
         await route.continue()
       })
       await page.getByRole('button', { name: 'Replay all' }).click()
-      await page.getByText(`${letters} messages would be handled.`).waitFor()
+      await page.getByText(`This affects ${letters} messages.`).waitFor()
       await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
       await page.getByRole('progressbar').waitFor()
-      await page.getByText('One message is back in its queue.').waitFor()
+      await page.getByText('1 message replayed.').waitFor()
       await page.getByRole('dialog').getByRole('button', { name: 'Stop' }).click()
       await page.evaluate(() => globalThis.stopped())
-      await page.getByText('Stopped before the end. What was handled stays handled.').waitFor()
-      await page.getByRole('dialog').getByRole('link', { name: 'See it in the audit trail' }).click()
+      await page.getByText('Stopped early.').waitFor()
+      await page.getByRole('dialog').getByRole('link', { name: 'View audit log' }).click()
       await page.getByRole('cell', { name: 'Replayed a dead letter' }).first().waitFor()
     })
   })
@@ -411,9 +411,9 @@ describe('messages', () => {
   test('events that were not sent are paged through, of one service and in one state', async () => {
     await fillOutbox(shop, 30)
     await withConsole('/console/messages/outbox', async (page) => {
-      const events = page.getByRole('list', { name: 'Events not sent yet' }).getByRole('listitem')
+      const events = page.getByRole('list', { name: 'Unsent events' }).getByRole('listitem')
       await page.getByRole('combobox', { name: 'Service' }).selectOption('products')
-      await page.getByRole('list', { name: 'How each service stands' }).getByText('30 given up').waitFor()
+      await page.getByRole('list', { name: 'Outbox summary' }).getByText('30 failed').waitFor()
       await events.nth(24).waitFor()
       assert.equal(await events.count(), 25)
       await page.getByRole('link', { name: 'Next page' }).click()
@@ -422,8 +422,8 @@ describe('messages', () => {
       assert.equal(await events.count(), 5)
       await page.getByRole('link', { name: 'Previous page' }).click()
       await events.nth(24).waitFor()
-      await page.getByRole('combobox', { name: 'State' }).selectOption('Waiting')
-      await page.getByText('No such event waits').waitFor()
+      await page.getByRole('combobox', { name: 'Status' }).selectOption('Pending')
+      await page.getByText('No events match these filters.').waitFor()
     }).finally(() => emptyOutbox(shop))
   })
 
@@ -431,10 +431,10 @@ describe('messages', () => {
     withConsole('/console/messages/outbox?after=nowhere&service=products', async (page) => {
       await page.getByRole('main').getByRole('button', { name: 'Try again' }).waitFor()
       await page.getByRole('combobox', { name: 'Service' }).selectOption('')
-      await page.getByText('Nothing waits: every event has been sent.').waitFor()
+      await page.getByText('All events have been sent.').waitFor()
       await page.getByRole('main').getByRole('button', { name: 'Try again' }).waitFor({ state: 'detached' })
-      await page.getByRole('combobox', { name: 'State' }).selectOption('Given up')
-      await page.getByText('No such event waits').waitFor()
+      await page.getByRole('combobox', { name: 'Status' }).selectOption('Failed')
+      await page.getByText('No events match these filters.').waitFor()
     }))
 
   test('what the broker refused is read, sent again, and given up with a reason', async () => {
@@ -444,16 +444,16 @@ describe('messages', () => {
       await page.getByRole('link', { name: 'OrderConfirmed' }).click()
       assert.match(await page.getByRole('region', { name: 'Message' }).innerText(), new RegExp(sent))
       await page.getByText('orders.events → order.confirmed').waitFor()
-      await page.getByRole('button', { name: 'Send again' }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Send again' }).click()
-      await page.getByText('This event does not wait any more').waitFor()
-      await page.getByText('Sent an event again').waitFor()
+      await page.getByRole('button', { name: 'Resend' }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Resend' }).click()
+      await page.getByText('This event is no longer in the outbox.').waitFor()
+      await page.getByText('Resent an event').waitFor()
 
       await unsend(shop, givenUp)
       await page.goto('/console/messages/outbox')
-      await page.getByRole('listitem').filter({ hasText: 'OrderConfirmed' }).getByRole('button', { name: 'Give up' }).click()
-      await page.getByLabel('Reason, for the audit trail').fill('Everybody has it already')
-      await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click()
+      await page.getByRole('listitem').filter({ hasText: 'OrderConfirmed' }).getByRole('button', { name: 'Discard' }).click()
+      await page.getByLabel('Reason for the audit log').fill('Everybody has it already')
+      await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click()
       await page.getByRole('link', { name: 'OrderConfirmed' }).waitFor({ state: 'detached' })
       await page.goto('/console/messages/audit')
       await page.getByRole('cell', { name: 'Everybody has it already' }).waitFor()
@@ -464,11 +464,11 @@ describe('messages', () => {
 describe('customers', () => {
   test('one becomes an operator, and stops being one; the last one cannot', () =>
     withConsole('/console/customers', async (page) => {
-      await page.getByRole('search', { name: /E-mail address/ }).getByRole('searchbox').fill('demo@')
+      await page.getByRole('search', { name: /Email or username/ }).getByRole('searchbox').fill('demo@')
       await page.getByRole('link', { name: 'demo@prost.example' }).click()
       for (const [act, role] of [
-        ['Make administrator', 'Administrator'],
-        ['Take away', 'Customer'],
+        ['Make admin', 'Admin'],
+        ['Remove admin role', 'Customer'],
       ]) {
         await page.getByRole('button', { name: 'Change role' }).click()
         await page.getByRole('dialog').getByRole('button', { name: act }).click()
@@ -477,8 +477,8 @@ describe('customers', () => {
       await page.goto('/console/customers?q=admin')
       await page.getByRole('link', { name: 'admin@prost.example' }).click()
       await page.getByRole('button', { name: 'Change role' }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Take away' }).click()
-      await page.getByText('The last administrator stays one.').waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Remove admin role' }).click()
+      await page.getByText('The store must have at least one admin.').waitFor()
     }))
 })
 

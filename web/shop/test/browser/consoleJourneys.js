@@ -22,7 +22,7 @@ export async function createProduct(page, sku) {
 export async function followOrder(page, { id, trace }) {
   await page.goto('/console/orders')
   await page.getByRole('link', { name: id.slice(-8) }).click()
-  await page.getByRole('option', { name: /^StockReserved from products, orders: Applied, after .+, attempts: 1$/ }).click()
+  await page.getByRole('option', { name: /^StockReserved from products, orders: Processed, after .+, attempts: 1$/ }).click()
   const event = page.getByRole('region', { name: 'StockReserved' })
   for (const service of ['orders', 'cart']) {
     await event.getByRole('listitem').filter({ hasText: service }).getByText(/after .+ · +1 attempt/).waitFor()
@@ -30,8 +30,8 @@ export async function followOrder(page, { id, trace }) {
   assert.match(await event.getByRole('region', { name: 'Payload' }).innerText(), new RegExp(id))
   assert.match(trace, /^[0-9a-f]{32}$/)
   await event.getByText(trace, { exact: true }).waitFor()
-  await page.locator('summary').filter({ hasText: 'Events as a list' }).click()
-  await page.getByRole('table', { name: 'Events as a list' }).getByRole('button', { name: 'OrderConfirmed' }).waitFor()
+  await page.locator('summary').filter({ hasText: 'Event list' }).click()
+  await page.getByRole('table', { name: 'Event list' }).getByRole('button', { name: 'OrderConfirmed' }).waitFor()
 }
 
 /** A dead letter is read and put back into its queue. */
@@ -40,9 +40,9 @@ export async function replayDeadLetter(page, eventId) {
   await page.getByRole('row').nth(1).getByRole('link').click()
   await page.getByRole('region', { name: 'Message' }).waitFor()
   await page.getByRole('button', { name: 'Replay' }).click()
-  await page.getByText('One message would be handled.').waitFor()
+  await page.getByText('This affects 1 message.').waitFor()
   await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
-  await page.getByText('One message is back in its queue.').waitFor()
+  await page.getByText('1 message replayed.').waitFor()
 }
 
 /** The button below the report, which is there at the end only; the cross in the corner would stop the rounds. */

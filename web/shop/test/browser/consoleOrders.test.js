@@ -16,7 +16,7 @@ test('one that the filters hid is found by its number, and the way back leads to
   const id = await placeOrder(customer)
   const number = id.slice(-8)
   await visitConsole(shop, '/console/orders?status=CANCELLED&from=2020-01-01&to=2020-01-02', async (page) => {
-    await page.getByText('There may be some in another state, or of other days.').waitFor()
+    await page.getByText('Try changing the status or date filters.').waitFor()
     await page.getByRole('search', { name: /Order number/ }).getByRole('searchbox').fill(number)
     await page.getByRole('table').getByRole('link', { name: number }).click()
     await page.getByRole('heading', { name: `Order ${number}` }).waitFor()
@@ -47,17 +47,17 @@ test('those that are packed are shipped together, and one is tracked by who orde
   const [id, other] = [await placeOrder(customer), await placeOrder(customer)]
   await visitConsole(shop, '/console/orders?status=CONFIRMED', async (page) => {
     for (const order of [id, other]) await page.getByRole('checkbox', { name: `Select order ${order.slice(-8)}` }).click()
-    await page.getByRole('button', { name: 'Ship 2 orders' }).click()
+    await page.getByRole('button', { name: 'Mark 2 orders as shipped' }).click()
     const dialog = page.getByRole('dialog')
-    await dialog.getByRole('button', { name: 'Ship', exact: true }).click()
+    await dialog.getByRole('button', { name: 'Mark as shipped', exact: true }).click()
     await dialog.getByText('2 of 2 shipped').waitFor()
 
     await page.goto(`/console/orders/${id}`)
-    await page.getByRole('button', { name: 'Tracking' }).click()
-    await dialog.getByLabel('Carrier').fill('DHL')
+    await page.getByRole('button', { name: 'Update tracking' }).click()
+    await dialog.getByLabel('Shipping carrier').fill('DHL')
     await dialog.getByLabel('Tracking number').fill('0034')
-    await dialog.getByLabel('Link to the parcel').fill('https://example.com/0034')
-    await dialog.getByRole('button', { name: 'Tracking' }).click()
+    await dialog.getByLabel('Tracking URL').fill('https://example.com/0034')
+    await dialog.getByRole('button', { name: 'Update tracking' }).click()
     await dialog.waitFor({ state: 'detached' })
     await page.getByRole('link', { name: '0034', exact: true }).waitFor()
     await page.goto(`/orders/${id}`)
@@ -82,7 +82,7 @@ test('one is packed by a slip that tells where it goes and what is in it, and no
     assert.doesNotMatch(paper, /€|Overview/)
 
     await page.emulateMedia({ media: 'screen' })
-    await page.getByRole('checkbox', { name: 'With prices' }).click()
+    await page.getByRole('checkbox', { name: 'Show prices' }).click()
     await page.getByRole('row', { name: 'Total' }).getByText(/^€/).waitFor()
   })
 })
@@ -99,16 +99,16 @@ test('a parcel whose address was corrected after its slip was printed stays here
     }
     const ship = async () => {
       await page.goto(`/console/orders/${id}`)
-      await page.getByRole('button', { name: 'Ship', exact: true }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Ship', exact: true }).click()
+      await page.getByRole('button', { name: 'Mark as shipped', exact: true }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Mark as shipped', exact: true }).click()
     }
     await print('Am Hof 1')
     await customer(correct, { input: { id, shippingAddress: elsewhere } })
     await ship()
-    await page.getByText('The address was corrected after the packing slip was printed.').waitFor()
+    await page.getByText('The shipping address changed after the packing slip was printed.').waitFor()
     await print('Neumarkt 2')
     await ship()
     await page.getByRole('dialog').waitFor({ state: 'detached' })
-    await page.getByRole('button', { name: 'Tracking' }).waitFor()
+    await page.getByRole('button', { name: 'Update tracking' }).waitFor()
   })
 })

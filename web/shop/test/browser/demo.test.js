@@ -10,9 +10,9 @@ after(() => shop?.close())
 
 const EXPERIMENTS = [
   ['Decline a payment', 'as before. Nothing was charged.'],
-  ['Lose the answer', '1 payment'],
-  ['Sell the last one twice', '1 order confirmed, 1 given back'],
-  ['Send poison', 'The poison stopped nobody.'],
+  ['Drop the response', '1 payment'],
+  ['Place both orders', '1 order confirmed, 1 failed'],
+  ['Send poison message', 'The poison message did not block the queue.'],
 ]
 
 for (const [button, result] of EXPERIMENTS) {
@@ -33,12 +33,12 @@ test('who is just looking orders without typing anything', async () => {
   await page.goto('/')
   await fillCart(page)
   await page.goto('/checkout')
-  await page.getByRole('button', { name: 'Enter as a customer' }).click()
-  await page.getByRole('button', { name: 'Take a made-up address' }).click()
-  await page.getByRole('button', { name: 'On to the payment' }).click()
-  await page.getByRole('button', { name: 'On to the review' }).click()
-  await page.getByRole('button', { name: /^Order and pay/ }).click()
-  await page.getByRole('heading', { level: 1, name: 'It is yours' }).waitFor()
+  await page.getByRole('button', { name: 'Use customer account' }).click()
+  await page.getByRole('button', { name: 'Use a sample address' }).click()
+  await page.getByRole('button', { name: 'Continue to payment' }).click()
+  await page.getByRole('button', { name: 'Review order' }).click()
+  await page.getByRole('button', { name: /^Pay now/ }).click()
+  await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
   assert.deepEqual(complaints, [])
   await leave()
 })

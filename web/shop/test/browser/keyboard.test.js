@@ -38,19 +38,19 @@ for (const look of LOOKS) {
     await checkout.waitFor()
     await enter(checkout)
 
-    await heading(page, 'Where does it go?')
+    await heading(page, 'Shipping address')
     for (const [label, text] of [
       ['Full name', ADDRESS.fullName],
-      ['Street and number', ADDRESS.line1],
-      ['Postcode', ADDRESS.postalCode],
-      ['Town', ADDRESS.city],
+      ['Street and house number', ADDRESS.line1],
+      ['Postal code', ADDRESS.postalCode],
+      ['City', ADDRESS.city],
     ]) {
       await tabTo(page, page.getByLabel(label))
       await page.keyboard.type(text)
     }
-    await enter(page.getByRole('button', { name: 'On to the payment' }))
-    await heading(page, 'How would you like to pay?')
-    const visa = (checked) => page.getByRole('radio', { name: 'Visa, ending in 4242', checked })
+    await enter(page.getByRole('button', { name: 'Continue to payment' }))
+    await heading(page, 'Payment')
+    const visa = (checked) => page.getByRole('radio', { name: 'Visa ending in 4242', checked })
     await tabTo(page, visa(true))
     // As a finger does: a key is held until something has happened.
     for (const [key, isChosen] of [['ArrowDown', false], ['ArrowUp', true]]) {
@@ -58,10 +58,10 @@ for (const look of LOOKS) {
       await visa(isChosen).waitFor()
       await page.keyboard.up(key)
     }
-    await enter(page.getByRole('button', { name: 'On to the review' }))
-    await heading(page, 'All as you want it?')
-    await enter(page.getByRole('button', { name: /^Order and pay/ }))
-    await heading(page, 'It is yours')
+    await enter(page.getByRole('button', { name: 'Review order' }))
+    await heading(page, 'Review your order')
+    await enter(page.getByRole('button', { name: /^Pay now/ }))
+    await heading(page, 'Order confirmed')
     assert.deepEqual(complaints, [])
     await leave()
   })
@@ -113,9 +113,9 @@ test('arrow keys turn the pictures, in a circle', async () => {
   await load(page, '/products?q=kabinett')
   await tabTo(page, page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first())
   await page.keyboard.press('Enter')
-  const shows = (n) => page.getByRole('img', { name: new RegExp(`picture ${n} of 3`) }).waitFor()
+  const shows = (n) => page.getByRole('img', { name: new RegExp(`image ${n} of 3`) }).waitFor()
   await shows(1)
-  await tabTo(page, page.getByRole('button', { name: 'Show picture 1' }))
+  await tabTo(page, page.getByRole('button', { name: 'Show image 1' }))
   for (const [key, n] of [['ArrowRight', 2], ['ArrowRight', 3], ['ArrowRight', 1], ['ArrowLeft', 3]]) {
     await page.keyboard.press(key)
     await shows(n)

@@ -9,7 +9,7 @@ const LOGIN = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { t
 
 export async function logIn(page, email, password, next) {
   await page.goto(`/login?next=${encodeURIComponent(next)}`)
-  await page.getByLabel('E-mail').fill(email)
+  await page.getByLabel('Email').fill(email)
   await page.getByLabel('Password').fill(password)
   await page.getByRole('main').getByRole('button', { name: 'Log in', exact: true }).click()
   await page.waitForURL((url) => url.pathname !== '/login')
@@ -145,7 +145,7 @@ export const emptyOutbox = (shop) => sql(shop, `DELETE FROM catalog.outbox WHERE
 
 /**
  * Keeps every payment pending, by locking the test provider's table, until the returned function is called. Unlike the
- * three seconds of "A slow bank", this does not race with the page.
+ * three seconds of "Slow payment", this does not race with the page.
  */
 export async function holdPayments(shop) {
   const session = psql(shop)

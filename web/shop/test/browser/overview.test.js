@@ -66,13 +66,13 @@ test('no figure is said to be zero before it is known', () =>
       if (route.request().postData()?.includes('query Reports')) await answered
       await route.continue()
     })
-    const zeros = page.getByText(/^(Nothing was sold|No order has ended)/)
+    const zeros = page.getByText(/^(No sales in|No finished orders)/)
     await page.getByRole('link', { name: 'Overview' }).click()
-    await page.getByRole('heading', { name: 'Sold most' }).waitFor()
+    await page.getByRole('heading', { name: 'Top products' }).waitFor()
     await page.getByRole('link', { name: 'Oldest unsent event' }).waitFor()
     assert.equal(await zeros.count(), 0)
     answer()
-    await section(page, 'Sold most').getByRole('listitem').first().waitFor()
+    await section(page, 'Top products').getByRole('listitem').first().waitFor()
     assert.equal(await zeros.count(), 0)
   }))
 
@@ -80,24 +80,24 @@ test('its figures are those of what was ordered, and of nothing else', () =>
   visitConsole(shop, '/console', async (page) => {
     const main = page.getByRole('main')
     await main.getByRole('link', { name: '2', exact: true }).waitFor()
-    assert.equal(sumOf((await figuresOf(page, 'Orders confirmed')).map(Number)), 2)
+    assert.equal(sumOf((await figuresOf(page, 'Confirmed orders')).map(Number)), 2)
 
     const revenue = sumOf(sold.map(({ total }) => cents(total.amount))) - 100
     await main.getByRole('paragraph').and(page.getByText(euros(revenue), { exact: true })).waitFor()
-    assert.equal(sumOf((await figuresOf(page, 'Revenue, less refunds')).map(cents)), revenue)
+    assert.equal(sumOf((await figuresOf(page, 'Revenue after refunds')).map(cents)), revenue)
 
-    const steps = await section(page, 'From cart to door').getByRole('listitem').allInnerTexts()
+    const steps = await section(page, 'Conversion funnel').getByRole('listitem').allInnerTexts()
     assert.deepEqual(steps.map((step) => step.split('\n').slice(0, 2)), [
-      ['Carts filled', '3'],
+      ['Added to cart', '3'],
       ['Checkouts', '3'],
-      ['Stock held', '3'],
+      ['Reserved', '3'],
       ['Paid', '2'],
       ['Confirmed', '2'],
       ['Shipped', '1'],
       ['Delivered', '0'],
     ])
 
-    const endings = await section(page, 'How orders ended').locator('tbody tr').evaluateAll((rows) =>
+    const endings = await section(page, 'Order outcomes').locator('tbody tr').evaluateAll((rows) =>
       rows.map(({ cells }) => [...cells].slice(0, 3).map((cell) => cell.innerText.replace('\n', ' '))),
     )
     assert.deepEqual(endings, [
@@ -106,11 +106,11 @@ test('its figures are those of what was ordered, and of nothing else', () =>
     ])
 
     const items = sold.flatMap((order) => order.items)
-    const best = section(page, 'Sold most').getByRole('listitem').filter({ hasText: items[0].name })
+    const best = section(page, 'Top products').getByRole('listitem').filter({ hasText: items[0].name })
     await best.getByText(`${sumOf(items.map(({ quantity }) => quantity))} units`, { exact: true }).waitFor()
     const takings = sumOf(items.map(({ lineTotal }) => cents(lineTotal.amount)))
     await best.getByText(euros(takings), { exact: true }).waitFor()
-    const latest = section(page, 'Latest orders').locator('tbody tr')
+    const latest = section(page, 'Recent orders').locator('tbody tr')
     await latest.nth(2).waitFor()
     assert.equal(await latest.count(), 3)
   }))

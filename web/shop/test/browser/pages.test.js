@@ -150,11 +150,11 @@ for (const look of LOOKS) {
 
     test('order, while it lives and when it is loaded again', async () => {
       const { page, leave } = await watched()
-      await buy(page, 'A slow bank')
+      await buy(page, 'Slow payment')
       await assertStill(page)
       await page.reload()
       await settled(page)
-      await page.getByRole('heading', { level: 1, name: 'It is yours' }).waitFor()
+      await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
       await assertStill(page)
       await leave()
     })

@@ -66,8 +66,8 @@ test('a shopper chooses a variant and buys it, and only its stock falls', async 
   await page.getByRole('dialog').getByText('Sunday Roast - 500 g / Moka pot').waitFor()
   await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).click()
   await enterDetails(page)
-  await page.getByRole('button', { name: /^Order and pay/ }).click()
-  await heading(page, 'It is yours')
+  await page.getByRole('button', { name: /^Pay now/ }).click()
+  await heading(page, 'Order confirmed')
   expected['COF-SUN-500-MOK'].stockQuantity -= 1
   assert.deepEqual(await variantsOf(page, COFFEE), expected)
 
@@ -115,7 +115,7 @@ for (const device of Object.keys(DEVICES)) {
     await heading(page, 'Openers')
     await assertAccessible(page)
     await cards(page).getByRole('link', { name: `Opener ${device}` }).click()
-    await page.getByRole('img', { name: 'No picture yet' }).waitFor()
+    await page.getByRole('img', { name: 'No image' }).waitFor()
     const path = page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link')
     assert.deepEqual(await path.allInnerTexts(), ['All products', top, 'Openers'])
     await path.nth(1).click()
@@ -148,7 +148,7 @@ test('a draft is not found by a shopper, and an admin can look at it but not buy
   await page.goto('/')
   const id = await createProduct(page, 'Next Year', { draft: true, stockQuantity: 9 })
   await page.goto(`/products/${id}`)
-  await heading(page, 'This one is gone')
+  await heading(page, 'Product not found')
   await logInAsOperator(page)
   // The page starts only after the session is restored, when the anonymous head start has already found nothing.
   const restored = page.waitForResponse((response) => response.request().postData()?.includes('refreshSession'))
