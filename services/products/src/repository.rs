@@ -13,6 +13,7 @@ pub mod groups;
 pub mod list;
 pub mod pictures;
 pub mod presence;
+mod samples;
 pub mod seed;
 mod statement;
 pub mod stock;

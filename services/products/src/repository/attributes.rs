@@ -6,8 +6,8 @@ use database::Connection;
 use products_client::{AttributeFacets, OptionFacet, ProductSort, ValueCount};
 use service::Error;
 
-use super::facets::{COUNTED, count, key, newest};
 use super::list::searches;
+use super::samples::Samples;
 use super::statement::Statement;
 use crate::model::list::Search;
 
@@ -29,19 +29,21 @@ const OPTIONS: Values = Values {
 
 /// Counts each facet with all filters but its own.
 pub async fn facets(db: &Connection, search: &Search) -> Result<AttributeFacets, Error> {
-    let unnamed = |rows: Vec<(_, ValueCount)>| rows.into_iter().map(|(_, value)| value).collect();
-    let brands = unnamed(counts(db, &Search { brands: None, ..search.clone() }, &BRANDS).await?);
-    let tags = unnamed(counts(db, &Search { tags: None, ..search.clone() }, &TAGS).await?);
+    let rows = statement(search).query(db).await?;
+    let counts = |facet: usize| {
+        rows.iter().filter(move |row| row.get::<_, i32>("facet") as usize == facet).map(|row| {
+            let name: Option<String> = row.get("name");
+            (name.unwrap_or_default(), ValueCount { value: row.get("value"), count: row.get("count") })
+        })
+    };
+    let [brands, tags] = [0, 1].map(|facet| counts(facet).map(|(_, value)| value).collect());
 
     let mut options = Vec::new();
     for (nth, chosen) in search.options.iter().enumerate() {
-        let mut others = search.clone();
-        others.options.remove(nth);
-        let is_own = |name: &String| chosen.iter().any(|option| option.name == *name);
-        options.extend(counts(db, &others, &OPTIONS).await?.into_iter().filter(|(name, _)| is_own(name)));
+        options.extend(counts(3 + nth).filter(|(name, _)| chosen.iter().any(|option| option.name == *name)));
     }
     let is_chosen = |name: &String| search.options.iter().flatten().any(|option| option.name == *name);
-    options.extend(counts(db, search, &OPTIONS).await?.into_iter().filter(|(name, _)| !is_chosen(name)));
+    options.extend(counts(2).filter(|(name, _)| !is_chosen(name)));
     Ok(AttributeFacets { brands, tags, options: by_name(options) })
 }
 
@@ -59,29 +61,33 @@ fn by_name(rows: Vec<(String, ValueCount)>) -> Vec<OptionFacet> {
     facets
 }
 
-async fn counts(db: &Connection, search: &Search, values: &Values) -> Result<Vec<(String, ValueCount)>, Error> {
-    let rows = statement(search, values).query(db).await?;
-    let count = |row: &database::Row| {
-        let name: Option<String> = row.get("name");
-        (name.unwrap_or_default(), ValueCount { value: row.get("value"), count: row.get("count") })
-    };
-    Ok(rows.iter().map(count).collect())
-}
-
-fn statement(search: &Search, values: &Values) -> Statement {
-    let (count, key, Values { column, rows }) = (count(search), key(search), values);
-    let mut sql = Statement::default();
-    sql.add(&format!(
-        "SELECT name, value, count FROM (
-            SELECT name, value, {count}::int AS count, sum({count}) OVER (PARTITION BY name) AS of_name,
-                row_number() OVER (PARTITION BY name ORDER BY {count} DESC, value) AS nth
-            FROM (SELECT {key} AS key, p.{column}"
-    ));
-    newest(&mut sql, search, COUNTED);
-    sql.add(&format!(
-        ") counted, LATERAL ({rows}) AS attribute (name, value) GROUP BY name, value) ranked
-        WHERE nth <= {MAX_VALUES} ORDER BY of_name DESC, name, nth"
-    ));
+/// Numbers the facets: 0 is brands, 1 tags, 2 options, and from 3 on the options without one chosen option's filter.
+fn statement(search: &Search) -> Statement {
+    let mut samples = Samples::default();
+    let mut facets = vec![
+        (samples.add_counted(Search { brands: None, ..search.clone() }), BRANDS),
+        (samples.add_counted(Search { tags: None, ..search.clone() }), TAGS),
+        (samples.add_counted(search.clone()), OPTIONS),
+    ];
+    for nth in 0..search.options.len() {
+        let mut others = search.clone();
+        others.options.remove(nth);
+        facets.push((samples.add_counted(others), OPTIONS));
+    }
+    let mut sql = samples.begin("p.brand, p.tags, p.options");
+    for (facet, (sample, Values { column, rows })) in facets.into_iter().enumerate() {
+        sql.add(if facet == 0 { " " } else { " UNION ALL " });
+        sql.add(&format!(
+            "SELECT {facet} AS facet, * FROM (
+                SELECT name, value, count(*)::int AS count, sum(count(*)) OVER (PARTITION BY name) AS of_name,
+                    row_number() OVER (PARTITION BY name ORDER BY count(*) DESC, value) AS nth
+                FROM (SELECT DISTINCT key, name, value
+                      FROM (SELECT DISTINCT key, {column} FROM {sample}) once, LATERAL ({rows}) AS attribute (name, value)) pairs
+                GROUP BY name, value) ranked
+            WHERE nth <= {MAX_VALUES}"
+        ));
+    }
+    sql.add(" ORDER BY facet, of_name DESC, name, nth");
     sql
 }
 
@@ -89,8 +95,7 @@ fn statement(search: &Search, values: &Values) -> Statement {
 pub fn examples() -> &'static [String] {
     static EXAMPLES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let searches = searches(ProductSort::Newest);
-        let of_search = |search| [BRANDS, TAGS, OPTIONS].map(|values| statement(search, &values).into_sql());
-        searches.first().into_iter().chain(searches.last()).flat_map(of_search).collect()
+        searches.first().into_iter().chain(searches.last()).map(|search| statement(search).into_sql()).collect()
     });
     &EXAMPLES
 }

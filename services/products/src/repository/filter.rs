@@ -55,6 +55,19 @@ pub fn is_first_of_group(sql: &mut Statement, search: &Search) {
     sql.add(") cheaper))");
 }
 
+/// `FROM …`: the same rows as [`matches`] with [`is_first_of_group`]. Faster when all matches must be read anyway, because
+/// it does not look up the siblings of each.
+pub fn firsts_of_groups(sql: &mut Statement, search: &Search) {
+    sql.add(" FROM (SELECT DISTINCT ON (p.group_id) p.id");
+    if search.words.is_some() && search.matching == Matching::Similar {
+        sql.add(", alike.similarity");
+    }
+    matches(sql, search);
+    sql.add(
+        " ORDER BY p.group_id, p.price, p.id) alike, LATERAL (SELECT * FROM products WHERE id = alike.id OFFSET 0) p",
+    );
+}
+
 /// `AND …`: `p` has the words.
 pub fn has_words(sql: &mut Statement, words: &Words) {
     sql.add(" AND (p.search @@ ");

@@ -8,7 +8,7 @@ use events::{CategoryId, Currency, Money, ProductId};
 use products_client::{ProductOption, ProductSort};
 use service::Error;
 
-use super::filter::{ALIKE, has_words, is_first_of_group, is_visible, matches, query};
+use super::filter::{ALIKE, firsts_of_groups, has_words, is_first_of_group, is_visible, matches, query};
 use super::statement::Statement;
 use super::{product, product_columns};
 use crate::model::list::{Listed, Membership, Position, Search, Unit};
@@ -32,9 +32,13 @@ fn list_statement(search: &Search) -> Statement {
         Some(_) | None => sql.add("0::real"),
     }
     sql.add(" AS score");
-    matches(&mut sql, search);
-    if search.unit == Unit::Group {
-        is_first_of_group(&mut sql, search);
+    match search.unit {
+        Unit::Variant => matches(&mut sql, search),
+        Unit::Group if search.order == ProductSort::Relevance => firsts_of_groups(&mut sql, search),
+        Unit::Group => {
+            matches(&mut sql, search);
+            is_first_of_group(&mut sql, search);
+        }
     }
     sql.add(") p WHERE true");
     after_position(&mut sql, search.after.as_ref());

@@ -1,0 +1,1 @@
+ALTER FUNCTION fold_text(text) PARALLEL SAFE;
