@@ -22,6 +22,8 @@ mod operator;
 mod outbox;
 mod probe;
 mod psql;
+#[cfg(test)]
+mod reference;
 mod reset;
 mod saga;
 mod seed;

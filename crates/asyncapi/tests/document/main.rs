@@ -4,6 +4,7 @@
 mod channels;
 mod made;
 mod messages;
+mod reference;
 mod schema;
 
 use std::collections::BTreeSet;
