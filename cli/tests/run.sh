@@ -3,12 +3,13 @@
 
 deny_version=0.20.2
 
-# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, and the
-# authorisation tables.
+# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, the
+# authorisation tables, and the comparison with released interfaces.
 quick_filter='kind(lib) | kind(bin) | package(asyncapi)
     | (package(gateway) & test(/^schema::/))
     | (package(proof) & test(/^mutants::/))
-    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics|security::(authorisation|fields))::/))'
+    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics|security::(authorisation|fields))::/))
+    | (package(cli) & test(/^release::/) & not test(/^release::(data|startup)::/))'
 
 test_usage() {
     cat <<'TEXT'
@@ -172,7 +173,11 @@ quick_steps() {
     step "quick Rust tests" quick_rust_tests
 }
 
+# The tutorial's test runs its commands with these.
+tutorial_tools() { { command -v curl && command -v jq; } >/dev/null || apt_install curl jq; }
+
 slow_steps() {
+    step "installing curl and jq" tutorial_tools
     step "slow Rust tests" slow_rust_tests
     step "documentation tests" doc_tests
     browser_steps
@@ -337,8 +342,8 @@ run_proof() {
 
 generate_usage() {
     cat <<'TEXT'
-Rewrites every generated file from the code: the GraphQL schema, the AsyncAPI document, the saga diagram, and the web
-app's types and queries. ./prost test fails while one of them is out of date.
+Rewrites every generated file from the code: the GraphQL schema, the AsyncAPI document, the pages in docs/reference,
+the saga diagram, and the web app's types and queries. ./prost test fails while one of them is out of date.
 
 Usage: ./prost generate
 TEXT
@@ -354,7 +359,7 @@ run_generate() {
     esac
     cd "$root"
     # --workspace selects the same features as ./prost test, so the two share their builds.
-    UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo test --quiet --workspace --locked --lib --test gateway --test document \
-        -- the_committed_ saga::tests::the_diagram >&2
+    UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo test --quiet --workspace --locked --lib --bin prost \
+        --test gateway --test document -- the_committed_ saga::tests::the_diagram >&2
     for name in $(web_with generate); do web_script "$name" generate >&2; done
 }

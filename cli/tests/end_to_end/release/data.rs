@@ -1,0 +1,117 @@
+//! Data compatibility: the databases of a release migrate, finish their orders in flight, and keep selling.
+
+use std::time::Duration;
+
+use chrono::{DateTime, Utc};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use testkit::connect;
+
+use super::snapshot::Snapshot;
+use super::time_shift::shift;
+use crate::support::{Client, Shop, Transport, oracle};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Empties a database. The services' roles belong to the server, so they stay for the dump's grants.
+const DROP_SCHEMAS: &str = "DO $$ DECLARE name text; BEGIN
+        FOR name IN SELECT nspname FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)' LOOP
+            EXECUTE format('DROP SCHEMA %I CASCADE', name);
+        END LOOP;
+    END $$;
+    CREATE SCHEMA public";
+
+/// Recreates the daily partitions of `events`, which a dump omits, with the release's own function.
+const CREATE_PARTITIONS: &str = "DO $$ DECLARE name regproc; BEGIN
+        FOR name IN SELECT oid FROM pg_proc WHERE proname = 'keep_event_partitions' LOOP
+            EXECUTE format('SELECT %s(7, 30)', name);
+        END LOOP;
+    END $$";
+
+/// The API's responses after the release itself had finished the dump's orders.
+#[derive(Deserialize)]
+struct Recording {
+    /// Password of every account.
+    password: String,
+    responses: Vec<Response>,
+}
+
+#[derive(Deserialize)]
+struct Response {
+    email: String,
+    query: String,
+    data: Value,
+}
+
+/// Restores both dumps as if they had been made just now, and returns the recording with the same times and ids.
+async fn restore(shop: &Shop, snapshot: &Snapshot) -> Recording {
+    let dumped_at = snapshot.json("responses.json")["dumped_at"].take();
+    let dumped_at: DateTime<Utc> = serde_json::from_value(dumped_at).expect("a time");
+    let now = Utc::now();
+    let read = |file| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc());
+    for (url, file) in [(shop.database.owner_url(), "prost.sql"), (shop.analytics_url(), "analytics.sql")] {
+        let owner = connect(url).await;
+        for sql in [DROP_SCHEMAS, &read(file), CREATE_PARTITIONS] {
+            owner.batch_execute(sql).await.unwrap_or_else(|error| panic!("restore {file}: {error:?}"));
+        }
+    }
+    serde_json::from_str(&read("responses.json")).expect("a recording")
+}
+
+/// Guards against a dump that would pass because it has no unfinished work.
+async fn assert_has_unfinished_work(shop: &Shop) {
+    let owner = shop.database.owner().await;
+    // PENDING and PAYMENT_PROCESSED are never stored: an order passes through them within one transaction.
+    assert!(oracle::count(&owner, "SELECT count(DISTINCT status) FROM orders.orders").await >= 9);
+    for rows in ["orders.saga_states WHERE status = 'STUCK'", "messaging.messages", "cart.outbox"] {
+        assert!(oracle::count(&owner, &format!("SELECT count(*) FROM {rows}")).await > 0, "the dump has no {rows}");
+    }
+}
+
+async fn log_in(shop: &Shop, email: &str, password: &str) -> Client {
+    let login = "mutation($input: LoginUserInput!) { loginUser(input: $input) { token userErrors { message } } }";
+    let data = shop.client().graphql(login, json!({"input": {"email": email, "password": password}})).await;
+    shop.client().with_token(data["loginUser"]["token"].as_str().unwrap_or_else(|| panic!("{email}: {data}")))
+}
+
+async fn changed_responses(shop: &Shop, recording: &Recording) -> Vec<String> {
+    let mut changed = Vec::new();
+    for responses in recording.responses.chunk_by(|one, next| one.email == next.email) {
+        let client = log_in(shop, &responses[0].email, &recording.password).await;
+        for Response { query, data, .. } in responses {
+            let current = client.graphql(query, json!({})).await;
+            if current != *data {
+                changed.push(format!("{query}\n    was {data}\n    is  {current}"));
+            }
+        }
+    }
+    changed
+}
+
+/// A customer of the release buys one of its products.
+async fn buy(shop: &Shop, password: &str) {
+    let customer = log_in(shop, "ada@example.com", password).await;
+    let found = customer.graphql("{ products(sort: NAME) { edges { node { id } } } }", json!({})).await;
+    let product = found["products"]["edges"][0]["node"]["id"].as_str().expect("a product");
+    let order = customer.checkout(&customer.cart_with(product, 1).await, "pm_card_visa").await;
+    customer.order_in(&order, &["CONFIRMED"], TIMEOUT).await;
+}
+
+#[tokio::test]
+async fn the_released_data_migrates_and_keeps_selling() {
+    for snapshot in Snapshot::all() {
+        let mut shop = Shop::migrated(Transport::Postgres).await;
+        let recording = restore(&shop, &snapshot).await;
+        assert_has_unfinished_work(&shop).await;
+
+        shop.run(&["migrate", "up"]);
+        shop.start("all");
+        shop.ready().await;
+        // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
+        oracle::holds(&shop, 0, TIMEOUT).await;
+        snapshot.assert_compatible(&changed_responses(&shop, &recording).await);
+
+        buy(&shop, &recording.password).await;
+        oracle::holds(&shop, 0, TIMEOUT).await;
+    }
+}
