@@ -1,17 +1,21 @@
 //! OpenAPI parts common to all services: the info block, the `bearer` security scheme, the error schema, the
 //! `Idempotency-Key` header, the standard routes and the order of tags.
 
-use utoipa::openapi::path::{HttpMethod, Operation, OperationBuilder};
+use utoipa::openapi::path::{HttpMethod, OperationBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
-use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, PathItem, ResponseBuilder};
+use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, PathItem, RefOr, ResponseBuilder, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
 use crate::error::ErrorBody;
 use crate::idempotency;
+use crate::router::operations;
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
 exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
+
+/// Name of the security scheme for bearer tokens.
+pub(crate) const BEARER: &str = "bearer";
 
 /// Tag of the `/admin/` routes.
 const OPERATORS: &str = "operators";
@@ -26,10 +30,8 @@ pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &st
     openapi.info = info.description(Some(OVERVIEW)).build();
     let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT").build();
     let components = openapi.components.get_or_insert_default();
-    components.add_security_scheme("bearer", SecurityScheme::Http(bearer));
-    let mut schemas = vec![(ErrorBody::name().into_owned(), ErrorBody::schema())];
-    ErrorBody::schemas(&mut schemas);
-    components.schemas.extend(schemas);
+    components.add_security_scheme(BEARER, SecurityScheme::Http(bearer));
+    components.schemas.extend(error_schemas());
     openapi.paths.paths.values_mut().for_each(idempotency::declare);
     for (path, operation) in common_operations() {
         openapi.paths.paths.insert(path.to_owned(), PathItem::new(HttpMethod::Get, operation));
@@ -38,12 +40,19 @@ pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &st
     openapi
 }
 
+/// Returns the schema of [`ErrorBody`] and the schemas that it refers to, by name.
+pub(crate) fn error_schemas() -> Vec<(String, RefOr<Schema>)> {
+    let mut schemas = vec![(ErrorBody::name().into_owned(), ErrorBody::schema())];
+    ErrorBody::schemas(&mut schemas);
+    schemas
+}
+
 /// Tags untagged operations, and orders the tags: the service's own first, admin and process routes last.
 fn group(openapi: &mut OpenApi, service: &str) {
     let mut groups: Vec<String> = Vec::new();
     for (path, item) in &mut openapi.paths.paths {
         let fallback = if path.starts_with("/admin/") { OPERATORS } else { service };
-        for operation in operations(item) {
+        for (_, operation) in operations(item) {
             groups.extend(operation.tags.get_or_insert_with(|| vec![fallback.to_owned()]).iter().cloned());
         }
     }
@@ -55,10 +64,6 @@ fn group(openapi: &mut OpenApi, service: &str) {
     groups.sort_by(|one, other| (rank(one), one).cmp(&(rank(other), other)));
     groups.dedup();
     openapi.tags = Some(groups.into_iter().map(|name| TagBuilder::new().name(name).build()).collect());
-}
-
-fn operations(item: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
-    [&mut item.get, &mut item.post, &mut item.put, &mut item.patch, &mut item.delete].into_iter().flatten()
 }
 
 /// Describes the routes that [`crate::health::standard_routes`] mounts.

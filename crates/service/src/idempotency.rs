@@ -21,7 +21,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::sync::Arc;
 
-use axum::http::{HeaderMap, HeaderName, StatusCode};
+use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
 use database::{BoxFuture, Command, Connection, Database};
 use events::CorrelationId;
 use futures_util::future::join3;
@@ -134,16 +134,19 @@ fn invalid_key(message: &'static str) -> Error {
     error
 }
 
-/// Documents the `Idempotency-Key` header on a path's mutating operations, except those marked [`IGNORES_KEY`].
+/// Documents the `Idempotency-Key` header on those operations of a path that accept it.
 pub(crate) fn declare(path: &mut PathItem) {
-    let changes = [&mut path.post, &mut path.put, &mut path.patch, &mut path.delete].into_iter().flatten();
-    for change in changes.filter(|change| !ignores_key(change)) {
-        change.parameters.get_or_insert_default().push(RefOr::T(header()));
+    for (method, operation) in crate::router::operations(path) {
+        if accepts_key(&method, operation) {
+            operation.parameters.get_or_insert_default().push(RefOr::T(header()));
+        }
     }
 }
 
-fn ignores_key(operation: &Described) -> bool {
-    operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(IGNORES_KEY))
+/// Whether an operation accepts an idempotency key: it is mutating and not marked [`IGNORES_KEY`].
+pub(crate) fn accepts_key(method: &Method, operation: &Described) -> bool {
+    let ignores_key = operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(IGNORES_KEY));
+    method != Method::GET && !ignores_key
 }
 
 fn header() -> Parameter {

@@ -1,8 +1,9 @@
 //! HTTP framework shared by all services: server and middleware, errors, caller identity ([`Caller`]), idempotency
 //! keys, pagination, health checks, logs, metrics, configuration and graceful shutdown.
 //!
-//! A service writes its handlers with [`extract`] and [`Error`], merges its router with [`health::standard_routes`],
-//! wraps it with [`server::app`] and runs it with [`server::serve`]. This crate contains no commerce logic.
+//! A service writes its handlers with [`extract`] and [`Error`] and registers them with an [`ApiRouter`]. The router is
+//! merged with [`health::standard_routes`], wrapped with [`server::app`] and run with [`server::serve`]. This crate
+//! contains no commerce logic.
 
 mod auth;
 mod caller;
@@ -20,6 +21,7 @@ pub mod layers;
 pub mod pagination;
 mod proxies;
 mod rate_limit;
+mod router;
 pub mod server;
 mod shutdown;
 mod signed_address;
@@ -39,5 +41,6 @@ pub use ids::IdsQuery;
 pub use pagination::{Page, PageQuery};
 pub use proxies::TrustedProxies;
 pub use rate_limit::AddressLimit;
+pub use router::ApiRouter;
 pub use shutdown::Shutdown;
 pub use signed_address::AddressSigner;
