@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use service::{Admin, Error, ErrorBody, Json, Page, PageQuery, Path, Query};
+use service::{Admin, ApiRouter, Error, ErrorBody, Json, Page, PageQuery, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
@@ -16,27 +16,26 @@ use crate::{
 
 /// Builds the router with all endpoints, under `/admin`.
 pub fn router(operations: Arc<Operations>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(outbox))
-        .routes(routes!(unsent_event))
-        .routes(routes!(retry_event))
-        .routes(routes!(discard_event))
-        .routes(routes!(dead_letters))
-        .routes(routes!(dead_letter))
-        .routes(routes!(replay))
-        .routes(routes!(discard))
-        .routes(routes!(acts))
-        .routes(routes!(events))
-        .routes(routes!(deliveries))
-        .routes(routes!(queues))
+    ApiRouter::default()
+        .admin(routes!(outbox))
+        .admin(routes!(unsent_event))
+        .admin(routes!(retry_event))
+        .admin(routes!(discard_event))
+        .admin(routes!(dead_letters))
+        .admin(routes!(dead_letter))
+        .admin(routes!(replay))
+        .admin(routes!(discard))
+        .admin(routes!(acts))
+        .admin(routes!(events))
+        .admin(routes!(deliveries))
+        .admin(routes!(queues))
         .with_state(operations)
 }
 
 type OperationsState = State<Arc<Operations>>;
 
 /// Get the outbox status and list unsent events (admin).
-#[utoipa::path(get, path = "/admin/outbox", params(OutboxFilter, PageQuery), responses(
-    (status = 200, body = Outbox), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/outbox", params(OutboxFilter, PageQuery), responses((status = 200, body = Outbox)))]
 async fn outbox(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -47,8 +46,8 @@ async fn outbox(
 }
 
 /// Get an unsent event with its full message (admin).
-#[utoipa::path(get, path = "/admin/outbox/{event_id}", params(("event_id" = Uuid, Path)), responses(
-    (status = 200, body = UnsentDetail), (status = 404, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/outbox/{event_id}", params(("event_id" = Uuid, Path)),
+    responses((status = 200, body = UnsentDetail)))]
 async fn unsent_event(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -58,8 +57,8 @@ async fn unsent_event(
 }
 
 /// Retry publishing a failed event (admin).
-#[utoipa::path(post, path = "/admin/outbox/{event_id}/retry", params(("event_id" = Uuid, Path)), responses(
-    (status = 200, body = UnsentEvent), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+#[utoipa::path(post, path = "/admin/outbox/{event_id}/retry", params(("event_id" = Uuid, Path)),
+    responses((status = 200, body = UnsentEvent), (status = 409, body = ErrorBody)))]
 async fn retry_event(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -70,8 +69,8 @@ async fn retry_event(
 
 /// Discard a failed event without publishing it (admin).
 #[utoipa::path(post, path = "/admin/outbox/{event_id}/discard", params(("event_id" = Uuid, Path)),
-    request_body = DiscardEvent, responses((status = 200, body = UnsentEvent), (status = 404, body = ErrorBody),
-    (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    request_body = DiscardEvent,
+    responses((status = 200, body = UnsentEvent), (status = 409, body = ErrorBody)))]
 async fn discard_event(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -82,8 +81,8 @@ async fn discard_event(
 }
 
 /// List dead letters, oldest first (admin).
-#[utoipa::path(get, path = "/admin/dlq", params(DeadLetterFilter, PageQuery), responses(
-    (status = 200, body = DeadLetters), (status = 404, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/dlq", params(DeadLetterFilter, PageQuery),
+    responses((status = 200, body = DeadLetters), (status = 404, body = ErrorBody)))]
 async fn dead_letters(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -94,8 +93,8 @@ async fn dead_letters(
 }
 
 /// Get a dead letter with its full message (admin).
-#[utoipa::path(get, path = "/admin/dlq/{queue}/{id}", params(("queue" = String, Path), ("id" = Uuid, Path)), responses(
-    (status = 200, body = DeadLetterDetail), (status = 404, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/dlq/{queue}/{id}", params(("queue" = String, Path), ("id" = Uuid, Path)),
+    responses((status = 200, body = DeadLetterDetail)))]
 async fn dead_letter(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -105,8 +104,8 @@ async fn dead_letter(
 }
 
 /// Replay dead letters to their queues, keeping their event ids (admin).
-#[utoipa::path(post, path = "/admin/dlq/replay", request_body = Selection, responses(
-    (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
+#[utoipa::path(post, path = "/admin/dlq/replay", request_body = Selection,
+    responses((status = 200, body = Handled), (status = 404, body = ErrorBody)))]
 async fn replay(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -116,8 +115,8 @@ async fn replay(
 }
 
 /// Discard dead letters, with a reason (admin).
-#[utoipa::path(post, path = "/admin/dlq/discard", request_body = DiscardDeadLetters, responses(
-    (status = 200, body = Handled), (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
+#[utoipa::path(post, path = "/admin/dlq/discard", request_body = DiscardDeadLetters,
+    responses((status = 200, body = Handled), (status = 404, body = ErrorBody)))]
 async fn discard(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -138,8 +137,8 @@ async fn acts(
 }
 
 /// List this service's events by correlation id or event id, oldest first (admin).
-#[utoipa::path(get, path = "/admin/events", params(EventFilter, PageQuery), responses(
-    (status = 200, body = Page<RecordedEvent>), (status = 422, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/events", params(EventFilter, PageQuery),
+    responses((status = 200, body = Page<RecordedEvent>)))]
 async fn events(
     State(operations): OperationsState,
     Admin(caller): Admin,
@@ -150,8 +149,8 @@ async fn events(
 }
 
 /// Get the delivery status of events in this service's queues (admin).
-#[utoipa::path(get, path = "/admin/deliveries", params(DeliveryFilter), responses(
-    (status = 200, body = Vec<Delivery>), (status = 422, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/deliveries", params(DeliveryFilter),
+    responses((status = 200, body = Vec<Delivery>)))]
 async fn deliveries(
     State(operations): OperationsState,
     Admin(caller): Admin,

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use analytics_client::{AnalyticsApi, Rebuild, Report, ReportInfo, ReportName, ReportQuery};
 use axum::extract::State;
 use axum::http::StatusCode;
-use service::{Admin, Error, ErrorBody, Json, Page, Path, Query};
+use service::{Admin, ApiRouter, Error, ErrorBody, Json, Page, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -16,25 +16,22 @@ type Service = State<Arc<Analytics>>;
 
 /// Builds the router and OpenAPI description of the analytics endpoints.
 pub fn router(service: Arc<Analytics>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(reports))
-        .routes(routes!(report))
-        .routes(routes!(rebuild_reports, rebuild_status, stop_rebuild))
+    ApiRouter::default()
+        .admin(routes!(reports))
+        .admin(routes!(report))
+        .admin(routes!(rebuild_reports, rebuild_status, stop_rebuild))
         .with_state(service)
 }
 
 /// List the available reports (admin).
-#[utoipa::path(get, path = "/reports", tag = "analytics",
-    responses((status = 200, body = Page<ReportInfo>), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody)))]
+#[utoipa::path(get, path = "/reports", tag = "analytics", responses((status = 200, body = Page<ReportInfo>)))]
 async fn reports(State(service): Service, Admin(caller): Admin) -> Result<Json<Page<ReportInfo>>, Error> {
     service.reports(&caller).await.map(Json)
 }
 
 /// Get a report for a date range (admin).
 #[utoipa::path(get, path = "/reports/{name}", tag = "analytics", params(("name" = ReportName, Path), ReportQuery),
-    responses((status = 200, body = Report), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Report)))]
 async fn report(
     State(service): Service,
     Admin(caller): Admin,
@@ -46,15 +43,13 @@ async fn report(
 }
 
 /// Start rebuilding all reports from the event archive (admin). Runs in the background; poll for its progress.
-#[utoipa::path(post, path = "/admin/reports/rebuild", tag = "analytics",
-    responses((status = 202, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
+#[utoipa::path(post, path = "/admin/reports/rebuild", tag = "analytics", responses((status = 202, body = Rebuild)))]
 async fn rebuild_reports(State(service): Service, Admin(caller): Admin) -> Result<(StatusCode, Json<Rebuild>), Error> {
     Ok((StatusCode::ACCEPTED, Json(service.rebuild_reports(&caller).await?)))
 }
 
 /// Get the progress of the report rebuild (admin).
-#[utoipa::path(get, path = "/admin/reports/rebuild", tag = "analytics",
-    responses((status = 200, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
+#[utoipa::path(get, path = "/admin/reports/rebuild", tag = "analytics", responses((status = 200, body = Rebuild)))]
 async fn rebuild_status(State(service): Service, Admin(caller): Admin) -> Result<Json<Rebuild>, Error> {
     service.rebuild_status(&caller).await.map(Json)
 }
@@ -62,8 +57,7 @@ async fn rebuild_status(State(service): Service, Admin(caller): Admin) -> Result
 /// Cancel the report rebuild (admin).
 #[utoipa::path(delete, path = "/admin/reports/rebuild", tag = "analytics",
     extensions(("x-carried-out-anew" = json!(true))),
-    responses((status = 200, body = Rebuild), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Rebuild), (status = 409, body = ErrorBody)))]
 async fn stop_rebuild(State(service): Service, Admin(caller): Admin) -> Result<Json<Rebuild>, Error> {
     service.stop_rebuild(&caller).await.map(Json)
 }

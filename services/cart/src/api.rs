@@ -9,7 +9,7 @@ use cart_client::{
     ListCarts, ListQuotes, Quote, QuoteList, Rate, Region, SendTo, UpdateItem, WhoseCart,
 };
 use events::{CartCheckoutInitiated, CartId, CartItemId};
-use service::{Admin, Caller, Error, ErrorBody, Json, Path, Query, SignedIn};
+use service::{Admin, ApiRouter, Caller, Error, ErrorBody, Json, Path, Query, SignedIn};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -20,20 +20,21 @@ type Service = State<Arc<Carts>>;
 
 /// Builds the router with all cart endpoints.
 pub fn router(service: Arc<Carts>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(create_cart, active_cart))
-        .routes(routes!(list_carts))
-        .routes(routes!(list_active_carts))
-        .routes(routes!(add_item))
-        .routes(routes!(update_item, remove_item))
-        .routes(routes!(get_cart, delete_cart))
-        .routes(routes!(clear_cart))
-        .routes(routes!(adopt_cart))
-        .routes(routes!(checkout_cart))
-        .routes(routes!(quote_cart))
-        .routes(routes!(list_quotes))
-        .routes(routes!(list_destinations))
-        .routes(routes!(set_destination, remove_destination))
+    ApiRouter::default()
+        .public(routes!(create_cart))
+        .signed_in(routes!(active_cart))
+        .public(routes!(list_carts))
+        .signed_in(routes!(list_active_carts))
+        .public(routes!(add_item))
+        .public(routes!(update_item, remove_item))
+        .public(routes!(get_cart, delete_cart))
+        .public(routes!(clear_cart))
+        .signed_in(routes!(adopt_cart))
+        .signed_in(routes!(checkout_cart))
+        .public(routes!(quote_cart))
+        .public(routes!(list_quotes))
+        .public(routes!(list_destinations))
+        .admin(routes!(set_destination, remove_destination))
         .with_state(service)
 }
 
@@ -45,7 +46,7 @@ async fn create_cart(State(carts): Service, caller: Caller) -> Result<(StatusCod
 
 /// Returns the caller's latest active cart. Admins may request any user's.
 #[utoipa::path(get, path = "/cart", tag = "cart", params(WhoseCart),
-    responses((status = 200, body = Cart), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Cart), (status = 404, body = ErrorBody)))]
 async fn active_cart(
     State(carts): Service,
     SignedIn(caller): SignedIn,
@@ -57,8 +58,7 @@ async fn active_cart(
 }
 
 /// Returns several carts by id, omitting those that the caller may not see.
-#[utoipa::path(get, path = "/carts", tag = "cart", params(ListCarts),
-    responses((status = 200, body = CartList), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+#[utoipa::path(get, path = "/carts", tag = "cart", params(ListCarts), responses((status = 200, body = CartList)))]
 async fn list_carts(
     State(carts): Service,
     caller: Caller,
@@ -69,8 +69,7 @@ async fn list_carts(
 
 /// Returns the latest active carts of several users, omitting those that the caller may not see.
 #[utoipa::path(get, path = "/carts/active", tag = "cart", params(ListActiveCarts),
-    responses((status = 200, body = CartList), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = CartList)))]
 async fn list_active_carts(
     State(carts): Service,
     SignedIn(caller): SignedIn,
@@ -81,8 +80,7 @@ async fn list_active_carts(
 
 /// Adds a product to an existing or new cart.
 #[utoipa::path(post, path = "/cart/items", tag = "cart", request_body = AddItem,
-    responses((status = 201, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 201, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn add_item(
     State(carts): Service,
     caller: Caller,
@@ -92,9 +90,9 @@ async fn add_item(
 }
 
 /// Sets the quantity of a line.
-#[utoipa::path(patch, path = "/cart/items/{id}", tag = "cart", request_body = UpdateItem, params(("id" = CartItemId, Path)),
-    responses((status = 200, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+#[utoipa::path(patch, path = "/cart/items/{id}", tag = "cart", request_body = UpdateItem,
+    params(("id" = CartItemId, Path)),
+    responses((status = 200, body = Cart), (status = 409, body = ErrorBody)))]
 async fn update_item(
     State(carts): Service,
     caller: Caller,
@@ -106,7 +104,7 @@ async fn update_item(
 
 /// Removes a line from its cart.
 #[utoipa::path(delete, path = "/cart/items/{id}", tag = "cart", params(("id" = CartItemId, Path)),
-    responses((status = 200, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Cart), (status = 409, body = ErrorBody)))]
 async fn remove_item(
     State(carts): Service,
     caller: Caller,
@@ -117,14 +115,14 @@ async fn remove_item(
 
 /// Reads a cart.
 #[utoipa::path(get, path = "/cart/{id}", tag = "cart", params(("id" = CartId, Path)),
-    responses((status = 200, body = Cart), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Cart)))]
 async fn get_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<CartId>) -> Result<Json<Cart>, Error> {
     Ok(Json(carts.get(&caller, cart_id).await?))
 }
 
 /// Deletes a cart.
 #[utoipa::path(delete, path = "/cart/{id}", tag = "cart", params(("id" = CartId, Path)),
-    responses((status = 204), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 204), (status = 409, body = ErrorBody)))]
 async fn delete_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<CartId>) -> Result<StatusCode, Error> {
     carts.delete(&caller, cart_id).await?;
     Ok(StatusCode::NO_CONTENT)
@@ -132,7 +130,7 @@ async fn delete_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<
 
 /// Removes all lines from a cart.
 #[utoipa::path(delete, path = "/cart/{id}/items", tag = "cart", params(("id" = CartId, Path)),
-    responses((status = 200, body = Cart), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Cart), (status = 409, body = ErrorBody)))]
 async fn clear_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<CartId>) -> Result<Json<Cart>, Error> {
     Ok(Json(carts.clear(&caller, cart_id).await?))
 }
@@ -140,8 +138,7 @@ async fn clear_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<C
 /// Assigns an anonymous cart to the caller and merges it into the caller's latest active cart, if there is one. An
 /// older active cart of the caller is merged the same way.
 #[utoipa::path(post, path = "/cart/{id}/adopt", tag = "cart", params(("id" = CartId, Path)),
-    responses((status = 200, body = Cart), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Cart), (status = 409, body = ErrorBody)))]
 async fn adopt_cart(
     State(carts): Service,
     SignedIn(caller): SignedIn,
@@ -151,9 +148,9 @@ async fn adopt_cart(
 }
 
 /// Starts the checkout of a cart, exactly once. Called by the orders service.
-#[utoipa::path(post, path = "/cart/{id}/checkout", tag = "cart", request_body = CheckoutCart, params(("id" = CartId, Path)),
-    responses((status = 200, body = CartCheckoutInitiated), (status = 401, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
+#[utoipa::path(post, path = "/cart/{id}/checkout", tag = "cart", request_body = CheckoutCart,
+    params(("id" = CartId, Path)),
+    responses((status = 200, body = CartCheckoutInitiated), (status = 409, body = ErrorBody)))]
 async fn checkout_cart(
     State(carts): Service,
     SignedIn(caller): SignedIn,
@@ -165,8 +162,7 @@ async fn checkout_cart(
 
 /// Quotes shipping, tax and total of a cart for a country.
 #[utoipa::path(get, path = "/cart/{id}/charges", tag = "cart", params(("id" = CartId, Path), SendTo),
-    responses((status = 200, body = Quote), (status = 400, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Quote), (status = 409, body = ErrorBody)))]
 async fn quote_cart(
     State(carts): Service,
     caller: Caller,
@@ -179,7 +175,7 @@ async fn quote_cart(
 
 /// Quotes shipping, tax and total of several carts for a country, omitting carts that the caller may not see.
 #[utoipa::path(get, path = "/carts/charges", tag = "cart", params(ListQuotes),
-    responses((status = 200, body = QuoteList), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = QuoteList)))]
 async fn list_quotes(
     State(carts): Service,
     caller: Caller,
@@ -197,8 +193,7 @@ async fn list_destinations(State(carts): Service, caller: Caller) -> Result<Json
 /// Sets the rates of a country, or of the rest of the world (`*`), for carts in the currency of `shipping` (admin).
 #[utoipa::path(put, path = "/destinations/{country_code}", tag = "destinations", request_body = Rate,
     params(("country_code" = String, Path)),
-    responses((status = 200, body = Destination), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Destination)))]
 async fn set_destination(
     State(carts): Service,
     Admin(caller): Admin,
@@ -211,8 +206,7 @@ async fn set_destination(
 /// Removes a shipping zone (admin).
 #[utoipa::path(delete, path = "/destinations/{country_code}", tag = "destinations",
     params(("country_code" = String, Path), InCurrency),
-    responses((status = 204), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody)))]
+    responses((status = 204)))]
 async fn remove_destination(
     State(carts): Service,
     Admin(caller): Admin,

@@ -9,7 +9,7 @@ use orders_client::{
     CancelOrder, CorrectAddress, ListOfUsers, ListTimelines, Order, OrderFilter, OrdersApi, OrdersOfUser, PlaceOrder,
     Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
-use service::{Admin, Error, ErrorBody, Json, Page, PageQuery, Path, Query, SignedIn};
+use service::{Admin, ApiRouter, Error, ErrorBody, Json, Page, PageQuery, Path, Query, SignedIn};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
@@ -18,31 +18,26 @@ use crate::Orders;
 
 /// Builds the router for all order and saga endpoints.
 pub fn router(service: Arc<Orders>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(place, list))
-        .routes(routes!(of_users))
-        .routes(routes!(get, correct_address))
-        .routes(routes!(cancel))
-        .routes(routes!(ship))
-        .routes(routes!(deliver))
-        .routes(routes!(timeline))
-        .routes(routes!(timelines))
-        .routes(routes!(sagas))
-        .routes(routes!(saga))
-        .routes(routes!(retry_saga))
+    ApiRouter::default()
+        .signed_in(routes!(place, list))
+        .signed_in(routes!(of_users))
+        .signed_in(routes!(get, correct_address))
+        .signed_in(routes!(cancel))
+        .admin(routes!(ship))
+        .admin(routes!(deliver))
+        .signed_in(routes!(timeline))
+        .signed_in(routes!(timelines))
+        .admin(routes!(sagas))
+        .admin(routes!(saga))
+        .admin(routes!(retry_saga))
         .with_state(service)
 }
 
 type Service = State<Arc<Orders>>;
 
 /// Place an order and start its saga.
-#[utoipa::path(
-    post, path = "/orders", request_body = PlaceOrder, security(("bearer" = [])),
-    responses(
-        (status = 202, body = Order), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(post, path = "/orders", request_body = PlaceOrder,
+    responses((status = 202, body = Order), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
 async fn place(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -52,10 +47,7 @@ async fn place(
 }
 
 /// List the caller's orders. Admins see all users' orders.
-#[utoipa::path(
-    get, path = "/orders", params(OrderFilter, PageQuery), security(("bearer" = [])),
-    responses((status = 200, body = Page<Order>), (status = 401, body = ErrorBody))
-)]
+#[utoipa::path(get, path = "/orders", params(OrderFilter, PageQuery), responses((status = 200, body = Page<Order>)))]
 async fn list(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -66,13 +58,8 @@ async fn list(
 }
 
 /// List the orders of several users. Omits users whose orders the caller may not see.
-#[utoipa::path(
-    get, path = "/orders/by-users", params(ListOfUsers, PageQuery), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Vec<OrdersOfUser>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(get, path = "/orders/by-users", params(ListOfUsers, PageQuery),
+    responses((status = 200, body = Vec<OrdersOfUser>)))]
 async fn of_users(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -83,10 +70,7 @@ async fn of_users(
 }
 
 /// Get an order.
-#[utoipa::path(
-    get, path = "/orders/{id}", params(("id" = OrderId, Path)), security(("bearer" = [])),
-    responses((status = 200, body = Order), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody))
-)]
+#[utoipa::path(get, path = "/orders/{id}", params(("id" = OrderId, Path)), responses((status = 200, body = Order)))]
 async fn get(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -96,14 +80,8 @@ async fn get(
 }
 
 /// Change the shipping address of an unshipped order.
-#[utoipa::path(
-    patch, path = "/orders/{id}", params(("id" = OrderId, Path)), request_body = CorrectAddress,
-    security(("bearer" = [])),
-    responses(
-        (status = 200, body = Order), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(patch, path = "/orders/{id}", params(("id" = OrderId, Path)), request_body = CorrectAddress,
+    responses((status = 200, body = Order), (status = 409, body = ErrorBody)))]
 async fn correct_address(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -114,14 +92,8 @@ async fn correct_address(
 }
 
 /// Cancel an unshipped order.
-#[utoipa::path(
-    post, path = "/orders/{id}/cancel", params(("id" = OrderId, Path)), request_body = Option<CancelOrder>,
-    security(("bearer" = [])),
-    responses(
-        (status = 200, body = Order), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody)
-    )
-)]
+#[utoipa::path(post, path = "/orders/{id}/cancel", params(("id" = OrderId, Path)), request_body = Option<CancelOrder>,
+    responses((status = 200, body = Order), (status = 409, body = ErrorBody)))]
 async fn cancel(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -133,14 +105,8 @@ async fn cancel(
 }
 
 /// Mark a confirmed order as shipped, or update a shipped order's tracking information (admin).
-#[utoipa::path(
-    post, path = "/orders/{id}/ship", params(("id" = OrderId, Path)), request_body = Option<ShipOrder>,
-    security(("bearer" = [])),
-    responses(
-        (status = 200, body = Order), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(post, path = "/orders/{id}/ship", params(("id" = OrderId, Path)), request_body = Option<ShipOrder>,
+    responses((status = 200, body = Order), (status = 409, body = ErrorBody)))]
 async fn ship(
     State(orders): Service,
     Admin(caller): Admin,
@@ -152,24 +118,15 @@ async fn ship(
 }
 
 /// Mark a shipped order as delivered (admin).
-#[utoipa::path(
-    post, path = "/orders/{id}/deliver", params(("id" = OrderId, Path)), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Order), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 409, body = ErrorBody)
-    )
-)]
+#[utoipa::path(post, path = "/orders/{id}/deliver", params(("id" = OrderId, Path)),
+    responses((status = 200, body = Order), (status = 409, body = ErrorBody)))]
 async fn deliver(State(orders): Service, Admin(caller): Admin, Path(id): Path<OrderId>) -> Result<Json<Order>, Error> {
     orders.deliver(&caller, id).await.map(Json)
 }
 
 /// Get an order's timeline of events from all services.
-#[utoipa::path(
-    get, path = "/orders/{id}/timeline", params(("id" = OrderId, Path)), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Vec<TimelineEntry>), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)
-    )
-)]
+#[utoipa::path(get, path = "/orders/{id}/timeline", params(("id" = OrderId, Path)),
+    responses((status = 200, body = Vec<TimelineEntry>)))]
 async fn timeline(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -179,13 +136,7 @@ async fn timeline(
 }
 
 /// Get the timelines of several orders. Omits orders that the caller may not see.
-#[utoipa::path(
-    get, path = "/orders/timelines", params(ListTimelines), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Vec<Timeline>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(get, path = "/orders/timelines", params(ListTimelines), responses((status = 200, body = Vec<Timeline>)))]
 async fn timelines(
     State(orders): Service,
     SignedIn(caller): SignedIn,
@@ -195,10 +146,7 @@ async fn timelines(
 }
 
 /// List sagas by status (admin).
-#[utoipa::path(
-    get, path = "/admin/sagas", params(SagaFilter, PageQuery), security(("bearer" = [])),
-    responses((status = 200, body = Page<Saga>), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody))
-)]
+#[utoipa::path(get, path = "/admin/sagas", params(SagaFilter, PageQuery), responses((status = 200, body = Page<Saga>)))]
 async fn sagas(
     State(orders): Service,
     Admin(caller): Admin,
@@ -209,25 +157,15 @@ async fn sagas(
 }
 
 /// Get a saga with its timeline and compensations (admin).
-#[utoipa::path(
-    get, path = "/admin/sagas/{id}", params(("id" = Uuid, Path)), security(("bearer" = [])),
-    responses(
-        (status = 200, body = SagaDetail), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody)
-    )
-)]
+#[utoipa::path(get, path = "/admin/sagas/{id}", params(("id" = Uuid, Path)),
+    responses((status = 200, body = SagaDetail)))]
 async fn saga(State(orders): Service, Admin(caller): Admin, Path(id): Path<Uuid>) -> Result<Json<SagaDetail>, Error> {
     orders.saga(&caller, id).await.map(Json)
 }
 
 /// Retry a stuck saga (admin).
-#[utoipa::path(
-    post, path = "/admin/sagas/{id}/retry", params(("id" = Uuid, Path)), security(("bearer" = [])),
-    responses(
-        (status = 200, body = SagaDetail), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)
-    )
-)]
+#[utoipa::path(post, path = "/admin/sagas/{id}/retry", params(("id" = Uuid, Path)),
+    responses((status = 200, body = SagaDetail), (status = 409, body = ErrorBody)))]
 async fn retry_saga(
     State(orders): Service,
     Admin(caller): Admin,

@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, StatusCode};
 use events::{OrderId, PaymentId, RefundId};
 use payments_client::{CreateRefund, OfOrders, Payment, PaymentsApi, Refund, STRIPE_SIGNATURE, TakeBackRefund};
 use serde::Deserialize;
-use service::{Admin, Binary, Caller, Error, ErrorBody, Json, Page, Path, Query, SignedIn};
+use service::{Admin, ApiRouter, Binary, Caller, Error, ErrorBody, Json, Page, Path, Query, SignedIn};
 use utoipa::IntoParams;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -17,13 +17,13 @@ use crate::Payments;
 
 /// Builds the router for all payment endpoints.
 pub fn router(service: Arc<Payments>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(payments_of_order))
-        .routes(routes!(payments_of_orders))
-        .routes(routes!(payment))
-        .routes(routes!(create_refund))
-        .routes(routes!(take_back_refund))
-        .routes(routes!(stripe_webhook))
+    ApiRouter::default()
+        .signed_in(routes!(payments_of_order))
+        .signed_in(routes!(payments_of_orders))
+        .signed_in(routes!(payment))
+        .admin(routes!(create_refund))
+        .admin(routes!(take_back_refund))
+        .public(routes!(stripe_webhook))
         .with_state(service)
 }
 
@@ -36,10 +36,7 @@ struct OfOrder {
 }
 
 /// Get the payment of one of the caller's orders. Admins can read any order's payment.
-#[utoipa::path(
-    get, path = "/payments", params(OfOrder), security(("bearer" = [])),
-    responses((status = 200, body = Page<Payment>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody))
-)]
+#[utoipa::path(get, path = "/payments", params(OfOrder), responses((status = 200, body = Page<Payment>)))]
 async fn payments_of_order(
     State(service): State<Arc<Payments>>,
     SignedIn(caller): SignedIn,
@@ -49,10 +46,8 @@ async fn payments_of_order(
 }
 
 /// Get a payment of one of the caller's orders. Admins can read any payment.
-#[utoipa::path(
-    get, path = "/payments/{id}", params(("id" = uuid::Uuid, Path,)), security(("bearer" = [])),
-    responses((status = 200, body = Payment), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody))
-)]
+#[utoipa::path(get, path = "/payments/{id}", params(("id" = uuid::Uuid, Path,)),
+    responses((status = 200, body = Payment)))]
 async fn payment(
     State(service): State<Arc<Payments>>,
     SignedIn(caller): SignedIn,
@@ -62,13 +57,7 @@ async fn payment(
 }
 
 /// Get the payments of several orders. Omits payments that the caller may not see.
-#[utoipa::path(
-    get, path = "/payments/by-orders", params(OfOrders), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Vec<Payment>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 422, body = ErrorBody)
-    )
-)]
+#[utoipa::path(get, path = "/payments/by-orders", params(OfOrders), responses((status = 200, body = Vec<Payment>)))]
 async fn payments_of_orders(
     State(service): State<Arc<Payments>>,
     SignedIn(caller): SignedIn,
@@ -78,17 +67,10 @@ async fn payments_of_orders(
 }
 
 /// Create a refund (admin). `PaymentRefunded` is published once the provider completes it.
-#[utoipa::path(
-    post, path = "/payments/{id}/refunds", params(("id" = uuid::Uuid, Path,)), security(("bearer" = [])),
-    responses(
-        (status = 201, body = Refund),
-        (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "The payment is not captured, the amount exceeds the refundable balance, or the refunds have changed"),
-        (status = 422, body = ErrorBody),
-    )
-)]
+#[utoipa::path(post, path = "/payments/{id}/refunds", params(("id" = uuid::Uuid, Path,)),
+    responses((status = 201, body = Refund),
+        (status = 409, body = ErrorBody,
+            description = "The payment is not captured, the amount exceeds the refundable balance, or the refunds have changed")))]
 async fn create_refund(
     State(service): State<Arc<Payments>>,
     Admin(caller): Admin,
@@ -100,18 +82,10 @@ async fn create_refund(
 }
 
 /// Revert a manual refund, one recorded with `returned_elsewhere` (admin). Idempotent.
-#[utoipa::path(
-    post, path = "/payments/{id}/refunds/{refund_id}/take-back",
-    params(("id" = uuid::Uuid, Path,), ("refund_id" = uuid::Uuid, Path,)), security(("bearer" = [])),
-    responses(
-        (status = 200, body = Refund),
-        (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "The refund is not a manual refund"),
-        (status = 422, body = ErrorBody),
-    )
-)]
+#[utoipa::path(post, path = "/payments/{id}/refunds/{refund_id}/take-back",
+    params(("id" = uuid::Uuid, Path,), ("refund_id" = uuid::Uuid, Path,)),
+    responses((status = 200, body = Refund),
+        (status = 409, body = ErrorBody, description = "The refund is not a manual refund")))]
 async fn take_back_refund(
     State(service): State<Arc<Payments>>,
     Admin(caller): Admin,
@@ -123,17 +97,13 @@ async fn take_back_refund(
 
 /// Receive a signed Stripe webhook. Triggers an immediate status check of the payment or refund that the event names.
 /// Other events are accepted and ignored.
-#[utoipa::path(
-    post, path = "/webhooks/stripe",
+#[utoipa::path(post, path = "/webhooks/stripe",
     params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),
     extensions(("x-carried-out-anew" = json!(true))),
     request_body(content = Object, description = "The Stripe event, exactly as it was signed"),
-    responses(
-        (status = 200, description = "Event accepted"),
+    responses((status = 200, description = "Event accepted"),
         (status = 400, body = ErrorBody, description = "The signature is invalid or more than five minutes old"),
-        (status = 404, body = ErrorBody, description = "STRIPE_WEBHOOK_SECRET is not set"),
-    )
-)]
+        (status = 404, body = ErrorBody, description = "STRIPE_WEBHOOK_SECRET is not set")))]
 async fn stripe_webhook(
     State(service): State<Arc<Payments>>,
     caller: Caller,

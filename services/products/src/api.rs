@@ -17,7 +17,7 @@ use products_client::{
     UploadedPicture, is_upload_name,
 };
 use serde::Serialize;
-use service::{Admin, Caller, Error, ErrorBody, IdsQuery, Json, Page, PageQuery, Path, Query};
+use service::{Admin, ApiRouter, Caller, Error, ErrorBody, IdsQuery, Json, Page, PageQuery, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -29,30 +29,34 @@ type Service = State<Arc<Products>>;
 
 /// Builds the router with the service's endpoints.
 pub fn router(service: Arc<Products>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(list_products, create_product))
-        .routes(routes!(products_by_ids))
-        .routes(routes!(facets))
-        .routes(routes!(suggestions))
-        .routes(routes!(related_products))
-        .routes(routes!(get_product, update_product, delete_product))
-        .routes(routes!(stock_histories))
-        .routes(routes!(stock_history, adjust_stock))
-        .routes(routes!(list_categories, create_category))
-        .routes(routes!(categories_by_ids))
-        .routes(routes!(products_by_categories))
-        .routes(routes!(facets_by_categories))
-        .routes(routes!(get_category, update_category, delete_category))
-        .routes(routes!(get_demo_picture))
-        .routes(routes!(get_picture))
-        .routes(routes!(upload_picture))
+    ApiRouter::default()
+        .public(routes!(list_products))
+        .admin(routes!(create_product))
+        .public(routes!(products_by_ids))
+        .public(routes!(facets))
+        .public(routes!(suggestions))
+        .public(routes!(related_products))
+        .public(routes!(get_product))
+        .admin(routes!(update_product, delete_product))
+        .admin(routes!(stock_histories))
+        .admin(routes!(stock_history, adjust_stock))
+        .public(routes!(list_categories))
+        .admin(routes!(create_category))
+        .public(routes!(categories_by_ids))
+        .public(routes!(products_by_categories))
+        .public(routes!(facets_by_categories))
+        .public(routes!(get_category))
+        .admin(routes!(update_category, delete_category))
+        .public(routes!(get_demo_picture))
+        .public(routes!(get_picture))
+        .admin(routes!(upload_picture))
         .merge(crate::groups::router())
         .with_state(service)
 }
 
 /// Lists the products that match a filter, with pagination.
 #[utoipa::path(get, path = "/products", tag = "products", params(ProductFilter, PageQuery),
-    responses((status = 200, body = Page<Product>), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Page<Product>)))]
 async fn list_products(
     State(service): Service,
     caller: Caller,
@@ -64,7 +68,7 @@ async fn list_products(
 
 /// Returns the facets of the products that match a filter: total count, categories, availability and price range.
 #[utoipa::path(get, path = "/products/facets", tag = "products", params(ProductFilter),
-    responses((status = 200, body = ProductFacets), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = ProductFacets)))]
 async fn facets(
     State(service): Service,
     caller: Caller,
@@ -75,7 +79,7 @@ async fn facets(
 
 /// Returns search suggestions for partly typed text, best first. Tolerates small typos.
 #[utoipa::path(get, path = "/products/suggestions", tag = "products", params(SuggestionQuery),
-    responses((status = 200, body = Vec<Product>), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Vec<Product>)))]
 async fn suggestions(
     State(service): Service,
     caller: Caller,
@@ -88,8 +92,7 @@ async fn suggestions(
 #[utoipa::path(get, path = "/products/related", tag = "products",
     params(("ids" = String, Query, description = "Comma-separated ids"),
         ("limit" = Option<i64>, Query, description = "Maximum per product, 1 to 24. Defaults to 4.")),
-    responses((status = 200, body = Vec<RelatedProducts>), (status = 400, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Vec<RelatedProducts>)))]
 async fn related_products(
     State(service): Service,
     caller: Caller,
@@ -101,7 +104,7 @@ async fn related_products(
 /// Returns several products by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/products/batch", tag = "products",
     params(("ids" = String, Query, description = "Comma-separated ids")),
-    responses((status = 200, body = Vec<Product>), (status = 400, body = ErrorBody)))]
+    responses((status = 200, body = Vec<Product>)))]
 async fn products_by_ids(
     State(service): Service,
     caller: Caller,
@@ -112,8 +115,7 @@ async fn products_by_ids(
 
 /// Creates a product (admin).
 #[utoipa::path(post, path = "/products", tag = "products", request_body = CreateProduct,
-    responses((status = 201, body = Product), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "`sku_already_exists`"), (status = 422, body = ErrorBody)))]
+    responses((status = 201, body = Product), (status = 409, body = ErrorBody, description = "`sku_already_exists`")))]
 async fn create_product(
     State(service): Service,
     Admin(caller): Admin,
@@ -126,7 +128,7 @@ async fn create_product(
 
 /// Returns a product, or 304 if `If-None-Match` matches its ETag.
 #[utoipa::path(get, path = "/products/{id}", tag = "products", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Product, headers(("ETag" = String))), (status = 304), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Product, headers(("ETag" = String))), (status = 304)))]
 async fn get_product(
     State(service): Service,
     caller: Caller,
@@ -147,9 +149,8 @@ async fn get_product(
 /// does not block other edits.
 #[utoipa::path(patch, path = "/products/{id}", tag = "products", request_body = UpdateProduct,
     params(("id" = uuid::Uuid, Path), ("If-Match" = String, Header)),
-    responses((status = 200, body = Product, headers(("ETag" = String))), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody),
-        (status = 412, body = ErrorBody), (status = 422, body = ErrorBody), (status = 428, body = ErrorBody)))]
+    responses((status = 200, body = Product, headers(("ETag" = String))), (status = 409, body = ErrorBody),
+        (status = 412, body = ErrorBody), (status = 428, body = ErrorBody)))]
 async fn update_product(
     State(service): Service,
     Admin(caller): Admin,
@@ -173,8 +174,7 @@ fn precondition(headers: &HeaderMap) -> Result<Precondition, Error> {
 /// Deletes a product (admin). With `Prefer: return=representation`, returns the deleted product.
 #[utoipa::path(delete, path = "/products/{id}", tag = "products",
     params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
-    responses((status = 200, body = Product), (status = 204), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Product), (status = 204)))]
 async fn delete_product(
     State(service): Service,
     Admin(caller): Admin,
@@ -193,10 +193,8 @@ fn deleted(thing: impl Serialize, headers: &HeaderMap) -> Response {
 /// Sets or adjusts a product's available stock (admin).
 #[utoipa::path(post, path = "/products/{id}/stock", tag = "stock", request_body = StockAdjustment,
     params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = StockEntry), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "`insufficient_stock`, `stock_changed`"),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = StockEntry),
+        (status = 409, body = ErrorBody, description = "`insufficient_stock`, `stock_changed`")))]
 async fn adjust_stock(
     State(service): Service,
     Admin(caller): Admin,
@@ -208,8 +206,7 @@ async fn adjust_stock(
 
 /// Lists a product's stock adjustments, newest first (admin).
 #[utoipa::path(get, path = "/products/{id}/stock", tag = "stock", params(("id" = uuid::Uuid, Path), PageQuery),
-    responses((status = 200, body = Page<StockEntry>), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Page<StockEntry>)))]
 async fn stock_history(
     State(service): Service,
     Admin(caller): Admin,
@@ -222,8 +219,7 @@ async fn stock_history(
 /// Returns one page of stock history for each of several products (admin).
 #[utoipa::path(get, path = "/products/stock", tag = "stock",
     params(("ids" = String, Query, description = "Comma-separated ids"), PageQuery),
-    responses((status = 200, body = Vec<StockHistory>), (status = 400, body = ErrorBody),
-        (status = 401, body = ErrorBody), (status = 403, body = ErrorBody)))]
+    responses((status = 200, body = Vec<StockHistory>)))]
 async fn stock_histories(
     State(service): Service,
     Admin(caller): Admin,
@@ -235,7 +231,7 @@ async fn stock_histories(
 
 /// Lists categories, sorted by name.
 #[utoipa::path(get, path = "/categories", tag = "categories", params(PageQuery),
-    responses((status = 200, body = Page<Category>), (status = 400, body = ErrorBody)))]
+    responses((status = 200, body = Page<Category>)))]
 async fn list_categories(
     State(service): Service,
     caller: Caller,
@@ -246,7 +242,7 @@ async fn list_categories(
 
 /// Returns a category.
 #[utoipa::path(get, path = "/categories/{id}", tag = "categories", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Category), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Category)))]
 async fn get_category(
     State(service): Service,
     caller: Caller,
@@ -258,7 +254,7 @@ async fn get_category(
 /// Returns several categories by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/categories/batch", tag = "categories",
     params(("ids" = String, Query, description = "Comma-separated ids")),
-    responses((status = 200, body = Vec<Category>), (status = 400, body = ErrorBody)))]
+    responses((status = 200, body = Vec<Category>)))]
 async fn categories_by_ids(
     State(service): Service,
     caller: Caller,
@@ -270,7 +266,7 @@ async fn categories_by_ids(
 /// Returns one page of products for each of several categories, sorted by name.
 #[utoipa::path(get, path = "/categories/products", tag = "categories",
     params(("ids" = String, Query, description = "Comma-separated category ids"), PageQuery),
-    responses((status = 200, body = Vec<CategoryProducts>), (status = 400, body = ErrorBody)))]
+    responses((status = 200, body = Vec<CategoryProducts>)))]
 async fn products_by_categories(
     State(service): Service,
     caller: Caller,
@@ -283,7 +279,7 @@ async fn products_by_categories(
 /// Returns the product facets of each of several categories.
 #[utoipa::path(get, path = "/categories/facets", tag = "categories",
     params(("ids" = String, Query, description = "Comma-separated category ids")),
-    responses((status = 200, body = Vec<CategoryFacets>), (status = 400, body = ErrorBody)))]
+    responses((status = 200, body = Vec<CategoryFacets>)))]
 async fn facets_by_categories(
     State(service): Service,
     caller: Caller,
@@ -294,9 +290,8 @@ async fn facets_by_categories(
 
 /// Creates a category (admin).
 #[utoipa::path(post, path = "/categories", tag = "categories", request_body = CreateCategory,
-    responses((status = 201, body = Category), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "`category_name_already_exists`"),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 201, body = Category),
+        (status = 409, body = ErrorBody, description = "`category_name_already_exists`")))]
 async fn create_category(
     State(service): Service,
     Admin(caller): Admin,
@@ -310,10 +305,8 @@ async fn create_category(
 /// Updates a category's name, description or parent (admin).
 #[utoipa::path(patch, path = "/categories/{id}", tag = "categories", request_body = UpdateCategory,
     params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Category), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody, description = "`category_name_already_exists`"),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Category),
+        (status = 409, body = ErrorBody, description = "`category_name_already_exists`")))]
 async fn update_category(
     State(service): Service,
     Admin(caller): Admin,
@@ -326,8 +319,7 @@ async fn update_category(
 /// Deletes an empty category (admin). With `Prefer: return=representation`, returns the deleted category.
 #[utoipa::path(delete, path = "/categories/{id}", tag = "categories",
     params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
-    responses((status = 200, body = Category), (status = 204), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody), (status = 404, body = ErrorBody),
+    responses((status = 200, body = Category), (status = 204),
         (status = 409, body = ErrorBody, description = "`category_not_empty`: it has products or subcategories")))]
 async fn delete_category(
     State(service): Service,
@@ -340,8 +332,7 @@ async fn delete_category(
 
 /// Returns an image of the demo catalogue. It may be cached for an hour and revalidated with `If-None-Match`.
 #[utoipa::path(get, path = "/images/{file}", tag = "pictures", params(("file" = String, Path)),
-    responses((status = 200, content_type = "image/svg+xml", body = String), (status = 304),
-        (status = 404, body = ErrorBody)))]
+    responses((status = 200, content_type = "image/svg+xml", body = String), (status = 304)))]
 async fn get_demo_picture(
     State(service): Service,
     caller: Caller,
@@ -354,7 +345,7 @@ async fn get_demo_picture(
 
 /// Returns an uploaded image. Uploads are immutable.
 #[utoipa::path(get, path = "/pictures/{file}", tag = "pictures", params(("file" = String, Path), PictureQuery),
-    responses((status = 200, content_type = "image/*", body = Vec<u8>), (status = 304), (status = 404, body = ErrorBody)))]
+    responses((status = 200, content_type = "image/*", body = Vec<u8>), (status = 304)))]
 async fn get_picture(
     State(service): Service,
     caller: Caller,
@@ -370,10 +361,9 @@ async fn get_picture(
 }
 
 /// Uploads a product image (admin): PNG, JPEG, WebP, GIF or AVIF, up to 25 MB and 110 megapixels.
-#[utoipa::path(post, path = "/pictures", tag = "pictures",
-    request_body(content = Vec<u8>, content_type = "image/*"),
-    responses((status = 201, body = UploadedPicture), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 413, body = ErrorBody), (status = 415, body = ErrorBody), (status = 422, body = ErrorBody)))]
+#[utoipa::path(post, path = "/pictures", tag = "pictures", request_body(content = Vec<u8>, content_type = "image/*"),
+    responses((status = 201, body = UploadedPicture), (status = 415, body = ErrorBody),
+        (status = 422, body = ErrorBody)))]
 async fn upload_picture(
     State(service): Service,
     Admin(caller): Admin,

@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
 use events::UserId;
-use service::{Admin, Caller, Error, ErrorBody, Json, Page, PageQuery, Path, Query, SignedIn};
+use service::{Admin, ApiRouter, Caller, Error, ErrorBody, Json, Page, PageQuery, Path, Query, SignedIn};
 use users_client::{
     ByIds, ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout,
     Refresh, Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter, UsersApi,
@@ -21,22 +21,22 @@ type Service = State<Arc<Users>>;
 
 /// Builds the router with the service's endpoints and their OpenAPI descriptions.
 pub fn router(service: Arc<Users>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(register))
-        .routes(routes!(continue_as_guest))
-        .routes(routes!(keep_account))
-        .routes(routes!(login))
-        .routes(routes!(refresh))
-        .routes(routes!(logout))
-        .routes(routes!(change_password))
-        .routes(routes!(reset_offer, request_password_reset))
-        .routes(routes!(reset_password))
-        .routes(routes!(profile, update_profile, delete_profile))
-        .routes(routes!(export))
-        .routes(routes!(set_role))
-        .routes(routes!(close_account))
-        .routes(routes!(users))
-        .routes(routes!(users_by_ids))
+    ApiRouter::default()
+        .anonymous(routes!(register))
+        .anonymous(routes!(continue_as_guest))
+        .signed_in(routes!(keep_account))
+        .anonymous(routes!(login))
+        .anonymous(routes!(refresh))
+        .public(routes!(logout))
+        .signed_in(routes!(change_password))
+        .anonymous(routes!(reset_offer, request_password_reset))
+        .anonymous(routes!(reset_password))
+        .signed_in(routes!(profile, update_profile, delete_profile))
+        .signed_in(routes!(export))
+        .admin(routes!(set_role))
+        .signed_in(routes!(close_account))
+        .admin(routes!(users))
+        .signed_in(routes!(users_by_ids))
         .with_state(service)
 }
 
@@ -54,7 +54,7 @@ impl<S: Sync> FromRequestParts<S> for Anyone {
 
 /// Creates an account.
 #[utoipa::path(post, path = "/register", tag = "users", request_body = Register,
-    responses((status = 201, body = Registered), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 201, body = Registered), (status = 409, body = ErrorBody)))]
 async fn register(
     State(service): Service,
     Anyone(caller): Anyone,
@@ -65,7 +65,7 @@ async fn register(
 
 /// Creates a guest, who can order without an account. The email address does not have to be unique.
 #[utoipa::path(post, path = "/guests", tag = "users", request_body = Guest,
-    responses((status = 201, body = Registered), (status = 422, body = ErrorBody), (status = 503, body = ErrorBody)))]
+    responses((status = 201, body = Registered), (status = 503, body = ErrorBody)))]
 async fn continue_as_guest(
     State(service): Service,
     Anyone(caller): Anyone,
@@ -76,8 +76,7 @@ async fn continue_as_guest(
 
 /// Converts a guest to an account with the same orders and email address.
 #[utoipa::path(post, path = "/keep-account", tag = "users", request_body = KeepAccount,
-    responses((status = 200, body = LoginAnswer), (status = 401, body = ErrorBody), (status = 409, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = LoginAnswer), (status = 409, body = ErrorBody)))]
 async fn keep_account(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -127,8 +126,7 @@ async fn logout(
 
 /// Changes the password and ends all sessions.
 #[utoipa::path(post, path = "/password", tag = "users", request_body = ChangePassword,
-    responses((status = 204), (status = 401, body = ErrorBody), (status = 422, body = ErrorBody),
-        (status = 429, body = ErrorBody)))]
+    responses((status = 204), (status = 429, body = ErrorBody)))]
 async fn change_password(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -146,8 +144,7 @@ async fn reset_offer(State(service): Service, Anyone(caller): Anyone) -> Result<
 
 /// Sends a password reset email if the address has an account. The response does not reveal whether it has one.
 #[utoipa::path(post, path = "/password/forgotten", tag = "users", request_body = ForgottenPassword,
-    responses((status = 204), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody),
-        (status = 429, body = ErrorBody)))]
+    responses((status = 204), (status = 409, body = ErrorBody), (status = 429, body = ErrorBody)))]
 async fn request_password_reset(
     State(service): Service,
     Anyone(caller): Anyone,
@@ -159,7 +156,7 @@ async fn request_password_reset(
 
 /// Sets a new password using the token from a password reset email, ends all sessions and logs in.
 #[utoipa::path(post, path = "/password/reset", tag = "users", request_body = ResetPassword,
-    responses((status = 200, body = LoginAnswer), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = LoginAnswer)))]
 async fn reset_password(
     State(service): Service,
     Anyone(caller): Anyone,
@@ -170,7 +167,7 @@ async fn reset_password(
 
 /// Returns the caller's own account. Admins may request any account.
 #[utoipa::path(get, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
-    responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = User)))]
 async fn profile(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -182,8 +179,7 @@ async fn profile(
 /// Changes the email address or username.
 #[utoipa::path(patch, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
     request_body = UpdateProfile,
-    responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody), (status = 422, body = ErrorBody), (status = 429, body = ErrorBody)))]
+    responses((status = 200, body = User), (status = 409, body = ErrorBody), (status = 429, body = ErrorBody)))]
 async fn update_profile(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -195,8 +191,7 @@ async fn update_profile(
 
 /// Closes an account and permanently anonymises its personal data.
 #[utoipa::path(delete, path = "/profile/{id}", tag = "users", params(("id" = UserId, Path)),
-    responses((status = 204), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody),
-        (status = 409, body = ErrorBody)))]
+    responses((status = 204), (status = 409, body = ErrorBody)))]
 async fn delete_profile(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -208,7 +203,7 @@ async fn delete_profile(
 
 /// Exports all personal data that the users service stores about a user.
 #[utoipa::path(get, path = "/profile/{id}/export", tag = "users", params(("id" = UserId, Path)),
-    responses((status = 200, body = Export), (status = 401, body = ErrorBody), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Export)))]
 async fn export(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -219,8 +214,7 @@ async fn export(
 
 /// Changes an account's role (admin).
 #[utoipa::path(post, path = "/profile/{id}/role", tag = "users", params(("id" = UserId, Path)), request_body = SetRole,
-    responses((status = 200, body = User), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = User), (status = 409, body = ErrorBody)))]
 async fn set_role(
     State(service): Service,
     Admin(caller): Admin,
@@ -232,8 +226,7 @@ async fn set_role(
 
 /// Closes the caller's own account. Requires the password unless the caller is a guest.
 #[utoipa::path(post, path = "/close-account", tag = "users", request_body = CloseAccount,
-    responses((status = 204), (status = 401, body = ErrorBody), (status = 409, body = ErrorBody),
-        (status = 422, body = ErrorBody), (status = 429, body = ErrorBody)))]
+    responses((status = 204), (status = 409, body = ErrorBody), (status = 429, body = ErrorBody)))]
 async fn close_account(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -245,8 +238,7 @@ async fn close_account(
 
 /// Lists accounts, newest first (admin).
 #[utoipa::path(get, path = "/users", tag = "users", params(UserFilter, PageQuery),
-    responses((status = 200, body = Page<User>), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Page<User>)))]
 async fn users(
     State(service): Service,
     Admin(caller): Admin,
@@ -257,8 +249,7 @@ async fn users(
 }
 
 /// Returns several accounts by id, omitting those that do not exist or that the caller may not see.
-#[utoipa::path(get, path = "/users/by-ids", tag = "users", params(ByIds),
-    responses((status = 200, body = Vec<User>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody)))]
+#[utoipa::path(get, path = "/users/by-ids", tag = "users", params(ByIds), responses((status = 200, body = Vec<User>)))]
 async fn users_by_ids(
     State(service): Service,
     SignedIn(caller): SignedIn,

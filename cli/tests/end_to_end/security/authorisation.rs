@@ -1,7 +1,8 @@
 //! REST authorisation: calls every operation anonymously, as another user, as the owner and as an admin.
+//! Also checks that the OpenAPI documents state the access that is enforced.
 
 use reqwest::{Method, RequestBuilder};
-use serde_json::Value;
+use serde_json::{Value, json};
 use service::Role;
 
 use crate::surface::openapi::{self, Described};
@@ -118,6 +119,26 @@ impl<'a> Trial<'a> {
         self.wrong.extend(complaint.map(|complaint| format!("{service} {method} {path} by {who:?}: {complaint}")));
     }
 
+    /// Compares the documented access with the rule, which the other checks compare with the service. The rule does not
+    /// say whether a public operation reads a token, so an invalid one is sent to find out.
+    async fn documented_access(&mut self) {
+        let Described { service, method, path, operation, .. } = self.operation;
+        let request = self.call.request(self.world).bearer_auth("invalid");
+        let reads_token = self.world.send(request).await.expect("a response").status == 401;
+        let security = match (self.rule.access[0], reads_token) {
+            (Outcome::Unknown, _) => json!([{"bearer": []}]),
+            (_, true) => json!([{}, {"bearer": []}]),
+            (_, false) => json!([]),
+        };
+        if operation["security"] != security {
+            self.wrong.push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
+        }
+        let is_for_admins = self.rule.access.contains(&Outcome::Forbidden);
+        if operation["responses"]["403"].is_object() != is_for_admins {
+            self.wrong.push(format!("{service} {method} {path}: 403 should be documented: {is_for_admins}"));
+        }
+    }
+
     /// Those who are refused change nothing, and hear nothing about the body they sent.
     async fn refusals(&mut self, state: &mut State) {
         for (who, outcome, token) in std::mem::take(&mut self.refused) {
@@ -174,6 +195,7 @@ async fn every_operation_is_for_whom_it_is_said_to_be_and_for_nobody_else() {
     // Everything is made beforehand, so that rest is waited for once.
     let mut state = State::at_rest(&world).await;
     for trial in &mut trials {
+        trial.documented_access().await;
         trial.refusals(&mut state).await;
     }
     for mut trial in trials {

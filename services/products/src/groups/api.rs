@@ -8,8 +8,7 @@ use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, PastPrice, Product, ProductFilter, ProductGroup,
     SlugQuery, UpdateGroup,
 };
-use service::{Admin, Caller, Error, ErrorBody, IdsQuery, Json, Path, Query};
-use utoipa_axum::router::OpenApiRouter;
+use service::{Admin, ApiRouter, Caller, Error, ErrorBody, IdsQuery, Json, Path, Query};
 use utoipa_axum::routes;
 
 use crate::Products;
@@ -18,21 +17,22 @@ use crate::model::variants::no_group;
 type Service = State<Arc<Products>>;
 
 /// The endpoints for groups, attribute facets and past prices.
-pub fn router() -> OpenApiRouter<Arc<Products>> {
-    OpenApiRouter::new()
-        .routes(routes!(groups_by_ids))
-        .routes(routes!(group_by_slug))
-        .routes(routes!(get_group, update_group, delete_group))
-        .routes(routes!(list_variants))
-        .routes(routes!(update_in_bulk))
-        .routes(routes!(attribute_facets))
-        .routes(routes!(past_prices))
+pub fn router() -> ApiRouter<Arc<Products>> {
+    ApiRouter::default()
+        .public(routes!(groups_by_ids))
+        .public(routes!(group_by_slug))
+        .public(routes!(get_group))
+        .admin(routes!(update_group, delete_group))
+        .public(routes!(list_variants))
+        .admin(routes!(update_in_bulk))
+        .public(routes!(attribute_facets))
+        .admin(routes!(past_prices))
 }
 
 /// Several product groups by id. Those without a variant that the caller can see are left out.
 #[utoipa::path(get, path = "/product-groups/batch", tag = "product groups",
     params(("ids" = String, Query, description = "Up to 100 ids, separated by commas")),
-    responses((status = 200, body = Vec<ProductGroup>), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Vec<ProductGroup>)))]
 async fn groups_by_ids(
     State(service): Service,
     caller: Caller,
@@ -43,7 +43,7 @@ async fn groups_by_ids(
 
 /// The product group with a slug.
 #[utoipa::path(get, path = "/product-groups/by-slug", tag = "product groups", params(("slug" = String, Query)),
-    responses((status = 200, body = ProductGroup), (status = 400, body = ErrorBody), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = ProductGroup), (status = 404, body = ErrorBody)))]
 async fn group_by_slug(
     State(service): Service,
     caller: Caller,
@@ -54,7 +54,7 @@ async fn group_by_slug(
 
 /// One product group.
 #[utoipa::path(get, path = "/product-groups/{id}", tag = "product groups", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = ProductGroup), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = ProductGroup)))]
 async fn get_group(
     State(service): Service,
     caller: Caller,
@@ -65,7 +65,7 @@ async fn get_group(
 
 /// The variants of a group, oldest first. Only admins get drafts.
 #[utoipa::path(get, path = "/product-groups/{id}/variants", tag = "product groups", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Vec<Product>), (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Vec<Product>)))]
 async fn list_variants(
     State(service): Service,
     caller: Caller,
@@ -77,10 +77,9 @@ async fn list_variants(
 /// Changes a group and all its variants (admin).
 #[utoipa::path(patch, path = "/product-groups/{id}", tag = "product groups", request_body = UpdateGroup,
     params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = ProductGroup), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody),
+    responses((status = 200, body = ProductGroup),
         (status = 409, body = ErrorBody, description = "`slug_already_exists`, `variant_already_exists`"),
-        (status = 412, body = ErrorBody), (status = 422, body = ErrorBody)))]
+        (status = 412, body = ErrorBody)))]
 async fn update_group(
     State(service): Service,
     Admin(caller): Admin,
@@ -92,8 +91,7 @@ async fn update_group(
 
 /// Deletes a group with all its variants (admin).
 #[utoipa::path(delete, path = "/product-groups/{id}", tag = "product groups", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = AffectedVariants), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = AffectedVariants)))]
 async fn delete_group(
     State(service): Service,
     Admin(caller): Admin,
@@ -104,8 +102,7 @@ async fn delete_group(
 
 /// Publishes, reprices or recategorises all variants of several groups in one transaction (admin).
 #[utoipa::path(patch, path = "/product-groups", tag = "product groups", request_body = BulkUpdate,
-    responses((status = 200, body = AffectedVariants), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = AffectedVariants), (status = 404, body = ErrorBody)))]
 async fn update_in_bulk(
     State(service): Service,
     Admin(caller): Admin,
@@ -116,7 +113,7 @@ async fn update_in_bulk(
 
 /// Brands, tags and options of the products that pass a filter, with counts.
 #[utoipa::path(get, path = "/products/attributes", tag = "products", params(ProductFilter),
-    responses((status = 200, body = AttributeFacets), (status = 400, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = AttributeFacets)))]
 async fn attribute_facets(
     State(service): Service,
     caller: Caller,
@@ -128,8 +125,7 @@ async fn attribute_facets(
 /// The last 100 prices of each product, newest first (admin).
 #[utoipa::path(get, path = "/products/prices", tag = "products",
     params(("ids" = String, Query, description = "Up to 100 ids, separated by commas")),
-    responses((status = 200, body = Vec<PastPrice>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 200, body = Vec<PastPrice>)))]
 async fn past_prices(
     State(service): Service,
     Admin(caller): Admin,

@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use products_client::imports::{
     CreateImport, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi, LineQuery,
 };
-use service::{Admin, Binary, Error, ErrorBody, Json, Page, PageQuery, Path, Query};
+use service::{Admin, ApiRouter, Binary, Error, ErrorBody, Json, Page, PageQuery, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -17,22 +17,21 @@ type Service = State<Arc<Imports>>;
 
 /// The endpoints.
 pub fn router(imports: Arc<Imports>) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(list_imports, create_import))
-        .routes(routes!(get_import))
-        .routes(routes!(upload_chunk))
-        .routes(routes!(preview_import))
-        .routes(routes!(start_import))
-        .routes(routes!(cancel_import))
-        .routes(routes!(import_lines))
-        .routes(routes!(export_products))
+    ApiRouter::default()
+        .admin(routes!(list_imports, create_import))
+        .admin(routes!(get_import))
+        .admin(routes!(upload_chunk))
+        .admin(routes!(preview_import))
+        .admin(routes!(start_import))
+        .admin(routes!(cancel_import))
+        .admin(routes!(import_lines))
+        .admin(routes!(export_products))
         .with_state(imports)
 }
 
 /// Creates an import (admin). Upload its file next.
 #[utoipa::path(post, path = "/imports", tag = "imports", request_body = CreateImport,
-    responses((status = 201, body = Import), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 413, body = ErrorBody, description = "`file_too_large`"), (status = 422, body = ErrorBody)))]
+    responses((status = 201, body = Import), (status = 413, body = ErrorBody, description = "`file_too_large`")))]
 async fn create_import(
     State(service): Service,
     Admin(caller): Admin,
@@ -45,8 +44,8 @@ async fn create_import(
 #[utoipa::path(put, path = "/imports/{id}/chunks/{number}", tag = "imports",
     params(("id" = uuid::Uuid, Path), ("number" = u32, Path)),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
-    responses((status = 204), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 204), (status = 404, body = ErrorBody), (status = 409, body = ErrorBody),
+        (status = 422, body = ErrorBody)))]
 async fn upload_chunk(
     State(service): Service,
     Admin(caller): Admin,
@@ -59,8 +58,7 @@ async fn upload_chunk(
 /// Queues a preview (admin). The import becomes `ready` or `failed`.
 #[utoipa::path(post, path = "/imports/{id}/preview", tag = "imports", request_body = ImportOptions,
     params(("id" = uuid::Uuid, Path)),
-    responses((status = 202, body = Import), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody), (status = 422, body = ErrorBody)))]
+    responses((status = 202, body = Import), (status = 409, body = ErrorBody)))]
 async fn preview_import(
     State(service): Service,
     Admin(caller): Admin,
@@ -72,8 +70,7 @@ async fn preview_import(
 
 /// Queues an import that is `ready` (admin).
 #[utoipa::path(post, path = "/imports/{id}/start", tag = "imports", params(("id" = uuid::Uuid, Path)),
-    responses((status = 202, body = Import), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 202, body = Import), (status = 409, body = ErrorBody)))]
 async fn start_import(
     State(service): Service,
     Admin(caller): Admin,
@@ -84,8 +81,7 @@ async fn start_import(
 
 /// Stops an import and deletes its file (admin). Products that were already imported stay.
 #[utoipa::path(post, path = "/imports/{id}/cancel", tag = "imports", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Import), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Import), (status = 409, body = ErrorBody)))]
 async fn cancel_import(
     State(service): Service,
     Admin(caller): Admin,
@@ -96,8 +92,7 @@ async fn cancel_import(
 
 /// One import, with its progress (admin).
 #[utoipa::path(get, path = "/imports/{id}", tag = "imports", params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = Import), (status = 401, body = ErrorBody), (status = 403, body = ErrorBody),
-        (status = 404, body = ErrorBody)))]
+    responses((status = 200, body = Import)))]
 async fn get_import(
     State(service): Service,
     Admin(caller): Admin,
@@ -108,8 +103,7 @@ async fn get_import(
 
 /// The imports of the last 7 days, newest first (admin).
 #[utoipa::path(get, path = "/imports", tag = "imports", params(PageQuery),
-    responses((status = 200, body = Page<Import>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody)))]
+    responses((status = 200, body = Page<Import>)))]
 async fn list_imports(
     State(service): Service,
     Admin(caller): Admin,
@@ -119,9 +113,9 @@ async fn list_imports(
 }
 
 /// A section of the preview or report, in file order (admin).
-#[utoipa::path(get, path = "/imports/{id}/lines", tag = "imports", params(("id" = uuid::Uuid, Path), LineQuery, PageQuery),
-    responses((status = 200, body = Page<ImportLine>), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody), (status = 404, body = ErrorBody)))]
+#[utoipa::path(get, path = "/imports/{id}/lines", tag = "imports",
+    params(("id" = uuid::Uuid, Path), LineQuery, PageQuery),
+    responses((status = 200, body = Page<ImportLine>)))]
 async fn import_lines(
     State(service): Service,
     Admin(caller): Admin,
@@ -134,8 +128,7 @@ async fn import_lines(
 
 /// A part of the catalogue as CSV (admin). The parts joined together are the file.
 #[utoipa::path(get, path = "/exports/products", tag = "imports", params(ExportQuery),
-    responses((status = 200, body = ExportPart), (status = 400, body = ErrorBody), (status = 401, body = ErrorBody),
-        (status = 403, body = ErrorBody)))]
+    responses((status = 200, body = ExportPart)))]
 async fn export_products(
     State(service): Service,
     Admin(caller): Admin,
