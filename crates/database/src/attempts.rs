@@ -3,7 +3,7 @@
 
 use events::EventId;
 
-use crate::{Connection, Error};
+use crate::{Error, Transaction};
 
 crate::statements! {
     NOTE = "INSERT INTO failed_attempts AS failed (event_id, queue, last_error) VALUES ($1, $2, $3)
@@ -12,7 +12,7 @@ crate::statements! {
 }
 
 /// Records one more failed attempt to apply this event.
-pub async fn note(db: &Connection, event: EventId, queue: &str, error: &str) -> Result<(), Error> {
-    db.execute(NOTE, &[&event, &queue, &error]).await?;
+pub async fn note(tx: &Transaction, event: EventId, queue: &str, error: &str) -> Result<(), Error> {
+    tx.execute(NOTE, &[&event, &queue, &error]).await?;
     Ok(())
 }

@@ -8,7 +8,7 @@ use chrono::{DateTime, Utc};
 use events::CorrelationId;
 use uuid::Uuid;
 
-use crate::{Connection, Error};
+use crate::{Connection, Error, Transaction};
 
 /// Name of an audited action as stored in the audit log, e.g. `outbox.retry`.
 ///
@@ -129,7 +129,7 @@ crate::statements! {
 
 /// Records one audit entry for each subject. Returns the entry ids, for [`complete`].
 pub async fn record(
-    tx: &Connection,
+    tx: &Transaction,
     operator: &Operator,
     action: Action,
     subjects: &[Subject],
@@ -147,8 +147,8 @@ pub async fn record(
 }
 
 /// Completes begun entries: marks them done if their subject is in `done`, and missing otherwise.
-pub async fn complete(db: &Connection, acts: &[Uuid], done: &[Uuid]) -> Result<(), Error> {
-    db.execute(COMPLETE, &[&acts, &done]).await?;
+pub async fn complete(tx: &Transaction, acts: &[Uuid], done: &[Uuid]) -> Result<(), Error> {
+    tx.execute(COMPLETE, &[&acts, &done]).await?;
     Ok(())
 }
 

@@ -2,26 +2,37 @@
 
 use tokio_postgres::types::ToSql;
 
-/// A statement and its parameters: for [`crate::Connection::run`], or with others for [`crate::Connection::last`].
-pub struct Command<'a> {
+use crate::{ReadSql, Sql};
+
+/// A statement and its parameters: for [`crate::Transaction::run`], or with others for [`crate::Transaction::last`].
+pub struct Command<'a, const WRITES: bool = true> {
     sql: &'static str,
     params: Vec<Box<dyn ToSql + Sync + Send + 'a>>,
 }
 
-impl<'a> Command<'a> {
-    /// Creates a command with no parameters yet.
-    pub fn new(sql: &'static str) -> Command<'a> {
-        Command { sql, params: Vec::new() }
+impl Command<'_> {
+    /// Creates a command for a [`crate::Transaction`], with no parameters yet.
+    pub fn new<const WRITES: bool>(sql: &Sql<WRITES>) -> Self {
+        Command { sql: sql.text(), params: Vec::new() }
     }
+}
 
+impl Command<'_, false> {
+    /// Creates a command for a [`crate::Connection`], with no parameters yet.
+    pub fn read(sql: &ReadSql) -> Self {
+        Command { sql: sql.text(), params: Vec::new() }
+    }
+}
+
+impl<'a, const WRITES: bool> Command<'a, WRITES> {
     /// Adds the next parameter.
-    pub fn with(mut self, param: impl ToSql + Sync + Send + 'a) -> Command<'a> {
+    pub fn with(mut self, param: impl ToSql + Sync + Send + 'a) -> Self {
         self.params.push(Box::new(param));
         self
     }
 
     /// Adds an array parameter with one value for each row, for `unnest` to turn into a column.
-    pub fn column<I: IntoIterator, T>(self, rows: I, value: impl FnMut(I::Item) -> T) -> Command<'a>
+    pub fn column<I: IntoIterator, T>(self, rows: I, value: impl FnMut(I::Item) -> T) -> Self
     where
         Vec<T>: ToSql + Sync + Send + 'a,
     {

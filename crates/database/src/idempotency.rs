@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use events::EventId;
 use uuid::Uuid;
 
-use crate::{Connection, Error, Row};
+use crate::{Error, Row, Transaction};
 
 macro_rules! claim {
     ($condition:literal) => {
@@ -26,7 +26,7 @@ macro_rules! claim {
 
 crate::statements! {
     CLAIM = claim!("");
-    /// Inserts nothing unless it runs in the transaction that `Connection::open_with` opens.
+    /// Inserts nothing unless it runs in the transaction that `Transaction::open_with` opens.
     CLAIM_OPENING = claim!("WHERE current_setting('transaction_deferrable') = 'on'");
 }
 
@@ -35,7 +35,7 @@ crate::statements! {
 ///
 /// If another replica is handling the same event, this waits for it. The event is a duplicate if that replica commits,
 /// and new if it rolls back.
-pub async fn claim(tx: &Connection, service: &str, events: &[(EventId, &str)]) -> Result<HashSet<EventId>, Error> {
+pub async fn claim(tx: &Transaction, service: &str, events: &[(EventId, &str)]) -> Result<HashSet<EventId>, Error> {
     let (ids, actions) = columns(events);
     Ok(ids_of(&tx.query(CLAIM, &[&ids, &service, &actions]).await?))
 }
@@ -43,7 +43,7 @@ pub async fn claim(tx: &Connection, service: &str, events: &[(EventId, &str)]) -
 /// Like [`claim`], but also opens the transaction of [`Database::write_opening`](crate::Database::write_opening) if it
 /// is not open yet.
 pub async fn claim_opening(
-    tx: &Connection,
+    tx: &Transaction,
     service: &str,
     events: &[(EventId, &str)],
 ) -> Result<HashSet<EventId>, Error> {

@@ -18,8 +18,10 @@ pub mod migrate;
 mod old_rows;
 pub mod outbox;
 mod pool;
+mod sql;
 pub mod startup;
 mod tls;
+mod transaction;
 
 pub use batcher::{Attempt, BatchResults, Batcher, Failure};
 pub use command::Command;
@@ -29,28 +31,12 @@ pub use handover::HandoverReceiver;
 pub use lookup::Lookup;
 pub use old_rows::OldRows;
 pub use pool::{Database, Login, PoolLimits};
+pub use sql::{AsSql, ReadOnly, ReadSql, Sql, WriteSql, writes};
 pub use tls::{Driver, connect};
+pub use transaction::Transaction;
 
 pub use tokio_postgres::types::ToSql;
 pub use tokio_postgres::{Row, Statement};
-
-/// Declares the SQL of a repository: a constant for each statement, and `ALL` for the test that
-/// prepares every one of them against the real schema.
-///
-/// ```ignore
-/// database::statements! {
-///     /// Finds a user by its id.
-///     FIND_USER = "SELECT id, email FROM users WHERE id = $1";
-/// }
-/// ```
-#[macro_export]
-macro_rules! statements {
-    ($($(#[$doc:meta])* $name:ident = $sql:expr;)*) => {
-        $($(#[$doc])* const $name: &str = $sql;)*
-        /// Every statement of this repository, by name.
-        pub const ALL: &[(&str, &str)] = &[$((stringify!($name), $sql)),*];
-    };
-}
 
 /// A boxed future, as the closures of [`Database::write`] return it.
 pub type BoxFuture<'a, T> = std::pin::Pin<Box<dyn Future<Output = T> + Send + 'a>>;

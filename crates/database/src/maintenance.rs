@@ -7,7 +7,7 @@ use uuid::{Builder, Uuid};
 use crate::{Database, Error};
 
 crate::statements! {
-    PARTITIONS = "SELECT keep_event_partitions($1, $2)";
+    PARTITIONS: WriteSql = "SELECT keep_event_partitions($1, $2)";
     /// Examines only the oldest records, so it never scans the whole table to find nothing.
     PRUNE_EVENTS = "DELETE FROM idempotency_records
         WHERE ctid = ANY(ARRAY(SELECT ctid FROM (SELECT ctid, created_at FROM idempotency_records
@@ -47,7 +47,7 @@ impl Default for Retention {
 
 /// Runs all maintenance tasks once. Call it at startup and then every hour.
 pub async fn run_once(database: &Database, keep: &Retention) -> Result<(), Error> {
-    let db = database.read().await?;
+    let db = database.write_autocommit().await?;
     db.execute(PARTITIONS, &[&DAYS_AHEAD, &keep.events_days]).await?;
     let prunes =
         [(PRUNE_EVENTS, keep.applied_days), (PRUNE_ATTEMPTS, keep.applied_days), (PRUNE_KEYS, keep.keys_hours)];

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::{Connection, Database, Error};
+use crate::{Database, Error, Transaction, WriteSql};
 
 /// Interval between scans. The cleanup is not urgent.
 const EVERY: Duration = Duration::from_secs(24 * 60 * 60);
@@ -30,7 +30,7 @@ macro_rules! first_id_days_ago {
 /// That position is kept in memory, so a process scans the whole table once after it starts.
 #[derive(Debug)]
 pub struct OldRows {
-    statement: &'static str,
+    statement: &'static WriteSql,
     days: i32,
     begin_after: Mutex<Uuid>,
 }
@@ -39,7 +39,7 @@ impl OldRows {
     /// Creates a scan. `statement` processes one page of the rows after id `$1` that are older than `$2` days. It
     /// returns one row: `last`, the last id of the page (NULL if the page is empty); `waits`, the first id that must be
     /// revisited (NULL if none); and `done`, the number of rows changed.
-    pub fn new(statement: &'static str, days: i32) -> OldRows {
+    pub fn new(statement: &'static WriteSql, days: i32) -> OldRows {
         OldRows { statement, days, begin_after: Mutex::new(Uuid::nil()) }
     }
 
@@ -50,7 +50,7 @@ impl OldRows {
         loop {
             let (statement, days) = (self.statement, self.days);
             let page: Page = database
-                .write_statement(move |db| Box::pin(async move { page(db, statement, after, days).await }))
+                .write_statement(move |tx| Box::pin(async move { page(tx, statement, after, days).await }))
                 .await
                 .map_err(E::from)?;
             done += page.done;
@@ -88,8 +88,8 @@ struct Page {
     done: i64,
 }
 
-async fn page(db: &Connection, statement: &'static str, after: Uuid, days: i32) -> Result<Page, Error> {
-    let row = db.query_one(statement, &[&after, &days]).await?;
+async fn page(tx: &Transaction, statement: &'static WriteSql, after: Uuid, days: i32) -> Result<Page, Error> {
+    let row = tx.query_one(statement, &[&after, &days]).await?;
     Ok(Page { last: row.get("last"), waits: row.get("waits"), done: row.get("done") })
 }
 

@@ -13,7 +13,7 @@ use events::{CorrelationId, Draft, EventId};
 use uuid::Uuid;
 
 use crate::audit::{self, Action, Operator, Outcome, Subject};
-use crate::{Command, Connection, Error, Row};
+use crate::{Command, Connection, Error, Row, Transaction, WriteSql};
 
 /// Number of attempts after which a row is marked failed. An operator can see it with its last error, and retry it.
 pub const MAX_ATTEMPTS: i32 = 10;
@@ -40,23 +40,62 @@ macro_rules! recorded {
     };
 }
 
-/// Records events in the outbox. The rows are pre-leased if this process's relay will get them right after the commit.
-const RECORD: &str = recorded!(
-    " INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
+crate::statements! {
+    /// Records events in the outbox. The rows are pre-leased if this process's relay will get them right after the
+    /// commit.
+    RECORD = recorded!(
+        " INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
      SELECT event_id, recorded_at, $10::uuid, coalesce(clock_timestamp() + $11::float8 * interval '1 second', now())
      FROM recorded"
-);
-
-/// Records events with direct enqueue. An event that no durable queue is bound to goes to the outbox, where the relay
-/// retries it and eventually marks it failed.
-const RECORD_AND_SEND: &str = recorded!(
-    ", sent AS MATERIALIZED (SELECT event_id, queue, is_durable FROM messaging.send($1, $2, $6, $7, $8, $9)),
+    );
+    /// Records events with direct enqueue. An event that no durable queue is bound to goes to the outbox, where the
+    /// relay retries it and eventually marks it failed.
+    RECORD_AND_SEND = recorded!(
+        ", sent AS MATERIALIZED (SELECT event_id, queue, is_durable FROM messaging.send($1, $2, $6, $7, $8, $9)),
      unsent AS (
          INSERT INTO outbox (event_id, recorded_at)
          SELECT event_id, recorded_at FROM recorded
          WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
      SELECT DISTINCT queue FROM sent"
-);
+    );
+    CLAIM = "WITH due AS (
+         SELECT event_id, next_attempt_at AS due_at FROM outbox
+         WHERE failed_at IS NULL AND next_attempt_at BETWEEN coalesce($4::timestamptz, '-infinity') AND now()
+         ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED),
+     leased AS (
+         UPDATE outbox SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
+         FROM due WHERE outbox.event_id = due.event_id
+         RETURNING outbox.event_id, outbox.recorded_at, due.due_at),
+     claimed AS (
+         SELECT event_id, exchange, routing_key, envelope::text AS body, correlation_id, traceparent, due_at
+         FROM leased JOIN events USING (event_id, recorded_at))
+     SELECT claimed.*, CASE WHEN count(due_at) OVER () < $1 THEN now() ELSE max(due_at) OVER () END AS until
+     FROM (SELECT) AS always LEFT JOIN claimed ON true
+     ORDER BY event_id";
+    SENT = "DELETE FROM outbox WHERE event_id = ANY($1) AND lease = $2";
+    /// Misses rows that commit while it runs, like any statement. Their leases expire on their own.
+    RELEASE = "UPDATE outbox SET lease = NULL, next_attempt_at = now()
+     WHERE lease = $1 AND failed_at IS NULL AND next_attempt_at > now()";
+    NOT_SENT = "UPDATE outbox
+     SET attempts = attempts + $4::int, last_error = $3, lease = NULL,
+         next_attempt_at = now() + CASE WHEN $6
+             THEN least(interval '1 minute', greatest(interval '1 second', now() - recorded_at))
+             ELSE least(30.0, 0.1 * power(2, least(attempts, 20))) * interval '1 second' END,
+         failed_at = CASE WHEN attempts + $4::int >= $5 THEN now() END
+     WHERE event_id = ANY($1) AND lease = $2";
+    BACKLOG = "SELECT count(*) FILTER (WHERE failed_at IS NULL) AS pending,
+            min(recorded_at) FILTER (WHERE failed_at IS NULL) AS oldest,
+            count(*) FILTER (WHERE failed_at IS NOT NULL) AS failed,
+            (SELECT last_error FROM outbox WHERE last_error IS NOT NULL ORDER BY next_attempt_at DESC LIMIT 1) AS last_error
+     FROM outbox";
+    RETRY = "WITH retried AS (
+         UPDATE outbox SET failed_at = NULL, attempts = 0, next_attempt_at = now(), lease = NULL
+         WHERE event_id = ANY ($1) AND failed_at IS NOT NULL RETURNING event_id, recorded_at)
+     SELECT event_id, event_type, correlation_id FROM retried JOIN events USING (event_id, recorded_at)";
+    DISCARD = "WITH discarded AS (
+         DELETE FROM outbox WHERE event_id = ANY ($1) AND failed_at IS NOT NULL RETURNING event_id, recorded_at)
+     SELECT event_id, event_type, correlation_id FROM discarded JOIN events USING (event_id, recorded_at)";
+}
 
 /// A recorded event, ready to publish.
 #[derive(Debug, Clone, PartialEq)]
@@ -90,7 +129,7 @@ impl Recorded {
 }
 
 /// Records events in the open transaction. They are published after its commit, at least once.
-pub async fn record(tx: &Connection, drafts: &[Draft]) -> Result<(), Error> {
+pub async fn record(tx: &Transaction, drafts: &[Draft]) -> Result<(), Error> {
     if drafts.is_empty() {
         return Ok(());
     }
@@ -102,8 +141,8 @@ pub async fn record(tx: &Connection, drafts: &[Draft]) -> Result<(), Error> {
 }
 
 /// Runs `commands` and records `drafts` as the last statements of a transaction's work. This may commit; see
-/// [`Connection::last`].
-pub async fn record_with(tx: &Connection, commands: Vec<Command<'_>>, drafts: &[Draft]) -> Result<(), Error> {
+/// [`Transaction::last`].
+pub async fn record_with(tx: &Transaction, commands: Vec<Command<'_>>, drafts: &[Draft]) -> Result<(), Error> {
     if drafts.is_empty() {
         return tx.last(&commands).await.map(drop);
     }
@@ -123,7 +162,7 @@ struct Texts {
 }
 
 impl Texts {
-    fn of(tx: &Connection, drafts: &[Draft]) -> Texts {
+    fn of(tx: &Transaction, drafts: &[Draft]) -> Texts {
         let envelope =
             |draft: &Draft| serde_json::to_string(&draft.envelope).expect("an envelope holds only what JSON can say");
         Texts { envelopes: drafts.iter().map(envelope).collect(), traces: tx.traces_of(drafts) }
@@ -134,7 +173,7 @@ impl Texts {
     }
 }
 
-fn recording<'a>(tx: &Connection, drafts: &'a [Draft], texts: &'a Texts) -> Command<'a> {
+fn recording<'a>(tx: &Transaction, drafts: &'a [Draft], texts: &'a Texts) -> Command<'a> {
     let is_sent = tx.has_direct_enqueue();
     let command = Command::new(if is_sent { RECORD_AND_SEND } else { RECORD })
         .with(drafts.iter().map(|draft| draft.envelope.event_id.uuid()).collect::<Vec<Uuid>>())
@@ -154,7 +193,7 @@ fn recording<'a>(tx: &Connection, drafts: &'a [Draft], texts: &'a Texts) -> Comm
 }
 
 /// Arranges for the consumers or the relay to be notified after the commit.
-fn note(tx: &Connection, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
+fn note(tx: &Transaction, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
     if tx.has_direct_enqueue() {
         return tx.note_filled_queues(recorded.iter().map(|row| row.get("queue")));
     }
@@ -172,31 +211,16 @@ pub struct Due {
     pub until: DateTime<Utc>,
 }
 
-const CLAIM: &str = "WITH due AS (
-         SELECT event_id, next_attempt_at AS due_at FROM outbox
-         WHERE failed_at IS NULL AND next_attempt_at BETWEEN coalesce($4::timestamptz, '-infinity') AND now()
-         ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED),
-     leased AS (
-         UPDATE outbox SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
-         FROM due WHERE outbox.event_id = due.event_id
-         RETURNING outbox.event_id, outbox.recorded_at, due.due_at),
-     claimed AS (
-         SELECT event_id, exchange, routing_key, envelope::text AS body, correlation_id, traceparent, due_at
-         FROM leased JOIN events USING (event_id, recorded_at))
-     SELECT claimed.*, CASE WHEN count(due_at) OVER () < $1 THEN now() ELSE max(due_at) OVER () END AS until
-     FROM (SELECT) AS always LEFT JOIN claimed ON true
-     ORDER BY event_id";
-
 /// Leases up to `limit` due rows to `lease`. Rows are selected by state instead of by an id cursor, because a row with
 /// a lower id may commit later. `due_from` skips rows that were due before that time; `None` scans from the start.
 pub async fn claim(
-    db: &Connection,
+    tx: &Transaction,
     limit: i64,
     lease: Uuid,
     duration: Duration,
     due_from: Option<DateTime<Utc>>,
 ) -> Result<Due, Error> {
-    let rows = db.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64(), &due_from]).await?;
+    let rows = tx.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64(), &due_from]).await?;
     let until = rows.first().expect("a row, even if nothing is due").get("until");
     let claimed = |row: &Row| {
         Some(Recorded {
@@ -211,35 +235,21 @@ pub async fn claim(
     Ok(Due { claimed: rows.iter().filter_map(claimed).collect(), until })
 }
 
-const SENT: &str = "DELETE FROM outbox WHERE event_id = ANY($1) AND lease = $2";
-
 /// Deletes the rows of published events that are still leased to `lease`. Returns the number deleted.
-pub async fn sent(db: &Connection, events: &[EventId], lease: Uuid) -> Result<u64, Error> {
-    db.execute(SENT, &[&events, &lease]).await
+pub async fn sent(tx: &Transaction, events: &[EventId], lease: Uuid) -> Result<u64, Error> {
+    tx.execute(SENT, &[&events, &lease]).await
 }
-
-/// Misses rows that commit while it runs, like any statement. Their leases expire on their own.
-const RELEASE: &str = "UPDATE outbox SET lease = NULL, next_attempt_at = now()
-     WHERE lease = $1 AND failed_at IS NULL AND next_attempt_at > now()";
 
 /// Releases all rows leased to `lease` and makes them due immediately.
-pub async fn release(db: &Connection, lease: Uuid) -> Result<u64, Error> {
-    db.execute(RELEASE, &[&lease]).await
+pub async fn release(tx: &Transaction, lease: Uuid) -> Result<u64, Error> {
+    tx.execute(RELEASE, &[&lease]).await
 }
-
-const NOT_SENT: &str = "UPDATE outbox
-     SET attempts = attempts + $4::int, last_error = $3, lease = NULL,
-         next_attempt_at = now() + CASE WHEN $6
-             THEN least(interval '1 minute', greatest(interval '1 second', now() - recorded_at))
-             ELSE least(30.0, 0.1 * power(2, least(attempts, 20))) * interval '1 second' END,
-         failed_at = CASE WHEN attempts + $4::int >= $5 THEN now() END
-     WHERE event_id = ANY($1) AND lease = $2";
 
 /// Reschedules rows that were not published. The retry delay starts at 100 ms and doubles up to 30 s. If a queue is
 /// full, the delay is the event's age, from 1 s up to a minute, because each retry sends a duplicate to all other
 /// queues.
 pub async fn not_sent(
-    db: &Connection,
+    tx: &Transaction,
     events: &[EventId],
     lease: Uuid,
     error: &str,
@@ -250,7 +260,7 @@ pub async fn not_sent(
         Cause::BrokerAway | Cause::QueueFull => 0,
     };
     let is_full = cause == Cause::QueueFull;
-    db.execute(NOT_SENT, &[&events, &lease, &error, &counted, &MAX_ATTEMPTS, &is_full]).await
+    tx.execute(NOT_SENT, &[&events, &lease, &error, &counted, &MAX_ATTEMPTS, &is_full]).await
 }
 
 /// Why an event was not published. Only a refusal counts towards [`MAX_ATTEMPTS`].
@@ -277,12 +287,6 @@ pub struct Backlog {
     pub last_error: Option<String>,
 }
 
-const BACKLOG: &str = "SELECT count(*) FILTER (WHERE failed_at IS NULL) AS pending,
-            min(recorded_at) FILTER (WHERE failed_at IS NULL) AS oldest,
-            count(*) FILTER (WHERE failed_at IS NOT NULL) AS failed,
-            (SELECT last_error FROM outbox WHERE last_error IS NOT NULL ORDER BY next_attempt_at DESC LIMIT 1) AS last_error
-     FROM outbox";
-
 /// Counts the pending and failed rows of the outbox.
 pub async fn backlog(db: &Connection) -> Result<Backlog, Error> {
     let row = db.query_one(BACKLOG, &[]).await?;
@@ -294,17 +298,9 @@ pub async fn backlog(db: &Connection) -> Result<Backlog, Error> {
     })
 }
 
-const RETRY: &str = "WITH retried AS (
-         UPDATE outbox SET failed_at = NULL, attempts = 0, next_attempt_at = now(), lease = NULL
-         WHERE event_id = ANY ($1) AND failed_at IS NOT NULL RETURNING event_id, recorded_at)
-     SELECT event_id, event_type, correlation_id FROM retried JOIN events USING (event_id, recorded_at)";
-const DISCARD: &str = "WITH discarded AS (
-         DELETE FROM outbox WHERE event_id = ANY ($1) AND failed_at IS NOT NULL RETURNING event_id, recorded_at)
-     SELECT event_id, event_type, correlation_id FROM discarded JOIN events USING (event_id, recorded_at)";
-
 /// Makes failed events due again with a reset attempt count, and writes audit entries. Returns those of `events` that
 /// were marked failed.
-pub async fn retry(tx: &Connection, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
+pub async fn retry(tx: &Transaction, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
     let retried = settle_failed(tx, RETRY, operator, SEND_AGAIN, events).await?;
     if !retried.is_empty() {
         tx.note_due_events();
@@ -314,13 +310,13 @@ pub async fn retry(tx: &Connection, operator: &Operator, events: &[EventId]) -> 
 
 /// Removes failed events from the outbox and writes audit entries. The events stay in the event log. Returns those of
 /// `events` that were marked failed; pending events are left alone, because they may be in flight.
-pub async fn discard(tx: &Connection, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
+pub async fn discard(tx: &Transaction, operator: &Operator, events: &[EventId]) -> Result<Vec<EventId>, Error> {
     settle_failed(tx, DISCARD, operator, GIVE_UP, events).await
 }
 
 async fn settle_failed(
-    tx: &Connection,
-    statement: &str,
+    tx: &Transaction,
+    statement: &WriteSql,
     operator: &Operator,
     action: Action,
     events: &[EventId],
@@ -340,16 +336,3 @@ async fn settle_failed(
     audit::record(tx, operator, action, &subjects, Outcome::Done).await?;
     Ok(settled)
 }
-
-/// The statements of this module, for the test that prepares them. Two need the queues to be in the same database.
-pub const ALL: &[(&str, &str)] = &[
-    ("RECORD", RECORD),
-    ("RECORD_AND_SEND", RECORD_AND_SEND),
-    ("CLAIM", CLAIM),
-    ("SENT", SENT),
-    ("RELEASE", RELEASE),
-    ("NOT_SENT", NOT_SENT),
-    ("BACKLOG", BACKLOG),
-    ("RETRY", RETRY),
-    ("DISCARD", DISCARD),
-];

@@ -5,14 +5,16 @@ use std::time::Duration;
 
 use deadpool::managed::QueueMode;
 use deadpool_postgres::{Manager, ManagerConfig, Object, Pool, RecyclingMethod, Runtime, Timeouts, WeakPool};
+use events::TraceParent;
 use tokio::sync::Notify;
 use tokio_postgres_rustls::MakeRustlsConnect;
 use tracing::Instrument;
 
-use crate::connection::{Destination, STATEMENT_TIMEOUT, Wake};
+use crate::connection::STATEMENT_TIMEOUT;
 use crate::handover::{self, Handover, HandoverReceiver};
 use crate::tls::{self, ADDRESS_LIMIT};
-use crate::{BoxFuture, Connection, Driver, Error};
+use crate::transaction::{Destination, Wake};
+use crate::{BoxFuture, Connection, Driver, Error, Transaction};
 
 /// Timeout for logging in once the server has been reached.
 const LOGIN_LIMIT: Duration = Duration::from_secs(3);
@@ -158,8 +160,11 @@ impl Database {
 
     /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server.
     pub async fn read(&self) -> Result<Connection, Error> {
-        let (object, nudge) = (self.pool.get().await?, Arc::clone(&self.outbox_nudge));
-        Ok(Connection::new(object, self.tls.clone(), self.destination(), nudge))
+        Ok(Connection::new(self.pool.get().await?, self.tls.clone()))
+    }
+
+    async fn writer(&self, trace: Option<TraceParent>) -> Result<Transaction, Error> {
+        Ok(Transaction::new(self.read().await?, self.destination(), Arc::clone(&self.outbox_nudge), trace))
     }
 
     /// Runs `work` in one transaction on a detached task, so dropping the caller does not interrupt it. Commits on `Ok`
@@ -167,7 +172,7 @@ impl Database {
     /// commit.
     pub async fn write<T, E, F>(&self, work: F) -> Result<T, E>
     where
-        F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
+        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
@@ -175,21 +180,21 @@ impl Database {
     }
 
     /// Like [`Database::write`], for work on many items at once. Uses the planner settings of
-    /// [`Connection::open_with`], which force index lookups by key.
+    /// [`Transaction::open_with`], which force index lookups by key.
     pub async fn write_batch<T, E, F>(&self, work: F) -> Result<T, E>
     where
-        F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
+        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
         self.transact(Begin::Batch, work).await
     }
 
-    /// Like [`Database::write`], but `work` pipelines BEGIN with its first statement ([`Connection::open_with`]) and
-    /// may pipeline COMMIT with its last ([`Connection::last`]).
+    /// Like [`Database::write`], but `work` pipelines BEGIN with its first statement ([`Transaction::open_with`]) and
+    /// may pipeline COMMIT with its last ([`Transaction::last`]).
     pub async fn write_opening<T, E, F>(&self, work: F) -> Result<T, E>
     where
-        F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
+        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
@@ -198,32 +203,30 @@ impl Database {
 
     async fn transact<T, E, F>(&self, begin: Begin, work: F) -> Result<T, E>
     where
-        F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
+        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
         let (database, trace) = (self.clone(), traces::current());
         let transaction = async move {
-            let mut connection = database.read().await.map_err(E::from)?;
-            connection.set_trace(trace);
+            let tx = database.writer(trace).await.map_err(E::from)?;
             match begin {
-                Begin::First => connection.begin().await.map_err(E::from)?,
-                Begin::Batch => connection.begin_batch().await.map_err(E::from)?,
-                Begin::ByTheWork => connection.set_ends_with_the_work(),
+                Begin::First => tx.begin().await.map_err(E::from)?,
+                Begin::Batch => tx.begin_batch().await.map_err(E::from)?,
+                Begin::ByTheWork => tx.set_ends_with_the_work(),
             }
-            let result = work(&connection).await;
+            let result = work(&tx).await;
             match result {
                 Ok(value) => {
-                    connection.commit().await.map_err(E::from)?;
-                    connection.run_after_commit();
+                    tx.commit().await.map_err(E::from)?;
                     Ok(value)
                 }
                 Err(error) => {
-                    if connection.has_committed() {
+                    if tx.has_committed() {
                         tracing::error!("a transaction returned an error after it had already committed");
                     }
                     // The work's own error matters more; a failed rollback closes the connection.
-                    if let Err(rollback) = connection.rollback().await {
+                    if let Err(rollback) = tx.rollback().await {
                         tracing::debug!(error = %rollback, "rollback failed; the connection is closed");
                     }
                     Err(error)
@@ -238,21 +241,29 @@ impl Database {
     /// Runs `work` detached, without `BEGIN` and `COMMIT`: for work that is exactly one statement.
     pub async fn write_statement<T, E, F>(&self, work: F) -> Result<T, E>
     where
-        F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
+        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
         let (database, trace) = (self.clone(), traces::current());
         let statement = async move {
-            let mut connection = database.read().await.map_err(E::from)?;
-            connection.set_trace(trace);
-            let value = work(&connection).await?;
-            connection.run_after_commit();
+            let tx = database.writer(trace).await.map_err(E::from)?;
+            let value = work(&tx).await?;
+            tx.commit().await.map_err(E::from)?;
             Ok(value)
         };
         // Its log lines carry the caller's correlation id.
         let task = tokio::spawn(statement.in_current_span());
         task.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+    }
+
+    /// Takes a connection on which each statement is its own transaction, for bookkeeping such as leases and pruning.
+    ///
+    /// Unlike [`Database::write_statement`], this is not detached: statements may borrow their parameters, and dropping
+    /// one in progress cancels it in the server. Callbacks of [`Transaction::after_commit`] never run, so do not use it
+    /// to record events or to change cached data.
+    pub async fn write_autocommit(&self) -> Result<Transaction, Error> {
+        self.writer(None).await
     }
 
     /// Enables direct enqueue: recorded events bypass the outbox and are inserted into the queues of the Postgres

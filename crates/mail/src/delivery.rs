@@ -166,19 +166,19 @@ impl Delivery {
     async fn round(&mut self, shutdown: &CancellationToken) -> Result<(), database::Error> {
         loop {
             let lease = Uuid::new_v4();
-            let claimed = table::claim(&self.database.read().await?, BATCH, lease, LEASE).await?;
+            let claimed = table::claim(&self.database.write_autocommit().await?, BATCH, lease, LEASE).await?;
             if claimed.is_empty() {
                 return Ok(());
             }
             if let Err(reason) = self.send_all(&claimed, lease, shutdown).await? {
                 tracing::warn!(service = self.service, reason, "mail server unavailable; emails postponed");
-                table::postponed(&self.database.read().await?, lease, &reason, self.pause).await?;
+                table::postponed(&self.database.write_autocommit().await?, lease, &reason, self.pause).await?;
                 self.pause = (self.pause * 2).min(LONGEST_PAUSE);
                 return Ok(());
             }
             self.pause = SHORTEST_PAUSE;
             if shutdown.is_cancelled() {
-                return table::released(&self.database.read().await?, lease).await;
+                return table::released(&self.database.write_autocommit().await?, lease).await;
             }
         }
     }
@@ -226,7 +226,7 @@ impl Delivery {
 
     async fn note(&self, claimed: &Claimed, lease: Uuid, answer: Result<bool, Fault>) -> Result<(), database::Error> {
         let (id, template) = (claimed.letter.id, claimed.letter.template.clone());
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         let outcome = match answer {
             Ok(true) => {
                 table::sent(&db, id, lease).await?;
@@ -253,7 +253,7 @@ impl Delivery {
     }
 
     async fn keep_up(&self) -> Result<(), database::Error> {
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         table::forget(&db, KEPT_DAYS).await?;
         let backlog = table::backlog(&db).await?;
         metrics::gauge!("mails_pending", "service" => self.service).set(backlog.pending as f64);

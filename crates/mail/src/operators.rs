@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::audit::{self, Action, Operator, Outcome, Subject};
-use database::{Connection, Error, Row};
+use database::{Connection, Error, Row, Transaction};
 use events::UserId;
 use serde::Serialize;
 use uuid::Uuid;
@@ -99,7 +99,7 @@ fn letter(row: &Row) -> Email {
 
 /// Requeues the given failed emails (all if `ids` is `None`) for another day of attempts, and writes audit entries.
 /// Returns the ids of those requeued.
-pub async fn retry(tx: &Connection, operator: &Operator, ids: Option<&[Uuid]>) -> Result<Vec<Uuid>, Error> {
+pub async fn retry(tx: &Transaction, operator: &Operator, ids: Option<&[Uuid]>) -> Result<Vec<Uuid>, Error> {
     let retried: Vec<Uuid> = tx.query(RETRY, &[&ids]).await?.iter().map(|row| row.get("id")).collect();
     if !retried.is_empty() {
         let subjects: Vec<Subject> = retried.iter().copied().map(Subject::new).collect();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, Error, Row};
+use database::{Command, Connection, Error, Row, Transaction};
 use events::Language;
 use uuid::Uuid;
 
@@ -49,7 +49,7 @@ database::statements! {
 }
 
 /// Queues emails in the open transaction, skipping any whose id is already in the table.
-pub async fn record(tx: &Connection, mails: &[Mail]) -> Result<(), Error> {
+pub async fn record(tx: &Transaction, mails: &[Mail]) -> Result<(), Error> {
     if let Some(command) = recording(mails) {
         tx.run(&command).await?;
     }
@@ -75,7 +75,12 @@ pub(crate) struct Claimed {
 }
 
 /// Leases up to `limit` due emails under the id `lease`, and returns them oldest first.
-pub(crate) async fn claim(db: &Connection, limit: i64, lease: Uuid, duration: Duration) -> Result<Vec<Claimed>, Error> {
+pub(crate) async fn claim(
+    tx: &Transaction,
+    limit: i64,
+    lease: Uuid,
+    duration: Duration,
+) -> Result<Vec<Claimed>, Error> {
     let claimed = |row: &Row| Claimed {
         letter: Due {
             id: row.get("id"),
@@ -86,45 +91,45 @@ pub(crate) async fn claim(db: &Connection, limit: i64, lease: Uuid, duration: Du
         },
         recorded_at: row.get("recorded_at"),
     };
-    let rows = db.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64()]).await?;
+    let rows = tx.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64()]).await?;
     let mut letters: Vec<Claimed> = rows.iter().map(claimed).collect();
     letters.sort_by_key(|claimed| claimed.recorded_at);
     Ok(letters)
 }
 
 /// Marks an email as sent.
-pub(crate) async fn sent(db: &Connection, id: Uuid, lease: Uuid) -> Result<(), Error> {
-    db.execute(SENT, &[&id, &lease]).await.map(drop)
+pub(crate) async fn sent(tx: &Transaction, id: Uuid, lease: Uuid) -> Result<(), Error> {
+    tx.execute(SENT, &[&id, &lease]).await.map(drop)
 }
 
 /// Deletes an email that has no recipient or is obsolete.
-pub(crate) async fn void(db: &Connection, id: Uuid, lease: Uuid) -> Result<(), Error> {
-    db.execute(VOID, &[&id, &lease]).await.map(drop)
+pub(crate) async fn void(tx: &Transaction, id: Uuid, lease: Uuid) -> Result<(), Error> {
+    tx.execute(VOID, &[&id, &lease]).await.map(drop)
 }
 
 /// Marks an email as permanently failed.
-pub(crate) async fn refused(db: &Connection, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
-    db.execute(REFUSED, &[&id, &lease, &reason]).await.map(drop)
+pub(crate) async fn refused(tx: &Transaction, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
+    tx.execute(REFUSED, &[&id, &lease, &reason]).await.map(drop)
 }
 
 /// Schedules a retry after a temporary failure.
-pub(crate) async fn deferred(db: &Connection, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
-    db.execute(DEFERRED, &[&id, &lease, &reason]).await.map(drop)
+pub(crate) async fn deferred(tx: &Transaction, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
+    tx.execute(DEFERRED, &[&id, &lease, &reason]).await.map(drop)
 }
 
 /// Postpones all emails still under this lease by `pause`, because the server is unavailable.
-pub(crate) async fn postponed(db: &Connection, lease: Uuid, reason: &str, pause: Duration) -> Result<(), Error> {
-    db.execute(POSTPONED, &[&lease, &reason, &pause.as_secs_f64()]).await.map(drop)
+pub(crate) async fn postponed(tx: &Transaction, lease: Uuid, reason: &str, pause: Duration) -> Result<(), Error> {
+    tx.execute(POSTPONED, &[&lease, &reason, &pause.as_secs_f64()]).await.map(drop)
 }
 
 /// Releases all emails still under this lease.
-pub(crate) async fn released(db: &Connection, lease: Uuid) -> Result<(), Error> {
-    db.execute(RELEASED, &[&lease]).await.map(drop)
+pub(crate) async fn released(tx: &Transaction, lease: Uuid) -> Result<(), Error> {
+    tx.execute(RELEASED, &[&lease]).await.map(drop)
 }
 
 /// Deletes emails that were sent or failed more than `days` ago.
-pub(crate) async fn forget(db: &Connection, days: i32) -> Result<(), Error> {
-    while db.execute(FORGET, &[&days]).await? > 0 {}
+pub(crate) async fn forget(tx: &Transaction, days: i32) -> Result<(), Error> {
+    while tx.execute(FORGET, &[&days]).await? > 0 {}
     Ok(())
 }
 

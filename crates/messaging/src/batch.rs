@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use database::{Connection, idempotency};
+use database::{Transaction, idempotency};
 use events::topology::Queue;
 use events::{Envelope, EventId, TraceParent};
 
@@ -76,13 +76,13 @@ pub(crate) struct Done {
 }
 
 /// Sets the lock timeout for the rest of this transaction, if `limit` is given.
-pub(crate) async fn limit_waiting(tx: &Connection, limit: Option<Duration>) -> Result<(), database::Error> {
+pub(crate) async fn limit_waiting(tx: &Transaction, limit: Option<Duration>) -> Result<(), database::Error> {
     let Some(limit) = limit else { return Ok(()) };
     tx.batch_execute(&format!("SET LOCAL lock_timeout = {}", limit.as_millis())).await
 }
 
 impl Work {
-    pub async fn run(self, tx: &Connection) -> Result<Done, HandlerError> {
+    pub async fn run(self, tx: &Transaction) -> Result<Done, HandlerError> {
         let all = &self.batch.envelopes;
         let claims: Vec<(EventId, &str)> =
             all.iter().map(|envelope| (envelope.event_id, envelope.event_type.as_str())).collect();

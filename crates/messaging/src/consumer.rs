@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use database::{Connection, Database};
+use database::{Database, Transaction};
 use events::topology::{EVENTS, Queue};
 use events::{DecodeError, Envelope};
 use tokio_util::sync::CancellationToken;
@@ -47,9 +47,9 @@ pub trait Handler: Send + Sync + 'static {
     /// duplicates, and its idempotency records are written in the same transaction.
     ///
     /// A handler must have no external side effects, such as calls, charges or emails. Defer follow-up work with
-    /// [`Connection::after_commit`]. It may end with [`outbox::record_with`](database::outbox::record_with), which may
+    /// [`Transaction::after_commit`]. It may end with [`outbox::record_with`](database::outbox::record_with), which may
     /// commit, so nothing fallible may follow that call.
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError>;
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError>;
 
     /// Returns how long to pause after a batch of `_handled` messages that was not full. Zero by default. A handler
     /// whose effects are not urgent can pause to let messages accumulate, because a few large batches cost less than

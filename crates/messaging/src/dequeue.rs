@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use database::Connection;
+use database::Transaction;
 use events::topology::Queue;
 
 use crate::batch::limit_waiting;
@@ -37,7 +37,7 @@ pub(crate) struct DequeueResult {
 
 impl Dequeue {
     /// Dequeues and applies a batch. If any message cannot be parsed or applied, this fails and all stay in the queue.
-    pub async fn run(self, tx: &Connection) -> Result<DequeueResult, HandlerError> {
+    pub async fn run(self, tx: &Transaction) -> Result<DequeueResult, HandlerError> {
         let taken = self.receiver.take(tx, self.queue.service, self.max).await?;
         limit_waiting(tx, self.lock_limit).await?;
         let count = taken.len();

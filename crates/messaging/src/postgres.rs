@@ -94,7 +94,7 @@ impl PostgresTransport {
             }
             *swept = Instant::now();
         }
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         let due: Vec<String> = db.query_one(SWEEP_RETRIES, &[]).await?.get("queues");
         self.wake(&due);
         Ok(())
@@ -137,7 +137,7 @@ impl PostgresTransport {
             .column(batch, |event| event.routing_key.as_str())
             .column(batch, |event| event.body.as_str())
             .column(batch, |event| event.traceparent.as_deref());
-        let published = async { self.database.read().await?.run(&publish).await };
+        let published = async { self.database.write_autocommit().await?.run(&publish).await };
         let rows = published.await.map_err(|error| {
             let text = error.to_string();
             let is_away = error.is_unavailable() || error.is_overdue();
@@ -192,7 +192,9 @@ impl PostgresTransport {
     }
 }
 
-const PUBLISH: &str = "SELECT messaging.publish($1, $2, $3, $4, $5, $6) AS queues";
-const SWEEP_RETRIES: &str = "SELECT messaging.sweep() AS queues";
-const DEPTHS: &str = "SELECT queue, service, ready, delayed, dead FROM messaging.depths()";
-const BACKLOGS: &str = "SELECT queue, ready, in_flight, delayed, dead FROM messaging.backlogs($1)";
+database::statements! {
+    PUBLISH: WriteSql = "SELECT messaging.publish($1, $2, $3, $4, $5, $6) AS queues";
+    SWEEP_RETRIES: WriteSql = "SELECT messaging.sweep() AS queues";
+    DEPTHS = "SELECT queue, service, ready, delayed, dead FROM messaging.depths()";
+    BACKLOGS = "SELECT queue, ready, in_flight, delayed, dead FROM messaging.backlogs($1)";
+}

@@ -137,7 +137,7 @@ impl Relay {
             }
         }
         self.settle().await?;
-        outbox::release(&self.database.read().await?, self.handover.lease()).await?;
+        outbox::release(&self.database.write_autocommit().await?, self.handover.lease()).await?;
         while self.round().await? == Round::Full {}
         Ok(())
     }
@@ -183,7 +183,8 @@ impl Relay {
     /// Deletes the outbox rows of published events.
     async fn delete_sent(&mut self) -> Result<Round, Error> {
         if !self.pending_deletes.sent.is_empty() {
-            outbox::sent(&self.database.read().await?, &self.pending_deletes.sent, self.handover.lease()).await?;
+            outbox::sent(&self.database.write_autocommit().await?, &self.pending_deletes.sent, self.handover.lease())
+                .await?;
         }
         self.pending_deletes = PendingDeletes::default();
         Ok(Round::Empty)
@@ -216,7 +217,7 @@ impl Relay {
     /// leases.
     async fn round(&mut self) -> Result<Round, Error> {
         let lease = Uuid::new_v4();
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         let scan = self.due_from.begin(Instant::now());
         let due = outbox::claim(&db, BATCH, lease, LEASE, scan.from).await;
         let due = due.inspect_err(|error| self.give_up(scan, error))?;
@@ -227,7 +228,7 @@ impl Relay {
         }
         let full = due.claimed.len() == ROWS;
         let answers = publish(self.service, self.transport.clone(), due.claimed).await;
-        outbox::sent(&self.database.read().await?, &answers.sent, lease).await?;
+        outbox::sent(&self.database.write_autocommit().await?, &answers.sent, lease).await?;
         let round = self.put_back(&answers, lease).await?;
         Ok(if full && round == Round::Empty { Round::Full } else { round })
     }
@@ -237,7 +238,7 @@ impl Relay {
         if answers.refused.is_empty() && answers.not_kept.is_empty() && answers.away.is_empty() {
             return Ok(Round::Empty);
         }
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         for (event_id, error) in &answers.refused {
             tracing::warn!(service = self.service, %event_id, %error, "the broker refused an event");
             outbox::not_sent(&db, &[*event_id], lease, error, Cause::Refused).await?;

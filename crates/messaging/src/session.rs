@@ -279,7 +279,7 @@ impl<'a> Session<'a> {
     async fn note_failure(&self, envelope: &Envelope, error: &str) {
         let queue = self.consumer.queue.name();
         let note = async {
-            let db = self.consumer.database.read().await?;
+            let db = self.consumer.database.write_autocommit().await?;
             attempts::note(&db, envelope.event_id, &queue, &sanitise(error)).await
         };
         if let Err(error) = note.await {

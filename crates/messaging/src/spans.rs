@@ -4,7 +4,7 @@
 //! span as a child of its event's span, so an order's trace contains that order's effects and no others. The spans of a
 //! batch start and end together and record the batch size.
 
-use database::Connection;
+use database::Transaction;
 use database::outbox::Recorded;
 use events::topology::Queue;
 use events::{Envelope, TraceParent};
@@ -80,7 +80,7 @@ impl Applying {
 
     /// Starts a message's span under `parent`. It becomes the parent of the events that the message causes in this
     /// transaction.
-    pub fn add(&mut self, tx: &Connection, envelope: &Envelope, parent: Option<TraceParent>) {
+    pub fn add(&mut self, tx: &Transaction, envelope: &Envelope, parent: Option<TraceParent>) {
         let Some(parent) = parent else { return };
         let span = self.span(envelope, parent);
         let context = span.context();

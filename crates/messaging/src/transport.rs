@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::outbox::Recorded;
-use database::{Connection, Database};
+use database::{Database, Transaction};
 use events::Envelope;
 use events::topology::{Exchange, Queue};
 use tokio::time::timeout;
@@ -255,7 +255,7 @@ impl Receiver {
 
     /// Opens the transaction, dequeues the available messages and inserts the idempotency records of `service`. Call it
     /// after [`Received::Hint`].
-    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
+    pub async fn take(&self, tx: &Transaction, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
         match self {
             Receiver::Postgres(receiver) => receiver.take(tx, service, max).await,
             Receiver::Rabbit(_) => Ok(Vec::new()),
@@ -282,7 +282,7 @@ impl Receiver {
     }
 
     /// Acknowledges inside the consumer's transaction, where the receiver [`settles_inside`](Receiver::settles_inside).
-    pub async fn settle_in(&self, tx: &Connection, deliveries: &[Delivery]) -> Result<(), database::Error> {
+    pub async fn settle_in(&self, tx: &Transaction, deliveries: &[Delivery]) -> Result<(), database::Error> {
         match self {
             Receiver::Postgres(receiver) => receiver.settle_in(tx, deliveries).await,
             Receiver::Rabbit(_) => Ok(()),

@@ -185,7 +185,7 @@ impl Operations {
             }
             let ids: Vec<Uuid> = of_queue.iter().map(|letter| letter.id).collect();
             let subjects: Vec<Subject> = of_queue.into_iter().map(subject).collect();
-            let db = self.database.read().await?;
+            let db = self.database.write_autocommit().await?;
             let acts = audit::record(&db, operator, action, &subjects, Outcome::Begun).await?;
             drop(db); // the broker takes its time
             let done = match how {
@@ -193,7 +193,7 @@ impl Operations {
                 Dispose::Discard => self.transport.discard_dead_letters(queue, &ids).await,
             }
             .map_err(failed)?;
-            let db = self.database.read().await?;
+            let db = self.database.write_autocommit().await?;
             audit::complete(&db, &acts, &done).await?;
             tracing::info!(
                 queue = queue.name(),

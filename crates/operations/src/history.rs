@@ -64,8 +64,8 @@ impl Operations {
             return Err(Error::invalid("event_ids", "too_many", format!("at most {MAX_DELIVERIES} ids are allowed")));
         }
         let db = self.database.read().await?;
-        let applied = Command::new(APPLIED).with(ids).with(self.service);
-        let (failed, discarded) = (Command::new(FAILED).with(ids), Command::new(DISCARDED).with(ids));
+        let applied = Command::read(APPLIED).with(ids).with(self.service);
+        let (failed, discarded) = (Command::read(FAILED).with(ids), Command::read(DISCARDED).with(ids));
         let (applied, failed, discarded) = try_join!(db.run(&applied), db.run(&failed), db.run(&discarded))?;
         drop(db);
         let place = |row: &Row| -> (Uuid, String) { (row.get("event_id"), row.get("queue")) };

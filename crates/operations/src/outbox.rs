@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::audit::{self, Operator};
-use database::{Connection, Row, outbox};
+use database::{Connection, Row, Transaction, outbox};
 use events::EventId;
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
@@ -81,7 +81,7 @@ impl Operations {
 
 /// Retries or discards a failed event in the open transaction. Returns its state after a retry, or before a discard.
 pub(crate) async fn settle(
-    tx: &Connection,
+    tx: &Transaction,
     service: &str,
     operator: &Operator,
     event_id: Uuid,

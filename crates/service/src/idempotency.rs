@@ -22,7 +22,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
-use database::{BoxFuture, Command, Connection, Database};
+use database::{BoxFuture, Command, Connection, Database, Transaction};
 use events::CorrelationId;
 use futures_util::future::join3;
 use serde::de::DeserializeOwned;
@@ -285,7 +285,7 @@ fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str
 /// Errors: 409 `request_in_flight` after waiting 5 s; 422 `idempotency_key_reused`; the effect's own or replayed error.
 pub async fn write<T, F>(database: &Database, operation: Operation, effect: F) -> Result<T, Error>
 where
-    F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, Error>> + Send + 'static,
+    F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>> + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,
 {
     if operation.keyed.is_none() {
@@ -298,9 +298,9 @@ where
 ///
 /// An outer error rolls the transaction back. The inner result is the response, possibly a stored client error, and
 /// must be committed.
-async fn once<T, F>(tx: &Connection, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
+async fn once<T, F>(tx: &Transaction, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
 where
-    F: for<'a> FnOnce(&'a Connection) -> BoxFuture<'a, Result<T, Error>>,
+    F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>>,
     T: Serialize + DeserializeOwned,
 {
     let Some(keyed) = &operation.keyed else { return effect(tx).await.map(Ok) };
@@ -327,7 +327,7 @@ struct Record {
 }
 
 /// Stores the records, as the last statement of the transaction.
-async fn keep(tx: &Connection, records: &[Record]) -> Result<(), Error> {
+async fn keep(tx: &Transaction, records: &[Record]) -> Result<(), Error> {
     if records.is_empty() {
         return Ok(());
     }
@@ -347,7 +347,7 @@ fn is_replayed_alike<T: Serialize + DeserializeOwned>(text: &serde_json::Result<
 }
 
 /// Takes the key's lock, looks up a stored response and sets the effect's savepoint, in one round trip.
-async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<Option<Stored>, Error> {
+async fn claim(tx: &Transaction, service: &'static str, keyed: &Keyed) -> Result<Option<Stored>, Error> {
     // Prepare first, so that the three statements are sent in order: the lookup must follow the lock.
     tx.prepare(LOCK).await?;
     tx.prepare(FIND).await?;
@@ -371,7 +371,7 @@ async fn claim(tx: &Connection, service: &'static str, keyed: &Keyed) -> Result<
 
 /// Looks up the stored responses for these keys.
 async fn find_each(db: &Connection, keys: &[RecordKey]) -> Result<HashMap<RecordKey, Stored>, Error> {
-    let find = Command::new(FIND).column(keys, |(id, _)| *id).column(keys, |(_, service)| *service);
+    let find = Command::read(FIND).column(keys, |(id, _)| *id).column(keys, |(_, service)| *service);
     let mut found = HashMap::new();
     for row in db.run(&find).await? {
         let position = usize::try_from(row.get::<_, i64>("position")).map_err(Error::internal)?;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::migrate::{Migration, Migrations};
-use database::{Connection, Database, Login, PoolLimits};
+use database::{Database, Login, PoolLimits, Transaction};
 use include_dir::Dir;
 use messaging::{Transport, Wakes};
 use tokio_postgres::{Client, NoTls};
@@ -185,10 +185,10 @@ const ADDED: &str = "added_by_the_next_release";
 /// ```
 pub async fn prepare_all(database: &Database, statements: &[(&str, &str)]) {
     assert!(!statements.is_empty(), "no statements given");
-    let db = database.read().await.expect("connect");
+    let db = database.write_autocommit().await.expect("connect");
     add_a_column_everywhere(&db).await;
     let mut failures = Vec::new();
-    for (name, sql) in statements {
+    for &(name, sql) in statements {
         match db.prepare(sql).await {
             Ok(statement) if statement.columns().iter().any(|column| column.name() == ADDED) => {
                 failures.push(format!("{name}: returns every column of a table; name those that are read"));
@@ -201,14 +201,14 @@ pub async fn prepare_all(database: &Database, statements: &[(&str, &str)]) {
 }
 
 /// Alters one table at a time, because a running service may lock them in a different order.
-async fn add_a_column_everywhere(db: &Connection) {
+async fn add_a_column_everywhere(tx: &Transaction) {
     let tables = "SELECT oid::regclass::text AS name FROM pg_class
         WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition";
-    for table in db.query(tables, &[]).await.expect("list the tables") {
+    for table in tx.query(tables, &[]).await.expect("list the tables") {
         let table: String = table.get("name");
         // The session is logged in as the owner and has only assumed the service's role.
         let add = format!("SET ROLE NONE; ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {ADDED} integer; RESET ROLE");
-        db.batch_execute(&add).await.expect("add a column");
+        tx.batch_execute(&add).await.expect("add a column");
     }
 }
 

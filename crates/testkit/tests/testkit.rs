@@ -12,7 +12,13 @@ async fn each_test_has_a_migrated_database_of_its_own() {
     let (left, right) = tokio::join!(TestDatabase::new(&deploy), TestDatabase::new(&deploy));
     let database = left.database("products", "catalog");
     prepare_all(&database, &[("SHELVE", "INSERT INTO shelf (id) VALUES ($1)")]).await;
-    database.read().await.expect("connect").execute("INSERT INTO shelf (id) VALUES ($1)", &[&1]).await.expect("insert");
+    database
+        .write_autocommit()
+        .await
+        .expect("connect")
+        .execute("INSERT INTO shelf (id) VALUES ($1)", &[&1])
+        .await
+        .expect("insert");
     let row = right.owner().await.query_one("SELECT count(*) AS rows FROM catalog.shelf", &[]).await.expect("count");
     assert_eq!(row.get::<_, i64>("rows"), 0);
     left.transport(&database).check().await.expect("the Postgres transport");

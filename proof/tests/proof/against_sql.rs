@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use database::{Connection, Database, Error, idempotency, outbox};
+use database::{Database, Error, Transaction, idempotency, outbox};
 use events::{CorrelationId, Draft, EventId, OrderId, StockReleased};
 use proof::action::{Action, Fault, Scope};
 use proof::message::{Message, Service};
@@ -99,7 +99,7 @@ impl Both {
         match action {
             Action::Claim(service, relay, _) => {
                 let lease = Uuid::new_v4();
-                let due = outbox::claim(&self.read(service).await, 1, lease, LEASE, None).await.expect("claim");
+                let due = outbox::claim(&self.autocommit(service).await, 1, lease, LEASE, None).await.expect("claim");
                 let claimed = due.claimed;
                 assert_eq!(claimed.len(), 1, "the model has something to claim");
                 let message = self.message(claimed[0].event_id);
@@ -154,7 +154,7 @@ impl Both {
         let carried = self.world.relays[service as usize][usize::from(relay)].expect("it carries something");
         let (event, lease) = (self.events[&carried.message], self.leases[&(service, relay)]);
         let is_mine = self.tables(service).outbox.get(&carried.message) == Some(&Some(relay));
-        let db = self.read(service).await;
+        let db = self.autocommit(service).await;
         let rows = match carried.confirmed {
             Some(true) => outbox::sent(&db, &[event], lease).await.expect("sent"),
             _ => outbox::not_sent(&db, &[event], lease, "away", outbox::Cause::BrokerAway).await.expect("not sent"),
@@ -243,8 +243,8 @@ impl Both {
         &self.databases[service as usize]
     }
 
-    async fn read(&self, service: Service) -> Connection {
-        self.database(service).read().await.expect("connect")
+    async fn autocommit(&self, service: Service) -> Transaction {
+        self.database(service).write_autocommit().await.expect("connect")
     }
 }
 

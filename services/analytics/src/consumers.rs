@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use database::Connection;
+use database::Transaction;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
 
@@ -20,7 +20,7 @@ pub(crate) struct Recorder;
 
 #[async_trait]
 impl Handler for Recorder {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let decoded = BatchChanges::read(batch)?;
         repository::archive(tx, batch).await?;
         Ok(record(tx, decoded).await?)
@@ -51,7 +51,7 @@ impl From<RecordError> for HandlerError {
 
 /// Updates the facts and reports of all active generations. Holds the writer lock, so the facts cannot change between
 /// read and write.
-pub(crate) async fn record(tx: &Connection, decoded: BatchChanges) -> Result<(), RecordError> {
+pub(crate) async fn record(tx: &Transaction, decoded: BatchChanges) -> Result<(), RecordError> {
     let ids = decoded.ids();
     if ids.is_empty() {
         return Ok(());
@@ -65,7 +65,7 @@ pub(crate) async fn record(tx: &Connection, decoded: BatchChanges) -> Result<(),
 
 /// Updates one generation. `known` holds the stored facts of the affected orders and carts.
 pub(crate) async fn merge(
-    tx: &Connection,
+    tx: &Transaction,
     generation: i32,
     known: &Known,
     decoded: BatchChanges,

@@ -7,7 +7,7 @@
 
 use analytics_client::Rebuild;
 use database::audit::{self, Action, Operator, Subject};
-use database::{Connection, Database};
+use database::{Database, Transaction};
 use events::{DecodeError, Envelope, EventId};
 use uuid::Uuid;
 
@@ -78,7 +78,7 @@ impl Analytics {
 }
 
 /// Starts a generation and records the actor in the audit log.
-pub(crate) async fn begin(tx: &Connection, actor: &str) -> Result<Generations, database::Error> {
+pub(crate) async fn begin(tx: &Transaction, actor: &str) -> Result<Generations, database::Error> {
     let begun = repository::begin_generation(tx, actor).await?;
     let subject = Subject::new(Uuid::now_v7());
     let operator = Operator { actor: actor.to_owned(), reason: None };
@@ -139,7 +139,7 @@ enum Page {
 }
 
 /// Reads a page of the archive into a generation.
-async fn read_page(tx: &Connection, generation: i32, after: EventId) -> Result<Page, RebuildError> {
+async fn read_page(tx: &Transaction, generation: i32, after: EventId) -> Result<Page, RebuildError> {
     let page = repository::read_archive(tx, after, PAGE).await?;
     let Some(last) = page.last().map(|archived| archived.event_id) else { return Ok(Page::End) };
     let envelopes: Result<Vec<Envelope>, _> =

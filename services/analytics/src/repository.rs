@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use analytics_client::ReportName;
 use chrono::{DateTime, NaiveDate, Utc};
-use database::{Command, Connection, Database, Error};
+use database::{AsSql, Command, Connection, Database, Error, Transaction};
 use events::{Envelope, EventId};
 use futures_util::future::try_join3;
 use rust_decimal::Decimal;
@@ -97,7 +97,7 @@ database::statements! {
         ORDER BY sum(quantity) DESC, sum(amount) DESC, dimension LIMIT $4";
 }
 
-pub(crate) async fn archive(tx: &Connection, batch: &[Envelope]) -> Result<(), Error> {
+pub(crate) async fn archive(tx: &Transaction, batch: &[Envelope]) -> Result<(), Error> {
     let command = Command::new(ARCHIVE)
         .column(batch, |envelope| envelope.event_id)
         .column(batch, |envelope| envelope.timestamp)
@@ -114,7 +114,7 @@ pub(crate) struct Archived {
 }
 
 /// Reads up to `limit` archived events after `after`.
-pub(crate) async fn read_archive(tx: &Connection, after: EventId, limit: i64) -> Result<Vec<Archived>, Error> {
+pub(crate) async fn read_archive(tx: &Transaction, after: EventId, limit: i64) -> Result<Vec<Archived>, Error> {
     let rows = tx.query(READ_ARCHIVE, &[&after, &limit]).await?;
     Ok(rows.iter().map(|row| Archived { event_id: row.get("event_id"), envelope: row.get("envelope") }).collect())
 }
@@ -159,9 +159,9 @@ pub(crate) async fn generations(db: &Connection) -> Result<Generations, Error> {
 pub(crate) type Known = HashMap<(i32, Uuid), String>;
 
 /// Takes the writer lock for the rest of the transaction, and loads these ids' facts in all active generations.
-pub(crate) async fn lock_and_load(tx: &Connection, ids: &[Uuid]) -> Result<(Generations, Known), Error> {
+pub(crate) async fn lock_and_load(tx: &Transaction, ids: &[Uuid]) -> Result<(Generations, Known), Error> {
     // Prepare first, so that the three statements are pipelined in this order.
-    for statement in [LOCK, GENERATIONS, LOAD] {
+    for statement in [LOCK.as_sql(), GENERATIONS.as_sql(), LOAD.as_sql()] {
         tx.prepare(statement).await?;
     }
     let (_, generations, rows) =
@@ -173,7 +173,7 @@ pub(crate) async fn lock_and_load(tx: &Connection, ids: &[Uuid]) -> Result<(Gene
 /// Saves the changed facts of one generation and adds `tally` to its reports. If no facts changed, neither did the
 /// reports.
 pub(crate) async fn store(
-    tx: &Connection,
+    tx: &Transaction,
     generation: i32,
     facts: &[(Uuid, String)],
     tally: &Tally,
@@ -201,25 +201,25 @@ pub(crate) async fn store(
 
 /// Starts a generation under the writer lock. Earlier writers have committed their events to the archive, and later
 /// writers also write to the new generation.
-pub(crate) async fn begin_generation(tx: &Connection, actor: &str) -> Result<Generations, Error> {
+pub(crate) async fn begin_generation(tx: &Transaction, actor: &str) -> Result<Generations, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(generations_from(&tx.query_one(BEGIN_GENERATION, &[&actor]).await?))
 }
 
 /// Adds `events` to the progress of a build.
-pub(crate) async fn move_on(tx: &Connection, generation: i32, events: i64) -> Result<(), Error> {
+pub(crate) async fn move_on(tx: &Transaction, generation: i32, events: i64) -> Result<(), Error> {
     tx.execute(MOVE_ON, &[&generation, &events]).await?;
     Ok(())
 }
 
 /// Switches to a generation. Returns `false` if it was cancelled.
-pub(crate) async fn show(tx: &Connection, generation: i32) -> Result<bool, Error> {
+pub(crate) async fn show(tx: &Transaction, generation: i32) -> Result<bool, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(tx.execute(SHOW_GENERATION, &[&generation]).await? > 0)
 }
 
 /// Cancels the build of `generation`, or of any generation if `None`. Returns whether one was cancelled.
-pub(crate) async fn give_up(tx: &Connection, generation: Option<i32>) -> Result<bool, Error> {
+pub(crate) async fn give_up(tx: &Transaction, generation: Option<i32>) -> Result<bool, Error> {
     tx.query_one(LOCK, &[&WRITER]).await?;
     Ok(tx.execute(GIVE_UP, &[&generation]).await? > 0)
 }

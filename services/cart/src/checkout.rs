@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cart_client::CheckoutCart;
-use database::{Attempt, BatchResults, Connection, Database, outbox};
+use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{CartCheckoutInitiated, CartId, Draft, OrderId, TraceParent, UserId};
 use service::Error;
 use service::idempotency::{self, Requests};
@@ -43,7 +43,7 @@ pub fn batcher(database: Database, overdue_after: Duration) -> Checkouts {
 
 /// Moves carts from active to checking out, once. A repeated request gets the same response.
 async fn check_out(
-    tx: &Connection,
+    tx: &Transaction,
     requests: &[Request],
     attempt: Attempt,
     zones: &DestinationCache,
@@ -79,7 +79,7 @@ struct Begun {
 impl Begun {
     async fn decide(
         &mut self,
-        tx: &Connection,
+        tx: &Transaction,
         stored: &mut StoredCart,
         request: &Request,
     ) -> Result<CartCheckoutInitiated, Error> {

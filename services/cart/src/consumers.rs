@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, outbox};
+use database::{Command, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{
     CartId, CartReopened, DecodeError, Draft, Envelope, Event, EventId, OrderConfirmed, OrderId, ProductCreated,
@@ -58,7 +58,7 @@ struct ProductEventHandler {
 
 #[async_trait]
 impl Handler for ProductEventHandler {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let mut copies = ProductUpdates::new();
         let mut held = ReservationLines::new();
         let mut released = ReservationLines::new();
@@ -160,7 +160,7 @@ fn updated(event: ProductUpdated, version: i64) -> CatalogueProduct {
     CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft }
 }
 
-async fn apply_product_updates(tx: &Connection, copies: ProductUpdates) -> Result<(), database::Error> {
+async fn apply_product_updates(tx: &Transaction, copies: ProductUpdates) -> Result<(), database::Error> {
     let changes: Vec<(ProductId, DateTime<Utc>)> = copies.iter().map(|(id, (_, at))| (*id, *at)).collect();
     products::put(tx, &copies.into_values().map(|(copy, _)| copy).collect::<Vec<_>>()).await?;
     checkouts::reprice_reopened(tx, &changes).await
@@ -211,7 +211,7 @@ impl OrderEvent<'_> {
 
 #[async_trait]
 impl Handler for OrderEventHandler {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let received: Vec<OrderEvent<'_>> = batch.iter().map(OrderEvent::read).collect::<Result<_, _>>()?;
         let (orders, carts): (Vec<OrderId>, Vec<CartId>) = received.iter().map(OrderEvent::about).unzip();
         let reopening: Vec<CartId> = received.iter().filter_map(OrderEvent::reopens).collect();

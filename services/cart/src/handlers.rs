@@ -7,7 +7,7 @@ use cart_client::{
     UpdateItem,
 };
 use database::audit::{self, Action, Operator, Subject};
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{
     CartChanged, CartCheckoutInitiated, CartCleared, CartId, CartItemId, Currency, Draft, Money, ProductId, UserId,
 };
@@ -29,13 +29,13 @@ impl CartApi for Carts {
     async fn create(&self, caller: &Caller) -> Result<Cart, Error> {
         let mut stored = StoredCart::new(CartId::new(), caller.user_id(), self.config.default_currency);
         let operation = Operation::new(SERVICE, "POST /cart", StatusCode::CREATED, caller, None, &())?;
-        let effect = async move |db: &Connection| {
-            carts::create(db, &mut stored).await?;
+        let effect = async move |tx: &Transaction| {
+            carts::create(tx, &mut stored).await?;
             Ok(stored.cart)
         };
         match operation.is_keyed() {
             true => idempotency::write(&self.database, operation, |tx| Box::pin(async move { effect(tx).await })).await,
-            false => self.database.write_statement(|db| Box::pin(async move { effect(db).await })).await,
+            false => self.database.write_statement(|tx| Box::pin(async move { effect(tx).await })).await,
         }
     }
 
@@ -260,7 +260,7 @@ fn destination_not_found() -> Error {
 }
 
 /// Locks a cart that the caller may use and that can be changed now.
-async fn lock_for_change(tx: &Connection, caller: &Caller, cart_id: CartId) -> Result<StoredCart, Error> {
+async fn lock_for_change(tx: &Transaction, caller: &Caller, cart_id: CartId) -> Result<StoredCart, Error> {
     let mut stored = carts::lock(tx, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
     stored.check_usable(caller.user_id())?;
     stored.reopen_for_change()?;
@@ -269,14 +269,14 @@ async fn lock_for_change(tx: &Connection, caller: &Caller, cart_id: CartId) -> R
 
 /// Like `lock_for_change`, but finds the cart by one of its lines. Reports the line as not found if the caller may not
 /// use the cart.
-async fn lock_by_item(tx: &Connection, caller: &Caller, item_id: CartItemId) -> Result<StoredCart, Error> {
+async fn lock_by_item(tx: &Transaction, caller: &Caller, item_id: CartItemId) -> Result<StoredCart, Error> {
     let cart_id = carts::of_item(tx, item_id).await?.ok_or_else(item_not_found)?;
     let found = lock_for_change(tx, caller, cart_id).await;
     found.map_err(|error| if error.is_not_found() { item_not_found() } else { error })
 }
 
 /// Stores a changed cart, the given lines and the events. The statements are pipelined.
-async fn store(tx: &Connection, stored: &mut StoredCart, items: &[CartItem], drafts: &[Draft]) -> Result<(), Error> {
+async fn store(tx: &Transaction, stored: &mut StoredCart, items: &[CartItem], drafts: &[Draft]) -> Result<(), Error> {
     let put = async {
         match items {
             [] => Ok(()),
@@ -303,17 +303,17 @@ fn cleared(stored: &StoredCart, caller: &Caller) -> Vec<Draft> {
 }
 
 /// Finds a product that is for sale.
-async fn offered(tx: &Connection, id: ProductId) -> Result<CatalogueProduct, Error> {
+async fn offered(tx: &Transaction, id: ProductId) -> Result<CatalogueProduct, Error> {
     products::find(tx, id).await?.filter(|copy| !copy.deleted).ok_or_else(product_not_found)
 }
 
 /// Returns the current price of a line's product.
-async fn present_price(tx: &Connection, stored: &StoredCart, item_id: CartItemId) -> Result<Money, Error> {
+async fn present_price(tx: &Transaction, stored: &StoredCart, item_id: CartItemId) -> Result<Money, Error> {
     let item = stored.cart.items.iter().find(|item| item.id == item_id).ok_or_else(item_not_found)?;
     Ok(offered(tx, item.product_id).await?.price)
 }
 
-async fn add_to_cart(tx: &Connection, caller: &Caller, cart_id: CartId, input: AddItem) -> Result<Cart, Error> {
+async fn add_to_cart(tx: &Transaction, caller: &Caller, cart_id: CartId, input: AddItem) -> Result<Cart, Error> {
     // `join!` rather than `try_join!`: an error must not cancel a statement that is in flight.
     let (stored, product) = join!(lock_for_change(tx, caller, cart_id), offered(tx, input.product_id));
     let (mut stored, product) = (stored?, product?);
@@ -324,7 +324,7 @@ async fn add_to_cart(tx: &Connection, caller: &Caller, cart_id: CartId, input: A
     Ok(stored.cart)
 }
 
-async fn adopt(tx: &Connection, caller: &Caller, user: UserId, cart_id: CartId) -> Result<Cart, Error> {
+async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId) -> Result<Cart, Error> {
     // Lock checkouts before carts, as everywhere. The checkouts of a reopened cart outlive it.
     checkouts::lock_of_cart(tx, cart_id).await?;
     let latest = carts::latest_of_user(tx, user).await?.filter(|latest| *latest != cart_id);

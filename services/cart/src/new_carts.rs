@@ -4,7 +4,7 @@ use std::slice;
 use std::sync::Arc;
 
 use cart_client::{AddItem, Cart};
-use database::{Attempt, BatchResults, Connection, Database};
+use database::{Attempt, BatchResults, Database, Transaction};
 use events::{CorrelationId, Draft, TraceParent};
 use service::Error;
 use service::idempotency::{self, Requests};
@@ -55,10 +55,10 @@ pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
 }
 
 /// Stores the carts in one statement. A request whose product changed since it was read gets no result.
-async fn create(db: &Connection, requests: &[NewCartRequest]) -> BatchResults<Cart, Error> {
+async fn create(tx: &Transaction, requests: &[NewCartRequest]) -> BatchResults<Cart, Error> {
     let filled: Vec<Result<NewCart, Error>> = requests.iter().map(NewCartRequest::first_line).collect();
     let new: Vec<&NewCart> = filled.iter().flatten().collect();
-    let stored = carts::create_with_items(db, &new).await?;
+    let stored = carts::create_with_items(tx, &new).await?;
     let answer = |new: NewCart| {
         let created_at = *stored.get(&new.cart.id)?;
         Some(Cart { created_at, updated_at: created_at, ..new.cart })
@@ -67,13 +67,13 @@ async fn create(db: &Connection, requests: &[NewCartRequest]) -> BatchResults<Ca
 }
 
 async fn create_with_current_product(
-    db: &Connection,
+    tx: &Transaction,
     catalogue: &Catalogue,
     mut request: NewCartRequest,
 ) -> Result<Cart, Error> {
     for _ in 0..ATTEMPTS {
-        request.product = catalogue.reread(db, request.input.product_id).await?;
-        if let Some(answer) = create(db, slice::from_ref(&request)).await?.pop().flatten() {
+        request.product = catalogue.reread(tx, request.input.product_id).await?;
+        if let Some(answer) = create(tx, slice::from_ref(&request)).await?.pop().flatten() {
             return answer;
         }
     }

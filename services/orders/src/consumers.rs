@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use database::Connection;
+use database::Transaction;
 use events::topology::QUEUES;
 use events::{
     CartCheckoutInitiated, CartReopened, Envelope, Event, OrderDeleted, PaymentFailed, PaymentProcessed,
@@ -42,7 +42,7 @@ struct Batch {
 
 #[async_trait]
 impl Handler for SagaHandler {
-    async fn handle(&self, tx: &Connection, envelopes: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, envelopes: &[Envelope]) -> Result<(), HandlerError> {
         let mut batch = Batch::default();
         for envelope in envelopes {
             batch.read(envelope)?;

@@ -4,8 +4,8 @@ use std::slice;
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
-use database::Connection;
 use database::audit::{self, Action, Operator, Subject};
+use database::{Connection, Transaction};
 use events::{Address, OrderDeleted, OrderId, OrderStatus, UserId};
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderFilter, OrdersApi, OrdersOfUser, PlaceOrder,
@@ -229,7 +229,7 @@ impl Orders {
 
 /// Records an admin's action on an order, and its reason, in the audit log.
 async fn record_audit_entry(
-    tx: &Connection,
+    tx: &Transaction,
     caller: &Caller,
     act: Action,
     order: &Order,
@@ -247,7 +247,7 @@ fn is_owner(caller: &Caller, owner: UserId) -> bool {
 
 /// Applies a command from the order's owner or an admin. Returns the order before and after.
 async fn take_step(
-    tx: &Connection,
+    tx: &Transaction,
     config: &OrdersConfig,
     caller: &Caller,
     step: &Step,
@@ -268,7 +268,7 @@ async fn take_step(
 
 /// Ships an order. If it is already shipped, replaces its tracking information.
 async fn ship(
-    tx: &Connection,
+    tx: &Transaction,
     config: &OrdersConfig,
     caller: &Caller,
     id: OrderId,
@@ -295,7 +295,7 @@ async fn ship(
 }
 
 /// Changes the shipping address for the owner or an admin. An unchanged address is not recorded anywhere.
-async fn correct_address(tx: &Connection, caller: &Caller, id: OrderId, address: &Address) -> Result<Order, Error> {
+async fn correct_address(tx: &Transaction, caller: &Caller, id: OrderId, address: &Address) -> Result<Order, Error> {
     // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
     let locked = repository::lock(tx, &[id]).await?;
     let order = repository::order(tx, id).await?.ok_or_else(not_found)?;

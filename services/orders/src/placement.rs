@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::{BatchResults, Connection, Database};
+use database::{BatchResults, Database, Transaction};
 use events::{CartCheckoutInitiated, OrderId};
 use orders_client::Order;
 use service::Error;
@@ -22,13 +22,13 @@ pub fn batcher(database: Database, patience: Duration) -> Placements {
 
 /// Stores the orders. If the checkout event or a duplicate request already stored one, returns its current state.
 async fn place(
-    db: &Connection,
+    tx: &Transaction,
     checkouts: Vec<CartCheckoutInitiated>,
     patience: Duration,
 ) -> BatchResults<Order, Error> {
-    let stored = repository::insert(db, &checkouts, patience).await?;
+    let stored = repository::insert(tx, &checkouts, patience).await?;
     let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();
-    let others = repository::by_id(db, &others).await?;
+    let others = repository::by_id(tx, &others).await?;
     let mut answers = Vec::with_capacity(checkouts.len());
     for checkout in checkouts {
         answers.push(Some(match stored.get(&checkout.order_id) {

@@ -2,7 +2,7 @@
 //! the products service deletes their stock reservations. Candidates come from [`crate::reconciliation`], so an order
 //! is never deleted while money is outstanding.
 
-use database::{Connection, Row, outbox};
+use database::{Row, Transaction, outbox};
 use events::{Draft, OrderDeleted, OrderId};
 
 use crate::{Orders, SERVICE};
@@ -33,7 +33,7 @@ impl Orders {
     }
 }
 
-async fn prune(tx: &Connection, settled: Vec<OrderId>, kept_days: i32) -> Result<usize, database::Error> {
+async fn prune(tx: &Transaction, settled: Vec<OrderId>, kept_days: i32) -> Result<usize, database::Error> {
     let deleted: Vec<Draft> = tx.query(PRUNE, &[&settled, &kept_days, &QUIET_DAYS]).await?.iter().map(draft).collect();
     outbox::record(tx, &deleted).await?;
     Ok(deleted.len())

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use database::{Command, Connection, Error, Row, ToSql};
+use database::{Command, Connection, Error, Row, ToSql, Transaction};
 use events::{
     Address, CartCheckoutInitiated, Currency, Envelope, EventId, Money, OrderId, OrderStatus, StockReserved, Tracking,
     UserId,
@@ -154,7 +154,7 @@ database::statements! {
 
 /// Inserts the orders that do not exist yet. Returns the creation time of each new order.
 pub async fn insert(
-    tx: &Connection,
+    tx: &Transaction,
     checkouts: impl IntoIterator<Item = &CartCheckoutInitiated>,
     patience: Duration,
 ) -> Result<HashMap<OrderId, DateTime<Utc>>, Error> {
@@ -197,12 +197,12 @@ fn json(value: &impl serde::Serialize) -> String {
 pub type Locked = BTreeMap<OrderId, Result<Stored, String>>;
 
 /// Locks the sagas of these orders until the transaction ends.
-pub async fn lock(tx: &Connection, orders: &[OrderId]) -> Result<Locked, Error> {
+pub async fn lock(tx: &Transaction, orders: &[OrderId]) -> Result<Locked, Error> {
     locked(&tx.query(LOCK, &[&orders]).await?)
 }
 
 /// Locks up to `limit` expired sagas, skipping locked ones. `only` restricts them to the given states.
-pub async fn lock_expired(tx: &Connection, only: Option<&[&str]>, limit: i64) -> Result<Locked, Error> {
+pub async fn lock_expired(tx: &Transaction, only: Option<&[&str]>, limit: i64) -> Result<Locked, Error> {
     locked(&tx.query(LOCK_EXPIRED, &[&limit, &only]).await?)
 }
 
@@ -237,19 +237,19 @@ fn stored(row: &Row) -> Result<Stored, String> {
 }
 
 /// Changes an order's shipping address.
-pub async fn correct_address(tx: &Connection, id: OrderId, address: &Address) -> Result<(), Error> {
+pub async fn correct_address(tx: &Transaction, id: OrderId, address: &Address) -> Result<(), Error> {
     tx.execute(CORRECT_ADDRESS, &[&id, &Json(address), &EventId::new()]).await?;
     Ok(())
 }
 
 /// Sets an order's tracking information.
-pub async fn track(tx: &Connection, id: OrderId, tracking: &Tracking) -> Result<(), Error> {
+pub async fn track(tx: &Transaction, id: OrderId, tracking: &Tracking) -> Result<(), Error> {
     tx.execute(TRACK, &[&id, &Json(tracking)]).await?;
     Ok(())
 }
 
 /// Sets the deadline of these sagas to `patience` from now.
-pub async fn postpone(tx: &Connection, orders: &[OrderId], patience: Duration) -> Result<(), Error> {
+pub async fn postpone(tx: &Transaction, orders: &[OrderId], patience: Duration) -> Result<(), Error> {
     if !orders.is_empty() {
         tx.execute(POSTPONE, &[&orders, &patience.as_secs_f64()]).await?;
     }
@@ -340,8 +340,8 @@ pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
     // Read the items second: any order found by the first statement has its items by then.
     let commands = match ids {
         [] => return Ok(HashMap::new()),
-        [id] => [ORDER, ITEMS_OF_ONE].map(|sql| Command::new(sql).with(id)),
-        _ => [BY_ID, ITEMS].map(|sql| Command::new(sql).with(ids)),
+        [id] => [ORDER, ITEMS_OF_ONE].map(|sql| Command::read(sql).with(id)),
+        _ => [BY_ID, ITEMS].map(|sql| Command::read(sql).with(ids)),
     };
     let rows = db.all(&commands).await?;
     Ok(orders_from(&rows[0], &rows[1])?.into_iter().map(|order| (order.id, order)).collect())

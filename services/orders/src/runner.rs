@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{
     CartCheckoutInitiated, Draft, Envelope, Event, OrderId, RefundRequested, ReleaseRequested, ReopenRequested,
     StockReserved,
@@ -56,7 +56,7 @@ pub struct Decided {
 }
 
 /// Applies the steps in order and writes the changes. Nothing is published before the commit.
-pub async fn advance(tx: &Connection, config: &OrdersConfig, steps: &[Step]) -> Result<Vec<Outcome>, database::Error> {
+pub async fn advance(tx: &Transaction, config: &OrdersConfig, steps: &[Step]) -> Result<Vec<Outcome>, database::Error> {
     let decided = decide(tx, config, &[], steps).await?;
     decided.write(tx, config).await?;
     Ok(decided.outcomes)
@@ -66,7 +66,7 @@ pub async fn advance(tx: &Connection, config: &OrdersConfig, steps: &[Step]) -> 
 ///
 /// Inserts any order in `checkouts` that does not exist yet. Usually `POST /orders` has already stored it.
 pub async fn decide(
-    tx: &Connection,
+    tx: &Transaction,
     config: &OrdersConfig,
     checkouts: &[CartCheckoutInitiated],
     steps: &[Step],
@@ -89,7 +89,7 @@ pub async fn decide(
 /// Sends `Deadline` to up to `limit` expired sagas, restricted to the states in `only` if given. Unreadable sagas are
 /// postponed so that they do not block others. Returns the number of expired sagas.
 pub async fn expire(
-    tx: &Connection,
+    tx: &Transaction,
     config: &OrdersConfig,
     only: Option<&[&str]>,
     limit: i64,
@@ -126,7 +126,7 @@ impl Decided {
     }
 
     /// Writes all changes in one pipeline. In an event handler's transaction, this must be the last operation.
-    pub async fn write(&self, tx: &Connection, config: &OrdersConfig) -> Result<(), database::Error> {
+    pub async fn write(&self, tx: &Transaction, config: &OrdersConfig) -> Result<(), database::Error> {
         let changes = &self.changes;
         if changes.happened.is_empty() && changes.moved.is_empty() {
             return Ok(());

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{DecodeError, Envelope, Event, EventId, OrderId, PaymentId, PaymentRequested, RefundRequested};
 use messaging::{Consumer, Handler, HandlerError};
@@ -38,7 +38,7 @@ struct OrdersHandler {
 
 #[async_trait]
 impl Handler for OrdersHandler {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (mut requests, mut refunds) = (Vec::new(), Vec::new());
         for envelope in batch {
             if envelope.is::<PaymentRequested>() {
@@ -63,7 +63,7 @@ impl Handler for OrdersHandler {
 impl OrdersHandler {
     /// Stores payment requests. As many as there are free slots are pre-leased to this process and charged after the
     /// commit. A request that arrives after its order's deadline, e.g. after a consumer outage, is never charged.
-    async fn request_payments(&self, tx: &Connection, mut wanted: Vec<NewPayment>) -> Result<(), StoreError> {
+    async fn request_payments(&self, tx: &Transaction, mut wanted: Vec<NewPayment>) -> Result<(), StoreError> {
         let (lease, free) = (Uuid::new_v4(), self.worker.free_slots());
         for new in wanted.iter_mut().take(free) {
             new.lease = Some(lease);
@@ -96,7 +96,7 @@ impl OrdersHandler {
         Ok(())
     }
 
-    async fn request_refunds(&self, tx: &Connection, wanted: Vec<NewRefundRequest>) -> Result<(), StoreError> {
+    async fn request_refunds(&self, tx: &Transaction, wanted: Vec<NewRefundRequest>) -> Result<(), StoreError> {
         // If an order has several requests in one batch, reply only to the latest.
         let wanted: HashMap<OrderId, NewRefundRequest> = wanted.into_iter().map(|new| (new.order_id, new)).collect();
         let wanted: Vec<NewRefundRequest> = wanted.into_values().collect();
@@ -117,7 +117,7 @@ impl OrdersHandler {
 }
 
 /// Fails newly stored payments whose deadline has passed, without charging them.
-async fn expire_payments(tx: &Connection, late: &[NewPayment]) -> Result<(), StoreError> {
+async fn expire_payments(tx: &Transaction, late: &[NewPayment]) -> Result<(), StoreError> {
     let orders: Vec<OrderId> = late.iter().map(|new| new.order_id).collect();
     let mut payments = repository::lock_payments_of_orders(tx, &orders).await?;
     let mut drafts = Vec::with_capacity(payments.len());
@@ -133,7 +133,7 @@ async fn expire_payments(tx: &Connection, late: &[NewPayment]) -> Result<(), Sto
 }
 
 /// Replies to duplicate payment requests by publishing the result again, if it is known.
-async fn answer_again(tx: &Connection, repeated: &[NewPayment]) -> Result<(), StoreError> {
+async fn answer_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), StoreError> {
     let causes: HashMap<OrderId, EventId> = repeated.iter().map(|new| (new.order_id, new.requested_by)).collect();
     let orders: Vec<OrderId> = causes.keys().copied().collect();
     let payments = repository::lock_payments_of_orders(tx, &orders).await?;

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{OrderId, PaymentId, RefundId, UserId};
 use payments_client::{CreateRefund, MAX_ORDERS, Payment, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
 use service::{Caller, Error, Page, idempotency};
@@ -149,7 +149,7 @@ fn check(reason: &str) -> Result<(), Error> {
 
 /// Stores a pending refund and deducts it from the refundable amount.
 async fn insert_pending_refund(
-    tx: &Connection,
+    tx: &Transaction,
     payment: &mut model::Payment,
     request: CreateRefund,
     admin: UserId,
@@ -163,7 +163,7 @@ async fn insert_pending_refund(
 /// Records a manual refund and publishes its events. A full manual refund also completes pending refunds, but only if
 /// their provider is not configured; otherwise the provider could still pay them out. Returns the last refund.
 async fn record_manual_refund(
-    tx: &Connection,
+    tx: &Transaction,
     payment: &mut model::Payment,
     provider: Option<&Arc<dyn PaymentProvider>>,
     request: CreateRefund,
@@ -197,7 +197,7 @@ async fn record_manual_refund(
 
 /// Handles a refund that failed after succeeding, e.g. because the bank returned it: sets it to pending for a new
 /// check.
-async fn reopen(tx: &Connection, payment_id: PaymentId, refund_id: RefundId) -> Result<(), Error> {
+async fn reopen(tx: &Transaction, payment_id: PaymentId, refund_id: RefundId) -> Result<(), Error> {
     let Some((mut payment, mut refund)) = lock(tx, payment_id, refund_id).await? else { return Ok(()) };
     if model::reopen_refund(&mut payment, &mut refund).map_err(StoreError::from)? {
         tracing::error!(order_id = %payment.order_id, correlation_id = %payment.correlation_id, %refund_id,
@@ -209,7 +209,7 @@ async fn reopen(tx: &Connection, payment_id: PaymentId, refund_id: RefundId) -> 
 
 /// Reverts a manual refund that was recorded by mistake.
 async fn take_back(
-    tx: &Connection,
+    tx: &Transaction,
     payment_id: PaymentId,
     refund_id: RefundId,
     operator: &Operator,
@@ -227,7 +227,7 @@ async fn take_back(
 
 /// Locks a refund and its payment.
 async fn lock(
-    tx: &Connection,
+    tx: &Transaction,
     payment_id: PaymentId,
     refund_id: RefundId,
 ) -> Result<Option<(model::Payment, model::Refund)>, StoreError> {
@@ -237,7 +237,7 @@ async fn lock(
 }
 
 /// Saves a returned refund and publishes `RefundReturned`.
-async fn save_returned(tx: &Connection, payment: &model::Payment, refund: model::Refund) -> Result<(), StoreError> {
+async fn save_returned(tx: &Transaction, payment: &model::Payment, refund: model::Refund) -> Result<(), StoreError> {
     outbox::record(tx, &[announce::refund_returned(payment, &refund)]).await?;
     repository::save_payments(tx, &[payment]).await?;
     repository::save_refunds(tx, &[refund]).await

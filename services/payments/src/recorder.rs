@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{Draft, PaymentId, RefundId};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -105,7 +105,7 @@ async fn record(worker: &Arc<Worker>, batch: Vec<Answered>) -> Result<(), StoreE
 }
 
 async fn record_charges(
-    tx: &Connection,
+    tx: &Transaction,
     worker: Arc<Worker>,
     charges: &Charges,
     drafts: &mut Vec<Draft>,
@@ -154,7 +154,7 @@ pub(crate) fn begin_refund(
     Ok(())
 }
 
-async fn record_refunds(tx: &Connection, reversals: &Reversals, drafts: &mut Vec<Draft>) -> Result<(), StoreError> {
+async fn record_refunds(tx: &Transaction, reversals: &Reversals, drafts: &mut Vec<Draft>) -> Result<(), StoreError> {
     let held: Vec<(RefundId, Uuid)> = reversals.iter().map(|(id, (lease, _))| (*id, *lease)).collect();
     let (mut payments, mut refunds) = repository::lock_leased_refunds(tx, &held).await?;
     for refund in &mut refunds {

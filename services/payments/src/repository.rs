@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, Row};
+use database::{Command, Row, Transaction};
 use events::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, TraceParent, UserId};
 use messaging::HandlerError;
 use payments_client::{PaymentStatus, RefundStatus};
@@ -184,7 +184,7 @@ pub(crate) struct NewRefundRequest {
 
 /// Inserts pending payments. Returns the ids of the new ones, each with whether its deadline has passed.
 pub(crate) async fn insert_payments(
-    tx: &Connection,
+    tx: &Transaction,
     wanted: &[NewPayment],
     provider: &str,
     lease_time: Duration,
@@ -209,7 +209,7 @@ pub(crate) async fn insert_payments(
 
 /// Marks payments for refund and returns them locked. `wanted` must contain each order at most once.
 pub(crate) async fn request_refunds(
-    tx: &Connection,
+    tx: &Transaction,
     wanted: &[NewRefundRequest],
     provider: &str,
 ) -> Result<Vec<Payment>, StoreError> {
@@ -228,18 +228,18 @@ pub(crate) async fn request_refunds(
 }
 
 /// Locks and returns the payments of these orders.
-pub(crate) async fn lock_payments_of_orders(tx: &Connection, orders: &[OrderId]) -> Result<Vec<Payment>, StoreError> {
+pub(crate) async fn lock_payments_of_orders(tx: &Transaction, orders: &[OrderId]) -> Result<Vec<Payment>, StoreError> {
     tx.query(LOCK_PAYMENTS_OF_ORDERS, &[&orders]).await?.iter().map(payment).collect()
 }
 
 /// Locks and returns a payment with its provider's name.
-pub(crate) async fn lock_payment(tx: &Connection, id: PaymentId) -> Result<Option<(String, Payment)>, StoreError> {
+pub(crate) async fn lock_payment(tx: &Transaction, id: PaymentId) -> Result<Option<(String, Payment)>, StoreError> {
     tx.query_opt(LOCK_PAYMENT, &[&id]).await?.as_ref().map(|row| Ok((row.get("provider"), payment(row)?))).transpose()
 }
 
 /// Locks and returns the payments whose lease is still held. Begins the transaction if necessary.
 pub(crate) async fn lock_leased_payments(
-    tx: &Connection,
+    tx: &Transaction,
     held: &[(PaymentId, Uuid)],
 ) -> Result<Vec<Payment>, StoreError> {
     let (ids, leases): (Vec<PaymentId>, Vec<Uuid>) = held.iter().copied().unzip();
@@ -250,18 +250,18 @@ pub(crate) async fn lock_leased_payments(
 
 /// Leases up to `limit` due payments of these providers. Returns each with its provider's name.
 pub(crate) async fn claim_payments(
-    db: &Connection,
+    tx: &Transaction,
     limit: i64,
     lease: Uuid,
     lease_time: Duration,
     providers: &[&str],
 ) -> Result<Vec<(String, Payment)>, StoreError> {
-    let rows = db.query(CLAIM_PAYMENTS, &[&limit, &lease, &lease_time.as_secs_f64(), &providers]).await?;
+    let rows = tx.query(CLAIM_PAYMENTS, &[&limit, &lease, &lease_time.as_secs_f64(), &providers]).await?;
     rows.iter().map(|row| Ok((row.get("provider"), payment(row)?))).collect()
 }
 
 /// Saves payments and releases their leases.
-pub(crate) async fn save_payments(tx: &Connection, payments: &[&Payment]) -> Result<(), StoreError> {
+pub(crate) async fn save_payments(tx: &Transaction, payments: &[&Payment]) -> Result<(), StoreError> {
     if payments.is_empty() {
         return Ok(());
     }
@@ -285,7 +285,7 @@ pub(crate) async fn save_payments(tx: &Connection, payments: &[&Payment]) -> Res
 }
 
 /// Inserts pending refunds.
-pub(crate) async fn insert_refunds(tx: &Connection, refunds: &[Refund]) -> Result<(), StoreError> {
+pub(crate) async fn insert_refunds(tx: &Transaction, refunds: &[Refund]) -> Result<(), StoreError> {
     if refunds.is_empty() {
         return Ok(());
     }
@@ -303,19 +303,19 @@ pub(crate) async fn insert_refunds(tx: &Connection, refunds: &[Refund]) -> Resul
 
 /// Leases up to `limit` due refunds of these providers. Returns each with its provider's name.
 pub(crate) async fn claim_refunds(
-    db: &Connection,
+    tx: &Transaction,
     limit: i64,
     lease: Uuid,
     lease_time: Duration,
     providers: &[&str],
 ) -> Result<Vec<(String, Refund)>, StoreError> {
-    let rows = db.query(CLAIM_REFUNDS, &[&limit, &lease, &lease_time.as_secs_f64(), &providers]).await?;
+    let rows = tx.query(CLAIM_REFUNDS, &[&limit, &lease, &lease_time.as_secs_f64(), &providers]).await?;
     rows.iter().map(|row| Ok((row.get("provider"), refund(row)?))).collect()
 }
 
 /// Locks and returns the refunds whose lease is still held, and their payments. Begins the transaction if necessary.
 pub(crate) async fn lock_leased_refunds(
-    tx: &Connection,
+    tx: &Transaction,
     held: &[(RefundId, Uuid)],
 ) -> Result<(Vec<Payment>, Vec<Refund>), StoreError> {
     let (ids, leases): (Vec<RefundId>, Vec<Uuid>) = held.iter().copied().unzip();
@@ -328,12 +328,12 @@ pub(crate) async fn lock_leased_refunds(
 }
 
 /// Locks and returns a payment's refunds. The payment must already be locked.
-pub(crate) async fn lock_refunds(tx: &Connection, payment_id: PaymentId) -> Result<Vec<Refund>, StoreError> {
+pub(crate) async fn lock_refunds(tx: &Transaction, payment_id: PaymentId) -> Result<Vec<Refund>, StoreError> {
     tx.query(LOCK_REFUNDS, &[&payment_id]).await?.iter().map(refund).collect()
 }
 
 /// Saves refunds and releases their leases.
-pub(crate) async fn save_refunds(tx: &Connection, refunds: &[Refund]) -> Result<(), StoreError> {
+pub(crate) async fn save_refunds(tx: &Transaction, refunds: &[Refund]) -> Result<(), StoreError> {
     let command = Command::new(SAVE_REFUNDS)
         .column(refunds, |refund| refund.id)
         .column(refunds, |refund| refund.status.as_str())
@@ -346,7 +346,7 @@ pub(crate) async fn save_refunds(tx: &Connection, refunds: &[Refund]) -> Result<
 }
 
 /// Links the events published for these payments to the traces of the original requests.
-fn note_traces(tx: &Connection, rows: &[Row]) {
+fn note_traces(tx: &Transaction, rows: &[Row]) {
     for row in rows {
         let trace = row.get::<_, Option<&str>>("traceparent").and_then(|text| text.parse::<TraceParent>().ok());
         let causes: [Option<EventId>; 2] = [row.get("requested_by"), row.get("refund_requested_by")];

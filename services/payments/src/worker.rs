@@ -201,7 +201,7 @@ impl Worker {
 
     /// Leases up to `limit` due calls, each with its provider.
     async fn claim(&self, limit: usize, lease: Uuid) -> Result<Vec<(Arc<dyn PaymentProvider>, Call)>, StoreError> {
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         let names = self.providers.names();
         let whom = |name: &str| self.providers.named(name).cloned();
         let rows = i64::try_from(limit).unwrap_or(i64::MAX);

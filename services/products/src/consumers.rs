@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use cache::Backend;
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::topology::QUEUES;
 use events::{
     DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId,
@@ -43,7 +43,7 @@ struct OrderEvents {
 
 #[async_trait]
 impl Handler for OrderEvents {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (deletions, batch): (Vec<_>, Vec<_>) = batch.iter().partition(|envelope| envelope.is::<OrderDeleted>());
         let deleted = deletions.into_iter().map(Envelope::decode).collect::<Result<Vec<OrderDeleted>, _>>()?;
         let requests = batch.iter().copied().map(request).collect::<Result<Vec<_>, _>>()?;

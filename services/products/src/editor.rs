@@ -3,7 +3,7 @@
 //! Locks are taken in one order: categories, groups, products by id, then uploads. Sales lock only products, also by id.
 
 use cache::Backend;
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{CategoryId, CorrelationId, Draft, ProductGroupId, ProductId, ProductUpdated};
 use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, UpdateProduct};
 use service::{Caller, Error};
@@ -38,7 +38,7 @@ impl Editor {
     }
 
     /// Creates a product, or another variant of one.
-    pub async fn create(self, tx: &Connection, mut new: CreateProduct) -> Result<Product, Error> {
+    pub async fn create(self, tx: &Transaction, mut new: CreateProduct) -> Result<Product, Error> {
         let id = ProductId::new();
         use_categories(tx, "category_id", new.category_id.as_slice()).await?;
         use_categories(tx, "category_ids", new.category_ids.as_deref().unwrap_or_default()).await?;
@@ -80,7 +80,7 @@ impl Editor {
     /// Changes one variant, if it is still as it was `seen`.
     pub async fn update(
         self,
-        tx: &Connection,
+        tx: &Transaction,
         id: ProductId,
         seen: Precondition,
         mut change: UpdateProduct,
@@ -129,7 +129,7 @@ impl Editor {
     }
 
     /// Deletes one variant, and its group with the last one.
-    pub async fn delete(self, tx: &Connection, id: ProductId) -> Result<Product, Error> {
+    pub async fn delete(self, tx: &Transaction, id: ProductId) -> Result<Product, Error> {
         let group = groups::lock_of_product(tx, id).await?.ok_or_else(no_product)?;
         self.delete_variants(tx, group.id, &[id]).await?.pop().ok_or_else(no_product)
     }
@@ -137,7 +137,7 @@ impl Editor {
     /// Deletes variants of a locked group, and the group if none is left.
     pub async fn delete_variants(
         &self,
-        tx: &Connection,
+        tx: &Transaction,
         group: ProductGroupId,
         ids: &[ProductId],
     ) -> Result<Vec<Product>, Error> {
@@ -150,7 +150,7 @@ impl Editor {
     }
 
     /// Writes locked products and records their events. Cached lists and groups are invalidated even if there are none.
-    pub async fn write(&self, tx: &Connection, products: &[Product]) -> Result<(), Error> {
+    pub async fn write(&self, tx: &Transaction, products: &[Product]) -> Result<(), Error> {
         self.invalidate(tx, products.iter().map(|product| product.id)).await;
         if products.is_empty() {
             return Ok(());
@@ -160,7 +160,7 @@ impl Editor {
         Ok(outbox::record(tx, &drafts).await?)
     }
 
-    async fn invalidate(&self, tx: &Connection, ids: impl IntoIterator<Item = ProductId>) {
+    async fn invalidate(&self, tx: &Transaction, ids: impl IntoIterator<Item = ProductId>) {
         let tags = ids.into_iter().map(|id| product_tag(&id)).chain([CATALOGUE]).collect();
         tx.keep_until_end(self.cache.changing(tags).await);
     }
@@ -170,13 +170,13 @@ impl Editor {
     }
 }
 
-async fn find(tx: &Connection, id: ProductId) -> Result<Product, Error> {
+async fn find(tx: &Transaction, id: ProductId) -> Result<Product, Error> {
     catalogue::find(tx, id).await?.ok_or_else(no_product)
 }
 
 /// The group, and the variant from which a new one inherits.
 async fn lock_for_new_variant(
-    tx: &Connection,
+    tx: &Transaction,
     group_id: ProductGroupId,
     id: ProductId,
 ) -> Result<(Group, Option<Product>), Error> {
@@ -202,7 +202,7 @@ fn check_sole_variant(sibling: Option<&Product>) -> Result<(), Error> {
 }
 
 /// Restarts the grace period of the uploads on both sides. Errors: 422 if a new one does not exist.
-pub async fn replace_images(tx: &Connection, old: &[String], new: &[String]) -> Result<(), Error> {
+pub async fn replace_images(tx: &Transaction, old: &[String], new: &[String]) -> Result<(), Error> {
     if old != new {
         use_uploads(tx, new).await?;
         pictures::touch(tx, &uploads(old.iter().map(String::as_str))?).await?;
@@ -211,14 +211,14 @@ pub async fn replace_images(tx: &Connection, old: &[String], new: &[String]) -> 
 }
 
 /// Keeps uploads from being pruned. Errors: 422 if one does not exist.
-async fn use_uploads<'a>(tx: &Connection, images: impl IntoIterator<Item = &'a String>) -> Result<(), Error> {
+async fn use_uploads<'a>(tx: &Transaction, images: impl IntoIterator<Item = &'a String>) -> Result<(), Error> {
     let files = uploads(images.into_iter().map(String::as_str))?;
     let found = pictures::touch(tx, &files).await?;
     if found == files.len() as u64 { Ok(()) } else { Err(no_upload()) }
 }
 
 /// Keeps categories from being renamed or deleted meanwhile. Errors: 422 on `field` if one does not exist.
-pub async fn use_categories(tx: &Connection, field: &'static str, ids: &[CategoryId]) -> Result<(), Error> {
+pub async fn use_categories(tx: &Transaction, field: &'static str, ids: &[CategoryId]) -> Result<(), Error> {
     if ids.is_empty() || categories::hold(tx, ids).await? {
         return Ok(());
     }

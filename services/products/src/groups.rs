@@ -4,7 +4,7 @@ mod api;
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
-use database::Connection;
+use database::Transaction;
 use events::{ProductGroupId, ProductId};
 use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, MAX_LISTS, PastPrice, Product, ProductFilter,
@@ -110,7 +110,7 @@ impl GroupsApi for Products {
 }
 
 async fn update(
-    tx: &Connection,
+    tx: &Transaction,
     editor: Editor,
     id: ProductGroupId,
     change: UpdateGroup,
@@ -131,7 +131,7 @@ async fn update(
     groups::summaries(tx, &[id], Visibility::All).await?.pop().ok_or_else(no_group)
 }
 
-async fn update_in_bulk(tx: &Connection, editor: Editor, change: BulkUpdate) -> Result<AffectedVariants, Error> {
+async fn update_in_bulk(tx: &Transaction, editor: Editor, change: BulkUpdate) -> Result<AffectedVariants, Error> {
     let repricing = Repricing::of(&change)?;
     use_categories(tx, "add_category_id", change.add_category_id.as_slice()).await?;
     let ids = distinct(change.group_ids.iter().copied());

@@ -3,7 +3,7 @@
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
-use database::Connection;
+use database::{Connection, Transaction};
 use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
@@ -363,7 +363,7 @@ impl Products {
 }
 
 /// Errors: 422 if `parent` does not exist, is `id` or lies below it, or the tree would get too deep.
-async fn check_parent(tx: &Connection, id: CategoryId, parent: Option<CategoryId>) -> Result<(), Error> {
+async fn check_parent(tx: &Transaction, id: CategoryId, parent: Option<CategoryId>) -> Result<(), Error> {
     let Some(parent) = parent else { return Ok(()) };
     let (ancestors, levels_below) = categories::position(tx, parent, id).await?;
     entry::check_position(id, &ancestors, levels_below)

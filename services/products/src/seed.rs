@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use demo_catalogue::{Content, DemoCategory, DemoGroup, DemoProduct, DemoVariant, View};
 use events::{CategoryId, CorrelationId, Currency, Draft, Money, ProductGroupId, ProductId};
 use products_client::{ContentUnit, CreateProduct, NetContent, Product, ProductOption};
@@ -68,7 +68,7 @@ async fn missing_pictures(service: &Products) -> Result<Vec<(String, String)>, E
     tokio::task::spawn_blocking(draw).await.map_err(Error::internal)
 }
 
-async fn missing_products(tx: &Connection) -> Result<Vec<DemoProduct>, Error> {
+async fn missing_products(tx: &Transaction) -> Result<Vec<DemoProduct>, Error> {
     let mut demo = mixed(demo_catalogue::products());
     let skus: Vec<&str> = demo.iter().map(|product| product.sku).collect();
     let known: HashSet<String> = rows::known_skus(tx, &skus).await?.into_iter().collect();
@@ -77,7 +77,7 @@ async fn missing_products(tx: &Connection) -> Result<Vec<DemoProduct>, Error> {
 }
 
 /// A group is added whole or not at all: it is left out if its slug or any of its SKUs is taken.
-async fn missing_groups(tx: &Connection) -> Result<Vec<DemoGroup>, Error> {
+async fn missing_groups(tx: &Transaction) -> Result<Vec<DemoGroup>, Error> {
     let mut demo = demo_catalogue::groups().to_vec();
     let skus: Vec<&str> = demo.iter().flat_map(|group| group.variants).map(|variant| variant.sku).collect();
     let slugs: Vec<&str> = demo.iter().map(|group| group.slug).collect();
@@ -88,7 +88,7 @@ async fn missing_groups(tx: &Connection) -> Result<Vec<DemoGroup>, Error> {
 }
 
 /// Adds only the categories that the missing products need. Otherwise a renamed or deleted one would come back.
-async fn add_categories(tx: &Connection, products: &[DemoProduct], groups: &[DemoGroup]) -> Result<u64, Error> {
+async fn add_categories(tx: &Transaction, products: &[DemoProduct], groups: &[DemoGroup]) -> Result<u64, Error> {
     let used: HashSet<&str> =
         products.iter().map(|product| product.category).chain(groups.iter().map(|group| group.category)).collect();
     let is_needed = |category: &&DemoCategory| used.contains(category.name);
@@ -97,7 +97,7 @@ async fn add_categories(tx: &Connection, products: &[DemoProduct], groups: &[Dem
     if needed.is_empty() { Ok(0) } else { rows::insert_categories(tx, &needed).await }
 }
 
-async fn add_products(tx: &Connection, missing: &[DemoProduct], missing_groups: &[DemoGroup]) -> Result<u64, Error> {
+async fn add_products(tx: &Transaction, missing: &[DemoProduct], missing_groups: &[DemoGroup]) -> Result<u64, Error> {
     if missing.is_empty() && missing_groups.is_empty() {
         return Ok(0);
     }
@@ -121,7 +121,7 @@ async fn add_products(tx: &Connection, missing: &[DemoProduct], missing_groups: 
 }
 
 /// Adds a product group and returns its variants.
-async fn add_group(tx: &Connection, demo: &DemoGroup, category: Option<CategoryId>) -> Result<Vec<Product>, Error> {
+async fn add_group(tx: &Transaction, demo: &DemoGroup, category: Option<CategoryId>) -> Result<Vec<Product>, Error> {
     let group = Group {
         id: ProductGroupId::new(),
         name: demo.name.to_owned(),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use axum::http::StatusCode;
 use chrono::Utc;
-use database::Connection;
+use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::UserId;
 use serde_json::json;
@@ -39,7 +39,7 @@ fn own_or_admin(caller: &Caller, id: UserId) -> Result<(), Error> {
 }
 
 /// Checks the role in the database. A token outlives a demotion, and a demoted admin must not restore their own role.
-async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
+async fn check_still_admin(tx: &Transaction, id: UserId) -> Result<(), Error> {
     if roles::is_no_admin(tx, id).await? {
         return Err(Error::forbidden("this requires the admin role, which your account no longer has"));
     }
@@ -48,7 +48,7 @@ async fn check_still_admin(tx: &Connection, id: UserId) -> Result<(), Error> {
 
 /// Before a change to someone else's account, checks that the caller is still an admin and writes an audit entry.
 /// Changes to one's own account are not audited.
-async fn audit_admin_change(tx: &Connection, caller: &Caller, id: UserId, action: Action) -> Result<(), Error> {
+async fn audit_admin_change(tx: &Transaction, caller: &Caller, id: UserId, action: Action) -> Result<(), Error> {
     let by = caller.user()?.user_id;
     if by == id {
         return Ok(());
@@ -61,7 +61,7 @@ async fn audit_admin_change(tx: &Connection, caller: &Caller, id: UserId, action
 
 /// Locks an account that is about to lose its role, and all admins if it is one, until the transaction ends. 409 if it
 /// is the last admin.
-async fn lock_unless_last_admin(tx: &Connection, id: UserId) -> Result<AccountRole, Error> {
+async fn lock_unless_last_admin(tx: &Transaction, id: UserId) -> Result<AccountRole, Error> {
     let standing = roles::lock_role(tx, id).await?.ok_or_else(not_found)?;
     if standing.is_last_admin {
         return Err(Error::conflict("last_admin", "this is the only admin; make another user an admin first"));
@@ -70,7 +70,7 @@ async fn lock_unless_last_admin(tx: &Connection, id: UserId) -> Result<AccountRo
 }
 
 /// Anonymises an account and ends its sessions. Writes an audit entry if it is not the caller's own.
-async fn close(tx: &Connection, caller: &Caller, id: UserId) -> Result<(), Error> {
+async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Result<(), Error> {
     // Lock first: if two admins close each other's accounts, the second is no longer an admin.
     lock_unless_last_admin(tx, id).await?;
     audit_admin_change(tx, caller, id, CLOSE).await?;
@@ -81,7 +81,7 @@ async fn close(tx: &Connection, caller: &Caller, id: UserId) -> Result<(), Error
 /// token yields its first unused successor. Returns the user and that successor's index. `None` if the token is
 /// invalid, or reused outside the grace period, which ends its session.
 async fn rotate_refresh_token(
-    tx: &Connection,
+    tx: &Transaction,
     used: &[u8],
     successors: &[NewToken; SUCCESSORS],
     grace: Duration,

@@ -1,6 +1,6 @@
 //! Password confirmation for signed-in users, rate-limited like logins.
 
-use database::Connection;
+use database::Transaction;
 use service::{Caller, Error};
 use users_client::Secret;
 
@@ -23,7 +23,7 @@ pub(crate) struct Tried {
 impl Tried {
     /// Rejects a wrong password. Checks the rate limit again for a correct one, because concurrent wrong guesses had
     /// not been counted yet when it was hashed.
-    pub(crate) async fn check(&self, tx: &Connection, limit: Limit) -> Result<(), Error> {
+    pub(crate) async fn check(&self, tx: &Transaction, limit: Limit) -> Result<(), Error> {
         if !self.is_right {
             return Err(self.wrong());
         }

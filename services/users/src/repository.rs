@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, Row, ToSql};
+use database::{Command, Connection, Row, ToSql, Transaction, WriteSql};
 use events::UserId;
 use service::{Error, OnConstraint, Role};
 use users_client::{Session, UpdateProfile, User};
@@ -220,7 +220,7 @@ impl<T> Unique<T> for Result<T, database::Error> {
 /// Creates an account, or a guest if `hash` is empty. 409 if the username is taken or, except for a guest, the email
 /// address.
 pub(crate) async fn insert(
-    tx: &Connection,
+    tx: &Transaction,
     id: UserId,
     email: &str,
     username: &str,
@@ -234,7 +234,7 @@ pub(crate) async fn insert(
 
 /// Creates the accounts (email, username, role) whose email address and username are free, and returns them.
 pub(crate) async fn insert_many(
-    tx: &Connection,
+    tx: &Transaction,
     accounts: &[(String, String, &str)],
     hash: &str,
 ) -> Result<Vec<User>, Error> {
@@ -300,10 +300,10 @@ pub(crate) async fn is_blocked(db: &Connection, attempt: &Attempt, limit: Limit)
 }
 
 /// Counts a failure, or returns the remaining block if the limit was already reached.
-pub(crate) async fn fail(db: &Connection, attempt: &Attempt, limit: Limit) -> Result<Blocked, Error> {
+pub(crate) async fn fail(tx: &Transaction, attempt: &Attempt, limit: Limit) -> Result<Blocked, Error> {
     let window_s = limit.window.as_secs_f64();
-    match db.execute(FAIL, &[&attempt.account, &attempt.address, &window_s, &limit.last()]).await? {
-        0 => is_blocked(db, attempt, limit).await,
+    match tx.execute(FAIL, &[&attempt.account, &attempt.address, &window_s, &limit.last()]).await? {
+        0 => is_blocked(tx, attempt, limit).await,
         _ => Ok(None),
     }
 }
@@ -326,7 +326,7 @@ pub(crate) struct NewToken {
 }
 
 pub(crate) async fn start_session(
-    db: &Connection,
+    tx: &Transaction,
     attempt: &Attempt,
     limit: Limit,
     credentials: &Credentials,
@@ -336,7 +336,7 @@ pub(crate) async fn start_session(
     let lifetime_s = token.lifetime.as_secs_f64();
     let (id, hash, session) = (credentials.user.id, &credentials.password_hash, Uuid::now_v7());
     let last = limit.last();
-    let row = db
+    let row = tx
         .query_one(
             START_SESSION,
             &[&attempt.account, &attempt.address, &window_s, &last, &token.hash, &session, &lifetime_s, &id, hash],
@@ -350,7 +350,7 @@ pub(crate) async fn start_session(
 }
 
 /// Rotates a refresh token. `None` if it is unknown, used, revoked or expired, or if its account is closed.
-pub(crate) async fn refresh(tx: &Connection, used: &[u8], next: &NewToken) -> Result<Option<User>, Error> {
+pub(crate) async fn refresh(tx: &Transaction, used: &[u8], next: &NewToken) -> Result<Option<User>, Error> {
     let lifetime_s = next.lifetime.as_secs_f64();
     tx.query_opt(REFRESH, &[&used, &next.hash, &lifetime_s]).await?.as_ref().map(user).transpose()
 }
@@ -366,7 +366,7 @@ pub(crate) struct Successor {
 /// Finds the successor of a token. `None` unless `used` was exchanged for `next` within `grace` and `next` is neither
 /// revoked nor expired.
 pub(crate) async fn refreshed_just_now(
-    tx: &Connection,
+    tx: &Transaction,
     used: &[u8],
     next: &[u8],
     grace: Duration,
@@ -376,20 +376,20 @@ pub(crate) async fn refreshed_just_now(
 }
 
 /// Returns whether there was a session to end, that is, whether the token was used before.
-pub(crate) async fn end_reused(tx: &Connection, token: &[u8]) -> Result<bool, Error> {
+pub(crate) async fn end_reused(tx: &Transaction, token: &[u8]) -> Result<bool, Error> {
     end(tx, END_REUSED, &token).await
 }
 
-pub(crate) async fn end_session(tx: &Connection, token: &[u8]) -> Result<(), Error> {
+pub(crate) async fn end_session(tx: &Transaction, token: &[u8]) -> Result<(), Error> {
     end(tx, END_SESSION, &token).await.map(drop)
 }
 
-pub(crate) async fn end_sessions(tx: &Connection, user: UserId) -> Result<(), Error> {
+pub(crate) async fn end_sessions(tx: &Transaction, user: UserId) -> Result<(), Error> {
     end(tx, END_SESSIONS, &user).await.map(drop)
 }
 
 /// Ends all sessions of a user and begins one.
-pub(crate) async fn begin_only_session(tx: &Connection, user: UserId, token: &NewToken) -> Result<(), Error> {
+pub(crate) async fn begin_only_session(tx: &Transaction, user: UserId, token: &NewToken) -> Result<(), Error> {
     end_sessions(tx, user).await?;
     let lifetime_s = token.lifetime.as_secs_f64();
     tx.execute(BEGIN_SESSION, &[&token.hash, &Uuid::now_v7(), &user, &lifetime_s]).await?;
@@ -398,7 +398,7 @@ pub(crate) async fn begin_only_session(tx: &Connection, user: UserId, token: &Ne
 
 /// Repeats a revoking statement until it matches nothing. It waits for a token that is being rotated, but only the next
 /// run sees that token's successor. Returns whether anything was revoked.
-async fn end(tx: &Connection, statement: &str, whose: &(dyn ToSql + Sync)) -> Result<bool, Error> {
+async fn end(tx: &Transaction, statement: &WriteSql, whose: &(dyn ToSql + Sync)) -> Result<bool, Error> {
     let mut has_ended = false;
     while tx.execute(statement, &[whose]).await? > 0 {
         has_ended = true;
@@ -418,18 +418,18 @@ pub(crate) async fn sessions(db: &Connection, user: UserId) -> Result<Vec<Sessio
 }
 
 /// Updates a profile. `None` if the account does not exist; 409 if the email address or username is taken.
-pub(crate) async fn update(tx: &Connection, id: UserId, change: &UpdateProfile) -> Result<Option<User>, Error> {
+pub(crate) async fn update(tx: &Transaction, id: UserId, change: &UpdateProfile) -> Result<Option<User>, Error> {
     tx.query_opt(UPDATE, &[&id, &change.email, &change.username]).await.or_taken()?.as_ref().map(user).transpose()
 }
 
 /// Replaces the password hash if it is still `old`, and returns whether it was.
-pub(crate) async fn update_hash(tx: &Connection, id: UserId, old: &str, new: &str) -> Result<bool, Error> {
+pub(crate) async fn update_hash(tx: &Transaction, id: UserId, old: &str, new: &str) -> Result<bool, Error> {
     Ok(tx.execute(UPDATE_HASH, &[&id, &old, &new]).await? > 0)
 }
 
 /// Replaces the password hash of the account with this email address, ends its sessions and clears its login failures.
 /// Returns whether the account exists.
-pub(crate) async fn renew_hash(tx: &Connection, email: &str, hash: &str) -> Result<bool, Error> {
+pub(crate) async fn renew_hash(tx: &Transaction, email: &str, hash: &str) -> Result<bool, Error> {
     let Some(row) = tx.query_opt(RENEW_HASH, &[&email, &hash]).await? else { return Ok(false) };
     let id = row.get("id");
     end_sessions(tx, id).await?;
@@ -438,13 +438,13 @@ pub(crate) async fn renew_hash(tx: &Connection, email: &str, hash: &str) -> Resu
 }
 
 /// Clears an account's login failures from all client addresses.
-async fn forget_failures(tx: &Connection, id: UserId) -> Result<(), Error> {
+async fn forget_failures(tx: &Transaction, id: UserId) -> Result<(), Error> {
     tx.execute(FORGET_FAILURES, &[&Attempt::new(&id.to_string(), None).account]).await?;
     Ok(())
 }
 
 /// Anonymises accounts and deletes their sessions.
-pub(crate) async fn close(tx: &Connection, ids: &[UserId]) -> Result<(), Error> {
+pub(crate) async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
     tx.execute(CLOSE, &[&ids]).await?;
     // A statement of its own: it sees a session that began while the first one waited for the row.
     tx.execute(DELETE_SESSIONS, &[&ids]).await?;
@@ -452,8 +452,8 @@ pub(crate) async fn close(tx: &Connection, ids: &[UserId]) -> Result<(), Error> 
 }
 
 /// Deletes expired refresh tokens and login failures.
-pub(crate) async fn prune(db: &Connection, window: Duration) -> Result<(), Error> {
-    while db.execute(PRUNE_TOKENS, &[]).await? > 0 {}
-    while db.execute(PRUNE_FAILURES, &[&window.as_secs_f64()]).await? > 0 {}
+pub(crate) async fn prune(tx: &Transaction, window: Duration) -> Result<(), Error> {
+    while tx.execute(PRUNE_TOKENS, &[]).await? > 0 {}
+    while tx.execute(PRUNE_FAILURES, &[&window.as_secs_f64()]).await? > 0 {}
     Ok(())
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use chrono::{DateTime, TimeDelta, Utc};
-use database::Connection;
+use database::Transaction;
 use events::{Language, UserId};
 use mail::{Due, Mail, Recipient, Recipients};
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ pub(crate) fn invalid_link() -> Error {
 /// Queues a reset email if this address has an account. 429 after too many requests from the same network, for any
 /// addresses.
 pub(crate) async fn request(
-    tx: &Connection,
+    tx: &Transaction,
     keys: &TokenKeys,
     caller: &Caller,
     email: &str,

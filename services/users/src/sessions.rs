@@ -143,7 +143,7 @@ impl Users {
         let kept = self.config.guests_kept;
         let close_some = || self.database.write(move |tx| Box::pin(async move { guests::close_some(tx, kept).await }));
         while close_some().await? > 0 {}
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         repository::prune(&db, self.config.login_window.max(resets::WINDOW)).await
     }
 }

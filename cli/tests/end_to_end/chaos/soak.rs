@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use database::{Connection, Database, outbox};
+use database::{Database, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{CorrelationId, Draft, Envelope, OrderId, StockReleased};
 use messaging::{Consumer, Handler, HandlerError, Relay};
@@ -37,7 +37,7 @@ struct Counting(Arc<Counter>);
 
 #[async_trait]
 impl Handler for Counting {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (counter, count) = (Arc::clone(&self.0), batch.len());
         tx.after_commit(move || {
             counter.0.fetch_add(count, Ordering::Relaxed);

@@ -42,7 +42,7 @@ async fn assert_sound(database: &Database, after: &str) {
 }
 
 async fn read(database: &Database) -> Result<i64, Error> {
-    let connection = database.read().await?;
+    let connection = database.write_autocommit().await?;
     connection.query_one("SELECT pg_sleep(0.002)::text AS slept", &[]).await?;
     connection.query_opt("SELECT id FROM pairs LIMIT 1", &[]).await?;
     connection.batch_execute("SAVEPOINT outside").await.expect_err("no transaction");

@@ -43,7 +43,7 @@ async fn what_is_recorded_is_handed_over_byte_for_byte_and_nobody_else_claims_it
     assert_eq!(events.iter().map(|event| event.body.as_str()).collect::<Vec<_>>(), bodies);
     assert_eq!(events[0].exchange, "products.events");
     assert_eq!(events[0].routing_key, "product.stock_released");
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     assert!(claim(&connection, 10).await.1.is_empty(), "leased from birth");
     assert_eq!(outbox::sent(&connection, &ids(&events), fresh.lease()).await.expect("delete"), 2);
     assert!(handed_over(&mut fresh).is_empty(), "handed over once");
@@ -106,7 +106,7 @@ async fn what_is_released_is_due_at_once() {
     let recorded = record(&database, 2).await;
     fresh.close();
     let late = record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(outbox::release(&connection, fresh.lease()).await.expect("release"), 2);
     assert_eq!(ids(&handed_over(&mut fresh)), recorded, "what is on its way still comes");
     let mut claimed = claim(&connection, 10).await.1;
@@ -125,7 +125,7 @@ async fn what_its_process_did_not_send_is_due_within_five_seconds_and_its_lease_
     assert_eq!(owner.query_one(sql, &[]).await.expect("look").get::<_, i64>("soon"), 3);
 
     make_due(&owner).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let (successor, mut claimed) = claim(&connection, 10).await;
     claimed.sort_unstable();
     assert_eq!(claimed, recorded);
@@ -139,7 +139,7 @@ async fn once_the_relay_is_gone_rows_are_due_at_once() {
     let (_db, database, fresh) = with_relay().await;
     drop(fresh);
     let recorded = record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(claim(&connection, 10).await.1, recorded);
 }
 
@@ -167,6 +167,6 @@ async fn when_there_is_no_more_room_the_outbox_is_the_way() {
     }
     assert!(on_their_way < EVENTS, "all found room");
     make_due(&db.owner().await).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(claim(&connection, 10_000).await.1.len(), EVENTS);
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::{Connection, Database, idempotency};
+use database::{Database, Transaction, idempotency};
 use events::EventId;
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio_postgres::Client;
@@ -15,15 +15,15 @@ async fn orders() -> (TestDatabase, Database) {
     (db, database)
 }
 
-async fn claim(tx: &Connection, events: &[EventId]) -> Vec<EventId> {
+async fn claim(tx: &Transaction, events: &[EventId]) -> Vec<EventId> {
     let claims: Vec<(EventId, &str)> = events.iter().map(|id| (*id, "StockReserved")).collect();
     let mut fresh: Vec<EventId> = idempotency::claim(tx, "orders", &claims).await.expect("claim").into_iter().collect();
     fresh.sort_unstable();
     fresh
 }
 
-async fn begin(database: &Database) -> Connection {
-    let connection = database.read().await.expect("connect");
+async fn begin(database: &Database) -> Transaction {
+    let connection = database.write_autocommit().await.expect("connect");
     connection.batch_execute("BEGIN").await.expect("begin");
     connection
 }
@@ -44,7 +44,7 @@ async fn until_somebody_waits(owner: &Client) {
 async fn a_second_claim_gets_nothing_and_another_service_gets_its_own() {
     let (_db, database) = orders().await;
     let (id, other) = (EventId::new(), EventId::new());
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(claim(&connection, &[id]).await, [id]);
     assert_eq!(claim(&connection, &[id, other]).await, [other]);
     let fresh = idempotency::claim(&connection, "cart", &[(id, "StockReserved")]).await.expect("claim");
@@ -55,7 +55,7 @@ async fn a_second_claim_gets_nothing_and_another_service_gets_its_own() {
 async fn two_copies_in_one_batch_are_one() {
     let (_db, database) = orders().await;
     let id = EventId::new();
-    assert_eq!(claim(&database.read().await.expect("connect"), &[id, id, id]).await, [id]);
+    assert_eq!(claim(&database.write_autocommit().await.expect("connect"), &[id, id, id]).await, [id]);
 }
 
 #[tokio::test]
@@ -84,7 +84,7 @@ async fn batches_that_overlap_in_any_order_do_not_deadlock() {
         let ids: Vec<EventId> = (0..200).map(|_| EventId::new()).collect();
         let reversed: Vec<EventId> = ids.iter().rev().copied().collect();
         let (left, right) = (begin(&database).await, begin(&database).await);
-        let commit = |tx: Connection, ids: Vec<EventId>| async move {
+        let commit = |tx: Transaction, ids: Vec<EventId>| async move {
             let fresh = claim(&tx, &ids).await.len();
             tx.batch_execute("COMMIT").await.expect("commit");
             fresh

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::outbox::{self, Cause, MAX_ATTEMPTS};
-use database::{Connection, Database, Error, idempotency, maintenance, startup};
+use database::{Database, Error, Transaction, idempotency, maintenance, startup};
 use events::{CorrelationId, Draft, EventId, OrderId, StockReleased};
 use testkit::{TestDatabase, eventually, foundation_with, prepare_all};
 use tokio_postgres::Client;
@@ -33,9 +33,9 @@ pub async fn record(database: &Database, count: usize) -> Vec<EventId> {
     ids
 }
 
-pub async fn claim(db: &Connection, limit: i64) -> (Uuid, Vec<EventId>) {
+pub async fn claim(tx: &Transaction, limit: i64) -> (Uuid, Vec<EventId>) {
     let lease = Uuid::new_v4();
-    let claimed = outbox::claim(db, limit, lease, LEASE, None).await.expect("claim").claimed;
+    let claimed = outbox::claim(tx, limit, lease, LEASE, None).await.expect("claim").claimed;
     (lease, claimed.iter().map(|row| row.event_id).collect())
 }
 
@@ -65,7 +65,7 @@ async fn what_is_published_is_what_was_recorded_byte_for_byte() {
     let recorded: Result<(), Error> =
         database.write(move |tx| Box::pin(async move { outbox::record(tx, &[draft]).await })).await;
     recorded.expect("record");
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let claimed = outbox::claim(&connection, 10, Uuid::new_v4(), LEASE, None).await.expect("claim").claimed;
     assert_eq!(claimed.len(), 1);
     assert_eq!(claimed[0].body, expected);
@@ -97,7 +97,8 @@ async fn a_rolled_back_transaction_records_nothing() {
 async fn two_relays_never_claim_the_same_row() {
     let (_db, database) = products().await;
     record(&database, 100).await;
-    let (left, right) = (database.read().await.expect("left"), database.read().await.expect("right"));
+    let (left, right) =
+        (database.write_autocommit().await.expect("left"), database.write_autocommit().await.expect("right"));
     let mut seen = Vec::new();
     loop {
         let ((_, a), (_, b)) = tokio::join!(claim(&left, 7), claim(&right, 7));
@@ -118,7 +119,7 @@ async fn a_relay_that_lost_its_lease_neither_deletes_nor_puts_back() {
     let (db, database) = products().await;
     let owner = db.owner().await;
     record(&database, 3).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let (paused, events) = claim(&connection, 10).await;
     assert!(claim(&connection, 10).await.1.is_empty(), "leased");
     make_due(&owner).await;
@@ -139,11 +140,11 @@ async fn a_row_that_commits_late_is_claimed_although_its_number_is_low() {
     let (_db, database) = products().await;
     let early = draft();
     let early_id = early.envelope.event_id;
-    let late = database.read().await.expect("connect");
+    let late = database.write_autocommit().await.expect("connect");
     late.batch_execute("BEGIN").await.expect("begin");
     outbox::record(&late, &[early]).await.expect("record");
     let later = record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let (lease, claimed) = claim(&connection, 10).await;
     assert_eq!(claimed, later);
     outbox::sent(&connection, &claimed, lease).await.expect("sent");
@@ -156,7 +157,7 @@ async fn refusals_back_off_from_100_ms_doubling_to_30_s_and_end_in_failed() {
     let (db, database) = products().await;
     let owner = db.owner().await;
     let ids = record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     for attempt in 0..MAX_ATTEMPTS {
         let (lease, claimed) = claim(&connection, 10).await;
         assert_eq!(claimed, ids, "attempt {attempt}");
@@ -184,7 +185,7 @@ async fn a_broker_that_is_away_does_not_count_against_the_message() {
     let (db, database) = products().await;
     let owner = db.owner().await;
     record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     for _ in 0..2 * MAX_ATTEMPTS {
         let (lease, claimed) = claim(&connection, 10).await;
         outbox::not_sent(&connection, &claimed, lease, "away", Cause::BrokerAway).await.expect("not sent");
@@ -198,7 +199,7 @@ async fn a_broker_that_is_away_does_not_count_against_the_message() {
 async fn a_row_is_due_again_by_itself() {
     let (_db, database) = products().await;
     let ids = record(&database, 1).await;
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let (lease, _) = claim(&connection, 10).await;
     outbox::not_sent(&connection, &ids, lease, "away", Cause::BrokerAway).await.expect("not sent");
     eventually(LIMIT, || async {

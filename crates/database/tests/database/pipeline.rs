@@ -2,12 +2,15 @@
 
 use std::time::Duration;
 
-use database::{Command, Connection, Database, Error, PoolLimits};
+use database::{Command, Database, Error, PoolLimits, Transaction};
 use testkit::{TestDatabase, foundation_with};
 
 const TABLES: &str = "CREATE TABLE notes (id integer PRIMARY KEY)";
 const LOOK: &str = "SELECT current_setting('transaction_deferrable') AS begun";
-const NOTE: &str = "INSERT INTO notes (id) VALUES ($1)";
+
+database::statements! {
+    NOTE = "INSERT INTO notes (id) VALUES ($1)";
+}
 
 async fn one_connection() -> (TestDatabase, Database) {
     let db = TestDatabase::new(&[foundation_with("users", "users", TABLES)]).await;
@@ -27,7 +30,7 @@ async fn noted(database: &Database) -> Vec<i32> {
 }
 
 /// Opens the transaction, and makes sure that it is open.
-async fn open(tx: &Connection) -> Result<(), Error> {
+async fn open(tx: &Transaction) -> Result<(), Error> {
     let rows = tx.open_with(LOOK, &[]).await?;
     assert_eq!(rows[0].get::<_, String>("begun"), "on", "the statement sees that BEGIN came before it");
     Ok(())

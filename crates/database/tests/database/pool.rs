@@ -172,7 +172,7 @@ async fn after_a_silence_no_other_dead_connection_is_waited_for() {
 async fn errors_say_what_the_server_said() {
     let db = users().await;
     let database = db.database("users", "users");
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let insert = "INSERT INTO things VALUES (1)";
     connection.execute(insert, &[]).await.expect("first");
     let error = connection.execute(insert, &[]).await.expect_err("unique");
@@ -187,7 +187,7 @@ async fn errors_say_what_the_server_said() {
 async fn a_statement_that_takes_too_long_is_no_outage() {
     let db = users().await;
     let database = db.database("users", "users");
-    let connection = database.read().await.expect("connect");
+    let connection = database.write_autocommit().await.expect("connect");
     let sleep = "SET statement_timeout = '10ms'; SELECT pg_sleep(60)";
     let error = connection.batch_execute(sleep).await.expect_err("too long");
     assert!(error.is_overdue() && !error.is_unavailable(), "{error}");

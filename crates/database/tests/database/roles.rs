@@ -19,7 +19,7 @@ async fn all_services() -> TestDatabase {
 }
 
 async fn attempt(database: &Database, sql: &str) -> Result<(), Error> {
-    database.read().await.expect("connect").batch_execute(sql).await
+    database.write_autocommit().await.expect("connect").batch_execute(sql).await
 }
 
 async fn assert_denied(database: &Database, sql: &str) {

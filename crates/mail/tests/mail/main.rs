@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use database::{Connection, Database};
+use database::{Database, Transaction};
 use events::UserId;
 use include_dir::{Dir, include_dir};
 use mail::{Email, EmailFilter, EmailStatus, Language, Mail, MailConfig, Mailer, Recipient, Recipients};
@@ -72,12 +72,13 @@ impl Service {
         tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()))
     }
 
-    async fn db(&self) -> Connection {
-        self.database.read().await.unwrap()
+    async fn db(&self) -> Transaction {
+        self.database.write_autocommit().await.unwrap()
     }
 
     async fn letters(&self) -> Vec<Email> {
-        mail::list(&self.db().await, &EmailFilter::default(), 100).await.unwrap()
+        let db = self.db().await;
+        mail::list(&db, &EmailFilter::default(), 100).await.unwrap()
     }
 
     async fn wait_for(&self, what: &str, is_so: impl Fn(&Email) -> bool) {

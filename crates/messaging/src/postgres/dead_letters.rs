@@ -9,12 +9,14 @@ use super::PostgresTransport;
 use crate::dead_letters::{BodyFields, DeadLetter, DeadLetterFilter};
 use crate::transport::TransportError;
 
-const PAGE: &str = "SELECT letter_id, event_id, exchange, routing_key, body, attempts, reason, dead_at
+database::statements! {
+    PAGE = "SELECT letter_id, event_id, exchange, routing_key, body, attempts, reason, dead_at
      FROM messaging.dead_letters_of($1, $2, $3, $4, $5, $6)";
-const NAMED: &str = "SELECT letter_id, event_id, exchange, routing_key, body, attempts, reason, dead_at
+    NAMED = "SELECT letter_id, event_id, exchange, routing_key, body, attempts, reason, dead_at
      FROM messaging.dead_letters_named($1, $2)";
-const REPLAY: &str = "SELECT messaging.replay_dead_letters($1, $2, $3) AS letters";
-const DISCARD: &str = "SELECT messaging.discard_dead_letters($1, $2) AS letters";
+    REPLAY: WriteSql = "SELECT messaging.replay_dead_letters($1, $2, $3) AS letters";
+    DISCARD: WriteSql = "SELECT messaging.discard_dead_letters($1, $2) AS letters";
+}
 
 /// Maximum number of dead letters to examine when searching bodies for an event id.
 const MOST_MENTIONS: usize = 1_000;
@@ -49,14 +51,14 @@ impl PostgresTransport {
 
     pub async fn replay_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
         let name = queue.name();
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         let replayed = db.query_one(REPLAY, &[&self.origin(), &name, &letters]).await?.get("letters");
         self.wakes.wake(&name);
         Ok(replayed)
     }
 
     pub async fn discard_dead_letters(&self, queue: &Queue, letters: &[Uuid]) -> Result<Vec<Uuid>, TransportError> {
-        let db = self.database.read().await?;
+        let db = self.database.write_autocommit().await?;
         Ok(db.query_one(DISCARD, &[&queue.name(), &letters]).await?.get("letters"))
     }
 }

@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use database::{Connection, Database, Row};
+use database::{Database, Row, Transaction};
 use events::EventId;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
@@ -30,9 +30,10 @@ const LEASE: Duration = Duration::from_secs(20);
 /// Scan position before every message.
 pub(super) const BEGINNING: i64 = 0;
 
-const RECEIVE: &str = "SELECT id, exchange, routing_key, body, attempts, deliveries, traceparent FROM messaging.receive($1, $2, $3, $4, $5)";
-/// Dequeues messages and inserts their idempotency records in one statement.
-const TAKE: &str = "WITH taken AS MATERIALIZED (SELECT * FROM messaging.take($1, $2, $4)),
+database::statements! {
+    RECEIVE: WriteSql = "SELECT id, exchange, routing_key, body, attempts, deliveries, traceparent FROM messaging.receive($1, $2, $3, $4, $5)";
+    /// Dequeues messages and inserts their idempotency records in one statement.
+    TAKE = "WITH taken AS MATERIALIZED (SELECT * FROM messaging.take($1, $2, $4)),
      fresh AS (
          INSERT INTO idempotency_records (event_id, service_name, action, result)
          SELECT event_id, $3, event_type, '\"applied\"' FROM taken ORDER BY event_id
@@ -40,10 +41,11 @@ const TAKE: &str = "WITH taken AS MATERIALIZED (SELECT * FROM messaging.take($1,
          RETURNING event_id)
      SELECT id, event_id, routing_key, body, traceparent, event_id IN (SELECT event_id FROM fresh) AS is_fresh
      FROM taken ORDER BY id";
-const ACK: &str = "SELECT messaging.ack($1, $2, $3)";
-const RELEASE: &str = "SELECT messaging.release($1, $2)";
-const DELAY: &str = "SELECT messaging.retry_later($1, $2, $3, $4, $5)";
-const PARK: &str = "SELECT messaging.park($1, $2, $3, $4)";
+    ACK: WriteSql = "SELECT messaging.ack($1, $2, $3)";
+    RELEASE: WriteSql = "SELECT messaging.release($1, $2)";
+    DELAY: WriteSql = "SELECT messaging.retry_later($1, $2, $3, $4, $5)";
+    PARK: WriteSql = "SELECT messaging.park($1, $2, $3, $4)";
+}
 
 /// The receiving end of a durable queue. Cheap to clone; the clones are one receiver.
 #[derive(Clone)]
@@ -164,7 +166,7 @@ impl PostgresReceiver {
 
     async fn lease(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         let scan = self.scans().lease.begin(Instant::now());
         let from = scan.from.unwrap_or(BEGINNING);
         let rows = db
@@ -187,7 +189,7 @@ impl PostgresReceiver {
 
     /// Opens the transaction, dequeues up to `max` messages and inserts the idempotency records of `service`, all in
     /// one round trip. A rollback returns the messages to the queue.
-    pub async fn take(&self, tx: &Connection, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
+    pub async fn take(&self, tx: &Transaction, service: &str, max: usize) -> Result<Vec<Dequeued>, database::Error> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
         let scan = self.scans().take.begin(Instant::now());
         let from = scan.from.unwrap_or(BEGINNING);
@@ -242,19 +244,19 @@ impl PostgresReceiver {
         self.transport.database.is_same_pool(database)
     }
 
-    pub async fn settle_in(&self, tx: &Connection, deliveries: &[Delivery]) -> Result<(), database::Error> {
+    pub async fn settle_in(&self, tx: &Transaction, deliveries: &[Delivery]) -> Result<(), database::Error> {
         tx.execute(ACK, &[&&*self.queue, &Self::ids(deliveries), &self.lease]).await?;
         Ok(())
     }
 
     pub async fn settle(&self, deliveries: &[Delivery]) -> Result<(), TransportError> {
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         db.execute(ACK, &[&&*self.queue, &Self::ids(deliveries), &self.lease]).await?;
         Ok(())
     }
 
     pub async fn release(&self) -> Result<(), TransportError> {
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         db.execute(RELEASE, &[&&*self.queue, &self.lease]).await?;
         Ok(())
     }
@@ -268,14 +270,14 @@ impl PostgresReceiver {
     }
 
     async fn delay(&self, delivery: &Delivery, delay: Duration, failures: i32) -> Result<(), TransportError> {
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         let id = delivery.tag.cast_signed();
         db.execute(DELAY, &[&&*self.queue, &id, &self.lease, &delay.as_secs_f64(), &failures]).await?;
         Ok(())
     }
 
     pub async fn park(&self, delivery: &Delivery, reason: &str) -> Result<(), TransportError> {
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         db.execute(PARK, &[&&*self.queue, &delivery.tag.cast_signed(), &self.lease, &reason]).await?;
         Ok(())
     }

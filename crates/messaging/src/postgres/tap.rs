@@ -18,12 +18,14 @@ const TAPPED_AHEAD: usize = 1000;
 /// Maximum number of events per read.
 const BATCH: u16 = 500;
 
-const OPEN: &str = "SELECT messaging.open_tap($1, $2, $3)";
-/// Returns a transaction id above those of all writing transactions that may still commit.
-const HORIZON: &str = "SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS horizon";
-/// Checks whether all transactions below that id have ended.
-const IS_REACHED: &str = "SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= $1 AS is_reached";
-const DRAIN: &str = "SELECT id, body FROM messaging.drain($1, $2, $3) ORDER BY id";
+database::statements! {
+    OPEN: WriteSql = "SELECT messaging.open_tap($1, $2, $3)";
+    /// Returns a transaction id above those of all writing transactions that may still commit.
+    HORIZON = "SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS horizon";
+    /// Checks whether all transactions below that id have ended.
+    IS_REACHED = "SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= $1 AS is_reached";
+    DRAIN: WriteSql = "SELECT id, body FROM messaging.drain($1, $2, $3) ORDER BY id";
+}
 
 /// A temporary queue of this process. A background task drains it, so [`PostgresTap::next`] is cancel-safe.
 pub(crate) struct PostgresTap {
@@ -81,7 +83,7 @@ impl Pipe {
             .filter(|event| self.exchanges.contains(&event.exchange))
             .map(|event| (event.exchange.name(), event.routing_key))
             .unzip();
-        let db = self.transport.database.read().await?;
+        let db = self.transport.database.write_autocommit().await?;
         db.execute(OPEN, &[&self.queue, &exchanges, &keys]).await?;
         Ok(())
     }
@@ -112,7 +114,7 @@ impl Pipe {
         }
         let mut low_water = LowWater::new(Instant::now());
         loop {
-            let db = self.transport.database.read().await?;
+            let db = self.transport.database.write_autocommit().await?;
             let scan = low_water.begin(Instant::now());
             let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &scan.from.unwrap_or(BEGINNING)]).await?;
             drop(db);

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use database::outbox::{self, Cause};
-use database::{Connection, Error};
+use database::{Error, Transaction};
 use events::EventId;
 use uuid::Uuid;
 
@@ -31,13 +31,13 @@ const BATCH: i32 = 200;
 /// After five calls on a connection, the server may switch to a generic plan.
 const ROUNDS: usize = 7;
 
-async fn rows_read(tx: &Connection) -> Result<i64, Error> {
+async fn rows_read(tx: &Transaction) -> Result<i64, Error> {
     let sql = "SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class
         WHERE relkind IN ('r', 'i') AND relnamespace::regnamespace::text IN ('messaging', 'catalog')";
     Ok(tx.query_one(sql, &[]).await?.get(0))
 }
 
-async fn reads_little(tx: &Connection, round: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
+async fn reads_little(tx: &Transaction, round: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
     let before = rows_read(tx).await?;
     round.await?;
     let read = rows_read(tx).await? - before;
@@ -45,15 +45,15 @@ async fn reads_little(tx: &Connection, round: impl Future<Output = Result<(), Er
     Ok(())
 }
 
-async fn take(tx: &Connection) -> Result<(), Error> {
+async fn take(tx: &Transaction) -> Result<(), Error> {
     tx.query("SELECT messaging.take($1, $2)", &[&orders().name(), &BATCH]).await.map(drop)
 }
 
-async fn drain(tx: &Connection) -> Result<(), Error> {
+async fn drain(tx: &Transaction) -> Result<(), Error> {
     tx.query("SELECT messaging.drain($1, $2)", &[&orders().name(), &BATCH]).await.map(drop)
 }
 
-async fn receive(tx: &Connection) -> Result<(), Error> {
+async fn receive(tx: &Transaction) -> Result<(), Error> {
     let (queue, lease) = (orders().name(), Uuid::new_v4());
     let leased = tx.query("SELECT id FROM messaging.receive($1, $2, $3, 20)", &[&queue, &BATCH, &lease]).await?;
     let ids: Vec<i64> = leased.iter().map(|row| row.get("id")).collect();
@@ -63,7 +63,7 @@ async fn receive(tx: &Connection) -> Result<(), Error> {
     tx.query("SELECT messaging.sweep()", &[]).await.map(drop)
 }
 
-async fn relay(tx: &Connection) -> Result<(), Error> {
+async fn relay(tx: &Transaction) -> Result<(), Error> {
     outbox::record(tx, &drafts(1)).await?;
     let lease = Uuid::new_v4();
     let due = outbox::claim(tx, BATCH.into(), lease, Duration::from_secs(20), None).await?;

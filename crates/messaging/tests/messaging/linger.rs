@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use database::Connection;
+use database::Transaction;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
 
@@ -16,7 +16,7 @@ struct Unhurried(Arc<Probe>);
 
 #[async_trait]
 impl Handler for Unhurried {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         self.0.handle(tx, batch).await
     }
 

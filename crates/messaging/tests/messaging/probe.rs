@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use async_trait::async_trait;
-use database::Connection;
+use database::Transaction;
 use events::{Envelope, EventId};
 use messaging::{Handler, HandlerError};
 use tokio::sync::Semaphore;
@@ -89,7 +89,7 @@ impl Probe {
 
 #[async_trait]
 impl Handler for Probe {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         self.largest.fetch_max(batch.len(), Ordering::Relaxed);
         let (committed, ids) = (Arc::clone(&self.committed), Vec::from_iter(batch.iter().map(|one| one.event_id)));
         tx.after_commit(move || committed.lock().expect("lock").extend(ids));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use database::{Connection, outbox};
+use database::{Transaction, outbox};
 use events::{Draft, Envelope, OrderDelivered, StockReleased, TraceParent, UserId};
 use messaging::{Handler, HandlerError};
 use testkit::eventually;
@@ -18,7 +18,7 @@ struct Causes;
 
 #[async_trait]
 impl Handler for Causes {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let mut caused = Vec::new();
         for envelope in batch {
             let StockReleased { order_id, .. } = envelope.decode()?;

@@ -29,7 +29,7 @@ async fn pages_of_acts_survive_writes() {
     let operator = Operator { actor: "shell:test".to_owned(), reason: None };
     let saga = CorrelationId::new();
     let subjects = vec![Subject::of_saga(letter, saga); 6];
-    let db = shop.database.read().await.expect("connect");
+    let db = shop.database.write_autocommit().await.expect("connect");
     audit::record(&db, &operator, Action::named("dead_letter.replay"), &subjects, Outcome::Begun)
         .await
         .expect("record");

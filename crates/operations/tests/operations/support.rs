@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use database::{Connection, Database};
+use database::{Database, Transaction};
 use events::topology::{QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, StockReleased, UserId};
 use messaging::{Consumer, Handler, HandlerError, Transport};
@@ -45,7 +45,7 @@ pub struct Hands {
 
 #[async_trait]
 impl Handler for Hands {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         for envelope in batch {
             if self.reject {
                 return Err(HandlerError::Reject("a fault that will be mended".to_owned()));

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use database::{Attempt, BatchResults, Batcher, BoxFuture, Connection, Database, ToSql};
+use database::{Attempt, BatchResults, Batcher, BoxFuture, Database, ToSql, Transaction};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -32,7 +32,7 @@ pub fn batcher<I, T, F>(database: Database, effect: F) -> Requests<I, T>
 where
     I: Clone + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,
-    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>> + Send + Sync + 'static,
+    F: for<'a> Fn(&'a Transaction, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>> + Send + Sync + 'static,
 {
     let effect = Arc::new(effect);
     Batcher::new(move |requests: Vec<(Operation, I)>, attempt| {
@@ -53,7 +53,7 @@ where
             if !operations.iter().any(Operation::is_keyed) {
                 return database.write_opening(move |tx| effect(tx, items, attempt)).await;
             }
-            let each = async move |tx: &Connection| each_once(tx, &operations, items, &*effect).await;
+            let each = async move |tx: &Transaction| each_once(tx, &operations, items, &*effect).await;
             database.write_opening(move |tx| Box::pin(async move { each(tx).await })).await
         })
     })
@@ -65,14 +65,14 @@ fn only<T>(answers: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {
 
 /// Batch version of [`super::once`]; never waits for a lock.
 async fn each_once<I, T, F>(
-    tx: &Connection,
+    tx: &Transaction,
     operations: &[Operation],
     items: Vec<I>,
     effect: &F,
 ) -> BatchResults<T, Error>
 where
     T: Serialize + DeserializeOwned,
-    F: for<'a> Fn(&'a Connection, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>>,
+    F: for<'a> Fn(&'a Transaction, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>>,
 {
     let standings = standings(tx, operations).await?;
     let new = items.into_iter().zip(&standings).filter(|(_, standing)| matches!(standing, KeyState::New));
@@ -100,7 +100,7 @@ where
 }
 
 /// Opens the transaction, takes the locks that are free and looks up stored responses, in one round trip.
-async fn standings<T: DeserializeOwned>(tx: &Connection, operations: &[Operation]) -> Result<Vec<KeyState<T>>, Error> {
+async fn standings<T: DeserializeOwned>(tx: &Transaction, operations: &[Operation]) -> Result<Vec<KeyState<T>>, Error> {
     let keyed = || operations.iter().filter_map(|operation| Some((operation.service, operation.keyed.as_ref()?)));
     let locks: Vec<i64> = keyed().map(|(_, keyed)| keyed.lock).collect();
     let keys: Vec<RecordKey> = keyed().map(|(service, keyed)| (keyed.event_id, service)).collect();

@@ -6,7 +6,7 @@ use std::time::Duration;
 use cart_client::{Cart, CartItem};
 use chrono::{DateTime, Utc};
 use database::outbox::Recorded;
-use database::{Attempt, Command, Connection, Row};
+use database::{Attempt, Command, Connection, Row, Transaction};
 use events::{CartId, CartItemId, Currency, Draft, Money, TraceParent, UserId};
 use futures_util::try_join;
 use service::Error;
@@ -140,7 +140,7 @@ pub async fn of_item(db: &Connection, item_id: CartItemId) -> Result<Option<Cart
 }
 
 /// Locks carts and reads them, with both statements pipelined. Opens the transaction if it is not open yet.
-pub async fn lock(tx: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
+pub async fn lock(tx: &Transaction, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
     // Prepare both first, or the read could overtake the lock.
     tx.prepare(LOCK).await?;
     tx.prepare(READ).await?;
@@ -152,7 +152,7 @@ pub async fn lock(tx: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Er
 /// Locks and reads carts like [`lock`], and also returns the current revision of the shipping zones. A batch skips
 /// carts that another transaction has locked; a request that runs alone waits for them.
 pub async fn lock_for_checkout(
-    tx: &Connection,
+    tx: &Transaction,
     ids: &[CartId],
     attempt: Attempt,
 ) -> Result<(Vec<StoredCart>, Option<Uuid>), Error> {
@@ -170,9 +170,9 @@ pub async fn lock_for_checkout(
 }
 
 /// Stores a new cart without lines.
-pub async fn create(db: &Connection, cart: &mut StoredCart) -> Result<(), Error> {
+pub async fn create(tx: &Transaction, cart: &mut StoredCart) -> Result<(), Error> {
     let created =
-        db.query_one(CREATE, &[&cart.cart.id, &cart.cart.user_id, &cart.cart.total.currency().code()]).await?;
+        tx.query_one(CREATE, &[&cart.cart.id, &cart.cart.user_id, &cart.cart.total.currency().code()]).await?;
     cart.cart.created_at = created.get("created_at");
     cart.cart.updated_at = cart.cart.created_at;
     Ok(())
@@ -195,13 +195,13 @@ pub struct NewCart {
 
 /// Stores new carts with their first lines and records their events. Returns the creation time of each stored cart.
 /// Skips carts whose product version has changed.
-pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<HashMap<CartId, DateTime<Utc>>, Error> {
+pub async fn create_with_items(tx: &Transaction, new: &[&NewCart]) -> Result<HashMap<CartId, DateTime<Utc>>, Error> {
     if new.is_empty() {
         return Ok(HashMap::new());
     }
-    db.note_traces(new.iter().filter_map(|new| Some((new.draft.envelope.event_id, new.trace?))));
-    let traces = db.traces_of(new.iter().map(|new| &new.draft));
-    let is_sent = db.has_direct_enqueue();
+    tx.note_traces(new.iter().filter_map(|new| Some((new.draft.envelope.event_id, new.trace?))));
+    let traces = tx.traces_of(new.iter().map(|new| &new.draft));
+    let is_sent = tx.has_direct_enqueue();
     let envelopes: Vec<String> = new
         .iter()
         .map(|new| serde_json::to_string(&new.draft.envelope))
@@ -225,18 +225,18 @@ pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<Hash
         .column(new, |new| new.draft.routing_key)
         .with(&envelopes)
         .with(&traces);
-    let (lease, seconds) = db.pre_lease().unzip();
+    let (lease, seconds) = tx.pre_lease().unzip();
     let command = if is_sent { command } else { command.with(lease).with(seconds) };
-    let rows = db.run(&command).await?;
+    let rows = tx.run(&command).await?;
     let stored: HashMap<CartId, DateTime<Utc>> =
         rows.iter().map(|row| (row.get("id"), row.get("created_at"))).collect();
     match rows.first() {
-        Some(row) if is_sent => db.note_filled_queues(row.get::<_, Vec<String>>("queues")),
+        Some(row) if is_sent => tx.note_filled_queues(row.get::<_, Vec<String>>("queues")),
         Some(_) => {
             let drafts = new.iter().zip(&envelopes).enumerate();
             let recorded = drafts.filter(|(_, (new, _))| stored.contains_key(&new.cart.id));
             let trace = |index: usize| traces.as_ref()?[index].clone();
-            db.note_recorded(recorded.map(|(index, (new, envelope))| Recorded::of(&new.draft, envelope, trace(index))));
+            tx.note_recorded(recorded.map(|(index, (new, envelope))| Recorded::of(&new.draft, envelope, trace(index))));
         }
         None => {}
     }
@@ -244,7 +244,7 @@ pub async fn create_with_items(db: &Connection, new: &[&NewCart]) -> Result<Hash
 }
 
 /// Saves a cart, except for its lines, and returns the new update time.
-pub async fn save(tx: &Connection, stored: &StoredCart) -> Result<DateTime<Utc>, Error> {
+pub async fn save(tx: &Transaction, stored: &StoredCart) -> Result<DateTime<Utc>, Error> {
     let cart = &stored.cart;
     let saved = tx
         .query_opt(
@@ -264,7 +264,7 @@ pub async fn save(tx: &Connection, stored: &StoredCart) -> Result<DateTime<Utc>,
 }
 
 /// Inserts new lines, and updates the quantity and price of existing ones.
-pub async fn put_items(tx: &Connection, cart: &Cart, items: &[CartItem]) -> Result<(), Error> {
+pub async fn put_items(tx: &Transaction, cart: &Cart, items: &[CartItem]) -> Result<(), Error> {
     let command = Command::new(PUT_ITEMS)
         .column(items, |item| item.id)
         .with(cart.id)
@@ -277,21 +277,21 @@ pub async fn put_items(tx: &Connection, cart: &Cart, items: &[CartItem]) -> Resu
 }
 
 /// Deletes the stored lines that are no longer in `cart`.
-pub async fn drop_other_items(tx: &Connection, cart: &Cart) -> Result<(), Error> {
+pub async fn drop_other_items(tx: &Transaction, cart: &Cart) -> Result<(), Error> {
     let kept: Vec<CartItemId> = cart.items.iter().map(|item| item.id).collect();
     tx.execute(KEEP_ITEMS, &[&cart.id, &kept]).await?;
     Ok(())
 }
 
 /// Deletes a cart with its lines.
-pub async fn delete(tx: &Connection, id: CartId) -> Result<(), Error> {
+pub async fn delete(tx: &Transaction, id: CartId) -> Result<(), Error> {
     tx.execute(DELETE, &[&id]).await?;
     Ok(())
 }
 
 /// Marks up to `limit` carts that were unchanged for `idle` as abandoned, and returns their number.
-pub async fn abandon(db: &Connection, idle: Duration, limit: i64) -> Result<u64, Error> {
-    Ok(db.execute(ABANDON, &[&idle.as_secs_f64(), &limit]).await?)
+pub async fn abandon(tx: &Transaction, idle: Duration, limit: i64) -> Result<u64, Error> {
+    Ok(tx.execute(ABANDON, &[&idle.as_secs_f64(), &limit]).await?)
 }
 
 fn carts_from_rows(rows: &[Row]) -> Result<Vec<StoredCart>, Error> {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, Error};
+use database::{Command, Connection, Error, Transaction, WriteSql};
 use events::{CartCheckoutInitiated, CartId, EventId, OrderId, ProductId, ReservationId};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
@@ -104,7 +104,7 @@ pub fn begin(checkouts: &[(CartCheckoutInitiated, i64)], overdue: Duration) -> O
 }
 
 /// Reads the snapshot of a checkout.
-pub async fn payload(tx: &Connection, order_id: OrderId) -> Result<CartCheckoutInitiated, Error> {
+pub async fn payload(tx: &Transaction, order_id: OrderId) -> Result<CartCheckoutInitiated, Error> {
     let Json(payload) = tx.query_one(PAYLOAD, &[&order_id]).await?.get("payload");
     Ok(payload)
 }
@@ -115,7 +115,7 @@ pub async fn overdue(db: &Connection) -> Result<i64, Error> {
 }
 
 /// Locks the checkouts of these orders.
-pub async fn lock(tx: &Connection, orders: &[OrderId]) -> Result<(), Error> {
+pub async fn lock(tx: &Transaction, orders: &[OrderId]) -> Result<(), Error> {
     tx.query(LOCK, &[&orders]).await?;
     Ok(())
 }
@@ -123,7 +123,7 @@ pub async fn lock(tx: &Connection, orders: &[OrderId]) -> Result<(), Error> {
 /// Locks the checkouts of `orders`, then the prices of the products in the `reopening` carts, then `carts`. Returns the
 /// state of each cart that still exists.
 pub async fn lock_with_carts(
-    tx: &Connection,
+    tx: &Transaction,
     orders: &[OrderId],
     reopening: &[CartId],
     carts: &[CartId],
@@ -139,7 +139,7 @@ pub async fn lock_with_carts(
 }
 
 /// Locks the checkouts of a cart.
-pub async fn lock_of_cart(tx: &Connection, cart_id: CartId) -> Result<(), Error> {
+pub async fn lock_of_cart(tx: &Transaction, cart_id: CartId) -> Result<(), Error> {
     tx.query(LOCK_OF_CART, &[&cart_id]).await?;
     Ok(())
 }
@@ -163,7 +163,7 @@ pub fn reopen<'a>(causes: &'a [(OrderId, EventId)], carts: &'a [CartId]) -> Vec<
 
 /// Reprices recently reopened carts, because the price change that made an order fail may arrive after the failure.
 /// `changes` lists each product with the time of its change.
-pub async fn reprice_reopened(tx: &Connection, changes: &[(ProductId, DateTime<Utc>)]) -> Result<(), Error> {
+pub async fn reprice_reopened(tx: &Transaction, changes: &[(ProductId, DateTime<Utc>)]) -> Result<(), Error> {
     let (products, times): (Vec<ProductId>, Vec<DateTime<Utc>>) = changes.iter().copied().unzip();
     let stale = tx.query(LOCK_STALE, &[&products, &times]).await?;
     let carts: Vec<CartId> = stale.iter().map(|row| row.get("id")).collect();
@@ -200,7 +200,7 @@ pub fn release(holds: &[ReservationLine]) -> Option<Command<'_>> {
     (!holds.is_empty()).then(|| mirrored(RELEASE, holds))
 }
 
-fn mirrored<'a>(statement: &'static str, holds: &[ReservationLine]) -> Command<'a> {
+fn mirrored<'a>(statement: &WriteSql, holds: &[ReservationLine]) -> Command<'a> {
     Command::new(statement)
         .column(holds, |_| Uuid::now_v7())
         .column(holds, |hold| hold.order_id)

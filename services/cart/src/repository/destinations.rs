@@ -1,7 +1,7 @@
 //! SQL for shipping zones.
 
 use cart_client::{Destination, Percent, Rate, Region};
-use database::{Connection, Row};
+use database::{Connection, Row, Transaction};
 use events::{Currency, Money};
 use service::Error;
 use uuid::Uuid;
@@ -40,7 +40,7 @@ pub async fn read(db: &Connection) -> Result<Revision, Error> {
 }
 
 /// Creates or updates a shipping zone and returns it with its row id.
-pub async fn put(tx: &Connection, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
+pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
     let Rate { shipping, free_from, tax_percent, tax_included } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
     let (shipping, free_from) = (shipping.decimal(), free_from.map(Money::decimal));
@@ -52,7 +52,7 @@ pub async fn put(tx: &Connection, region: Region, rate: &Rate) -> Result<(Uuid, 
 }
 
 /// Deletes a shipping zone. Returns its row id if it existed.
-pub async fn delete(tx: &Connection, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
+pub async fn delete(tx: &Transaction, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
     let deleted = tx.query_opt(DELETE, &[&region.to_string(), &currency.code()]).await?;
     tx.execute(REVISE, &[&Uuid::new_v4()]).await?;
     Ok(deleted.map(|row| row.get("id")))

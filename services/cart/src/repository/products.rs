@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use database::{Command, Connection, Row};
+use database::{Command, Connection, Row, Transaction};
 use events::{Currency, Money, ProductId};
 use service::Error;
 
@@ -31,7 +31,7 @@ pub async fn find(db: &Connection, id: ProductId) -> Result<Option<CatalogueProd
 
 /// Finds several products, including deleted ones.
 pub async fn find_each(db: &Connection, ids: &[ProductId]) -> Result<HashMap<ProductId, CatalogueProduct>, Error> {
-    let command = if let [id] = ids { Command::new(FIND).with(id) } else { Command::new(FIND_EACH).with(ids) };
+    let command = if let [id] = ids { Command::read(FIND).with(id) } else { Command::read(FIND_EACH).with(ids) };
     db.run(&command).await?.iter().map(|row| copy_from(row).map(|copy| (copy.id, copy))).collect()
 }
 
@@ -49,7 +49,7 @@ fn copy_from(row: &Row) -> Result<CatalogueProduct, Error> {
 }
 
 /// Upserts the products whose version is newer than the stored one. Each product must appear only once.
-pub async fn put(db: &Connection, copies: &[CatalogueProduct]) -> Result<(), database::Error> {
+pub async fn put(tx: &Transaction, copies: &[CatalogueProduct]) -> Result<(), database::Error> {
     let command = Command::new(PUT)
         .column(copies, |copy| copy.id)
         .column(copies, |copy| copy.name.as_str())
@@ -59,6 +59,6 @@ pub async fn put(db: &Connection, copies: &[CatalogueProduct]) -> Result<(), dat
         .column(copies, |copy| copy.image_url.as_deref())
         .column(copies, |copy| copy.version)
         .column(copies, |copy| copy.deleted);
-    db.run(&command).await?;
+    tx.run(&command).await?;
     Ok(())
 }

@@ -49,7 +49,7 @@ pub(super) async fn enter(database: &Database, payment: PaymentId, entry: Entry)
         Entry::Intent(id) => Some(id),
         Entry::Forbidden => None,
     };
-    let row = database.read().await?.query_one(ENTER, &[&payment, &intent]).await?;
+    let row = database.write_autocommit().await?.query_one(ENTER, &[&payment, &intent]).await?;
     Ok(Entry::of(row.get("intent_id")))
 }
 
@@ -61,7 +61,7 @@ pub(super) async fn last_paid(database: &Database) -> Result<String, Error> {
 /// Schedules an immediate check of the event's payment or refund, if it is open. Returns `false` if the event names
 /// neither.
 pub(crate) async fn make_due(database: &Database, about: &Subject) -> Result<bool, Error> {
-    let db = database.read().await?;
+    let db = database.write_autocommit().await?;
     if let Some(refund) = about.refund {
         db.execute(REFUND_IS_DUE, &[&refund, &super::NAME]).await?;
     }

@@ -45,13 +45,13 @@ pub(super) async fn charge(database: &Database, charges: &[Charge]) -> Result<Ve
         .column(charges, |charge| charge.method.as_str())
         .column(charges, |charge| Method::of(&charge.method).first_status().as_str())
         .with(CALLS_UNTIL_HEALTHY);
-    let rows = database.read().await?.run(&command).await?;
+    let rows = database.write_autocommit().await?.run(&command).await?;
     Ok(rows.iter().filter_map(entry).collect())
 }
 
 /// Voids the key, unless it already has a final result.
 pub(super) async fn void(database: &Database, charge: &Charge) -> Result<Entry, VoidError> {
-    let db = database.read().await?;
+    let db = database.write_autocommit().await?;
     let (amount, currency) = (charge.amount.decimal(), charge.amount.currency().code());
     let row = db.query_one(VOID, &[&charge.key, &charge.order_id, &amount, &currency, &charge.method]).await?;
     entry(&row).ok_or(VoidError::Unreadable)
@@ -68,7 +68,7 @@ pub(super) enum VoidError {
 
 /// Records a refund. Returns `false` if it exceeds the charge's remaining amount.
 pub(super) async fn refund(database: &Database, reversal: &Reversal) -> Result<bool, Error> {
-    let db = database.read().await?;
+    let db = database.write_autocommit().await?;
     match db.execute(REFUND, &[&reversal.key, &reversal.charge, &reversal.amount.decimal()]).await {
         Ok(entered) if entered > 0 => Ok(true),
         Ok(_) => Ok(db.query_opt(FIND_REFUND, &[&reversal.key]).await?.is_some()),

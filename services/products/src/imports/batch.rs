@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use cache::{Backend, Tag};
 use catalogue_files::{self as file, Catalogue, Issue};
-use database::{Connection, Database, outbox};
+use database::{Database, Transaction, outbox};
 use events::{CorrelationId, Draft};
 use products_client::imports::{ImportStatus, ImportSummary};
 use service::Error;
@@ -166,7 +166,7 @@ impl Run {
         Ok(progress)
     }
 
-    async fn apply(&self, tx: &Connection, plan: &Plan) -> Result<(), Error> {
+    async fn apply(&self, tx: &Transaction, plan: &Plan) -> Result<(), Error> {
         let tags = cache_tags(plan);
         if !tags.is_empty() {
             tx.keep_until_end(self.cache.changing(tags).await);
@@ -200,11 +200,11 @@ impl Run {
 }
 
 /// Locks the job until the transaction ends.
-async fn hold(tx: &Connection, lease: Lease) -> Result<(), Stop> {
+async fn hold(tx: &Transaction, lease: Lease) -> Result<(), Stop> {
     if leases::renew(tx, lease).await? { Ok(()) } else { Err(Stop::LeaseLost) }
 }
 
-async fn save(tx: &Connection, lease: Lease, position: usize, report: Report) -> Result<Progress, Stop> {
+async fn save(tx: &Transaction, lease: Lease, position: usize, report: Report) -> Result<Progress, Stop> {
     lines::insert(tx, lease.import_id, &report.lines).await?;
     leases::save(tx, lease, position, &report.summary).await?;
     Ok(Progress { position, summary: report.summary })

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
 use cache::Backend;
-use database::Connection;
+use database::Transaction;
 use events::UserId;
 use futures_util::future::try_join_all;
 use product_images::Format;
@@ -77,7 +77,7 @@ impl Imports {
 
     /// Requests each URL of the batch that is not stored yet, once. Returns the failures by URL.
     async fn download_all(&self, fetcher: &Fetcher, batch: &Batch) -> Result<HashMap<String, Failure>, Error> {
-        let stored = downloads::stored(&self.database.read().await?, urls(batch)).await?;
+        let stored = downloads::stored(&self.database.write_autocommit().await?, urls(batch)).await?;
         let is_wanted = |item: &&Leased| item.attempt <= MAX_ATTEMPTS && !stored.has(&item.download.url);
         let wanted: BTreeSet<&String> = batch.items.iter().filter(is_wanted).map(|item| &item.download.url).collect();
         let results = try_join_all(wanted.iter().map(|url| self.download(fetcher, batch.hosts, url))).await?;
@@ -114,7 +114,7 @@ fn urls(batch: &Batch) -> impl Iterator<Item = &String> {
 
 /// Records the outcome of a batch: the products' new images, the retries and the report.
 async fn finish(
-    tx: &Connection,
+    tx: &Transaction,
     cache: Backend,
     batch: Batch,
     failures: HashMap<String, Failure>,
@@ -158,7 +158,7 @@ async fn finish(
 }
 
 /// Replaces the URLs that locked groups still show, so an edit made during the download is kept.
-async fn replace_urls(tx: &Connection, editor: &Editor, groups: Vec<Group>, stored: &Stored) -> Result<(), Error> {
+async fn replace_urls(tx: &Transaction, editor: &Editor, groups: Vec<Group>, stored: &Stored) -> Result<(), Error> {
     if groups.is_empty() {
         return Ok(());
     }

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use catalogue_files::Writer;
-use database::Connection;
+use database::Transaction;
 use events::ProductGroupId;
 use products_client::imports::{
     CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi,
@@ -157,7 +157,7 @@ impl ImportsApi for Imports {
 }
 
 /// Locks an import whose status allows the command.
-async fn lock_for(tx: &Connection, id: ImportId, command: Command) -> Result<Import, Error> {
+async fn lock_for(tx: &Transaction, id: ImportId, command: Command) -> Result<Import, Error> {
     let import = jobs::lock(tx, id).await?.ok_or_else(no_import)?;
     job::check(import.status, command)?;
     Ok(import)

@@ -1,6 +1,6 @@
 //! Inserts and updates of products: any number in one statement.
 
-use database::{Connection, Row};
+use database::{Row, Transaction};
 use events::{CategoryId, ProductGroupId, ProductId};
 use products_client::{NetContent, Product, ProductOption, StockPolicy};
 use serde::Serialize;
@@ -97,7 +97,7 @@ fn columns(product: &Product) -> Columns<'_> {
 /// Inserts products at version 1. Their groups must exist, and the caller records their opening stock.
 ///
 /// Errors: 409 `sku_already_exists` or `variant_already_exists`.
-pub async fn insert(tx: &Connection, products: &[Product]) -> Result<(), Error> {
+pub async fn insert(tx: &Transaction, products: &[Product]) -> Result<(), Error> {
     let rows = Json(products.iter().map(columns).collect::<Vec<_>>());
     conflicts(tx.query(INSERT, &[&rows]).await).map(drop)
 }
@@ -105,7 +105,7 @@ pub async fn insert(tx: &Connection, products: &[Product]) -> Result<(), Error> 
 /// Writes locked products, except their stock, and returns them with their new versions in no particular order.
 ///
 /// Errors: as [`insert`], and 409 `insufficient_stock` if a product with backordered units becomes tracked.
-pub async fn update(tx: &Connection, products: &[Product]) -> Result<Vec<Product>, Error> {
+pub async fn update(tx: &Transaction, products: &[Product]) -> Result<Vec<Product>, Error> {
     let rows = Json(products.iter().map(columns).collect::<Vec<_>>());
     let ids: Vec<ProductId> = products.iter().map(|product| product.id).collect();
     conflicts(tx.query(UPDATE, &[&rows, &ids]).await)?.iter().map(product).collect()

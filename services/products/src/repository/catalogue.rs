@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use database::Connection;
+use database::{Connection, Transaction};
 use events::{CategoryId, ProductId};
 use products_client::Product;
 use service::{Error, Page, PageQuery};
@@ -75,7 +75,7 @@ pub async fn find(db: &Connection, id: ProductId) -> Result<Option<Product>, Err
 }
 
 /// Finds a product that is not deleted, and locks it until the transaction ends.
-pub async fn find_locked(tx: &Connection, id: ProductId) -> Result<Option<Product>, Error> {
+pub async fn find_locked(tx: &Transaction, id: ProductId) -> Result<Option<Product>, Error> {
     tx.query_opt(FIND_LOCKED, &[&id]).await?.as_ref().map(product).transpose()
 }
 
@@ -112,6 +112,6 @@ pub async fn neighbours(db: &Connection, ids: &[ProductId], rows: i64) -> Result
 }
 
 /// Deletes those of the products that exist, and returns them.
-pub async fn delete(tx: &Connection, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
+pub async fn delete(tx: &Transaction, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
     tx.query(DELETE, &[&ids]).await?.iter().map(product).collect()
 }

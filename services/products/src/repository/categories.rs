@@ -1,6 +1,6 @@
 //! SQL for categories. Products store their category's name too, for search.
 
-use database::{Connection, Row};
+use database::{Connection, Row, Transaction};
 use events::CategoryId;
 use products_client::{Category, CreateCategory};
 use serde::{Deserialize, Serialize};
@@ -86,13 +86,13 @@ pub async fn expand(db: &Connection, ids: &[CategoryId]) -> Result<(Vec<Category
 }
 
 /// Keeps others from creating, moving or deleting categories until the transaction ends. Take it before any row lock.
-pub async fn lock_tree(tx: &Connection) -> Result<(), Error> {
+pub async fn lock_tree(tx: &Transaction) -> Result<(), Error> {
     tx.execute(LOCK_TREE, &[]).await?;
     Ok(())
 }
 
 /// `parent` with its ancestors (empty if it does not exist), and the number of levels below `id`.
-pub async fn position(tx: &Connection, parent: CategoryId, id: CategoryId) -> Result<(Vec<CategoryId>, usize), Error> {
+pub async fn position(tx: &Transaction, parent: CategoryId, id: CategoryId) -> Result<(Vec<CategoryId>, usize), Error> {
     let row = tx.query_one(POSITION, &[&parent, &id]).await?;
     Ok((row.get("ancestors"), usize::try_from(row.get::<_, i32>("levels_below")).map_err(Error::internal)?))
 }
@@ -109,25 +109,25 @@ pub async fn find_many(db: &Connection, ids: &[CategoryId]) -> Result<Vec<Catego
 
 /// Finds a category that is not deleted. Until the transaction ends, no one else can change it or assign it to a
 /// product.
-pub async fn find_locked(tx: &Connection, id: CategoryId) -> Result<Option<Category>, Error> {
+pub async fn find_locked(tx: &Transaction, id: CategoryId) -> Result<Option<Category>, Error> {
     Ok(tx.query_opt(FIND_LOCKED, &[&id]).await?.as_ref().map(category))
 }
 
 /// Keeps categories from being renamed or deleted until the transaction ends. `false` if one does not exist.
-pub async fn hold(tx: &Connection, ids: &[CategoryId]) -> Result<bool, Error> {
+pub async fn hold(tx: &Transaction, ids: &[CategoryId]) -> Result<bool, Error> {
     let found: Vec<CategoryId> = tx.query(HOLD, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
     Ok(ids.iter().all(|id| found.contains(id)))
 }
 
 /// Inserts a category. Errors: 409 `category_name_already_exists`.
-pub async fn insert(tx: &Connection, id: CategoryId, new: &CreateCategory) -> Result<Category, Error> {
+pub async fn insert(tx: &Transaction, id: CategoryId, new: &CreateCategory) -> Result<Category, Error> {
     written(tx.query_one(INSERT, &[&id, &new.name.trim(), &new.description, &new.parent_id]).await)
 }
 
 /// Updates a category. [`rename_in_products`] updates its products.
 ///
 /// Errors: 409 `category_name_already_exists`.
-pub async fn update(tx: &Connection, changed: &Category) -> Result<Category, Error> {
+pub async fn update(tx: &Transaction, changed: &Category) -> Result<Category, Error> {
     written(tx.query_one(UPDATE, &[&changed.id, &changed.name, &changed.description, &changed.parent_id]).await)
 }
 
@@ -137,7 +137,7 @@ fn written(row: Result<Row, database::Error>) -> Result<Category, Error> {
 }
 
 /// Updates the category name stored in a category's products.
-pub async fn rename_in_products(tx: &Connection, id: CategoryId, name: &str) -> Result<(), Error> {
+pub async fn rename_in_products(tx: &Transaction, id: CategoryId, name: &str) -> Result<(), Error> {
     tx.execute(RENAME_IN_PRODUCTS, &[&id, &name]).await?;
     Ok(())
 }
@@ -148,7 +148,7 @@ pub async fn count_products(db: &Connection, id: CategoryId) -> Result<i64, Erro
 }
 
 /// Soft-deletes a category.
-pub async fn delete(tx: &Connection, id: CategoryId) -> Result<(), Error> {
+pub async fn delete(tx: &Transaction, id: CategoryId) -> Result<(), Error> {
     tx.execute(DELETE, &[&id]).await?;
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Product groups, their variants and past prices.
 
-use database::{Connection, Row};
+use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ProductGroupId, ProductId};
 use products_client::{GroupOption, PastPrice, Product, ProductGroup, ProductOption};
 use service::{Error, OnConstraint};
@@ -48,7 +48,7 @@ database::statements! {
     SIBLING = concat!("SELECT ", product_columns!(), " FROM products p
         WHERE p.group_id = $1 AND p.id <> $2 AND p.deleted_at IS NULL ORDER BY p.price, p.id LIMIT 1");
     /// A group with a slug derived from its name.
-    CREATE = "SELECT create_product_group($1, $2)";
+    CREATE: WriteSql = "SELECT create_product_group($1, $2)";
     /// New groups.
     INSERT = "INSERT INTO product_groups (id, name, slug, description_html, images)
         SELECT id, name, slug, description_html, images FROM jsonb_populate_recordset(NULL::product_groups, $1)";
@@ -118,7 +118,7 @@ pub async fn find_by_slug(db: &Connection, slug: &str) -> Result<Option<ProductG
 }
 
 /// Locks groups until the transaction ends. Lock a group before its variants.
-pub async fn lock(tx: &Connection, ids: &[ProductGroupId]) -> Result<Vec<Group>, Error> {
+pub async fn lock(tx: &Transaction, ids: &[ProductGroupId]) -> Result<Vec<Group>, Error> {
     let group = |row: &Row| Group {
         id: row.get("id"),
         name: row.get("name"),
@@ -131,7 +131,7 @@ pub async fn lock(tx: &Connection, ids: &[ProductGroupId]) -> Result<Vec<Group>,
 }
 
 /// Locks the group of a product; `None` if there is no such product.
-pub async fn lock_of_product(tx: &Connection, id: ProductId) -> Result<Option<Group>, Error> {
+pub async fn lock_of_product(tx: &Transaction, id: ProductId) -> Result<Option<Group>, Error> {
     let Some(row) = tx.query_opt(OF_PRODUCT, &[&id]).await? else { return Ok(None) };
     Ok(lock(tx, &[row.get(0)]).await?.pop())
 }
@@ -142,7 +142,7 @@ pub async fn variants(db: &Connection, id: ProductGroupId) -> Result<Vec<Product
 }
 
 /// Locks the variants of locked groups, and returns them oldest first.
-pub async fn lock_variants(tx: &Connection, ids: &[ProductGroupId]) -> Result<Vec<Product>, Error> {
+pub async fn lock_variants(tx: &Transaction, ids: &[ProductGroupId]) -> Result<Vec<Product>, Error> {
     tx.query(LOCK_VARIANTS, &[&ids]).await?.iter().map(product).collect()
 }
 
@@ -157,18 +157,18 @@ pub async fn sibling(db: &Connection, id: ProductGroupId, except: ProductId) -> 
 }
 
 /// Creates a group with a free slug derived from its name, and locks it.
-pub async fn create(tx: &Connection, id: ProductGroupId, name: &str) -> Result<Group, Error> {
+pub async fn create(tx: &Transaction, id: ProductGroupId, name: &str) -> Result<Group, Error> {
     tx.execute(CREATE, &[&id, &name]).await?;
     lock(tx, &[id]).await?.pop().ok_or_else(|| Error::internal("a new group is missing"))
 }
 
 /// Inserts groups at version 1. Errors: 409 `slug_already_exists`.
-pub async fn insert(tx: &Connection, groups: &[Group]) -> Result<(), Error> {
+pub async fn insert(tx: &Transaction, groups: &[Group]) -> Result<(), Error> {
     slug_conflict(tx.execute(INSERT, &[&Json(groups)]).await)
 }
 
 /// Writes locked groups and raises their versions. Errors: 409 `slug_already_exists`.
-pub async fn update(tx: &Connection, groups: &[Group]) -> Result<(), Error> {
+pub async fn update(tx: &Transaction, groups: &[Group]) -> Result<(), Error> {
     let ids: Vec<ProductGroupId> = groups.iter().map(|group| group.id).collect();
     slug_conflict(tx.execute(UPDATE, &[&Json(groups), &ids]).await)
 }
@@ -179,7 +179,7 @@ fn slug_conflict(written: Result<u64, database::Error>) -> Result<(), Error> {
 }
 
 /// Deletes a locked group if its last variant is gone.
-pub async fn delete_if_empty(tx: &Connection, id: ProductGroupId) -> Result<(), Error> {
+pub async fn delete_if_empty(tx: &Transaction, id: ProductGroupId) -> Result<(), Error> {
     tx.execute(DELETE_IF_EMPTY, &[&id]).await?;
     Ok(())
 }

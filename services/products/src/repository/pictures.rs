@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use axum::body::Bytes;
-use database::{Connection, Row};
+use database::{Connection, Row, Transaction};
 use events::UserId;
 use product_images::Encoded;
 use products_client::{Picture, UPLOADS, UploadedPicture};
@@ -62,7 +62,7 @@ fn picture(row: &Row) -> Picture {
 }
 
 /// Stores an image, unless the same file is already stored.
-pub async fn store(tx: &Connection, upload: &Upload, by: UserId) -> Result<UploadedPicture, Error> {
+pub async fn store(tx: &Transaction, upload: &Upload, by: UserId) -> Result<UploadedPicture, Error> {
     let bytes: &[u8] = &upload.bytes;
     let row = tx.query_one(STORE, &[&upload.file, &upload.format.content_type(), &upload.etag, &bytes, &by]).await?;
     Ok(UploadedPicture {
@@ -74,14 +74,14 @@ pub async fn store(tx: &Connection, upload: &Upload, by: UserId) -> Result<Uploa
 }
 
 /// Stores a size of an image. `None` records that the full image serves as this size.
-pub async fn store_size(tx: &Connection, file: &str, size: u32, copy: Option<&Encoded>) -> Result<(), Error> {
+pub async fn store_size(tx: &Transaction, file: &str, size: u32, copy: Option<&Encoded>) -> Result<(), Error> {
     let (content_type, bytes) = copy.map(|copy| (copy.format.content_type(), copy.bytes.as_slice())).unzip();
     tx.execute(STORE_SIZE, &[&file, &size.cast_signed(), &content_type, &bytes]).await?;
     Ok(())
 }
 
 /// Restarts the grace period of these images, and returns how many of them exist.
-pub async fn touch(tx: &Connection, files: &[String]) -> Result<u64, Error> {
+pub async fn touch(tx: &Transaction, files: &[String]) -> Result<u64, Error> {
     if files.is_empty() {
         return Ok(0);
     }
@@ -89,6 +89,6 @@ pub async fn touch(tx: &Connection, files: &[String]) -> Result<u64, Error> {
 }
 
 /// Deletes up to `rows` unused uploads that were last touched more than `grace` ago, and returns their number.
-pub async fn prune(tx: &Connection, grace: Duration, rows: i64) -> Result<u64, Error> {
+pub async fn prune(tx: &Transaction, grace: Duration, rows: i64) -> Result<u64, Error> {
     Ok(tx.execute(PRUNE, &[&grace.as_secs_f64(), &UPLOADS, &rows]).await?)
 }

@@ -1,6 +1,6 @@
 //! SQL for seeding the demo catalogue in batches.
 
-use database::{Command, Connection, Row};
+use database::{Command, Connection, Row, Transaction};
 use events::{CategoryId, Currency, ProductId};
 use products_client::{CreateProduct, Product};
 use service::Error;
@@ -49,18 +49,18 @@ database::statements! {
 }
 
 /// Takes the seed lock, waiting for any other seed run to finish.
-pub async fn lock(tx: &Connection) -> Result<(), Error> {
+pub async fn lock(tx: &Transaction) -> Result<(), Error> {
     tx.execute(LOCK, &[]).await?;
     Ok(())
 }
 
 /// Returns the SKUs that exist, including those of deleted products, so that seeding does not restore them.
-pub async fn known_skus(tx: &Connection, skus: &[&str]) -> Result<Vec<String>, Error> {
+pub async fn known_skus(tx: &Transaction, skus: &[&str]) -> Result<Vec<String>, Error> {
     Ok(tx.query(KNOWN_SKUS, &[&skus]).await?.iter().map(|row| row.get("sku")).collect())
 }
 
 /// Returns the slugs that are taken.
-pub async fn known_slugs(tx: &Connection, slugs: &[&str]) -> Result<Vec<String>, Error> {
+pub async fn known_slugs(tx: &Transaction, slugs: &[&str]) -> Result<Vec<String>, Error> {
     Ok(tx.query(KNOWN_SLUGS, &[&slugs]).await?.iter().map(|row| row.get("slug")).collect())
 }
 
@@ -70,20 +70,20 @@ pub async fn known_pictures(db: &Connection, files: &[String]) -> Result<Vec<Str
 }
 
 /// Inserts the missing categories and returns their number.
-pub async fn insert_categories(tx: &Connection, categories: &[(&str, &str)]) -> Result<u64, Error> {
+pub async fn insert_categories(tx: &Transaction, categories: &[(&str, &str)]) -> Result<u64, Error> {
     let ids: Vec<CategoryId> = categories.iter().map(|_| CategoryId::new()).collect();
     let (names, descriptions): (Vec<&str>, Vec<&str>) = categories.iter().copied().unzip();
     Ok(tx.execute(CATEGORIES, &[&ids, &names, &descriptions]).await?)
 }
 
 /// Returns the ids of top-level categories by lower-case name.
-pub async fn category_ids(tx: &Connection, names: &[String]) -> Result<Vec<(String, CategoryId)>, Error> {
+pub async fn category_ids(tx: &Transaction, names: &[String]) -> Result<Vec<(String, CategoryId)>, Error> {
     let read = |row: &Row| (row.get("name"), row.get("id"));
     Ok(tx.query(CATEGORY_IDS, &[&names]).await?.iter().map(read).collect())
 }
 
 /// Inserts products with their opening stock and returns them. They are priced in euros and have no supplier.
-pub async fn insert_products(tx: &Connection, new: &[CreateProduct]) -> Result<Vec<Product>, Error> {
+pub async fn insert_products(tx: &Transaction, new: &[CreateProduct]) -> Result<Vec<Product>, Error> {
     let command = Command::new(PRODUCTS)
         .column(new, |_| ProductId::new())
         .column(new, |product| product.name.as_str())
@@ -101,7 +101,7 @@ pub async fn insert_products(tx: &Connection, new: &[CreateProduct]) -> Result<V
 }
 
 /// Stores images, given as (file name, SVG), with a content hash as entity tag. Returns the number inserted.
-pub async fn insert_pictures(tx: &Connection, pictures: &[(String, String)]) -> Result<u64, Error> {
+pub async fn insert_pictures(tx: &Transaction, pictures: &[(String, String)]) -> Result<u64, Error> {
     let files: Vec<&str> = pictures.iter().map(|(file, _)| file.as_str()).collect();
     let bytes: Vec<&[u8]> = pictures.iter().map(|(_, svg)| svg.as_bytes()).collect();
     Ok(tx.execute(PICTURES, &[&files, &bytes]).await?)

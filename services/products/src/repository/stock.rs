@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use database::{Command, Connection, Row};
+use database::{Command, Connection, Row, Transaction};
 use events::{OrderDeleted, OrderId, ProductId, RefusedLine, StockLine};
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
@@ -101,7 +101,7 @@ database::statements! {
 /// Reads the reservations of these orders and locks them until the transaction ends.
 ///
 /// An order that is not known yet cannot be locked: see [`DECIDED_ONCE`].
-pub async fn lock_orders(tx: &Connection, ids: &[OrderId]) -> Result<BTreeMap<OrderId, OrderStock>, HandlerError> {
+pub async fn lock_orders(tx: &Transaction, ids: &[OrderId]) -> Result<BTreeMap<OrderId, OrderStock>, HandlerError> {
     let rows = tx.query(LOCK_ORDERS, &[&ids]).await?;
     rows.iter().map(|row| Ok((row.get("order_id"), order_stock(row)?))).collect()
 }
@@ -142,7 +142,7 @@ fn broken(row: &Row) -> HandlerError {
 
 /// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
 /// deadlock.
-pub async fn lock_products(tx: &Connection, ids: &[ProductId], hold_for: Duration) -> Result<Shelf, HandlerError> {
+pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Duration) -> Result<Shelf, HandlerError> {
     let rows = tx.query(LOCK_PRODUCTS, &[&ids, &hold_for.as_secs_f64()]).await?;
     let mut shelf = Shelf::default();
     for row in &rows {
@@ -217,7 +217,7 @@ fn status(standing: &ReservationState) -> &'static str {
 ///
 /// Errors: 409 `insufficient_stock` if it would fall below zero.
 pub async fn adjust(
-    tx: &Connection,
+    tx: &Transaction,
     id: ProductId,
     change: StockChange,
     reason: &str,
@@ -240,7 +240,7 @@ pub async fn adjust(
 }
 
 /// Records a product's opening stock in the history.
-pub async fn open(tx: &Connection, id: ProductId, units: i32, reason: &str, actor: &str) -> Result<(), Error> {
+pub async fn open(tx: &Transaction, id: ProductId, units: i32, reason: &str, actor: &str) -> Result<(), Error> {
     tx.execute(OPEN, &[&Uuid::now_v7(), &id, &units, &reason, &actor]).await?;
     Ok(())
 }

@@ -23,7 +23,7 @@ async fn released_rows_and_released_writers_get_groups_slugs_and_search_words() 
     let released = all.list()[..RELEASED_MIGRATIONS].to_vec();
     migrate::up(&owner, &[Migrations::checked(products::SERVICE, products::SCHEMA, released).unwrap()]).await.unwrap();
     let database = db.database(products::SERVICE, products::SCHEMA);
-    let old_process = database.read().await.unwrap();
+    let old_process = database.write_autocommit().await.unwrap();
     let ids = [ProductId::new(), ProductId::new(), ProductId::new()];
     old_process.execute(INSERT, &[&ids[0], &"A"]).await.unwrap();
     old_process.execute(INSERT, &[&ids[1], &"B"]).await.unwrap();

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::Connection;
+use database::Transaction;
 use events::UserId;
 use service::Error;
 use users_client::User;
@@ -24,13 +24,13 @@ database::statements! {
 }
 
 /// Locks an account and returns whether it is a guest. `None` if it does not exist.
-pub(crate) async fn lock(tx: &Connection, id: UserId) -> Result<Option<bool>, Error> {
+pub(crate) async fn lock(tx: &Transaction, id: UserId) -> Result<Option<bool>, Error> {
     Ok(tx.query_opt(LOCK, &[&id]).await?.map(|row| row.get("is_guest")))
 }
 
 /// Converts a locked guest to an account. 409 if the email address or username is taken.
 pub(crate) async fn keep(
-    tx: &Connection,
+    tx: &Transaction,
     id: UserId,
     username: &str,
     hash: &str,
@@ -42,7 +42,7 @@ pub(crate) async fn keep(
 }
 
 /// Anonymises a batch of guests who are older than `kept` and have no active session. Returns their number.
-pub(crate) async fn close_some(tx: &Connection, kept: Duration) -> Result<usize, Error> {
+pub(crate) async fn close_some(tx: &Transaction, kept: Duration) -> Result<usize, Error> {
     let over: Vec<UserId> = tx.query(OVER, &[&kept.as_secs_f64()]).await?.iter().map(|row| row.get("id")).collect();
     close(tx, &over).await?;
     Ok(over.len())

@@ -1,6 +1,6 @@
 //! SQL for password resets.
 
-use database::Connection;
+use database::{Connection, Transaction};
 use events::UserId;
 use service::Error;
 use users_client::User;
@@ -27,12 +27,12 @@ pub(crate) async fn find_by_email(db: &Connection, email: &str) -> Result<Option
 
 /// Locks an account, so that its password cannot change during the transaction. `None` if it does not exist or is a
 /// guest.
-pub(crate) async fn lock(tx: &Connection, id: UserId) -> Result<Option<Credentials>, Error> {
+pub(crate) async fn lock(tx: &Transaction, id: UserId) -> Result<Option<Credentials>, Error> {
     tx.query_opt(LOCK, &[&id]).await?.as_ref().map(credentials).transpose()
 }
 
 /// Replaces the password hash of a locked account, replaces its sessions with a new one and clears its login failures.
-pub(crate) async fn reset(tx: &Connection, id: UserId, hash: &str, token: &NewToken) -> Result<User, Error> {
+pub(crate) async fn reset(tx: &Transaction, id: UserId, hash: &str, token: &NewToken) -> Result<User, Error> {
     let row = tx.query_one(RESET, &[&id, &hash]).await?;
     begin_only_session(tx, id, token).await?;
     forget_failures(tx, id).await?;

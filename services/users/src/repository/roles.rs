@@ -1,6 +1,6 @@
 //! SQL for account roles.
 
-use database::Connection;
+use database::Transaction;
 use events::UserId;
 use service::{Error, Role};
 use users_client::User;
@@ -23,7 +23,7 @@ database::statements! {
         user_columns!());
 }
 
-pub(crate) async fn promote(tx: &Connection, email: &str) -> Result<Option<User>, Error> {
+pub(crate) async fn promote(tx: &Transaction, email: &str) -> Result<Option<User>, Error> {
     tx.query_opt(PROMOTE, &[&email]).await?.as_ref().map(user).transpose()
 }
 
@@ -41,7 +41,7 @@ pub(crate) struct AccountRole {
 /// ordinary account does not wait for them. `None` if the account does not exist.
 ///
 /// An account that is being promoted concurrently is treated as the last admin.
-pub(crate) async fn lock_role(tx: &Connection, id: UserId) -> Result<Option<AccountRole>, Error> {
+pub(crate) async fn lock_role(tx: &Transaction, id: UserId) -> Result<Option<AccountRole>, Error> {
     let rows = tx.query(LOCK_WITH_ADMINS, &[&id]).await?;
     let Some(own) = rows.iter().find(|row| row.get::<_, UserId>("id") == id) else { return Ok(None) };
     let role: Role = own.get::<_, &str>("role").parse()?;
@@ -50,11 +50,11 @@ pub(crate) async fn lock_role(tx: &Connection, id: UserId) -> Result<Option<Acco
 }
 
 /// Whether the account exists and is closed or not an admin.
-pub(crate) async fn is_no_admin(tx: &Connection, id: UserId) -> Result<bool, Error> {
+pub(crate) async fn is_no_admin(tx: &Transaction, id: UserId) -> Result<bool, Error> {
     Ok(tx.query_opt(NO_ADMIN, &[&id]).await?.is_some())
 }
 
 /// Sets an account's role. `None` if the account does not exist.
-pub(crate) async fn set_role(tx: &Connection, id: UserId, role: Role) -> Result<Option<User>, Error> {
+pub(crate) async fn set_role(tx: &Transaction, id: UserId, role: Role) -> Result<Option<User>, Error> {
     tx.query_opt(SET_ROLE, &[&id, &role.as_str()]).await?.as_ref().map(user).transpose()
 }

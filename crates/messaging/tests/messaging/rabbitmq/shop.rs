@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use database::{Connection, Database, Error, outbox};
+use database::{Database, Error, Transaction, outbox};
 use events::topology::{Exchange, QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, PaymentFailed};
 use messaging::{Consumer, Handler, HandlerError, Relay, Transport};
@@ -208,7 +208,7 @@ impl Hands {
 
 #[async_trait]
 impl Handler for Hands {
-    async fn handle(&self, tx: &Connection, batch: &[Envelope]) -> Result<(), HandlerError> {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let permit = self.gate.acquire().await.expect("the gate is ours");
         // PostgreSQL ends a transaction that waits at the gate for over 20 s. The permit then goes to the next batch.
         tx.execute("SELECT 1", &[]).await?;

@@ -28,7 +28,7 @@ async fn the_database_decides_and_each_constraint_has_its_own_code() {
     let (_test, database) = things().await;
     let insert = async |name: &str, price: &str| {
         let sql = "INSERT INTO things VALUES ($1, $2::text::numeric)";
-        let done = database.read().await?.execute(sql, &[&name, &price]).await;
+        let done = database.write_autocommit().await?.execute(sql, &[&name, &price]).await;
         done.on_constraint("things_name", || Error::conflict("name_already_exists", "the name is taken"))
             .on_constraint("things_price", || Error::invalid("price", "too_small", "the price must be above zero"))
     };
@@ -72,7 +72,7 @@ async fn a_lost_connection_is_503() {
 #[tokio::test]
 async fn a_statement_past_its_time_is_503() {
     let (_test, database) = things().await;
-    let connection = database.read().await.unwrap();
+    let connection = database.write_autocommit().await.unwrap();
     connection.batch_execute("SET statement_timeout = 1").await.unwrap();
     let error: Error = connection.query("SELECT pg_sleep(9)", &[]).await.unwrap_err().into();
     assert_eq!(summary(&error), (503, "unavailable"));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use axum::http::StatusCode;
-use database::{Attempt, BoxFuture, Connection, Database};
+use database::{Attempt, BoxFuture, Database, Transaction};
 use events::{CartId, CorrelationId, UserId};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
@@ -50,7 +50,7 @@ fn operation(caller: &Caller, name: &str) -> Operation {
     Operation::new("things", "POST /things", StatusCode::CREATED, caller, None, &name).unwrap()
 }
 
-fn insert<'a>(tx: &'a Connection, name: String) -> BoxFuture<'a, Result<Thing, Error>> {
+fn insert<'a>(tx: &'a Transaction, name: String) -> BoxFuture<'a, Result<Thing, Error>> {
     Box::pin(async move {
         tx.execute("INSERT INTO attempts VALUES ($1)", &[&name]).await?;
         let row = tx.query_one("INSERT INTO things (name) VALUES ($1) RETURNING id", &[&name]).await;

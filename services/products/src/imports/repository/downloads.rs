@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use database::{Command, Connection};
+use database::{Command, Connection, Transaction};
 use products_client::UPLOADS;
 use products_client::imports::{ImportId, ImportSummary};
 use service::Error;
@@ -56,7 +56,7 @@ pub struct Leased {
 }
 
 /// Adds downloads. They start when the whole file has been imported.
-pub async fn queue(tx: &Connection, id: ImportId, downloads: &[Download]) -> Result<(), Error> {
+pub async fn queue(tx: &Transaction, id: ImportId, downloads: &[Download]) -> Result<(), Error> {
     let command = Command::new(QUEUE_DOWNLOADS)
         .with(id.0)
         .column(downloads, |one| one.group_id)
@@ -74,7 +74,7 @@ pub async fn next_import(db: &Connection) -> Result<Option<(ImportId, ImageHosts
 }
 
 /// Leases up to `limit` due downloads of an import.
-pub async fn lease(tx: &Connection, id: ImportId, limit: i64, lease: Duration) -> Result<Vec<Leased>, Error> {
+pub async fn lease(tx: &Transaction, id: ImportId, limit: i64, lease: Duration) -> Result<Vec<Leased>, Error> {
     let rows = tx.query(LEASE_DOWNLOADS, &[&id.0, &limit, &lease.as_secs_f64()]).await?;
     let leased = rows.iter().map(|row| Leased {
         id: row.get("id"),
@@ -89,36 +89,36 @@ pub async fn lease(tx: &Connection, id: ImportId, limit: i64, lease: Duration) -
 }
 
 /// Ends leases without counting their attempts.
-pub async fn release(tx: &Connection, ids: &[i64]) -> Result<(), Error> {
+pub async fn release(tx: &Transaction, ids: &[i64]) -> Result<(), Error> {
     tx.execute(RELEASE_DOWNLOADS, &[&ids]).await?;
     Ok(())
 }
 
 /// Schedules the next attempt.
-pub async fn postpone(tx: &Connection, id: i64, delay: Duration) -> Result<(), Error> {
+pub async fn postpone(tx: &Transaction, id: i64, delay: Duration) -> Result<(), Error> {
     tx.execute(POSTPONE_DOWNLOAD, &[&id, &delay.as_secs_f64()]).await?;
     Ok(())
 }
 
 /// Removes finished downloads, and returns those that no other worker had removed.
-pub async fn remove(tx: &Connection, ids: &[i64]) -> Result<BTreeSet<i64>, Error> {
+pub async fn remove(tx: &Transaction, ids: &[i64]) -> Result<BTreeSet<i64>, Error> {
     Ok(tx.query(REMOVE_DOWNLOADS, &[&ids]).await?.iter().map(|row| row.get("id")).collect())
 }
 
 /// Deletes all pending downloads of an import.
-pub async fn delete(tx: &Connection, id: ImportId) -> Result<(), Error> {
+pub async fn delete(tx: &Transaction, id: ImportId) -> Result<(), Error> {
     tx.execute(DELETE_DOWNLOADS, &[&id.0]).await?;
     Ok(())
 }
 
 /// Stores the totals of a locked import, and completes it if no download is left.
-pub async fn save(tx: &Connection, id: ImportId, summary: &ImportSummary) -> Result<(), Error> {
+pub async fn save(tx: &Transaction, id: ImportId, summary: &ImportSummary) -> Result<(), Error> {
     tx.execute(SAVE_DOWNLOADS, &[&id.0, &Json(summary)]).await?;
     Ok(())
 }
 
 /// The stored images of those URLs that have been downloaded.
-pub async fn stored<'a>(tx: &Connection, urls: impl Iterator<Item = &'a String>) -> Result<Stored, Error> {
+pub async fn stored<'a>(tx: &Transaction, urls: impl Iterator<Item = &'a String>) -> Result<Stored, Error> {
     let urls: Vec<String> = urls.filter(|url| !url.starts_with('/')).map(|url| https_form(url)).collect();
     if urls.is_empty() {
         return Ok(Stored::default());
@@ -128,7 +128,7 @@ pub async fn stored<'a>(tx: &Connection, urls: impl Iterator<Item = &'a String>)
 }
 
 /// Records the stored image of a URL.
-pub async fn store_source(tx: &Connection, url: &str, file: &str) -> Result<(), Error> {
+pub async fn store_source(tx: &Transaction, url: &str, file: &str) -> Result<(), Error> {
     tx.execute(STORE_SOURCE, &[&https_form(url), &file]).await?;
     Ok(())
 }

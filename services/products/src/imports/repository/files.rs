@@ -1,6 +1,6 @@
 //! Uploaded files, stored in chunks.
 
-use database::Connection;
+use database::{Connection, Transaction};
 use products_client::imports::ImportId;
 use service::Error;
 
@@ -13,7 +13,7 @@ database::statements! {
 }
 
 /// Stores or replaces a chunk.
-pub async fn store(tx: &Connection, id: ImportId, number: u32, bytes: &[u8]) -> Result<(), Error> {
+pub async fn store(tx: &Transaction, id: ImportId, number: u32, bytes: &[u8]) -> Result<(), Error> {
     tx.execute(STORE_CHUNK, &[&id.0, &number.cast_signed(), &bytes]).await?;
     Ok(())
 }
@@ -36,7 +36,7 @@ pub async fn read(db: &Connection, id: ImportId, size_bytes: u32) -> Result<Opti
 }
 
 /// Deletes the file.
-pub async fn delete(tx: &Connection, id: ImportId) -> Result<(), Error> {
+pub async fn delete(tx: &Transaction, id: ImportId) -> Result<(), Error> {
     tx.execute(DELETE_CHUNKS, &[&id.0]).await?;
     Ok(())
 }

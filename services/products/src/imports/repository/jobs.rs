@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::{Connection, Row};
+use database::{Connection, Row, Transaction};
 use products_client::imports::{Import, ImportId, ImportOptions, ImportStatus};
 use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
@@ -46,7 +46,7 @@ database::statements! {
 }
 
 /// Creates a job that waits for its file.
-pub async fn insert(tx: &Connection, file_name: &str, size_bytes: i32, actor: &str) -> Result<Import, Error> {
+pub async fn insert(tx: &Transaction, file_name: &str, size_bytes: i32, actor: &str) -> Result<Import, Error> {
     import(&tx.query_one(INSERT_IMPORT, &[&Uuid::now_v7(), &file_name, &size_bytes, &actor]).await?)
 }
 
@@ -56,7 +56,7 @@ pub async fn find(db: &Connection, id: ImportId) -> Result<Option<Import>, Error
 }
 
 /// One job, locked. Waits for the worker's current batch.
-pub async fn lock(tx: &Connection, id: ImportId) -> Result<Option<Import>, Error> {
+pub async fn lock(tx: &Transaction, id: ImportId) -> Result<Option<Import>, Error> {
     tx.query_opt(LOCK_IMPORT, &[&id.0]).await?.as_ref().map(import).transpose()
 }
 
@@ -68,22 +68,22 @@ pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Import>, Er
 }
 
 /// Queues a preview, and revokes the lease of one that is running.
-pub async fn queue_preview(tx: &Connection, id: ImportId, options: &ImportOptions) -> Result<Import, Error> {
+pub async fn queue_preview(tx: &Transaction, id: ImportId, options: &ImportOptions) -> Result<Import, Error> {
     import(&tx.query_one(QUEUE_PREVIEW, &[&id.0, &Json(options)]).await?)
 }
 
 /// Queues the import. `actor` appears in the inventory history.
-pub async fn queue_import(tx: &Connection, id: ImportId, actor: &str, hosts: ImageHosts) -> Result<Import, Error> {
+pub async fn queue_import(tx: &Transaction, id: ImportId, actor: &str, hosts: ImageHosts) -> Result<Import, Error> {
     import(&tx.query_one(QUEUE_IMPORT, &[&id.0, &actor, &(hosts == ImageHosts::Any)]).await?)
 }
 
 /// Cancels a job and revokes its lease.
-pub async fn cancel(tx: &Connection, id: ImportId) -> Result<Import, Error> {
+pub async fn cancel(tx: &Transaction, id: ImportId) -> Result<Import, Error> {
     import(&tx.query_one(CANCEL_IMPORT, &[&id.0]).await?)
 }
 
 /// Deletes one idle job that is older than `age`, with its file and report. Returns whether there was one.
-pub async fn prune_one(tx: &Connection, age: Duration) -> Result<bool, Error> {
+pub async fn prune_one(tx: &Transaction, age: Duration) -> Result<bool, Error> {
     Ok(tx.execute(PRUNE_IMPORT, &[&age.as_secs_f64()]).await? > 0)
 }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use chrono::NaiveDate;
-use database::Connection;
+use database::Transaction;
 use products_client::imports::{Import, ImportFailure, ImportId, ImportSummary};
 use service::Error;
 use tokio_postgres::types::Json;
@@ -64,7 +64,7 @@ pub struct Job {
 }
 
 /// Leases the next job, unless another worker is busy.
-pub async fn take(tx: &Connection) -> Result<Option<Job>, Error> {
+pub async fn take(tx: &Transaction) -> Result<Option<Job>, Error> {
     let id = Uuid::new_v4();
     let row = match tx.query_opt(TAKE_LEASE, &[&id, &LEASE.as_secs_f64()]).await {
         Ok(Some(row)) => row,
@@ -84,25 +84,25 @@ pub async fn take(tx: &Connection) -> Result<Option<Job>, Error> {
 }
 
 /// Extends the lease and, in a transaction, locks the job. Returns whether the lease is still held.
-pub async fn renew(tx: &Connection, lease: Lease) -> Result<bool, Error> {
+pub async fn renew(tx: &Transaction, lease: Lease) -> Result<bool, Error> {
     Ok(tx.execute(RENEW_LEASE, &[&lease.import_id.0, &lease.id, &LEASE.as_secs_f64()]).await? > 0)
 }
 
 /// Lets the next worker resume at once.
-pub async fn release(tx: &Connection, lease: Lease) -> Result<(), Error> {
+pub async fn release(tx: &Transaction, lease: Lease) -> Result<(), Error> {
     tx.execute(RELEASE_LEASE, &[&lease.import_id.0, &lease.id]).await?;
     Ok(())
 }
 
 /// Stores the totals after `position` products.
-pub async fn save(tx: &Connection, lease: Lease, position: usize, summary: &ImportSummary) -> Result<(), Error> {
+pub async fn save(tx: &Transaction, lease: Lease, position: usize, summary: &ImportSummary) -> Result<(), Error> {
     let position = i32::try_from(position).map_err(Error::internal)?;
     tx.execute(SAVE_PROGRESS, &[&lease.import_id.0, &lease.id, &Json(summary), &position]).await?;
     Ok(())
 }
 
 /// Ends a preview or an import. After an import the file is no longer needed.
-pub async fn finish(tx: &Connection, lease: Lease) -> Result<(), Error> {
+pub async fn finish(tx: &Transaction, lease: Lease) -> Result<(), Error> {
     let row = tx.query_opt(FINISH_PASS, &[&lease.import_id.0, &lease.id]).await?;
     if row.is_some_and(|row| row.get("is_imported")) {
         super::files::delete(tx, lease.import_id).await?;
@@ -111,7 +111,7 @@ pub async fn finish(tx: &Connection, lease: Lease) -> Result<(), Error> {
 }
 
 /// Marks the job as failed. Its file stays, for a preview with other options.
-pub async fn fail(tx: &Connection, lease: Lease, failure: &ImportFailure) -> Result<(), Error> {
+pub async fn fail(tx: &Transaction, lease: Lease, failure: &ImportFailure) -> Result<(), Error> {
     tx.execute(FAIL_IMPORT, &[&lease.import_id.0, &lease.id, &Json(failure)]).await?;
     Ok(())
 }

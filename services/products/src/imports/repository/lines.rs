@@ -1,6 +1,6 @@
 //! The entries of a preview or report.
 
-use database::{Command, Connection};
+use database::{Command, Connection, Transaction};
 use products_client::imports::{ImportId, ImportLine, LineKind};
 use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
@@ -15,7 +15,7 @@ database::statements! {
 }
 
 /// Adds entries.
-pub async fn insert(tx: &Connection, id: ImportId, lines: &[(LineKind, ImportLine)]) -> Result<(), Error> {
+pub async fn insert(tx: &Transaction, id: ImportId, lines: &[(LineKind, ImportLine)]) -> Result<(), Error> {
     if lines.is_empty() {
         return Ok(());
     }
@@ -37,7 +37,7 @@ pub async fn list(db: &Connection, id: ImportId, kind: LineKind, query: &PageQue
 }
 
 /// Deletes all entries of an import.
-pub async fn delete(tx: &Connection, id: ImportId) -> Result<(), Error> {
+pub async fn delete(tx: &Transaction, id: ImportId) -> Result<(), Error> {
     tx.execute(DELETE_LINES, &[&id.0]).await?;
     Ok(())
 }

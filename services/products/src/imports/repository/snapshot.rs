@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use catalogue_files as file;
-use database::Connection;
+use database::{AsSql, Transaction};
 use events::{ProductGroupId, ProductId};
 use products_client::UPLOADS;
 use service::Error;
@@ -45,7 +45,7 @@ pub enum Pass {
 }
 
 /// Reads the part of the shop that these products concern.
-pub async fn load(tx: &Connection, products: &[file::Product], pass: Pass) -> Result<Snapshot, Error> {
+pub async fn load(tx: &Transaction, products: &[file::Product], pass: Pass) -> Result<Snapshot, Error> {
     let mut snapshot = Snapshot::default();
     load_categories(tx, products, pass, &mut snapshot).await?;
     load_keys(tx, products, &mut snapshot).await?;
@@ -58,7 +58,7 @@ pub async fn load(tx: &Connection, products: &[file::Product], pass: Pass) -> Re
 }
 
 async fn load_categories(
-    tx: &Connection,
+    tx: &Transaction,
     products: &[file::Product],
     pass: Pass,
     snapshot: &mut Snapshot,
@@ -69,10 +69,10 @@ async fn load_categories(
         return Ok(());
     }
     let sql = match pass {
-        Pass::Preview => CATEGORIES_BY_NAME,
+        Pass::Preview => CATEGORIES_BY_NAME.as_sql(),
         Pass::Import => {
             categories::lock_tree(tx).await?;
-            HOLD_CATEGORIES_BY_NAME
+            HOLD_CATEGORIES_BY_NAME.as_sql()
         }
     };
     tx.query(sql, &[&Vec::from_iter(names)]).await?.iter().for_each(|row| snapshot.categories.insert(shop::node(row)));
@@ -80,7 +80,7 @@ async fn load_categories(
 }
 
 /// Looks up the handles, SKUs and ids.
-async fn load_keys(tx: &Connection, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
+async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
     let rows = || products.iter().flat_map(|product| &product.variants);
     let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
     let keys: Vec<String> = rows().map(|row| similarity_key(&row.sku)).collect();
@@ -101,7 +101,7 @@ async fn load_keys(tx: &Connection, products: &[file::Product], snapshot: &mut S
 }
 
 async fn load_products(
-    tx: &Connection,
+    tx: &Transaction,
     products: &[file::Product],
     pass: Pass,
     snapshot: &mut Snapshot,
@@ -136,7 +136,11 @@ async fn load_products(
     Ok(())
 }
 
-async fn load_derived_slugs(tx: &Connection, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
+async fn load_derived_slugs(
+    tx: &Transaction,
+    products: &[file::Product],
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
     let without_handle = products.iter().filter(|product| product.handle.is_none());
     let names: Vec<&String> = without_handle.flat_map(|product| &product.name).collect();
     if names.is_empty() {
@@ -150,7 +154,7 @@ async fn load_derived_slugs(tx: &Connection, products: &[file::Product], snapsho
 }
 
 async fn load_missing_uploads(
-    tx: &Connection,
+    tx: &Transaction,
     products: &[file::Product],
     snapshot: &mut Snapshot,
 ) -> Result<(), Error> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use database::{Command, Connection};
+use database::{Command, Transaction};
 use products_client::{Product, UPLOADS};
 use service::Error;
 use uuid::Uuid;
@@ -32,7 +32,7 @@ pub struct Author {
 }
 
 /// Writes a plan, and returns the changed variants with their new versions.
-pub async fn write(tx: &Connection, plan: &Plan, author: &Author) -> Result<Vec<Product>, Error> {
+pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec<Product>, Error> {
     write_categories_and_groups(tx, plan).await?;
     // Before the variants: a backorder may have to be settled before its stock policy can change.
     if !plan.stock_changes.is_empty() {
@@ -56,7 +56,7 @@ pub async fn write(tx: &Connection, plan: &Plan, author: &Author) -> Result<Vec<
     Ok(updated)
 }
 
-async fn write_categories_and_groups(tx: &Connection, plan: &Plan) -> Result<(), Error> {
+async fn write_categories_and_groups(tx: &Transaction, plan: &Plan) -> Result<(), Error> {
     let Plan { new_categories, changed_groups, new_groups, .. } = plan;
     if !new_categories.is_empty() {
         let command = Command::new(INSERT_CATEGORIES)
@@ -74,7 +74,7 @@ async fn write_categories_and_groups(tx: &Connection, plan: &Plan) -> Result<(),
     Ok(())
 }
 
-async fn record_stock(tx: &Connection, plan: &Plan, author: &Author) -> Result<(), Error> {
+async fn record_stock(tx: &Transaction, plan: &Plan, author: &Author) -> Result<(), Error> {
     let opening = plan.new_variants.iter().filter(|variant| variant.stock_quantity > 0).map(|variant| StockChange {
         product_id: variant.id,
         change: variant.stock_quantity,
@@ -95,7 +95,7 @@ async fn record_stock(tx: &Connection, plan: &Plan, author: &Author) -> Result<(
     Ok(())
 }
 
-async fn store_last_imports(tx: &Connection, plan: &Plan) -> Result<(), Error> {
+async fn store_last_imports(tx: &Transaction, plan: &Plan) -> Result<(), Error> {
     let all = &plan.last_imports;
     if all.is_empty() {
         return Ok(());

@@ -8,6 +8,10 @@ use service::idempotency::Requests;
 
 use super::*;
 
+database::statements! {
+    INSERT = "INSERT INTO things (name) SELECT * FROM unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING id, name";
+}
+
 /// Makes things, all of a batch in one statement. "cracked" cannot be made for now, unless it goes alone.
 fn batcher(shop: &Shop) -> Requests<String, Thing> {
     let runs = shop.runs.clone();
@@ -15,9 +19,7 @@ fn batcher(shop: &Shop) -> Requests<String, Thing> {
         runs.fetch_add(1, Ordering::Relaxed);
         Box::pin(async move {
             let whole: Vec<&String> = names.iter().filter(|name| *name != "cracked").collect();
-            let sql =
-                "INSERT INTO things (name) SELECT * FROM unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING id, name";
-            let rows = tx.last(&[Command::new(sql).with(whole)]).await?;
+            let rows = tx.last(&[Command::new(INSERT).with(whole)]).await?;
             let made: HashMap<String, i64> = rows[0].iter().map(|row| (row.get("name"), row.get("id"))).collect();
             let answer = |name: String| match made.get(&name) {
                 Some(id) => Some(Ok(Thing { id: *id, name })),
