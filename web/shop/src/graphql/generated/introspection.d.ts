@@ -5648,6 +5648,13 @@ export type introspection = {
             }
           },
           {
+            "name": "downloadImages",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            }
+          },
+          {
             "name": "idempotencyKey",
             "type": {
               "kind": "SCALAR",
@@ -6756,6 +6763,18 @@ export type introspection = {
             "isDeprecated": false
           },
           {
+            "name": "downloadImages",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Boolean"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "encoding",
             "type": {
               "kind": "SCALAR",
@@ -7075,6 +7094,10 @@ export type introspection = {
           {
             "name": "NOTICE",
             "isDeprecated": false
+          },
+          {
+            "name": "IMAGE_FAILED",
+            "isDeprecated": false
           }
         ]
       },
@@ -7130,6 +7153,10 @@ export type introspection = {
           },
           {
             "name": "IMPORTING",
+            "isDeprecated": false
+          },
+          {
+            "name": "DOWNLOADING",
             "isDeprecated": false
           },
           {
@@ -7265,6 +7292,42 @@ export type introspection = {
                     "name": "String"
                   }
                 }
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "images",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Int"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "imagesDownloaded",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Int"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "imagesFailed",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Int"
               }
             },
             "args": [],
