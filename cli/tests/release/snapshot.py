@@ -5,6 +5,7 @@ Usage: snapshot.py BINARY CHECKOUT OUTPUT_FOLDER
 """
 
 import datetime
+import functools
 import http.server
 import json
 import os
@@ -47,8 +48,7 @@ HIDDEN_COMMANDS = ["probe", "servers"]
 # Values that --help does not list, by command and argument.
 UNLISTED_VALUES = {
     "serve SERVICE": SERVICES + ["all"],
-    "saga list --status": "PENDING CART_VALIDATED INVENTORY_RESERVED PAYMENT_PROCESSED CONFIRMED SHIPPED DELIVERED "
-    "FAILED COMPENSATED CANCELLING CANCELLED STUCK stuck".split(),
+    "saga list --status": ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED", "SHIPPED", "DELIVERED", "FAILED", "COMPENSATED", "CANCELLING", "CANCELLED", "STUCK", "stuck"],
 }
 # An argument is recorded with the first of these that it accepts, and with the id if it accepts that too.
 SAMPLE_VALUES = ["example", "1", "1000", "127.0.0.1", "12345678"]
@@ -56,7 +56,7 @@ SAMPLE_ID = "01989c4e-7f3a-7c21-b5d0-2f6a4e8c9b13"
 
 
 def parses(words):
-    return subprocess.run([BINARY, *words, "--help"], capture_output=True, env=PATH).returncode == 0
+    return subprocess.run([BINARY, *words, "--help"], capture_output=True, env=PATH, check=False).returncode == 0
 
 
 def values_of(command, name, description, prefix):
@@ -71,22 +71,22 @@ def values_of(command, name, description, prefix):
 
 def command_blocks(command):
     text = run(BINARY, *command, "-h", env=PATH)
-    section = lambda title: "".join(re.findall(rf"^{title}:\n((?:  .*\n)+)", text, re.M))
+    section = lambda title: "".join(re.findall(rf"^{title}:\n((?:  .*\n)+)", text, re.MULTILINE))
     calls, earlier = [], []
-    for name, repeats, description in re.findall(r"^  [<\[](\w+)[>\]](\.\.\.)?(.*)", section("Arguments"), re.M):
+    for name, repeats, description in re.findall(r"^  [<\[](\w+)[>\]](\.\.\.)?(.*)", section("Arguments"), re.MULTILINE):
         if f"[-- <{name}>" in text:
             continue
         values = values_of(command, name, description, "")
         calls += [[*earlier, value] for value in values] + ([[*earlier, values[0], values[-1]]] if repeats else [])
         earlier.append(values[0])
-    for short, flag, value, description in re.findall(r"^ +(?:(-\w), )?(--[\w-]+)( <\S+>)?(.*)", section("Options"), re.M):
+    for short, flag, value, description in re.findall(r"^ +(?:(-\w), )?(--[\w-]+)( <\S+>)?(.*)", section("Options"), re.MULTILINE):
         suffixes = [f"={one}" for one in values_of(command, flag, description, f"{flag}=")] if value else [""]
         if flag != "--help" or not command:
             calls += [[name + suffix] for name in filter(None, [short, flag]) for suffix in suffixes]
     for call in calls:
         assert parses(command + call), command + call
-    yield "".join([re.search(r"^Usage: \S+(.*)", text, re.M).expand(r"prost\1\n"), *(f"  {' '.join(call)}\n" for call in calls)])
-    for name in re.findall(r"^  (\S+)", section("Commands"), re.M) + ([] if command else HIDDEN_COMMANDS):
+    yield "".join([re.search(r"^Usage: \S+(.*)", text, re.MULTILINE).expand(r"prost\1\n"), *(f"  {' '.join(call)}\n" for call in calls)])
+    for name in re.findall(r"^  (\S+)", section("Commands"), re.MULTILINE) + ([] if command else HIDDEN_COMMANDS):
         if name != "help":
             yield from command_blocks([*command, name])
 
@@ -121,7 +121,7 @@ SETTING_VALUES = {
     "NO_COLOR": ["1"],
     "OTEL_EXPORTER_OTLP_ENDPOINT": ["http://collector.invalid:4318"],
     "OTEL_EXPORTER_OTLP_HEADERS": ["key=example"],
-    "OTEL_TRACES_SAMPLER": "always_on always_off traceidratio parentbased_always_off parentbased_traceidratio".split(),
+    "OTEL_TRACES_SAMPLER": ["always_on", "always_off", "traceidratio", "parentbased_always_off", "parentbased_traceidratio"],
     "OTEL_SERVICE_NAME": ["shop"],
     "OTEL_RESOURCE_ATTRIBUTES": ["deployment.environment.name=production"],
 }
@@ -139,7 +139,7 @@ class Ready(http.server.BaseHTTPRequestHandler):
 def settings():
     """Lists the documented settings. `prost probe` validates them all, then calls only the gateway's port."""
     pairs = []
-    for names, default in re.findall(r"^\| (`.*?) \|(.*?)\|", (CHECKOUT / "docs/configuration.md").read_text(), re.M):
+    for names, default in re.findall(r"^\| (`.*?) \|(.*?)\|", (CHECKOUT / "docs/configuration.md").read_text(), re.MULTILINE):
         for name in re.findall(r"`(.*?)`", names):
             values = default.split() + SETTING_VALUES.get(name, [])
             assert values, f"no sample value for {name}"
@@ -175,8 +175,8 @@ def json_lines(value, depth, indent=""):
 
 
 def record_documents(shop):
-    schema = re.sub(r'""".*?"""', "", shop.request("gateway", "/schema.graphql"), flags=re.S)
-    schema = re.sub(r"\((.*?)\)", lambda arguments: f"({' '.join(arguments[1].split())})", schema, flags=re.S)
+    schema = re.sub(r'""".*?"""', "", shop.request("gateway", "/schema.graphql"), flags=re.DOTALL)
+    schema = re.sub(r"\((.*?)\)", lambda arguments: f"({' '.join(arguments[1].split())})", schema, flags=re.DOTALL)
     write("schema.graphql", "".join(f"{line}\n" for line in schema.splitlines() if line.strip()))
     for service in SERVICES:
         document = without_prose(json.loads(shop.request(service, "/openapi.json")))
@@ -220,8 +220,11 @@ class Shop:
         for service in services:
             self.processes[service] = subprocess.Popen([BINARY, "serve", service], env={**self.environment, **settings})
         for service in services:
-            probe = lambda: subprocess.run([BINARY, "probe", service], env=self.environment, capture_output=True)
-            wait_for(service, lambda: probe().returncode == 0)
+            wait_for(service, functools.partial(self.is_ready, service))
+
+    def is_ready(self, service):
+        probe = subprocess.run([BINARY, "probe", service], env=self.environment, capture_output=True, check=False)
+        return probe.returncode == 0
 
     def stop(self, *services):
         for service in services:
@@ -286,9 +289,9 @@ def trade(shop):
     shop.mutate(admin, "setDestination", "", shipping=euros("9.00"), freeFrom=euros("50.00"), taxPercent="5", taxIncluded=False)
     shop.wait_until_idle()
 
-    def cart(lines={tea: 1}, token=None):
+    def cart(lines=None, token=None):
         cart_id = None
-        for product, quantity in lines.items():
+        for product, quantity in (lines or {tea: 1}).items():
             cart_id = shop.mutate(token, "addToCart", "cart { id }", cartId=cart_id, productId=product, quantity=quantity)["cart"]["id"]
         return cart_id
 
@@ -363,7 +366,7 @@ def dump(url):
     schema = lambda section: pg_dump(f"--section={section}", "--exclude-table=*.events_[0-9]*")
     text = schema("pre-data") + pg_dump("--section=data", "--rows-per-insert=1000", "--load-via-partition-root") + schema("post-data")
     # Drops comments, psql's own commands, and a setting that PostgreSQL 15 and 16 do not have.
-    text = re.sub(r"^(--|\\(un)?restrict |SET transaction_timeout ).*\n", "", text, flags=re.M)
+    text = re.sub(r"^(--|\\(un)?restrict |SET transaction_timeout ).*\n", "", text, flags=re.MULTILINE)
     return re.sub(r"\n\n+", "\n", text).lstrip()
 
 
