@@ -240,6 +240,13 @@ services:
       PRODUCTS_DATABASE_URL: *products-database
       PRODUCTS_AMQP_URL: *products-broker
       REDIS_URL: redis://:${REDIS_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@redis:6379/
+    # Downloads the images of imports.
+    networks: [inside, outside]
+    deploy:
+      resources:
+        # Decoding the largest accepted photo needs about 700 MB.
+        limits: {cpus: "2", memory: 1G}
+        reservations: {memory: 64M}
     depends_on:
       <<: *needs
       redis: {condition: service_healthy}

@@ -1,6 +1,6 @@
 //! Image processing for products: recognises formats, applies EXIF rotation, scales down and encodes.
 //!
-//! The functions are CPU-bound and do no I/O. Decoding needs up to 4 bytes per pixel (8 for 16-bit PNG).
+//! The functions are CPU-bound and do no I/O. The largest accepted images need about 700 MB of memory.
 
 mod format;
 mod pixels;
@@ -12,6 +12,8 @@ use pixels::Pixels;
 pub const MAX_SIDE: u32 = 2048;
 /// Images with more pixels are refused before they are decoded. Fits the 108-megapixel mode of phones.
 pub const MAX_MEGAPIXELS: u64 = 110;
+/// Longer images are refused: the resizer's tables grow with the length, however few pixels there are.
+const MAX_SOURCE_SIDE: u32 = 30_000;
 /// A larger file is encoded again even if it needs no other change.
 pub const MAX_UNCHANGED_BYTES: usize = 700_000;
 
@@ -27,8 +29,11 @@ pub struct Encoded {
 /// Why an image cannot be processed.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// It has more than [`MAX_MEGAPIXELS`].
-    #[error("the image has {0} x {1} pixels; the limit is {MAX_MEGAPIXELS} megapixels")]
+    /// Decoding it would need too much memory.
+    #[error(
+        "the image has {0} x {1} pixels; the limit is {MAX_SOURCE_SIDE} per side and {MAX_MEGAPIXELS} megapixels, \
+         or fewer with transparency or 16-bit colour"
+    )]
     TooManyPixels(u32, u32),
     /// The file is damaged, or uses a feature that the decoder lacks.
     #[error("the image cannot be read: {0}")]

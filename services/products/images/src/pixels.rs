@@ -10,7 +10,7 @@ use image::codecs::png::PngEncoder;
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageBuffer, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Pixel};
 
-use crate::{Encoded, Error, Format, MAX_MEGAPIXELS};
+use crate::{Encoded, Error, Format, MAX_MEGAPIXELS, MAX_SOURCE_SIDE};
 
 const JPEG_QUALITY: u8 = 82;
 
@@ -35,7 +35,9 @@ impl Pixels {
         };
         let mut decoder = ImageReader::with_format(Cursor::new(bytes), format).into_decoder()?;
         let (width, height) = decoder.dimensions();
-        if u64::from(width) * u64::from(height) > MAX_MEGAPIXELS * 1_000_000 {
+        // Grey becomes RGB, so every pixel takes at least three bytes.
+        let bytes_needed = decoder.total_bytes().max(u64::from(width) * u64::from(height) * 3);
+        if width.max(height) > MAX_SOURCE_SIDE || bytes_needed > MAX_MEGAPIXELS * 3_000_000 {
             return Err(Error::TooManyPixels(width, height));
         }
         // Decoding converts CMYK and grey to RGB, which their profiles do not describe.

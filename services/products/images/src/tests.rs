@@ -81,6 +81,8 @@ fn too_many_pixels_are_refused_before_decoding() {
     let frame = bytes.windows(2).position(|marker| marker == b"\xff\xc0").unwrap();
     bytes[frame + 5..frame + 9].copy_from_slice(&[0x4e, 0x20, 0x4e, 0x20]);
     let error = normalize(&bytes, Format::Jpeg).unwrap_err().to_string();
-    assert_eq!(error, "the image has 20000 x 20000 pixels; the limit is 110 megapixels");
+    assert!(error.contains("20000 x 20000 pixels") && error.contains("110 megapixels"), "{error}");
+    let thin = file(RgbImage::new(30_001, 1), ImageFormat::Png);
+    assert!(matches!(normalize(&thin, Format::Png), Err(Error::TooManyPixels(30_001, 1))));
     assert!(matches!(normalize(b"\x89PNG\r\n\x1a\n...", Format::Png), Err(Error::Unreadable(_))));
 }

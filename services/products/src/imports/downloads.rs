@@ -93,9 +93,13 @@ impl Imports {
             let format = Format::of_file(&bytes).ok_or("it is not a JPEG, PNG, WebP, GIF or AVIF image")?;
             Upload::new(format, bytes.into()).normalized().map_err(|error| error.to_string())
         };
-        let upload = match self.image_thread.run(process).await? {
-            Ok(upload) => upload,
-            Err(reason) => return Ok(Err(Failure::permanent(reason))),
+        let upload = match self.image_thread.run(process).await {
+            Ok(Ok(upload)) => upload,
+            Ok(Err(reason)) => return Ok(Err(Failure::permanent(reason))),
+            Err(error) => {
+                tracing::error!(?error, "the image decoder panicked");
+                return Ok(Err(Failure::permanent("the image cannot be read")));
+            }
         };
         let url = url.to_owned();
         let store = self.database.write(move |tx| {

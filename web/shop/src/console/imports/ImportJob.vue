@@ -20,9 +20,9 @@ const { job, isRunning, error, fetching, refresh, change, start, cancel, pending
 
 const START = { name: 'console-import' }
 const isEditable = computed(() => ['PREVIEWING', 'READY', 'FAILED'].includes(job.value?.status ?? ''))
-const result = computed(() => (isRunning.value ? null : job.value?.summary))
-const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
 const isDownloading = computed(() => job.value?.status === 'DOWNLOADING')
+const result = computed(() => (isRunning.value && !isDownloading.value ? null : job.value?.summary))
+const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
 const isStarted = computed(() => job.value?.status === 'IMPORTING' || isDownloading.value)
 const progress = computed(() => {
   const summary = job.value?.summary
