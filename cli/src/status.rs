@@ -74,7 +74,7 @@ async fn look(folder: &DataFolder) -> Result<Status> {
             let state = match readiness(&url).await? {
                 Readiness::Ready => "ready".to_owned(),
                 Readiness::NotYet(why) => format!("not ready: {why}"),
-                Readiness::Silent => "does not answer".to_owned(),
+                Readiness::Silent => "not responding".to_owned(),
             };
             services.push(ServiceStatus { name, url, state });
         }

@@ -1,7 +1,7 @@
 //! Live order updates: one tap on the order events per process, fanned out to the watchers of each order.
 //!
 //! The tap is open while any order is watched, and for a short time afterwards. It can miss events, which it reports as
-//! a gap. After a gap, and when the tap opens, every watcher is told to read its order again. A watcher that subscribes
+//! a gap. After a gap, and when the tap opens, every watcher is woken to reread its order. A watcher that subscribes
 //! before its first read therefore misses no change.
 
 use std::collections::HashMap;

@@ -257,7 +257,7 @@ pub struct Address {
     full_name: String,
     /// Street and house number.
     line1: String,
-    /// Flat, floor or company.
+    /// Second address line, e.g. apartment, floor or company.
     line2: Option<String>,
     /// City or town.
     city: String,

@@ -88,7 +88,7 @@ async fn personal_data_lie_where_the_documentation_says_until_the_account_is_clo
     admin.graphql(ship, json!({"input": {"id": sent, "tracking": tracking, "idempotencyKey": Uuid::new_v4()}})).await;
     oracle::holds(&shop, 0, SOON).await;
 
-    assert_eq!(everywhere(&shop, EMAIL).await, documented("e-mail"), "where the e-mail lies");
+    assert_eq!(everywhere(&shop, EMAIL).await, documented("email"), "tables with the email address");
     assert_eq!(everywhere(&shop, STREET).await, documented("postal address"), "where the address lies");
     assert_eq!(everywhere(&shop, WORDS).await, documented("wrote when cancelling"), "where the shopper's words lie");
     assert_eq!(everywhere(&shop, PARCEL).await, documented("tracking number"), "where the parcel's number lies");
@@ -98,7 +98,7 @@ async fn personal_data_lie_where_the_documentation_says_until_the_account_is_clo
     assert_eq!(export["user"]["email"], EMAIL);
 
     call(&shop, reqwest::Method::DELETE, &format!("/profile/{id}"), token).await;
-    // What is left of the e-mail is the answer to the registration's Idempotency-Key, for a day.
+    // The email address remains for a day in the stored response to the registration's Idempotency-Key.
     assert_eq!(everywhere(&shop, EMAIL).await, BTreeSet::from(["users.idempotency_records".to_owned()]));
     let owner = shop.database.owner().await;
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, 3, "orders are kept");

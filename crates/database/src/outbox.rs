@@ -164,7 +164,7 @@ struct Texts {
 impl Texts {
     fn of(tx: &Transaction, drafts: &[Draft]) -> Texts {
         let envelope =
-            |draft: &Draft| serde_json::to_string(&draft.envelope).expect("an envelope holds only what JSON can say");
+            |draft: &Draft| serde_json::to_string(&draft.envelope).expect("event envelopes always serialise to JSON");
         Texts { envelopes: drafts.iter().map(envelope).collect(), traces: tx.traces_of(drafts) }
     }
 

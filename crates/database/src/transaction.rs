@@ -30,7 +30,7 @@ use crate::{AsSql, Command, Connection, Error};
 const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
     SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
 
-/// Where recorded events go once they are committed.
+/// Destination of recorded events after the commit.
 #[derive(Clone)]
 pub(crate) enum Destination {
     /// The outbox. The relay is notified and claims them from there.

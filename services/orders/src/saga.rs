@@ -134,11 +134,11 @@ pub enum Input {
     CheckoutInitiated,
     /// Stock is reserved for all lines.
     StockReserved,
-    /// The stock reservation was rejected for good.
+    /// The stock reservation was rejected permanently.
     StockRefused,
     /// The payment is captured.
     PaymentProcessed,
-    /// The payment failed for good; nothing is captured.
+    /// The payment failed permanently; nothing is captured.
     PaymentFailed,
     /// The payment is fully refunded.
     Refunded,

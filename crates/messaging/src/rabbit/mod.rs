@@ -42,11 +42,11 @@ const CHECK_LIMIT: Duration = Duration::from_secs(2);
 pub struct RabbitConfig {
     /// `amqp://user:password@host:port/vhost`, or `amqps://` for TLS with the system's trust store.
     pub url: String,
-    /// Which part of the topology this login declares.
+    /// The part of the topology that this login declares.
     pub declares: Declares,
 }
 
-/// What a connection declares on the broker.
+/// The part of the topology that a connection declares on the broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Declares {
     /// The whole topology, so that lost queues and bindings are restored. The login needs all permissions.

@@ -18,7 +18,7 @@ use lapin::{Channel, ExchangeKind};
 
 use crate::delivery::RETRY_DELAYS;
 
-/// Where messages return from the retry queues, routed by the name of their queue.
+/// Exchange through which messages return from the retry queues, routed by the name of their queue.
 pub(super) const BACK: &str = "prost.retry.back";
 
 /// Effectively no limit. By default RabbitMQ 4 gives up on a message after 20 deliveries, whatever the cause, but

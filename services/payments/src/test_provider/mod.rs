@@ -8,7 +8,7 @@
 //! | `pm_card_visa` | succeeds |
 //! | `pm_card_chargeDeclined` | is declined |
 //! | `pm_test_slow` | succeeds after some seconds |
-//! | `pm_test_timeout` | charges, then the first answer is lost |
+//! | `pm_test_timeout` | charges, then the first response is lost |
 //! | `pm_test_error` | two transient faults, then succeeds |
 //! | any other | is declined as unknown |
 

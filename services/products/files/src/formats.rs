@@ -1,4 +1,4 @@
-//! Readers of the formats. Each groups rows into products and says what its cells mean.
+//! Readers of the formats. Each groups rows into products and interprets their cells.
 
 mod group;
 pub(crate) mod medusa;

@@ -128,7 +128,7 @@ fn remove_other_rows(records: &mut Vec<Record<'_>>, heading_row: Record<'_>, rep
             && !cells.any(|text| text.contains(char::is_alphabetic))
     };
     if let Some(record) = records.pop_if(is_totals) {
-        skip(record, "The row holds totals.");
+        skip(record, "The row contains totals.");
     }
 }
 
@@ -186,7 +186,7 @@ impl<'a> Row<'a> {
         self.record.cell(*self.sheet.layout.positions.get(&column)?).map(|cell| cell.text)
     }
 
-    /// Tells a missing column from an empty cell.
+    /// Returns a cell, distinguishing a missing column from an empty cell.
     pub fn field(self, column: Column) -> Field<&'a str> {
         if self.sheet.has(column) { self.get(column).into() } else { Field::Absent }
     }

@@ -1,4 +1,4 @@
-//! The image download worker: leases a few URLs, stores their images, and gives them to the products that show them.
+//! The image download worker: leases a few URLs, stores their images, and updates the products that use them.
 
 mod fetch;
 mod hosts;

@@ -177,7 +177,7 @@ impl Search {
     }
 }
 
-/// Which products a filter asks for; all but [`Visibility::Published`] need an admin.
+/// Returns the visibility that a filter requests; all but [`Visibility::Published`] need an admin.
 pub fn visibility(filter: &ProductFilter) -> Visibility {
     match (filter.draft, filter.include_drafts) {
         (Some(true), _) => Visibility::Drafts,

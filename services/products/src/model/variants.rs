@@ -17,15 +17,15 @@ const MIN_TITLE_CHARS: usize = 80;
 /// A row of `product_groups`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Group {
-    /// Its id.
+    /// The group's id.
     pub id: ProductGroupId,
-    /// The name without options. A simple product goes by its variant's name: see [`Group::title`].
+    /// The name without options. A simple product uses its variant's name: see [`Group::title`].
     pub name: String,
     /// Unique name for URLs.
     pub slug: String,
     /// Sanitised HTML.
     pub description_html: Option<String>,
-    /// The gallery. A simple product goes by its variant's images: see [`Group::gallery`].
+    /// The gallery. A simple product uses its variant's images: see [`Group::gallery`].
     pub images: Vec<String>,
     /// Increases with every write.
     pub version: i64,
@@ -190,7 +190,7 @@ fn set_gallery(variant: &mut Product, old: &[String], new: &[String]) {
     variant.images = gallery(variant.image_url.as_deref(), new.to_vec());
 }
 
-/// How a bulk edit changes prices.
+/// The price change of a bulk edit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repricing {
     /// Prices stay.

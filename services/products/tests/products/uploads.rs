@@ -1,4 +1,4 @@
-//! Pictures that admins bring: stored once, shown for ever, taken away when nothing shows them.
+//! Tests of uploaded images: stored once, cacheable forever, and deleted when no product uses them.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Image addresses. They are checked for their form only, and never requested.
+//! Image URLs. They are checked for their form only, and never requested.
 
 use super::list;
 use crate::issue::quoted;
