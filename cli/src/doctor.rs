@@ -23,7 +23,7 @@ use crate::{
 const DEFAULT_PORT: u16 = 8080;
 const LEAST_MEMORY_MB: u64 = 512;
 const LEAST_DISK_MB: u64 = 1024;
-const ANSWER_LIMIT: Duration = Duration::from_secs(5);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// PostgreSQL 15.0, in `server_version_num` format.
 const OLDEST_POSTGRES: i32 = 150_000;
 
@@ -210,7 +210,7 @@ async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
         let postgres = folder.postgres();
         let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
         // Detect a hung server first, because the other checks would block on it.
-        if timeout(ANSWER_LIMIT, ask_server(&postgres.url(DATABASE)?)).await.is_err() {
+        if timeout(RESPONSE_TIMEOUT, ask_server(&postgres.url(DATABASE)?)).await.is_err() {
             let found = format!("running (process {pid}), but not responding");
             let advice = format!("See its log: {}. Stop it with ./prost down", postgres.log().display());
             return Ok(vec![Finding::bad("database", found, advice)]);

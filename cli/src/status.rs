@@ -61,11 +61,11 @@ struct ServiceStatus {
 
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
-    let status = look(&folder).await?;
+    let status = collect(&folder).await?;
     if options.json { terminal::print_json(&status) } else { terminal::print(&text(&status, Paint::for_stdout())) }
 }
 
-async fn look(folder: &DataFolder) -> Result<Status> {
+async fn collect(folder: &DataFolder) -> Result<Status> {
     let shop = folder.running_shop()?;
     let mut services = Vec::new();
     if let Some(shop) = &shop {

@@ -176,7 +176,7 @@ pub enum Answer {
     /// The refund succeeded.
     Reversed,
     /// No response arrived.
-    Unanswered,
+    UnknownOutcome,
 }
 
 /// Every order costs this much, in minor units.

@@ -9,7 +9,7 @@ use tokio::time::sleep;
 use crate::error::Result;
 
 const POLL: Duration = Duration::from_millis(25);
-const ANSWER_LIMIT: Duration = Duration::from_secs(5);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Result of `GET /health`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Readiness {
 
 /// Checks readiness once.
 pub async fn readiness(url: &str) -> Result<Readiness> {
-    ask(&local_http_client(ANSWER_LIMIT)?, url).await
+    ask(&local_http_client(RESPONSE_TIMEOUT)?, url).await
 }
 
 async fn ask(client: &Client, url: &str) -> Result<Readiness> {
@@ -41,7 +41,7 @@ async fn ask(client: &Client, url: &str) -> Result<Readiness> {
 
 /// Polls until the status is 200.
 pub(super) async fn until_ready(url: &str) -> Result<()> {
-    let client = local_http_client(ANSWER_LIMIT)?;
+    let client = local_http_client(RESPONSE_TIMEOUT)?;
     while ask(&client, url).await? != Readiness::Ready {
         sleep(POLL).await;
     }

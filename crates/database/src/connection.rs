@@ -16,7 +16,7 @@ use crate::{AsSql, Command, Error, ReadOnly};
 
 /// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(40);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(40);
 /// The server cancels any statement that takes longer than this.
 pub(crate) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -119,7 +119,7 @@ impl Connection {
             return Err(Error::Ended);
         }
         self.in_flight.fetch_add(1, Ordering::Relaxed);
-        let result = tokio::time::timeout(ANSWER_TIMEOUT, work).await.map_err(|_| self.lost())?;
+        let result = tokio::time::timeout(RESPONSE_TIMEOUT, work).await.map_err(|_| self.lost())?;
         self.in_flight.fetch_sub(1, Ordering::Relaxed);
         result.map_err(|error| {
             self.failed.store(true, Ordering::Relaxed);
@@ -147,7 +147,7 @@ impl Connection {
             let gone = pool.retain(|_, _| false).removed.len();
             tracing::warn!(gone, "the database is not responding; closed all idle connections");
         }
-        Error::TimedOut(ANSWER_TIMEOUT)
+        Error::TimedOut(RESPONSE_TIMEOUT)
     }
 
     async fn prepared(&self, sql: &str) -> Result<Statement, Error> {

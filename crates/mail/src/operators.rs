@@ -76,10 +76,10 @@ database::statements! {
 /// Lists emails, newest first.
 pub async fn list(db: &Connection, filter: &EmailFilter, limit: i64) -> Result<Vec<Email>, Error> {
     let status = filter.status.map(EmailStatus::as_str);
-    Ok(db.query(LIST, &[&status, &filter.about, &limit]).await?.iter().map(letter).collect())
+    Ok(db.query(LIST, &[&status, &filter.about, &limit]).await?.iter().map(email).collect())
 }
 
-fn letter(row: &Row) -> Email {
+fn email(row: &Row) -> Email {
     let is_there = |column: &str| row.get::<_, Option<DateTime<Utc>>>(column).is_some();
     Email {
         id: row.get("id"),

@@ -38,7 +38,7 @@ use crate::caller::Caller;
 use crate::error::{Error, ErrorBody, FieldError};
 
 pub use batching::{Requests, batcher};
-pub use earlier::EarlierAnswers;
+pub use earlier::StoredResponses;
 
 /// The `Idempotency-Key` request header.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");

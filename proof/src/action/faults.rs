@@ -60,13 +60,13 @@ impl World {
             }
             Fault::NotAsked(worker) => {
                 if let Some(task) = &mut self.workers[usize::from(*worker)] {
-                    task.answer = Some(Answer::Unanswered);
+                    task.answer = Some(Answer::UnknownOutcome);
                 }
             }
             Fault::NotAnswered(worker, outcome) => {
                 self.ask(setup, *worker, *outcome);
                 if let Some(task) = &mut self.workers[usize::from(*worker)] {
-                    task.answer = Some(Answer::Unanswered);
+                    task.answer = Some(Answer::UnknownOutcome);
                 }
             }
             Fault::WorkerDies(worker) => self.workers[usize::from(*worker)] = None,

@@ -4,7 +4,7 @@ use events::{CorrelationId, EventId, Money, OrderId, PaymentId, RefundId, UserId
 use payments::model::{
     Answer as Told, Bill, Payment, Refund, RefundPlan, RefundRequest, RefundVerdict, Verdict, settle_refund,
 };
-use payments::{ChargeOutcome, ReversalOutcome, Unanswered};
+use payments::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use payments_client::{PaymentStatus, RefundStatus};
 
 use super::{EUR, id};
@@ -17,7 +17,7 @@ pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Vec<
     let row = &mut world.payments[usize::from(message.order)];
     if message.kind == Kind::PaymentRequested {
         return match row {
-            Some(row) => payment(row, message.order).answer_again().map(told).into_iter().collect(),
+            Some(row) => payment(row, message.order).repeated_reply().map(told).into_iter().collect(),
             None => {
                 *row = Some(PaymentRow::new(PaymentStatus::Pending));
                 Vec::new()
@@ -114,7 +114,7 @@ pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome
             Answer::Charge(books[0])
         }
         Call::Reverse(number) => {
-            let Some(row) = &world.payments[order] else { return Answer::Unanswered };
+            let Some(row) = &world.payments[order] else { return Answer::UnknownOutcome };
             let amount = row.refunds[usize::from(number)].amount;
             let given = world.reversals.entry((task.order, number)).or_default();
             *given = if setup.has(Mistake::RefundWithoutKey) { *given + amount } else { amount };
@@ -140,7 +140,7 @@ pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, answer: An
             let mut refund = refund(row, task.order, number);
             let said = match answer {
                 Answer::Reversed => Ok(ReversalOutcome::Reversed { reference: String::new() }),
-                Answer::Charge(_) | Answer::Unanswered => Err(Unanswered(String::new())),
+                Answer::Charge(_) | Answer::UnknownOutcome => Err(UnknownOutcome(String::new())),
             };
             let verdict = settle_refund(&mut payment, &mut refund, &said).expect("small amounts");
             store(row, &payment);
@@ -157,17 +157,17 @@ pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, answer: An
     }
 }
 
-fn charge_outcome(setup: &Setup, answer: Answer) -> Result<ChargeOutcome, Unanswered> {
+fn charge_outcome(setup: &Setup, answer: Answer) -> Result<ChargeOutcome, UnknownOutcome> {
     match answer {
         Answer::Charge(ChargeEntry::Captured) => Ok(ChargeOutcome::Captured { reference: String::new() }),
         Answer::Charge(ChargeEntry::Declined) => {
             Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
         }
         Answer::Charge(ChargeEntry::Voided) => Ok(ChargeOutcome::Voided),
-        Answer::Unanswered if setup.has(Mistake::SilenceIsADecline) => {
+        Answer::UnknownOutcome if setup.has(Mistake::SilenceIsADecline) => {
             Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
         }
-        Answer::Unanswered | Answer::Reversed => Err(Unanswered(String::new())),
+        Answer::UnknownOutcome | Answer::Reversed => Err(UnknownOutcome(String::new())),
     }
 }
 

@@ -42,17 +42,17 @@ impl Catalogue {
             return Ok(Some(copy).filter(|copy| !copy.deleted));
         }
         match self.table.find(id).await? {
-            Some(copy) => Ok(Some(self.remember(copy)).filter(|copy| !copy.deleted)),
+            Some(copy) => Ok(Some(self.cache(copy)).filter(|copy| !copy.deleted)),
             None => self.fetch(caller, id).await,
         }
     }
 
     /// Reads a product from the read model, even a deleted one, and refreshes its cache entry.
     pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
-        Ok(products::find(db, id).await?.map(|copy| self.remember(copy)))
+        Ok(products::find(db, id).await?.map(|copy| self.cache(copy)))
     }
 
-    fn remember(&self, copy: CatalogueProduct) -> Arc<CatalogueProduct> {
+    fn cache(&self, copy: CatalogueProduct) -> Arc<CatalogueProduct> {
         let copy = Arc::new(copy);
         self.cache.insert(copy.id, Arc::clone(&copy));
         copy
@@ -75,7 +75,7 @@ impl Catalogue {
         self.database
             .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &[row]).await?) }))
             .await?;
-        Ok(Some(self.remember(copy)).filter(|copy| !copy.deleted))
+        Ok(Some(self.cache(copy)).filter(|copy| !copy.deleted))
     }
 }
 

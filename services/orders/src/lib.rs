@@ -25,7 +25,7 @@ use events::OrderId;
 use include_dir::{Dir, include_dir};
 use orders_client::Order;
 use placement::Placements;
-use service::idempotency::EarlierAnswers;
+use service::idempotency::StoredResponses;
 
 pub use api::router;
 pub use consumers::consumers;
@@ -115,7 +115,7 @@ pub struct Orders {
     cart: Arc<dyn CartApi>,
     addresses: OldRows,
     placements: Placements,
-    earlier_answers: EarlierAnswers,
+    earlier_answers: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
     config: OrdersConfig,
 }
@@ -125,7 +125,7 @@ impl Orders {
     pub fn new(database: Database, cart: Arc<dyn CartApi>, config: OrdersConfig) -> Arc<Orders> {
         let addresses = privacy::addresses(config.addresses_kept_days);
         let placements = placement::batcher(database.clone(), config.reservation_deadline);
-        let earlier_answers = EarlierAnswers::new(database.clone());
+        let earlier_answers = StoredResponses::new(database.clone());
         let by_id = Lookup::new(database.clone(), |db, ids| Box::pin(async { Ok(repository::by_id(db, ids).await?) }));
         Arc::new(Orders { database, cart, placements, earlier_answers, by_id, addresses, config })
     }

@@ -84,7 +84,7 @@ impl OrdersHandler {
             expire_payments(tx, &late).await?;
         }
         if !repeated.is_empty() {
-            answer_again(tx, &repeated).await?;
+            reply_again(tx, &repeated).await?;
         }
         let worker = Arc::clone(&self.worker);
         tx.after_commit(move || {
@@ -133,7 +133,7 @@ async fn expire_payments(tx: &Transaction, late: &[NewPayment]) -> Result<(), St
 }
 
 /// Replies to duplicate payment requests by publishing the result again, if it is known.
-async fn answer_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), StoreError> {
+async fn reply_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), StoreError> {
     let causes: HashMap<OrderId, EventId> = repeated.iter().map(|new| (new.order_id, new.requested_by)).collect();
     let orders: Vec<OrderId> = causes.keys().copied().collect();
     let payments = repository::lock_payments_of_orders(tx, &orders).await?;
@@ -141,7 +141,7 @@ async fn answer_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), S
         .iter()
         .filter_map(|payment| {
             let cause = causes.get(&payment.order_id).copied();
-            payment.answer_again().map(|answer| announce::answer(payment, answer, cause))
+            payment.repeated_reply().map(|answer| announce::answer(payment, answer, cause))
         })
         .collect();
     outbox::record(tx, &drafts).await?;

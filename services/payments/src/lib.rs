@@ -29,12 +29,12 @@ use tokio_util::sync::CancellationToken;
 
 pub use api::router;
 pub use consumers::consumers;
-pub use provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, Unanswered};
+pub use provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 pub use stripe::{Stripe, StripeConfig, StripeMode};
 pub use test_provider::TestProvider;
 pub use worker::PaymentsConfig;
 
-use worker::{Answered, Worker};
+use worker::{ProviderResponse, Worker};
 
 /// Service name. Its database role is `prost_payments`.
 pub const SERVICE: &str = "payments";
@@ -60,7 +60,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
 pub struct Payments {
     database: Database,
     worker: Arc<Worker>,
-    answers: Mutex<mpsc::Receiver<Answered>>,
+    answers: Mutex<mpsc::Receiver<ProviderResponse>>,
 }
 
 impl Payments {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use events::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
 use payments_client::{PaymentStatus, RefundStatus};
 
-use crate::provider::{ChargeOutcome, ReversalOutcome, Unanswered};
+use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 
 /// The payment of one order.
 #[derive(Debug, Clone, PartialEq)]
@@ -153,7 +153,7 @@ pub enum Verdict {
 }
 
 /// Decides how to handle a provider's response to a charge. An unknown outcome is never a failure.
-pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
+pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutcome, UnknownOutcome>) -> Verdict {
     use ChargeOutcome::{Captured, Declined, Voided};
     use PaymentStatus as S;
     match (status, request, said) {
@@ -169,7 +169,7 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
         (S::Pending | S::Authorized, Request::Refund, Ok(Voided)) => {
             Verdict::Settle(S::Failed, Answer::NothingCaptured)
         }
-        (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(Unanswered(_))) => Verdict::AskAgain,
+        (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(UnknownOutcome(_))) => Verdict::AskAgain,
 
         (S::Captured | S::Refunded | S::PartiallyRefunded, Request::Pay | Request::Refund, Ok(Captured { .. }))
         | (S::Declined, Request::Pay | Request::Refund, Ok(Declined { .. }))
@@ -178,7 +178,7 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
         (
             S::Captured | S::Refunded | S::PartiallyRefunded | S::Declined | S::Failed,
             Request::Pay | Request::Refund,
-            Err(Unanswered(_)),
+            Err(UnknownOutcome(_)),
         ) => Verdict::Keep,
 
         (
@@ -236,7 +236,7 @@ impl Payment {
     }
 
     /// Applies a provider's response to the charge.
-    pub fn settle(&mut self, said: &Result<ChargeOutcome, Unanswered>) -> Verdict {
+    pub fn settle(&mut self, said: &Result<ChargeOutcome, UnknownOutcome>) -> Verdict {
         let verdict = settle(self.status, self.request(), said);
         match verdict {
             Verdict::Settle(status, answer) => {
@@ -254,7 +254,7 @@ impl Payment {
         verdict
     }
 
-    fn note(&mut self, said: &Result<ChargeOutcome, Unanswered>) {
+    fn note(&mut self, said: &Result<ChargeOutcome, UnknownOutcome>) {
         match said {
             Ok(ChargeOutcome::Captured { reference }) => {
                 self.provider_ref = Some(reference.clone());
@@ -271,7 +271,7 @@ impl Payment {
                     Request::Refund => Failure::called_off(),
                 });
             }
-            Err(Unanswered(_)) => {}
+            Err(UnknownOutcome(_)) => {}
         }
     }
 
@@ -292,7 +292,7 @@ impl Payment {
     }
 
     /// Returns the reply to a duplicate payment request, if there is one.
-    pub fn answer_again(&self) -> Option<Answer> {
+    pub fn repeated_reply(&self) -> Option<Answer> {
         use PaymentStatus as S;
         match (self.status, self.request()) {
             (S::Captured | S::PartiallyRefunded, Request::Pay) => Some(Answer::Processed),
@@ -393,7 +393,7 @@ pub enum RefundVerdict {
 pub fn settle_refund(
     payment: &mut Payment,
     refund: &mut Refund,
-    said: &Result<ReversalOutcome, Unanswered>,
+    said: &Result<ReversalOutcome, UnknownOutcome>,
 ) -> Result<RefundVerdict, MoneyError> {
     use RefundStatus as S;
     use ReversalOutcome::{Refused, Reversed};
@@ -417,12 +417,12 @@ pub fn settle_refund(
             }
             Ok(RefundVerdict::Failed)
         }
-        (S::Pending, Err(Unanswered(_))) => {
+        (S::Pending, Err(UnknownOutcome(_))) => {
             refund.attempts += 1;
             Ok(RefundVerdict::AskAgain)
         }
-        (S::Succeeded, Ok(Reversed { .. }) | Err(Unanswered(_)))
-        | (S::Failed, Ok(Refused { .. }) | Err(Unanswered(_))) => Ok(RefundVerdict::Keep),
+        (S::Succeeded, Ok(Reversed { .. }) | Err(UnknownOutcome(_)))
+        | (S::Failed, Ok(Refused { .. }) | Err(UnknownOutcome(_))) => Ok(RefundVerdict::Keep),
         (S::Succeeded, Ok(Refused { .. })) | (S::Failed, Ok(Reversed { .. })) => Ok(RefundVerdict::Contradiction),
     }
 }

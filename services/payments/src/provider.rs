@@ -69,7 +69,7 @@ pub enum ReversalOutcome {
 /// Error for a call with an unknown outcome: no response, or an inconclusive one. Retry with the same key.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct Unanswered(pub String);
+pub struct UnknownOutcome(pub String);
 
 /// An external payment provider. Every call is idempotent by its key.
 #[async_trait]
@@ -78,14 +78,14 @@ pub trait PaymentProvider: Send + Sync {
     fn name(&self) -> &'static str;
 
     /// Charges the payment method, or returns the earlier result for this key.
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered>;
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome>;
 
     /// Returns the earlier result for this key. If there is none, voids the key so that a charge still in flight is
     /// rejected.
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered>;
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome>;
 
     /// Refunds an amount, or returns the earlier result for this key.
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered>;
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome>;
 }
 
 /// The configured payment providers. A payment stays with the provider named in its `provider` column, because a shop

@@ -13,20 +13,24 @@ use uuid::Uuid;
 use crate::announce;
 use crate::gauges::refunds_failed;
 use crate::model::{Payment, Refund, RefundPlan, RefundVerdict, Verdict, settle_refund};
-use crate::provider::{ChargeOutcome, ReversalOutcome, Unanswered};
+use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
-use crate::worker::{Answered, Worker};
+use crate::worker::{ProviderResponse, Worker};
 
 /// Maximum responses per transaction.
 const BATCH: usize = 200;
 
 /// Provider responses to charges, by payment id.
-type Charges = HashMap<PaymentId, (Uuid, Result<ChargeOutcome, Unanswered>)>;
+type Charges = HashMap<PaymentId, (Uuid, Result<ChargeOutcome, UnknownOutcome>)>;
 /// Provider responses to refunds, by refund id.
-type Reversals = HashMap<RefundId, (Uuid, Result<ReversalOutcome, Unanswered>)>;
+type Reversals = HashMap<RefundId, (Uuid, Result<ReversalOutcome, UnknownOutcome>)>;
 
 /// Records responses until `finished` is cancelled and the channel is empty.
-pub(crate) async fn run(worker: &Arc<Worker>, answers: &mut mpsc::Receiver<Answered>, finished: &CancellationToken) {
+pub(crate) async fn run(
+    worker: &Arc<Worker>,
+    answers: &mut mpsc::Receiver<ProviderResponse>,
+    finished: &CancellationToken,
+) {
     let mut batch = Vec::with_capacity(BATCH);
     loop {
         tokio::select! {
@@ -39,7 +43,7 @@ pub(crate) async fn run(worker: &Arc<Worker>, answers: &mut mpsc::Receiver<Answe
 }
 
 /// Records a batch, retrying until the leases expire. After that, a worker repeats the calls with the same keys.
-async fn record_with_retries(worker: &Arc<Worker>, batch: Vec<Answered>) {
+async fn record_with_retries(worker: &Arc<Worker>, batch: Vec<ProviderResponse>) {
     let started = Instant::now();
     let mut delay = Duration::from_millis(50);
     let mut parts = vec![batch];
@@ -69,14 +73,14 @@ fn is_transient(error: &StoreError) -> bool {
     }
 }
 
-fn split(batch: Vec<Answered>) -> (Charges, Reversals) {
+fn split(batch: Vec<ProviderResponse>) -> (Charges, Reversals) {
     let (mut charges, mut reversals) = (Charges::new(), Reversals::new());
     for answered in batch {
         match answered {
-            Answered::Charge { payment, lease, said } => {
+            ProviderResponse::Charge { payment, lease, said } => {
                 charges.insert(payment, (lease, said));
             }
-            Answered::Refund { refund, lease, said } => {
+            ProviderResponse::Refund { refund, lease, said } => {
                 reversals.insert(refund, (lease, said));
             }
         }
@@ -84,7 +88,7 @@ fn split(batch: Vec<Answered>) -> (Charges, Reversals) {
     (charges, reversals)
 }
 
-async fn record(worker: &Arc<Worker>, batch: Vec<Answered>) -> Result<(), StoreError> {
+async fn record(worker: &Arc<Worker>, batch: Vec<ProviderResponse>) -> Result<(), StoreError> {
     let (charges, reversals) = split(batch);
     let nudged = Arc::clone(worker);
     worker
@@ -184,7 +188,7 @@ async fn record_refunds(tx: &Transaction, reversals: &Reversals, drafts: &mut Ve
     repository::save_refunds(tx, &refunds).await
 }
 
-fn trace(payment: &Payment, verdict: Verdict, said: &Result<ChargeOutcome, Unanswered>) {
+fn trace(payment: &Payment, verdict: Verdict, said: &Result<ChargeOutcome, UnknownOutcome>) {
     let (order_id, correlation_id) = (payment.order_id, payment.correlation_id);
     let result = match verdict {
         Verdict::Settle(status, _) => {

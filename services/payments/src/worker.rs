@@ -16,7 +16,7 @@ use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
 use crate::model::{Payment, Refund, Request};
-use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, Unanswered};
+use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
 
 /// Settings of the payments service.
@@ -57,9 +57,9 @@ pub(crate) enum Call {
 
 /// A provider's response, with the lease under which the call was made.
 #[derive(Debug, Clone)]
-pub(crate) enum Answered {
-    Charge { payment: PaymentId, lease: Uuid, said: Result<ChargeOutcome, Unanswered> },
-    Refund { refund: RefundId, lease: Uuid, said: Result<ReversalOutcome, Unanswered> },
+pub(crate) enum ProviderResponse {
+    Charge { payment: PaymentId, lease: Uuid, said: Result<ChargeOutcome, UnknownOutcome> },
+    Refund { refund: RefundId, lease: Uuid, said: Result<ReversalOutcome, UnknownOutcome> },
 }
 
 pub(crate) struct Worker {
@@ -68,7 +68,7 @@ pub(crate) struct Worker {
     pub config: PaymentsConfig,
     slots: Arc<Semaphore>,
     due: Notify,
-    answers: mpsc::Sender<Answered>,
+    answers: mpsc::Sender<ProviderResponse>,
     calls: TaskTracker,
 }
 
@@ -78,7 +78,7 @@ impl Worker {
         database: Database,
         providers: Providers,
         config: PaymentsConfig,
-        answers: mpsc::Sender<Answered>,
+        answers: mpsc::Sender<ProviderResponse>,
     ) -> Worker {
         Worker {
             slots: Arc::new(Semaphore::new(config.concurrency)),
@@ -124,34 +124,34 @@ impl Worker {
         drop(slot);
     }
 
-    async fn call(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call) -> Answered {
+    async fn call(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call) -> ProviderResponse {
         let started = Instant::now();
         let answered = match call {
             Call::Charge(charge) if charge.amount.is_zero() => {
                 let said = Ok(ChargeOutcome::Captured { reference: "nothing to pay".to_owned() });
-                Answered::Charge { payment: charge.key, lease, said }
+                ProviderResponse::Charge { payment: charge.key, lease, said }
             }
             Call::Charge(charge) => {
                 let said = self.in_time(provider.charge(&charge)).await;
-                Answered::Charge { payment: charge.key, lease, said }
+                ProviderResponse::Charge { payment: charge.key, lease, said }
             }
             Call::Void(charge) => {
                 let said = self.in_time(provider.void(&charge)).await;
-                Answered::Charge { payment: charge.key, lease, said }
+                ProviderResponse::Charge { payment: charge.key, lease, said }
             }
             Call::Refund(reversal) => {
                 let said = self.in_time(provider.refund(&reversal)).await;
-                Answered::Refund { refund: reversal.key, lease, said }
+                ProviderResponse::Refund { refund: reversal.key, lease, said }
             }
         };
         metrics::histogram!("payments_provider_seconds").record(started.elapsed().as_secs_f64());
         answered
     }
 
-    async fn in_time<T>(&self, call: impl Future<Output = Result<T, Unanswered>>) -> Result<T, Unanswered> {
+    async fn in_time<T>(&self, call: impl Future<Output = Result<T, UnknownOutcome>>) -> Result<T, UnknownOutcome> {
         match tokio::time::timeout(self.config.call_timeout, call).await {
             Ok(said) => said,
-            Err(_) => Err(Unanswered(format!("no response within {:?}", self.config.call_timeout))),
+            Err(_) => Err(UnknownOutcome(format!("no response within {:?}", self.config.call_timeout))),
         }
     }
 

@@ -387,7 +387,7 @@ impl UsersApi for Users {
     }
 
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
-        let answer_at = Instant::now() + resets::ANSWER_AFTER;
+        let answer_at = Instant::now() + resets::RESPONSE_DELAY;
         let action = "POST /password/forgotten";
         let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
         let email = model::address(&input.email)?;

@@ -19,7 +19,7 @@ use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
 use service::TokenKeys;
-use service::idempotency::EarlierAnswers;
+use service::idempotency::StoredResponses;
 use tokio_util::sync::CancellationToken;
 
 pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
@@ -57,7 +57,7 @@ pub fn consumers(_service: &Arc<Users>) -> Vec<messaging::Consumer> {
 /// The users service. Implements [`users_client::UsersApi`], including authorisation.
 pub struct Users {
     database: Database,
-    earlier_answers: EarlierAnswers,
+    earlier_answers: StoredResponses,
     keys: TokenKeys,
     hasher: Hasher,
     config: UsersConfig,
@@ -67,7 +67,7 @@ impl Users {
     /// Builds the service and starts its hashing threads, which stop when it is dropped.
     pub fn new(database: Database, keys: TokenKeys, config: UsersConfig) -> Arc<Users> {
         let hasher = Hasher::start(&config);
-        let earlier_answers = EarlierAnswers::new(database.clone());
+        let earlier_answers = StoredResponses::new(database.clone());
         Arc::new(Users { database, earlier_answers, keys, hasher, config })
     }
 }

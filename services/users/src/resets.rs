@@ -32,7 +32,7 @@ const EMAILS: Limit = Limit { failures: 3, window: WINDOW };
 /// Requests per client network, which a whole office may share.
 const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
 /// Minimum response time, so that timing does not reveal whether an address has an account.
-pub(crate) const ANSWER_AFTER: Duration = Duration::from_millis(500);
+pub(crate) const RESPONSE_DELAY: Duration = Duration::from_millis(500);
 
 pub(crate) fn email_disabled() -> Error {
     Error::conflict("no_mail", "this shop does not send email; contact the shop to reset your password")

@@ -33,13 +33,13 @@ impl PostgresTransport {
         let max = i32::try_from(limit).unwrap_or(i32::MAX);
         let db = self.database.read().await?;
         let rows = db.query(PAGE, &[&name, &filter.about, &filter.until, &after_at, &after_id, &max]).await?;
-        Ok(rows.iter().map(|row| letter(&name, row)).collect())
+        Ok(rows.iter().map(|row| dead_letter(&name, row)).collect())
     }
 
     pub async fn dead_letters_named(&self, queue: &Queue, ids: &[Uuid]) -> Result<Vec<DeadLetter>, TransportError> {
         let name = queue.name();
         let rows = self.database.read().await?.query(NAMED, &[&name, &ids]).await?;
-        let mut letters: Vec<DeadLetter> = rows.iter().map(|row| letter(&name, row)).collect();
+        let mut letters: Vec<DeadLetter> = rows.iter().map(|row| dead_letter(&name, row)).collect();
         // A message that did not come through a relay has its event id only in its body.
         for id in ids.iter().filter(|id| rows.iter().all(|row| !is_named(row, **id))) {
             let about = DeadLetterFilter { about: Some(id.to_string()), ..DeadLetterFilter::default() };
@@ -67,7 +67,7 @@ fn is_named(row: &Row, id: Uuid) -> bool {
     row.get::<_, Uuid>("letter_id") == id || row.get::<_, Option<Uuid>>("event_id") == Some(id)
 }
 
-fn letter(queue: &str, row: &Row) -> DeadLetter {
+fn dead_letter(queue: &str, row: &Row) -> DeadLetter {
     let body: String = row.get("body");
     let fields = BodyFields::extract(&body);
     DeadLetter {

@@ -96,7 +96,7 @@ impl Leases {
         }
     }
 
-    fn after_look(self, left_some: bool) -> Leases {
+    fn after_poll(self, left_some: bool) -> Leases {
         match self {
             Leases::All if left_some => Leases::All,
             _ => Leases::NowAndThen { looked_at: Instant::now(), left_some },
@@ -105,7 +105,7 @@ impl Leases {
 
     /// Called when nothing is left to dequeue. If the last lease poll left messages behind, the next one is due
     /// immediately.
-    fn after_taking_all(self) -> Leases {
+    fn after_draining(self) -> Leases {
         match self {
             Leases::NowAndThen { left_some: true, .. } => Leases::OneBatch,
             other => other,
@@ -147,7 +147,7 @@ impl PostgresReceiver {
             let left_some = batch.len() == max;
             self.emptied.store(!left_some, Ordering::Relaxed);
             let mut leases = self.leases();
-            *leases = leases.after_look(left_some);
+            *leases = leases.after_poll(left_some);
             drop(leases);
             if !batch.is_empty() {
                 return Ok(Received::Leased(batch));
@@ -223,7 +223,7 @@ impl PostgresReceiver {
     pub fn took(&self, count: usize, max: usize) {
         if count < max {
             let mut leases = self.leases();
-            *leases = leases.after_taking_all();
+            *leases = leases.after_draining();
             self.emptied.store(!leases.is_due(), Ordering::Relaxed);
         }
     }
@@ -303,25 +303,25 @@ mod tests {
     use super::*;
 
     fn looked(left_some: bool) -> Leases {
-        Leases::OneBatch.after_look(left_some)
+        Leases::OneBatch.after_poll(left_some)
     }
 
     #[test]
     fn what_was_there_before_is_leased_to_the_last_message() {
-        let (still, over) = (Leases::All.after_look(true), Leases::All.after_look(false));
+        let (still, over) = (Leases::All.after_poll(true), Leases::All.after_poll(false));
         assert!(still.is_due() && !over.is_due());
     }
 
     #[test]
     fn however_long_a_queue_is_one_batch_of_it_is_leased_and_the_rest_taken() {
         assert!(!looked(true).is_due());
-        assert!(!looked(true).after_look(true).is_due());
+        assert!(!looked(true).after_poll(true).is_due());
     }
 
     #[test]
     fn what_was_left_is_leased_as_soon_as_there_is_nothing_to_take() {
-        assert!(looked(true).after_taking_all().is_due());
-        assert!(!looked(false).after_taking_all().is_due());
+        assert!(looked(true).after_draining().is_due());
+        assert!(!looked(false).after_draining().is_due());
     }
 
     #[test]

@@ -66,7 +66,7 @@ impl Pipe {
             let error = match self.open().await {
                 Ok(()) => {
                     delay = Duration::from_millis(100);
-                    let Err(error) = tokio::try_join!(self.forward(), self.tell_of_latecomers()) else { return };
+                    let Err(error) = tokio::try_join!(self.forward(), self.report_late_commits()) else { return };
                     error
                 }
                 Err(error) => error,
@@ -90,7 +90,7 @@ impl Pipe {
 
     /// Reports a second gap once all transactions that were open when the tap was created have ended. Such a
     /// transaction may have routed its events before the tap existed and committed them after the first gap.
-    async fn tell_of_latecomers(&self) -> Result<(), TransportError> {
+    async fn report_late_commits(&self) -> Result<(), TransportError> {
         let horizon: i64 = self.transport.database.read().await?.query_one(HORIZON, &[]).await?.get("horizon");
         let mut pause = Duration::from_millis(10);
         while !self.tell.is_closed() {

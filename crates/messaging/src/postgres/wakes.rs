@@ -93,12 +93,12 @@ impl Wakes {
         // Run both concurrently: the response to a NOTIFY only arrives while notifications are being read.
         tokio::select! {
             () = hear => {}
-            told = self.tell_others(&client) => return told,
+            told = self.notify_other_processes(&client) => return told,
         }
         reader.await.unwrap_or(Ok(()))
     }
 
-    async fn tell_others(&self, client: &tokio_postgres::Client) -> Result<(), tokio_postgres::Error> {
+    async fn notify_other_processes(&self, client: &tokio_postgres::Client) -> Result<(), tokio_postgres::Error> {
         let Some(others) = &self.others else { return std::future::pending().await };
         loop {
             others.more.notified().await;

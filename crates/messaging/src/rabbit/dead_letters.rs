@@ -71,7 +71,7 @@ impl RabbitTransport {
             && let Some(message) = next(&channel, queue).await?
         {
             last = Some(message.delivery_tag);
-            letters.push(letter(queue, &message));
+            letters.push(dead_letter(queue, &message));
         }
         requeue(&channel, last).await?;
         Ok(letters)
@@ -89,7 +89,7 @@ impl RabbitTransport {
             && let Some(message) = next(&channel, queue).await?
         {
             seen += 1;
-            let letter = letter(queue, &message);
+            let letter = dead_letter(queue, &message);
             if !wanted.contains(&letter.id) {
                 last = Some(message.delivery_tag);
                 continue;
@@ -147,7 +147,7 @@ async fn requeue(channel: &Channel, last: Option<u64>) -> Result<(), TransportEr
     Ok(())
 }
 
-fn letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
+fn dead_letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
     let none = FieldTable::default();
     let table = message.properties.headers().as_ref().unwrap_or(&none);
     let text = |name: &str| text_of(table, name);

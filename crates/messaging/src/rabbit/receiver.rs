@@ -239,13 +239,13 @@ impl Inner {
     }
 
     async fn acknowledge(&self) -> Result<(), TransportError> {
-        match timeout(LIMIT, self.tell()).await {
+        match timeout(LIMIT, self.send_pending()).await {
             Ok(told) => told,
             Err(_) => Err(TransportError::Rabbit(format!("no acknowledgement within {} s", LIMIT.as_secs()))),
         }
     }
 
-    async fn tell(&self) -> Result<(), TransportError> {
+    async fn send_pending(&self) -> Result<(), TransportError> {
         let _turn = self.acknowledging.lock().await;
         let Acknowledgements { up_to, single } = self.unsettled().take_done();
         let oldest = up_to.map(|tag| (tag, BasicAckOptions { multiple: true }));

@@ -8,12 +8,12 @@ use crate::error::Error;
 
 /// Looks up stored responses for operations that call another service before their transaction, so that a retry is
 /// replayed even while that service is down.
-pub struct EarlierAnswers(Lookup<RecordKey, Stored, Error>);
+pub struct StoredResponses(Lookup<RecordKey, Stored, Error>);
 
-impl EarlierAnswers {
+impl StoredResponses {
     /// Creates a lookup on this database.
-    pub fn new(database: Database) -> EarlierAnswers {
-        EarlierAnswers(Lookup::new(database, |db, keys| Box::pin(find_each(db, keys))))
+    pub fn new(database: Database) -> StoredResponses {
+        StoredResponses(Lookup::new(database, |db, keys| Box::pin(find_each(db, keys))))
     }
 
     /// Returns the stored response, if any. Unlike [`super::write`], it does not wait for an in-flight request.

@@ -38,20 +38,20 @@ fn wants_refund(payment: &mut Payment) {
     payment.refund_request = Some(RefundRequest { requested_by: EventId::new(), reason: "cancelled".to_owned() });
 }
 
-fn captured() -> Result<ChargeOutcome, Unanswered> {
+fn captured() -> Result<ChargeOutcome, UnknownOutcome> {
     Ok(ChargeOutcome::Captured { reference: "ch_1".to_owned() })
 }
 
-fn declined() -> Result<ChargeOutcome, Unanswered> {
+fn declined() -> Result<ChargeOutcome, UnknownOutcome> {
     Ok(ChargeOutcome::Declined { code: "PAYMENT_DECLINED".to_owned(), reason: "Declined.".to_owned() })
 }
 
-fn voided() -> Result<ChargeOutcome, Unanswered> {
+fn voided() -> Result<ChargeOutcome, UnknownOutcome> {
     Ok(ChargeOutcome::Voided)
 }
 
-fn lost<T>() -> Result<T, Unanswered> {
-    Err(Unanswered("timed out".to_owned()))
+fn lost<T>() -> Result<T, UnknownOutcome> {
+    Err(UnknownOutcome("timed out".to_owned()))
 }
 
 #[test]
@@ -101,19 +101,19 @@ fn a_payment_called_off_before_its_charge_has_nothing_to_give_back() {
     assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the truth first");
     assert_eq!(unwanted.settle(&voided()), Verdict::Settle(PaymentStatus::Failed, Answer::NothingCaptured));
     assert_eq!(unwanted.version, 2);
-    assert_eq!(unwanted.answer_again(), None);
+    assert_eq!(unwanted.repeated_reply(), None);
 }
 
 #[test]
 fn a_settled_payment_is_answered_again_alike() {
     let mut paid = payment(PaymentStatus::Pending, 0);
-    assert_eq!(paid.answer_again(), None, "its answer is on the way");
+    assert_eq!(paid.repeated_reply(), None, "its answer is on the way");
     paid.settle(&captured());
-    assert_eq!(paid.answer_again(), Some(Answer::Processed));
+    assert_eq!(paid.repeated_reply(), Some(Answer::Processed));
 
     let mut refused = payment(PaymentStatus::Pending, 0);
     refused.settle(&declined());
-    assert_eq!(refused.answer_again(), Some(Answer::Failed));
+    assert_eq!(refused.repeated_reply(), Some(Answer::Failed));
 }
 
 #[test]
@@ -151,10 +151,10 @@ fn questions_come_again_ever_more_slowly() {
 
 #[derive(Debug, Clone)]
 enum Step {
-    Said(Result<ChargeOutcome, Unanswered>),
+    Said(Result<ChargeOutcome, UnknownOutcome>),
     OrderWantsRefund,
     AdminRefunds(Option<i64>),
-    SaidOfRefund(usize, Result<ReversalOutcome, Unanswered>),
+    SaidOfRefund(usize, Result<ReversalOutcome, UnknownOutcome>),
 }
 
 fn step() -> impl Strategy<Value = Step> {

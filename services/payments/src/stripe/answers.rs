@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use super::api::Fault;
-use crate::provider::{ChargeOutcome, ReversalOutcome, Unanswered};
+use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 
 /// Stripe cancellation reasons: the charge was declined, or the order no longer needs it.
 pub(super) const NOT_PAID: &str = "abandoned";
@@ -66,7 +66,7 @@ pub(super) fn next(intent: &Intent) -> Next {
 }
 
 /// Interprets an error from creating an intent.
-pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
+pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
     match fault.code.as_deref() {
         Some("amount_too_small") => Ok(decline(
             "AMOUNT_TOO_SMALL",
@@ -83,7 +83,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, Unanswered> {
 
 /// Interprets an error from confirming an intent. The payment method is the request's only variable, so an invalid
 /// request means an invalid payment method.
-pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, Unanswered> {
+pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
     match (fault.status, fault.code.as_deref(), fault.param.as_deref()) {
         (402, _, _) => Ok(Next::Decline(declined(fault))),
         // A concurrent request changed the intent; its status will show the outcome.
@@ -134,9 +134,9 @@ fn decline(code: &str, reason: &str) -> ChargeOutcome {
     ChargeOutcome::Declined { code: code.to_owned(), reason: reason.to_owned() }
 }
 
-fn rejection(fault: &Fault) -> Unanswered {
+fn rejection(fault: &Fault) -> UnknownOutcome {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
-    Unanswered(format!(
+    UnknownOutcome(format!(
         "Stripe rejected the request ({} {} {}): {}",
         fault.status,
         text(&fault.code),
@@ -188,7 +188,7 @@ pub(super) struct Refunds {
 
 /// Interprets a refund's status. It is final only once the money is sent: a pending refund, e.g. one waiting for funds
 /// in the shop's account, can still fail.
-pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
+pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, UnknownOutcome> {
     match refund.status {
         RefundStatus::Succeeded => Ok(ReversalOutcome::Reversed { reference: refund.id.clone() }),
         RefundStatus::Failed | RefundStatus::Canceled => {
@@ -197,7 +197,7 @@ pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, Unanswered> {
         }
         RefundStatus::Pending | RefundStatus::RequiresAction | RefundStatus::Unknown => {
             let reason = refund.pending_reason.as_deref().unwrap_or("Stripe gave no reason");
-            Err(Unanswered(format!("the refund {} is still pending: {reason}", refund.id)))
+            Err(UnknownOutcome(format!("the refund {} is still pending: {reason}", refund.id)))
         }
     }
 }

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use service::{ConfigError, Token};
 
 use super::settings::StripeConfig;
-use crate::provider::Unanswered;
+use crate::provider::UnknownOutcome;
 
 /// Pinned API version, which overrides the account's default.
 const VERSION: &str = "2025-12-15.clover";
@@ -74,12 +74,12 @@ impl Api {
         Ok(Api { http, base: config.api_base.clone(), key: config.secret_key.clone() })
     }
 
-    pub async fn get(&self, path: &str, query: Fields<'_>) -> Result<Answer, Unanswered> {
+    pub async fn get(&self, path: &str, query: Fields<'_>) -> Result<Answer, UnknownOutcome> {
         self.send(self.request(Method::GET, path)?.query(query)).await
     }
 
     /// Sends a POST. Stripe executes only the first request with a given idempotency `key`, for at least a day.
-    pub async fn post(&self, path: &str, key: Option<&str>, form: Fields<'_>) -> Result<Answer, Unanswered> {
+    pub async fn post(&self, path: &str, key: Option<&str>, form: Fields<'_>) -> Result<Answer, UnknownOutcome> {
         let request = self.request(Method::POST, path)?.form(form);
         self.send(match key {
             Some(key) => request.header("Idempotency-Key", key),
@@ -88,13 +88,15 @@ impl Api {
         .await
     }
 
-    fn request(&self, method: Method, path: &str) -> Result<RequestBuilder, Unanswered> {
-        let url = self.base.join(path).map_err(|error| Unanswered(format!("{path} is not a valid path: {error}")))?;
+    fn request(&self, method: Method, path: &str) -> Result<RequestBuilder, UnknownOutcome> {
+        let url =
+            self.base.join(path).map_err(|error| UnknownOutcome(format!("{path} is not a valid path: {error}")))?;
         Ok(self.http.request(method, url).bearer_auth(self.key.reveal()).header("Stripe-Version", VERSION))
     }
 
-    async fn send(&self, request: RequestBuilder) -> Result<Answer, Unanswered> {
-        let lost = |error: reqwest::Error| Unanswered(format!("no response from Stripe: {:?}", error.without_url()));
+    async fn send(&self, request: RequestBuilder) -> Result<Answer, UnknownOutcome> {
+        let lost =
+            |error: reqwest::Error| UnknownOutcome(format!("no response from Stripe: {:?}", error.without_url()));
         let response = request.send().await.map_err(lost)?;
         let header = |name: &str| response.headers().get(name).and_then(|value| value.to_str().ok());
         let (is_replayed, request_id) =
@@ -116,23 +118,23 @@ impl Answer {
 
     /// Parses the response. Server, authentication and idempotency errors are inconclusive: they never settle a
     /// payment.
-    pub fn read<T: DeserializeOwned>(&self) -> Result<Reply<T>, Unanswered> {
+    pub fn read<T: DeserializeOwned>(&self) -> Result<Reply<T>, UnknownOutcome> {
         let request_id = &self.request_id;
         match self.status {
             status if status.is_success() => serde_json::from_slice(&self.body)
                 .map(Reply::Object)
-                .map_err(|error| Unanswered(format!("cannot parse Stripe's response to {request_id}: {error}"))),
+                .map_err(|error| UnknownOutcome(format!("cannot parse Stripe's response to {request_id}: {error}"))),
             StatusCode::BAD_REQUEST | StatusCode::PAYMENT_REQUIRED | StatusCode::NOT_FOUND if !self.is_spent() => {
                 Ok(Reply::Refused(self.fault()))
             }
             // Omit Stripe's message, which contains part of the API key.
             StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
                 tracing::error!(request_id, status = %self.status, "Stripe rejected the key in STRIPE_SECRET_KEY");
-                Err(Unanswered("Stripe rejected the key in STRIPE_SECRET_KEY".to_owned()))
+                Err(UnknownOutcome("Stripe rejected the key in STRIPE_SECRET_KEY".to_owned()))
             }
             status => {
                 let code = self.fault().code.unwrap_or_default();
-                Err(Unanswered(format!("Stripe returned {status} {code} for {request_id}")))
+                Err(UnknownOutcome(format!("Stripe returned {status} {code} for {request_id}")))
             }
         }
     }

@@ -19,7 +19,7 @@ use database::Database;
 use events::PaymentId;
 use service::ConfigError;
 
-use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, Unanswered};
+use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
 use answers::{Intent, Next, Refund, Refunds};
 use api::{Answer, Api, Fault, Fields, Reply};
 use repository::Entry;
@@ -58,7 +58,7 @@ impl Stripe {
     }
 
     /// Returns the charge's intent, creating it if necessary.
-    async fn begin(&self, charge: &Charge) -> Result<Begun, Unanswered> {
+    async fn begin(&self, charge: &Charge) -> Result<Begun, UnknownOutcome> {
         let known = repository::find(&self.database, charge.key).await.map_err(storage_error)?;
         let (known, made) = match known {
             Some(known) => (known, None),
@@ -79,11 +79,11 @@ impl Stripe {
         }
     }
 
-    async fn enter(&self, payment: PaymentId, entry: Entry) -> Result<Entry, Unanswered> {
+    async fn enter(&self, payment: PaymentId, entry: Entry) -> Result<Entry, UnknownOutcome> {
         repository::enter(&self.database, payment, entry).await.map_err(storage_error)
     }
 
-    async fn make_intent(&self, charge: &Charge) -> Result<Begun, Unanswered> {
+    async fn make_intent(&self, charge: &Charge) -> Result<Begun, UnknownOutcome> {
         let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(Begun::Over(answers::not_payable())) };
         let form = [
             ("amount", amount.to_string()),
@@ -100,18 +100,18 @@ impl Stripe {
         }
     }
 
-    async fn look_at(&self, intent: &str) -> Result<Intent, Unanswered> {
+    async fn look_at(&self, intent: &str) -> Result<Intent, UnknownOutcome> {
         match self.api.get(&format!("/v1/payment_intents/{intent}"), &[]).await?.read()? {
             Reply::Object(intent) => Ok(intent),
             // The API key belongs to another account.
-            Reply::Refused(_) => Err(log_misconfiguration(Unanswered(format!(
+            Reply::Refused(_) => Err(log_misconfiguration(UnknownOutcome(format!(
                 "Stripe cannot find {intent}; check that STRIPE_SECRET_KEY belongs to the right account"
             )))),
         }
     }
 
     /// Confirms the intent, which charges the card.
-    async fn confirm(&self, charge: &Charge, intent: &str) -> Result<Next, Unanswered> {
+    async fn confirm(&self, charge: &Charge, intent: &str) -> Result<Next, UnknownOutcome> {
         let path = format!("/v1/payment_intents/{intent}/confirm");
         // The shopper is no longer present to authenticate the payment.
         let form = [("payment_method", charge.method.as_str()), ("error_on_requires_action", "true")];
@@ -129,7 +129,7 @@ impl Stripe {
     ///
     /// Uses no idempotency key: cancelling twice is harmless, and a rejection must not be replayed after the status
     /// changes.
-    async fn cancel(&self, intent: &str, why: &str, outcome: ChargeOutcome) -> Result<ChargeOutcome, Unanswered> {
+    async fn cancel(&self, intent: &str, why: &str, outcome: ChargeOutcome) -> Result<ChargeOutcome, UnknownOutcome> {
         let path = format!("/v1/payment_intents/{intent}/cancel");
         let answer = self.api.post(&path, None, &[("cancellation_reason", why)]).await?;
         if let Reply::Object(Intent { .. }) = answer.read()? {
@@ -137,24 +137,24 @@ impl Stripe {
         }
         match answers::next(&self.look_at(intent).await?) {
             Next::Say(said) => Ok(said),
-            Next::Wait(why) => Err(Unanswered(why.to_owned())),
-            Next::Confirm | Next::Decline(_) => Err(Unanswered(format!("{intent} cannot be cancelled yet"))),
+            Next::Wait(why) => Err(UnknownOutcome(why.to_owned())),
+            Next::Confirm | Next::Decline(_) => Err(UnknownOutcome(format!("{intent} cannot be cancelled yet"))),
         }
     }
 
     /// Sends a POST, retrying with a new idempotency key if one is spent. Only for requests that are safe to repeat.
-    async fn post_with_retries(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, Unanswered> {
+    async fn post_with_retries(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, UnknownOutcome> {
         for attempt in 1..=KEYS {
             let answer = self.api.post(path, Some(&format!("{key}:{attempt}")), form).await?;
             if !answer.is_spent() {
                 return Ok(answer);
             }
         }
-        Err(Unanswered(format!("every attempt at {path} failed at Stripe")))
+        Err(UnknownOutcome(format!("every attempt at {path} failed at Stripe")))
     }
 
     /// Finds the Stripe refund that carries our id. Returns `Refused` if Stripe does not know the payment.
-    async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Reply<Option<Refund>>, Unanswered> {
+    async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Reply<Option<Refund>>, UnknownOutcome> {
         let wanted = reversal.key.to_string();
         let mut last: Option<String> = None;
         loop {
@@ -164,7 +164,7 @@ impl Stripe {
                 Reply::Object(page) => page,
                 Reply::Refused(fault) if fault.is_missing() => return Ok(Reply::Refused(fault)),
                 Reply::Refused(_) => {
-                    return Err(Unanswered(format!("Stripe rejected the request to list the refunds of {intent}")));
+                    return Err(UnknownOutcome(format!("Stripe rejected the request to list the refunds of {intent}")));
                 }
             };
             last = page.data.last().map(|refund| refund.id.clone()).filter(|_| page.has_more);
@@ -178,7 +178,7 @@ impl Stripe {
     /// Interprets a rejected refund. An unknown payment was either made with another account, which is final, or the
     /// API key is wrong, which can be fixed. If the key cannot see the latest payment either, the result is
     /// inconclusive.
-    async fn not_refunded(&self, fault: &Fault) -> Result<ReversalOutcome, Unanswered> {
+    async fn not_refunded(&self, fault: &Fault) -> Result<ReversalOutcome, UnknownOutcome> {
         if fault.is_missing() {
             let last = repository::last_paid(&self.database).await.map_err(storage_error)?;
             self.look_at(&last).await?;
@@ -193,7 +193,7 @@ impl PaymentProvider for Stripe {
         NAME
     }
 
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         let intent = match self.begin(charge).await? {
             Begun::Intent(intent) => intent,
             Begun::Over(outcome) => return Ok(outcome),
@@ -205,23 +205,23 @@ impl PaymentProvider for Stripe {
         match next {
             Next::Say(outcome) => Ok(outcome),
             Next::Decline(outcome) => self.cancel(&intent.id, answers::NOT_PAID, outcome).await,
-            Next::Wait(why) => Err(Unanswered(why.to_owned())),
-            Next::Confirm => Err(Unanswered(format!("{} was confirmed, but its status did not change", intent.id))),
+            Next::Wait(why) => Err(UnknownOutcome(why.to_owned())),
+            Next::Confirm => Err(UnknownOutcome(format!("{} was confirmed, but its status did not change", intent.id))),
         }
     }
 
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         match self.enter(charge.key, Entry::Forbidden).await? {
             Entry::Forbidden => Ok(ChargeOutcome::Voided),
             Entry::Intent(id) => self.cancel(&id, answers::NOT_WANTED, ChargeOutcome::Voided).await,
         }
     }
 
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
         let Some(Entry::Intent(intent)) =
             repository::find(&self.database, reversal.charge).await.map_err(storage_error)?
         else {
-            return Err(Unanswered("no payment intent is recorded for this payment".to_owned()));
+            return Err(UnknownOutcome("no payment intent is recorded for this payment".to_owned()));
         };
         let Some(amount) = amount::of_stripe(reversal.amount).map(|amount| amount.to_string()) else {
             return Ok(ReversalOutcome::Refused { reason: "Stripe cannot represent this amount exactly".to_owned() });
@@ -249,12 +249,12 @@ impl PaymentProvider for Stripe {
                 };
             }
         }
-        Err(Unanswered("every attempt at this refund failed at Stripe".to_owned()))
+        Err(UnknownOutcome("every attempt at this refund failed at Stripe".to_owned()))
     }
 }
 
 /// Logs an error that retries will not fix: the request or the configuration is wrong.
-fn log_misconfiguration(unanswered: Unanswered) -> Unanswered {
+fn log_misconfiguration(unanswered: UnknownOutcome) -> UnknownOutcome {
     tracing::error!(%unanswered, "Stripe rejected the request itself, not the card; check the configuration");
     unanswered
 }
@@ -268,6 +268,6 @@ fn age(payment: PaymentId) -> Duration {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().saturating_sub(born)
 }
 
-fn storage_error(error: database::Error) -> Unanswered {
-    Unanswered(format!("cannot read or store the payment intent: {error}"))
+fn storage_error(error: database::Error) -> UnknownOutcome {
+    UnknownOutcome(format!("cannot read or store the payment intent: {error}"))
 }

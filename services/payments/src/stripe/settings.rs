@@ -7,7 +7,7 @@ use serde::de::IgnoredAny;
 use service::{ConfigError, Env, Token};
 
 use super::api::{Api, Reply};
-use crate::provider::Unanswered;
+use crate::provider::UnknownOutcome;
 
 const SECRET_KEY: &str = "STRIPE_SECRET_KEY";
 const WEBHOOK_SECRET: &str = "STRIPE_WEBHOOK_SECRET";
@@ -78,12 +78,12 @@ impl StripeConfig {
     }
 
     /// Checks that Stripe is reachable and accepts the key.
-    pub async fn check(&self) -> Result<(), Unanswered> {
-        let api = Api::new(self).map_err(|error| Unanswered(error.to_string()))?;
+    pub async fn check(&self) -> Result<(), UnknownOutcome> {
+        let api = Api::new(self).map_err(|error| UnknownOutcome(error.to_string()))?;
         match api.get("/v1/payment_intents", &[("limit", "1")]).await?.read::<IgnoredAny>()? {
             Reply::Object(IgnoredAny) => Ok(()),
             Reply::Refused(fault) => {
-                Err(Unanswered(format!("Stripe rejected the request to list payments: {}", fault.status)))
+                Err(UnknownOutcome(format!("Stripe rejected the request to list payments: {}", fault.status)))
             }
         }
     }

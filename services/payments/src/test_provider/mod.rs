@@ -22,7 +22,7 @@ use database::Database;
 use events::PaymentId;
 use tokio::sync::{mpsc, oneshot};
 
-use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, Unanswered};
+use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
 
 pub(crate) use repository::ALL;
 
@@ -39,7 +39,7 @@ pub struct TestProvider {
 /// A queued charge and the channel for its result.
 struct Request {
     charge: Charge,
-    answer: oneshot::Sender<Result<Entry, Unanswered>>,
+    answer: oneshot::Sender<Result<Entry, UnknownOutcome>>,
 }
 
 /// Behaviour selected by the payment method.
@@ -113,10 +113,10 @@ struct Entry {
 }
 
 impl Entry {
-    fn answer(&self) -> Result<ChargeOutcome, Unanswered> {
+    fn answer(&self) -> Result<ChargeOutcome, UnknownOutcome> {
         match (self.status, self.method) {
             (Status::Captured, Method::Timeout) if self.calls == 1 => {
-                Err(Unanswered("the connection timed out".to_owned()))
+                Err(UnknownOutcome("the connection timed out".to_owned()))
             }
             (Status::Captured, _) => Ok(ChargeOutcome::Captured { reference: format!("test_{}", self.key) }),
             (Status::Declined, Method::Unknown) => Ok(ChargeOutcome::Declined {
@@ -127,7 +127,7 @@ impl Entry {
                 code: "PAYMENT_DECLINED".to_owned(),
                 reason: "Your card was declined. Please use another card or payment method.".to_owned(),
             }),
-            (Status::Faulty, _) => Err(Unanswered("the provider returned 500".to_owned())),
+            (Status::Faulty, _) => Err(UnknownOutcome("the provider returned 500".to_owned())),
             (Status::Voided, _) => Ok(ChargeOutcome::Voided),
         }
     }
@@ -142,8 +142,8 @@ impl TestProvider {
         TestProvider { database, slow_answer, till }
     }
 
-    async fn enter(&self, charge: &Charge) -> Result<Entry, Unanswered> {
-        let closed = |_| Unanswered("the provider has shut down".to_owned());
+    async fn enter(&self, charge: &Charge) -> Result<Entry, UnknownOutcome> {
+        let closed = |_| UnknownOutcome("the provider has shut down".to_owned());
         let (answer, entry) = oneshot::channel();
         self.till.send(Request { charge: charge.clone(), answer }).await.map_err(|error| closed(error.to_string()))?;
         entry.await.map_err(|error| closed(error.to_string()))?
@@ -156,18 +156,18 @@ impl PaymentProvider for TestProvider {
         "test"
     }
 
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         if Method::of(&charge.method) == Method::Slow {
             tokio::time::sleep(self.slow_answer).await;
         }
         self.enter(charge).await?.answer()
     }
 
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         repository::void(&self.database, charge).await.map_err(unanswered)?.answer()
     }
 
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
         if repository::refund(&self.database, reversal).await.map_err(unanswered)? {
             Ok(ReversalOutcome::Reversed { reference: format!("test_{}", reversal.key) })
         } else {
@@ -189,7 +189,7 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
                 charges.push(charge);
             }
         }
-        let mut answers: HashMap<PaymentId, Result<Entry, Unanswered>> =
+        let mut answers: HashMap<PaymentId, Result<Entry, UnknownOutcome>> =
             match repository::charge(&database, &charges).await {
                 Ok(entries) => entries.into_iter().map(|entry| (entry.key, Ok(entry))).collect(),
                 Err(error) => charges.iter().map(|charge| (charge.key, Err(unanswered(&error)))).collect(),
@@ -197,7 +197,7 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
         for (key, askers) in waiting {
             let answer = answers
                 .remove(&key)
-                .unwrap_or_else(|| Err(Unanswered("the charge is missing from the ledger".to_owned())));
+                .unwrap_or_else(|| Err(UnknownOutcome("the charge is missing from the ledger".to_owned())));
             for asker in askers {
                 if asker.send(answer.clone()).is_err() {
                     tracing::debug!(%key, "the caller stopped waiting for this result and can retry");
@@ -207,15 +207,15 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
     }
 }
 
-fn unanswered(error: impl std::fmt::Display) -> Unanswered {
-    Unanswered(format!("cannot write the test provider's ledger: {error}"))
+fn unanswered(error: impl std::fmt::Display) -> UnknownOutcome {
+    UnknownOutcome(format!("cannot write the test provider's ledger: {error}"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn answer(method: &str, status: Status, calls: i32) -> Result<ChargeOutcome, Unanswered> {
+    fn answer(method: &str, status: Status, calls: i32) -> Result<ChargeOutcome, UnknownOutcome> {
         Entry { key: PaymentId::new(), status, method: Method::of(method), calls }.answer()
     }
 

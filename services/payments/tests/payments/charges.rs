@@ -4,7 +4,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use payments::{
     Charge, ChargeOutcome, PaymentProvider, Payments, PaymentsConfig, Providers, Reversal, ReversalOutcome,
-    TestProvider, Unanswered,
+    TestProvider, UnknownOutcome,
 };
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
@@ -223,14 +223,14 @@ impl PaymentProvider for Hanging {
     fn name(&self) -> &'static str {
         self.0.name()
     }
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         self.0.charge(charge).await?;
         std::future::pending().await
     }
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         self.0.void(charge).await
     }
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
         self.0.refund(reversal).await
     }
 }

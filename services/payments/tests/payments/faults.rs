@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use payments::{Charge, ChargeOutcome, PaymentProvider, PaymentsConfig, Reversal, ReversalOutcome, Unanswered};
+use payments::{Charge, ChargeOutcome, PaymentProvider, PaymentsConfig, Reversal, ReversalOutcome, UnknownOutcome};
 use payments_client::{PaymentStatus, RefundStatus};
 use testkit::eventually;
 use tokio::sync::Semaphore;
@@ -26,13 +26,13 @@ impl PaymentProvider for Silent {
     fn name(&self) -> &'static str {
         self.inner.name()
     }
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         self.inner.charge(charge).await
     }
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         self.inner.void(charge).await
     }
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
         let before = self.asked.fetch_add(1, Ordering::SeqCst);
         if before >= FAILURES {
             return self.inner.refund(reversal).await;
@@ -40,7 +40,7 @@ impl PaymentProvider for Silent {
         if before % 2 == 1 {
             self.inner.refund(reversal).await?;
         }
-        Err(Unanswered("nobody answers".to_owned()))
+        Err(UnknownOutcome("nobody answers".to_owned()))
     }
 }
 
@@ -86,22 +86,22 @@ impl PaymentProvider for Hanging {
     fn name(&self) -> &'static str {
         self.inner.name()
     }
-    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         if charge.amount == euro(HANGING) {
             let number = self.asked.fetch_add(1, Ordering::SeqCst);
             if let Some(gate) = self.gates.get(number) {
                 gate.acquire().await.unwrap().forget();
             }
             if number == 0 {
-                return Err(Unanswered("the connection timed out".to_owned()));
+                return Err(UnknownOutcome("the connection timed out".to_owned()));
             }
         }
         self.inner.charge(charge).await
     }
-    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, Unanswered> {
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         self.inner.void(charge).await
     }
-    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, Unanswered> {
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
         self.inner.refund(reversal).await
     }
 }

@@ -168,7 +168,7 @@ async fn a_key_that_others_may_choose_too_is_refused_where_only_it_tells_callers
 async fn an_answer_is_looked_up_without_running_anything() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
-    let earlier = idempotency::EarlierAnswers::new(shop.database.clone());
+    let earlier = idempotency::StoredResponses::new(shop.database.clone());
     let answered = async |name: &str| earlier.to::<Thing>(&operation(&caller, name)).await;
     assert_eq!(answered("glass").await, Ok(None));
     let made = shop.make(&caller, "glass").await.unwrap();

@@ -138,7 +138,7 @@ fn what_the_shop_does_wrong_is_no_decline() {
         (200, "<html>"),
         (302, ""),
     ] {
-        let Err(Unanswered(reason)) = Answer::of(status, false, body).read::<Intent>() else {
+        let Err(UnknownOutcome(reason)) = Answer::of(status, false, body).read::<Intent>() else {
             panic!("{status} decides nothing")
         };
         assert!(!reason.contains("p7dc"), "no part of the key: {reason}");
