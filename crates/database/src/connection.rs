@@ -79,6 +79,12 @@ impl Connection {
         self.rows(sql.as_sql(), params)
     }
 
+    /// Like [`Connection::query`], but bypasses the statement cache, so that the server always plans for the given
+    /// values. That costs one more round trip.
+    pub async fn query_replanned(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Error> {
+        self.flight(self.client().query(sql, params)).await
+    }
+
     /// Runs a reading statement that returns one row or none.
     pub fn query_opt<'a>(
         &'a self,

@@ -81,6 +81,8 @@ pub fn has_words(sql: &mut Statement, words: &Words) {
 /// A `tsquery`. The last word may be incomplete, and may look like a stop word so far (the `t` of `tea`), so it is
 /// also matched literally as a prefix.
 pub fn query(sql: &mut Statement, words: &Words) {
+    // A generic plan would parse the words again for every matching row.
+    sql.replan();
     match words.syntax {
         Syntax::Words => {
             sql.bind("(plainto_tsquery('english', search_text(?))", words.typed.clone());

@@ -10,6 +10,7 @@ type Value = Box<dyn ToSql + Sync + Send>;
 pub struct Statement {
     sql: String,
     values: Vec<Value>,
+    is_replanned: bool,
 }
 
 impl Statement {
@@ -24,10 +25,18 @@ impl Statement {
         self.sql.push_str(&sql.replace('?', &format!("${}", self.values.len())));
     }
 
+    /// Makes the server plan every execution for its values.
+    pub fn replan(&mut self) {
+        self.is_replanned = true;
+    }
+
     /// Runs the statement and returns its rows.
     pub async fn query(&self, db: &Connection) -> Result<Vec<Row>, Error> {
         let params: Vec<&(dyn ToSql + Sync)> =
             self.values.iter().map(|value| &**value as &(dyn ToSql + Sync)).collect();
+        if self.is_replanned {
+            return Ok(db.query_replanned(&self.sql, &params).await?);
+        }
         Ok(db.query(&self.sql, &params).await?)
     }
 
