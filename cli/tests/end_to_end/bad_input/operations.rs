@@ -249,6 +249,8 @@ fn query_values(name: &str, schema: &Value) -> Vec<(String, Must)> {
         return always(&["!", "e30", "%00", "bnVsbA", "WzFd", "W10", "eyJhIjoxfQ"]);
     }
     match (kind(schema), schema["minimum"].is_number()) {
+        // Any number of pixels is rounded to a size that exists.
+        (Kind::Integer, true) if name == "size" => always(&["-1", "abc", "1.5", "1e3", "", "%00", "4294967296"]),
         (Kind::Integer, true) => always(&["-1", "0", "abc", "1.5", "1e3", "", "%00", "99999999999999999999", "101"]),
         (Kind::Integer, false) => always(&["abc", "1.5", "1e3", "%00", "99999999999999999999999"]),
         (Kind::Boolean, _) => always(&["maybe", "1", "%00", "TRUE!"]),
