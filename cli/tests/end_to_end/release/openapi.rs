@@ -31,7 +31,7 @@ fn breaks(released: &Value, current: &Value) -> Vec<String> {
 
 fn request_breaks(input: &Comparison<'_>, operation: &str, old: &Value, new: &Value) -> Vec<String> {
     let mut breaks = Vec::new();
-    if is_public(old) && !is_public(new) {
+    if was_public(operation, old) && !is_public(new) {
         breaks.push(format!("{operation} newly requires a token"));
     }
     let (old, new) = (request_parts(old, input.released), request_parts(new, input.current));
@@ -51,6 +51,13 @@ fn request_breaks(input: &Comparison<'_>, operation: &str, old: &Value, new: &Va
         }
     }
     breaks
+}
+
+/// Release 47371e2 omits `security` from many protected operations. They list a 401 response, or are admin routes.
+fn was_public(name: &str, operation: &Value) -> bool {
+    let is_undocumented = operation.get("security").is_none();
+    let looks_protected = operation["responses"].get("401").is_some() || name.contains(" /admin/");
+    is_public(operation) && !(is_undocumented && looks_protected)
 }
 
 fn is_public(operation: &Value) -> bool {
