@@ -261,7 +261,7 @@ async fn a_watched_server_comes_back_on_its_port() {
     let watching = watch(Arc::new(postgres.clone()), listening, shutdown.clone());
     postgres.kill().expect("kill");
     while let Some(step) = told.recv().await {
-        if step == "PostgreSQL runs again" {
+        if step == "PostgreSQL is running again" {
             break;
         }
     }
