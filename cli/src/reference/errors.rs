@@ -30,6 +30,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_query", 400, "a query parameter is invalid"),
     ("invalid_signature", 400, "the Stripe webhook's signature is missing, wrong or too old"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
+    ("payload_too_large", 413, "the request body is larger than `REQUEST_BODY_BYTES`; the message states the limit"),
     ("payment_not_captured", 409, "the payment was not captured, so it cannot be refunded"),
     ("refund_exceeds_captured", 409, "the amount is more than is left to refund"),
     ("refund_not_booked", 409, "only a refund that was recorded as made elsewhere can be reversed"),

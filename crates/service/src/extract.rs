@@ -110,15 +110,24 @@ fn is_json(headers: &HeaderMap) -> bool {
 }
 
 async fn read<S: Send + Sync>(request: Request, state: &S) -> Result<Bytes, Error> {
+    let limit = request.extensions().get::<BodyLimit>().copied();
     match Bytes::from_request(request, state).await {
         Ok(bytes) => Ok(bytes),
-        Err(rejection) if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => Err(too_large()),
+        Err(rejection) if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => Err(too_large(limit)),
         Err(_) => Err(Error::bad_request("incomplete_body", "the request body is incomplete")),
     }
 }
 
-pub(crate) fn too_large() -> Error {
-    Error::new(StatusCode::PAYLOAD_TOO_LARGE, "payload_too_large", "the request body is too large")
+/// The maximum size of this request's body, in bytes.
+#[derive(Clone, Copy)]
+pub(crate) struct BodyLimit(pub(crate) usize);
+
+pub(crate) fn too_large(limit: Option<BodyLimit>) -> Error {
+    let limit = limit.map(|BodyLimit(bytes)| format!(" of {bytes} bytes")).unwrap_or_default();
+    let message = format!(
+        "the request body is larger than the limit{limit}; send less in one request, or raise REQUEST_BODY_BYTES"
+    );
+    Error::new(StatusCode::PAYLOAD_TOO_LARGE, "payload_too_large", message)
 }
 
 /// Whether a JSON string contains NUL, which PostgreSQL cannot store. JSON always escapes it.

@@ -25,6 +25,7 @@ use tracing::Instrument;
 
 use crate::auth::TokenKeys;
 use crate::error::Error;
+use crate::extract::{BodyLimit, too_large};
 use crate::server::AppConfig;
 use crate::spans;
 
@@ -101,10 +102,17 @@ pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request
     if let Some(upload) = config.upload_route.filter(|upload| upload.path == request.uri().path()) {
         (limit, timeout) = (limit.max(upload.limit_bytes), timeout.max(upload.timeout));
     }
-    let request = request
+    let mut request = request
         .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(DrainOnDrop(Some(body)), limit)) });
+    request.extensions_mut().insert(BodyLimit(limit));
     let answer = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(timeout, answer).await {
+        // One of axum's own extractors hit the limit.
+        Ok(Ok(response))
+            if response.status() == StatusCode::PAYLOAD_TOO_LARGE && response.extensions().get::<Error>().is_none() =>
+        {
+            too_large(Some(BodyLimit(limit))).into_response()
+        }
         Ok(Ok(response)) => response,
         Ok(Err(panic)) => Error::internal(format!("panic: {}", panic_text(panic.as_ref()))).into_response(),
         Err(_) => Error::new(StatusCode::SERVICE_UNAVAILABLE, "timed_out", "the request timed out, please try again")
@@ -160,7 +168,6 @@ fn framework_error(status: StatusCode, headers: &HeaderMap) -> Option<Error> {
     let (code, message) = match status {
         StatusCode::NOT_FOUND => ("not_found", "no endpoint matches this path"),
         StatusCode::METHOD_NOT_ALLOWED => ("method_not_allowed", "this HTTP method is not allowed for this path"),
-        StatusCode::PAYLOAD_TOO_LARGE => return Some(crate::extract::too_large()),
         StatusCode::UNSUPPORTED_MEDIA_TYPE => ("unsupported_media_type", "the body must be JSON"),
         _ if status.is_server_error() => return Some(Error::internal(format!("returned {status} without a body"))),
         _ => ("bad_request", "the request is malformed"),

@@ -110,6 +110,8 @@ async fn transport_faults_have_the_uniform_shape() {
     for (request, status, error) in faults {
         let (got, _, answer) = send(&running, request).await;
         assert_eq!((got, &answer["error"], &answer["code"]), (status, &json!(error), &json!(status)));
+        let names_the_limit = answer.to_string().contains("limit of 1048576 bytes; send less");
+        assert_eq!(names_the_limit, status == 413, "{answer}");
     }
 }
 
