@@ -7,8 +7,8 @@ use serde_json::value::RawValue;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::topology::Exchange;
-use crate::{CorrelationId, EventId};
+use crate::topology::{Exchange, versions_of};
+use crate::{CorrelationId, EventId, versions};
 
 /// An event payload: an immutable, self-contained fact that a service publishes, named in the past tense.
 pub trait Event: Serialize + DeserializeOwned + ToSchema + Send + Sync {
@@ -26,12 +26,16 @@ pub trait Event: Serialize + DeserializeOwned + ToSchema + Send + Sync {
     fn aggregate_id(&self) -> Uuid;
 }
 
-/// Implements [`Event`] for a payload: type, exchange, routing key, aggregate and its id field.
+/// Implements [`Event`] for a payload: type, exchange, routing key, aggregate and its id field. An event with several
+/// versions starts with `Struct as EventType, "version"`.
 macro_rules! event {
     ($name:ident, $exchange:ident, $key:literal, $aggregate:literal, $id:ident) => {
+        event!($name as $name, "1", $exchange, $key, $aggregate, $id);
+    };
+    ($name:ident as $type:ident, $version:literal, $exchange:ident, $key:literal, $aggregate:literal, $id:ident) => {
         impl crate::Event for $name {
-            const TYPE: &'static str = stringify!($name);
-            const VERSION: &'static str = "1";
+            const TYPE: &'static str = stringify!($type);
+            const VERSION: &'static str = $version;
             const AGGREGATE_TYPE: &'static str = $aggregate;
             const EXCHANGE: crate::topology::Exchange = crate::topology::Exchange::$exchange;
             const ROUTING_KEY: &'static str = $key;
@@ -82,7 +86,10 @@ pub enum DecodeError {
     #[error("unknown event type `{0}`")]
     UnknownType(String),
     /// The event type is known, but this version of it is not.
-    #[error("unknown version `{version}` of event `{event_type}`")]
+    #[error(
+        "unknown version `{version}` of event `{event_type}`: this release reads {}; upgrade the consumer, then replay",
+        readable(.event_type)
+    )]
     UnknownVersion {
         /// Name of the event.
         event_type: String,
@@ -99,6 +106,10 @@ pub enum DecodeError {
     },
 }
 
+fn readable(event_type: &str) -> String {
+    Vec::from_iter(versions_of(event_type)).join(" and ")
+}
+
 impl Envelope {
     /// Parses the bytes of a message.
     pub fn parse(body: &[u8]) -> Result<Envelope, DecodeError> {
@@ -110,21 +121,22 @@ impl Envelope {
         self.event_type == E::TYPE
     }
 
-    /// Parses the payload. Any upcasting of older versions belongs here.
+    /// Parses the payload, and upgrades it if it has an older version.
     ///
     /// Errors: the event is of another type, its version is unknown, or its payload is malformed.
     pub fn decode<E: Event>(&self) -> Result<E, DecodeError> {
         if !self.is::<E>() {
             return Err(DecodeError::UnknownType(self.event_type.clone()));
         }
-        if self.version != E::VERSION {
-            return Err(DecodeError::UnknownVersion {
+        let parsed = if self.version == E::VERSION {
+            serde_json::from_str(self.payload.get())
+        } else {
+            versions::upgrade(&self.version, self.payload.get()).ok_or_else(|| DecodeError::UnknownVersion {
                 event_type: self.event_type.clone(),
                 version: self.version.clone(),
-            });
-        }
-        serde_json::from_str(self.payload.get())
-            .map_err(|error| DecodeError::Payload { event_type: self.event_type.clone(), error })
+            })?
+        };
+        parsed.map_err(|error| DecodeError::Payload { event_type: self.event_type.clone(), error })
     }
 }
 
@@ -218,6 +230,6 @@ mod tests {
     fn what_this_release_cannot_read_says_what_it_is() {
         let unknown = Envelope { version: "99".to_owned(), ..draft().envelope };
         let error = unknown.decode::<CartCleared>().expect_err("nobody reads it").to_string();
-        assert_eq!(error, "unknown version `99` of event `CartCleared`");
+        assert!(error.starts_with("unknown version `99` of event `CartCleared`: this release reads 1;"), "{error}");
     }
 }

@@ -1,7 +1,8 @@
 //! Types shared between services: ids, money, the event envelope, every event, and the queues that consume them.
 //!
 //! There is one file per publishing service, and no I/O. To add an event, define its struct in its publisher's file,
-//! implement [`Event`] with the `event!` macro, and list its consumers in [`topology`].
+//! implement [`Event`] with the `event!` macro, and list its consumers in [`topology`]. Older versions of events are in
+//! `versions.rs`.
 
 mod cart;
 mod envelope;
@@ -14,6 +15,7 @@ mod payments;
 mod products;
 pub mod topology;
 mod trace;
+mod versions;
 
 pub use cart::*;
 pub use envelope::{DecodeError, Draft, Envelope, Event};
@@ -25,3 +27,4 @@ pub use orders::*;
 pub use payments::*;
 pub use products::*;
 pub use trace::{NoTraceParent, TraceParent};
+pub use versions::ProductCreatedV1;

@@ -3,11 +3,12 @@
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use uuid::Uuid;
 
 use crate::envelope::event;
 use crate::{CartId, CategoryId, Money, OrderId, ProductId, ReservationId};
 
-/// A product was added to the catalogue.
+/// A product was added to the catalogue. Published instead of version 1 if `PRODUCTS_EVENT_VERSION` is 2.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ProductCreated {
     /// Id of the product.
@@ -28,8 +29,11 @@ pub struct ProductCreated {
     /// True if the product is a draft, which cannot be bought. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub draft: bool,
+    /// Id of the supplier in the shop's own records, if the product has one.
+    #[schema(examples("0199a1f0-5c3e-7b42-8d17-3e9f6a2c4b10"))]
+    pub supplier_id: Option<Uuid>,
 }
-event!(ProductCreated, Products, "product.created", "product", product_id);
+event!(ProductCreated as ProductCreated, "2", Products, "product.created", "product", product_id);
 
 /// A product was changed or deleted. The event contains its full state after the change.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]

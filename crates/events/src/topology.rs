@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+use crate::versions::{OLDER, visit_older};
 use crate::*;
 
 /// A topic exchange; one per publishing service.
@@ -67,7 +68,7 @@ impl std::str::FromStr for Exchange {
 pub struct EventKind {
     /// Name of the event.
     pub event_type: &'static str,
-    /// Version that this release writes and reads.
+    /// Version of the payload schema.
     pub version: &'static str,
     /// The exchange that it is published to.
     pub exchange: Exchange,
@@ -75,8 +76,18 @@ pub struct EventKind {
     pub routing_key: &'static str,
 }
 
-const fn kind<E: Event>() -> EventKind {
+pub(crate) const fn kind<E: Event>() -> EventKind {
     EventKind { event_type: E::TYPE, version: E::VERSION, exchange: E::EXCHANGE, routing_key: E::ROUTING_KEY }
+}
+
+/// Returns every version of every event that this release reads, the older versions first.
+pub fn all_versions() -> impl Iterator<Item = &'static EventKind> {
+    OLDER.iter().chain(EVENTS)
+}
+
+/// Returns the versions of an event type that this release reads, oldest first.
+pub fn versions_of(event_type: &str) -> impl Iterator<Item = &'static str> {
+    all_versions().filter(move |kind| kind.event_type == event_type).map(|kind| kind.version)
 }
 
 /// Visitor over the Rust types of all events; see [`visit_events`].
@@ -88,11 +99,12 @@ pub trait EventVisitor {
 /// Generates both `EVENTS` and `visit_events` from one list of event types.
 macro_rules! events {
     ($($event:ident,)*) => {
-        /// Routing metadata of every event type.
+        /// Routing metadata of every event type, in its newest version.
         pub const EVENTS: &[EventKind] = &[$(kind::<$event>()),*];
 
-        /// Calls the visitor for every event type, in the order of [`EVENTS`].
+        /// Calls the visitor for every version of every event, in the order of [`all_versions`].
         pub fn visit_events(visitor: &mut impl EventVisitor) {
+            visit_older(visitor);
             $(visitor.visit::<$event>();)*
         }
     };
@@ -248,6 +260,15 @@ mod tests {
                     EVENTS.iter().any(|event| event.exchange == queue.exchange && matches(key, event.routing_key));
                 assert!(published, "{} waits for {key}, which nobody publishes", queue.name());
             }
+        }
+    }
+
+    #[test]
+    fn an_older_version_is_routed_like_the_newest() {
+        for older in OLDER {
+            let newest = EVENTS.iter().find(|event| event.event_type == older.event_type).expect("a newest version");
+            assert_ne!(older.version, newest.version);
+            assert_eq!(EventKind { version: newest.version, ..*older }, *newest);
         }
     }
 

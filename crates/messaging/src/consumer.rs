@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use database::{Database, Transaction};
-use events::topology::{EVENTS, Queue};
+use events::topology::{EVENTS, Queue, versions_of};
 use events::{DecodeError, Envelope};
 use tokio_util::sync::CancellationToken;
 
@@ -82,7 +82,7 @@ pub(crate) fn read(queue: &Queue, delivery: &Delivery) -> Result<Envelope, Decod
         .iter()
         .find(|kind| kind.event_type == envelope.event_type && kind.exchange == queue.exchange)
         .ok_or_else(|| DecodeError::UnknownType(envelope.event_type.clone()))?;
-    if known.version != envelope.version {
+    if versions_of(known.event_type).all(|version| version != envelope.version) {
         return Err(DecodeError::UnknownVersion {
             event_type: envelope.event_type.clone(),
             version: envelope.version.clone(),

@@ -151,7 +151,7 @@ fn newest(copies: &mut ProductUpdates, copy: CatalogueProduct, at: DateTime<Utc>
 }
 
 fn created(event: ProductCreated, version: i64) -> CatalogueProduct {
-    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _ } = event;
+    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _, supplier_id: _ } = event;
     CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft }
 }
 

@@ -9,7 +9,7 @@ use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, Update
 use service::{Caller, Error};
 
 use crate::cached::{CATALOGUE, STOCK, product_tag};
-use crate::model::entry::{self, StockChange};
+use crate::model::entry::{self, EventVersion, StockChange};
 use crate::model::picture::{no_upload, uploads};
 use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
 use crate::repository::{batch, catalogue, categories, groups, pictures, stock};
@@ -37,8 +37,13 @@ impl Editor {
         Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), cache }
     }
 
-    /// Creates a product, or another variant of one.
-    pub async fn create(self, tx: &Transaction, mut new: CreateProduct) -> Result<Product, Error> {
+    /// Creates a product, or another variant of one, and records `ProductCreated` in this version.
+    pub async fn create(
+        self,
+        tx: &Transaction,
+        mut new: CreateProduct,
+        version: EventVersion,
+    ) -> Result<Product, Error> {
         let id = ProductId::new();
         use_categories(tx, "category_id", new.category_id.as_slice()).await?;
         use_categories(tx, "category_ids", new.category_ids.as_deref().unwrap_or_default()).await?;
@@ -73,7 +78,7 @@ impl Editor {
             stock::open(tx, id, product.stock_quantity, "initial stock", &self.actor).await?;
         }
         let product = find(tx, id).await?;
-        outbox::record(tx, &[self.draft(&entry::created_event(&product), &product)]).await?;
+        outbox::record(tx, &[entry::created_event(&product, version, self.correlation_id)]).await?;
         Ok(product)
     }
 

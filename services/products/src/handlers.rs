@@ -162,8 +162,8 @@ impl ProductsApi for Products {
         validate(&new)?;
         entry::check_units(new.stock_quantity)?;
         let operation = Operation::new(SERVICE, "POST /products", StatusCode::CREATED, caller, None, &new)?;
-        let editor = Editor::new(self, caller)?;
-        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.create(tx, new))).await
+        let (editor, version) = (Editor::new(self, caller)?, self.config.event_version);
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.create(tx, new, version))).await
     }
 
     async fn update_product(

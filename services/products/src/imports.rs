@@ -25,8 +25,8 @@ pub use downloads::ImageHosts;
 pub use repository::statements;
 pub use worker::work;
 
-use crate::Products;
 use crate::images::ImageThread;
+use crate::{EventVersion, Products};
 
 /// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
 pub struct Imports {
@@ -34,6 +34,7 @@ pub struct Imports {
     cache: Backend,
     currency: Currency,
     image_hosts: ImageHosts,
+    event_version: EventVersion,
     image_thread: ImageThread,
     /// Wakes this process's worker. Other processes find the job by polling.
     queued: Notify,
@@ -47,6 +48,7 @@ impl Imports {
             cache: products.cached.backend.clone(),
             currency: products.config.currency,
             image_hosts: products.config.image_hosts,
+            event_version: products.config.event_version,
             image_thread: products.incoming_images.clone(),
             queued: Notify::new(),
         })

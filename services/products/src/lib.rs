@@ -40,6 +40,7 @@ use presence::Presence;
 pub use api::router;
 pub use consumers::consumers;
 pub use imports::ImageHosts;
+pub use model::entry::EventVersion;
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 
@@ -95,6 +96,8 @@ pub struct ProductsConfig {
     pub currency: Currency,
     /// The addresses from which imports that this process starts may download images.
     pub image_hosts: ImageHosts,
+    /// The version of `ProductCreated` that this process publishes.
+    pub event_version: EventVersion,
 }
 
 impl Default for ProductsConfig {
@@ -106,6 +109,7 @@ impl Default for ProductsConfig {
             picture_grace: Duration::from_secs(24 * 60 * 60),
             currency: Currency::EUR,
             image_hosts: ImageHosts::Public,
+            event_version: EventVersion::V1,
         }
     }
 }

@@ -8,12 +8,12 @@ use events::{CategoryId, CorrelationId, Currency, Draft, Money, ProductGroupId, 
 use products_client::{ContentUnit, CreateProduct, NetContent, Product, ProductOption};
 use service::Error;
 
+use crate::Products;
 use crate::cached::{CATALOGUE, CATEGORIES};
-use crate::model::entry;
+use crate::model::entry::{self, EventVersion};
 use crate::model::variants::{Group, variant_name};
 use crate::presence::Presence;
 use crate::repository::{batch, groups, seed as rows, stock};
-use crate::{Products, SERVICE};
 
 /// Counts of what a seed run added. All zero if nothing was missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub async fn seed(service: &Products) -> Result<SeedReport, Error> {
 
 async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
     let pictures = missing_pictures(service).await?;
-    let cache = service.cached.backend.clone();
+    let (cache, version) = (service.cached.backend.clone(), service.config.event_version);
     service
         .database
         .write(move |tx| {
@@ -46,7 +46,7 @@ async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
                 let missing = missing_products(tx).await?;
                 let missing_groups = missing_groups(tx).await?;
                 let categories = add_categories(tx, &missing, &missing_groups).await?;
-                let products = add_products(tx, &missing, &missing_groups).await?;
+                let products = add_products(tx, &missing, &missing_groups, version).await?;
                 let pictures = if pictures.is_empty() { 0 } else { rows::insert_pictures(tx, &pictures).await? };
                 Ok(SeedReport { categories, products, pictures })
             })
@@ -97,7 +97,12 @@ async fn add_categories(tx: &Transaction, products: &[DemoProduct], groups: &[De
     if needed.is_empty() { Ok(0) } else { rows::insert_categories(tx, &needed).await }
 }
 
-async fn add_products(tx: &Transaction, missing: &[DemoProduct], missing_groups: &[DemoGroup]) -> Result<u64, Error> {
+async fn add_products(
+    tx: &Transaction,
+    missing: &[DemoProduct],
+    missing_groups: &[DemoGroup],
+    version: EventVersion,
+) -> Result<u64, Error> {
     if missing.is_empty() && missing_groups.is_empty() {
         return Ok(0);
     }
@@ -112,10 +117,8 @@ async fn add_products(tx: &Transaction, missing: &[DemoProduct], missing_groups:
     }
     products.extend(rows::insert_products(tx, newest).await?);
     let correlation_id = CorrelationId::new();
-    let created = products
-        .iter()
-        .map(|product| Draft::new(&entry::created_event(product), product.version, correlation_id, SERVICE));
-    let created: Vec<Draft> = created.collect();
+    let created: Vec<Draft> =
+        products.iter().map(|product| entry::created_event(product, version, correlation_id)).collect();
     outbox::record(tx, &created).await?;
     Ok(created.len() as u64)
 }

@@ -11,7 +11,7 @@ use events::{Currency, OrderDeleted};
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PaymentsConfig, StripeConfig};
-use products::{ImageHosts, ProductsConfig};
+use products::{EventVersion, ImageHosts, ProductsConfig};
 use service::{ConfigError, Env};
 use users::UsersConfig;
 
@@ -119,6 +119,9 @@ fn products(env: &Env) -> Result<ProductsConfig, ConfigError> {
         image_hosts: env
             .choice("PRODUCTS_IMAGE_HOSTS", &[("public", ImageHosts::Public), ("any", ImageHosts::Any)])?
             .unwrap_or(default.image_hosts),
+        event_version: env
+            .choice("PRODUCTS_EVENT_VERSION", &[("1", EventVersion::V1), ("2", EventVersion::V2)])?
+            .unwrap_or(default.event_version),
     })
 }
 

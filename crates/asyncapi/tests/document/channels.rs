@@ -1,6 +1,6 @@
 //! AsyncAPI channels and operations: exchanges, queues, and the services that use them.
 
-use events::topology::{EVENTS, EventKind, Exchange, QUEUES, Queue};
+use events::topology::{EVENTS, EventKind, Exchange, QUEUES, Queue, all_versions};
 use serde_json::{Map, Value, json};
 
 use crate::messages;
@@ -14,10 +14,9 @@ pub fn channels() -> Map<String, Value> {
     exchanges.chain(QUEUES.iter().map(|queue| (queue.name(), queue_channel(queue)))).collect()
 }
 
-/// Builds a send operation for each event and a receive operation for each queue.
+/// Builds a send operation for each event version and a receive operation for each queue.
 pub fn operations() -> Map<String, Value> {
-    let sends = EVENTS
-        .iter()
+    let sends = all_versions()
         .map(|event| (format!("{}.sends.{}", event.exchange.publisher(), messages::name(event)), send(event)));
     sends
         .chain(QUEUES.iter().map(|queue| (format!("{}.receives.{}", queue.service, queue.exchange), receive(queue))))
@@ -25,8 +24,9 @@ pub fn operations() -> Map<String, Value> {
 }
 
 fn exchange_channel(exchange: Exchange) -> Value {
-    let published: Vec<&EventKind> = EVENTS.iter().filter(|event| event.exchange == exchange).collect();
-    let keys: Vec<&str> = published.iter().map(|event| event.routing_key).collect();
+    let published: Vec<&EventKind> = all_versions().filter(|event| event.exchange == exchange).collect();
+    let keys: Vec<&str> =
+        EVENTS.iter().filter(|event| event.exchange == exchange).map(|event| event.routing_key).collect();
     json!({
         "address": "{routing_key}",
         "title": exchange.name(),
@@ -98,7 +98,7 @@ fn receive(queue: &Queue) -> Value {
 }
 
 fn received(queue: &Queue) -> Vec<&'static EventKind> {
-    EVENTS.iter().filter(|event| queue.receives(event)).collect()
+    all_versions().filter(|event| queue.receives(event)).collect()
 }
 
 fn messages_of(events: &[&EventKind]) -> Map<String, Value> {

@@ -10,7 +10,7 @@ mod schema;
 use std::collections::BTreeSet;
 
 use events::Event;
-use events::topology::{EVENTS, EventVisitor, QUEUES, visit_events};
+use events::topology::{EVENTS, EventVisitor, QUEUES, all_versions, visit_events};
 use jsonschema::{Draft, Validator};
 use serde_json::{Map, Value, json};
 
@@ -80,7 +80,7 @@ fn references_lead_somewhere_and_nothing_is_left_over() {
 fn every_event_key_and_queue_is_described_and_no_other() {
     let document = committed();
     let messages: BTreeSet<&str> = names(&document["components"]["messages"]).map(String::as_str).collect();
-    let events: Vec<String> = EVENTS.iter().map(|event| format!("{}.v{}", event.event_type, event.version)).collect();
+    let events: Vec<String> = all_versions().map(|event| format!("{}.v{}", event.event_type, event.version)).collect();
     assert_eq!(messages, events.iter().map(String::as_str).collect());
 
     let there: BTreeSet<_> =

@@ -190,6 +190,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         category_id: None,
         image_url: None,
         draft: false,
+        supplier_id: None,
     }
 }
 

@@ -18,7 +18,7 @@ use super::repository::writes::{self, Author};
 use super::repository::{downloads, lines};
 use crate::SERVICE;
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
-use crate::model::entry;
+use crate::model::entry::{self, EventVersion};
 
 /// Variants per transaction. An order for one of them waits until the batch commits. A product is never split.
 const BATCH_VARIANTS: usize = 500;
@@ -51,6 +51,7 @@ struct Run {
     pass: Pass,
     rules: Rules,
     author: Author,
+    event_version: EventVersion,
     carried: Mutex<Carried>,
 }
 
@@ -70,6 +71,7 @@ pub async fn run(imports: &Imports, job: &Job, catalogue: Catalogue) -> Result<(
         pass: if job.import.status == ImportStatus::Importing { Pass::Import } else { Pass::Preview },
         rules: Rules::new(&catalogue, &job.import.options),
         author: Author { reason: format!("Import of {}", job.import.file_name), actor: job.actor.clone() },
+        event_version: imports.event_version,
         carried: Mutex::default(),
     });
     let mut progress = match job.import.summary.clone().filter(|_| job.position > 0) {
@@ -178,7 +180,7 @@ impl Run {
         let correlation_id = CorrelationId::new();
         let mut events = Vec::with_capacity(plan.new_variants.len() + updated.len());
         for variant in &plan.new_variants {
-            events.push(Draft::new(&entry::created_event(variant), variant.version, correlation_id, SERVICE));
+            events.push(entry::created_event(variant, self.event_version, correlation_id));
         }
         for variant in &updated {
             events.push(Draft::new(&entry::updated_event(variant), variant.version, correlation_id, SERVICE));

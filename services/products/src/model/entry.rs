@@ -1,11 +1,12 @@
 //! Rules for creating and updating products and categories, and for manual stock changes.
 
 use catalogue_files::limits::CATEGORY_DEPTH;
-use events::{CategoryId, Money, ProductCreated, ProductId, ProductUpdated};
+use events::{CategoryId, CorrelationId, Draft, Money, ProductCreated, ProductCreatedV1, ProductId, ProductUpdated};
 use products_client::{Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct};
 use service::Error;
 
 use super::variants::variant_name;
+use crate::SERVICE;
 
 /// Maximum stock that an admin may enter for one product. Far below the point where sums overflow.
 pub const MAX_UNITS: i32 = 1_000_000_000;
@@ -252,9 +253,18 @@ pub fn further_images<'a>(image_url: Option<&str>, images: &'a [String]) -> Vec<
     images.iter().map(String::as_str).filter(|image| Some(*image) != image_url).collect()
 }
 
-/// Builds the event for a created product.
-pub fn created_event(product: &Product) -> ProductCreated {
-    ProductCreated {
+/// The version of `ProductCreated` to publish.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EventVersion {
+    /// Version 1, which every release can read.
+    V1,
+    /// Version 2, with the supplier.
+    V2,
+}
+
+/// Builds the event for a created product, in the given version.
+pub fn created_event(product: &Product, version: EventVersion, correlation_id: CorrelationId) -> Draft {
+    let event = ProductCreated {
         product_id: product.id,
         sku: product.sku.clone(),
         name: product.name.clone(),
@@ -262,6 +272,11 @@ pub fn created_event(product: &Product) -> ProductCreated {
         category_id: product.category_id,
         image_url: product.image_url.clone(),
         draft: product.draft,
+        supplier_id: product.supplier_id,
+    };
+    match version {
+        EventVersion::V1 => Draft::new(&ProductCreatedV1::from(event), product.version, correlation_id, SERVICE),
+        EventVersion::V2 => Draft::new(&event, product.version, correlation_id, SERVICE),
     }
 }
 

@@ -1,0 +1,120 @@
+//! Older versions of events, and their upgrades (ADR 37).
+//!
+//! An event's plain name always means its newest version. [`Envelope::decode`](crate::Envelope::decode) upgrades older
+//! payloads with the conversions in this file, so no consumer looks at a version.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::envelope::event;
+use crate::topology::{EventKind, EventVisitor, kind};
+use crate::{CategoryId, Event, Money, ProductCreated, ProductId};
+
+/// Registers older versions as `Old => Newest`, where `Newest: From<Old>`.
+macro_rules! upgrades {
+    ($($old:ident => $newest:ident,)*) => {
+        /// Routing metadata of every older version.
+        pub(crate) const OLDER: &[EventKind] = &[$(kind::<$old>()),*];
+
+        /// Calls the visitor for every older version.
+        pub(crate) fn visit_older(visitor: &mut impl EventVisitor) {
+            $(visitor.visit::<$old>();)*
+        }
+
+        /// Reads an older payload as `E`. `None` if there is no upgrade from `version` to `E`.
+        pub(crate) fn upgrade<E: Event>(version: &str, payload: &str) -> Option<serde_json::Result<E>> {
+            $(if (E::TYPE, version, E::VERSION) == ($old::TYPE, $old::VERSION, $newest::VERSION) {
+                let newest = serde_json::from_str::<$old>(payload).map($newest::from);
+                // `E` is `$newest` here, which only a round trip through JSON can tell the compiler.
+                return Some(newest.and_then(serde_json::to_value).and_then(serde_json::from_value));
+            })*
+            None
+        }
+    };
+}
+
+upgrades! {
+    ProductCreatedV1 => ProductCreated,
+}
+
+/// A product was added to the catalogue. Published instead of version 2 unless `PRODUCTS_EVENT_VERSION` is 2.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ProductCreatedV1 {
+    /// Id of the product.
+    pub product_id: ProductId,
+    /// Unique stock keeping unit (SKU) of the product.
+    #[schema(examples("TEA-EARL-GREY"))]
+    pub sku: String,
+    /// Display name of the product.
+    #[schema(examples("Earl Grey, 100 g"))]
+    pub name: String,
+    /// Price of one unit.
+    pub price: Money,
+    /// Id of the product's category, if it has one.
+    pub category_id: Option<CategoryId>,
+    /// Path of the product's image on the gateway.
+    #[schema(examples("/images/tea-earl-grey.webp"))]
+    pub image_url: Option<String>,
+    /// True if the product is a draft, which cannot be bought. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub draft: bool,
+}
+event!(ProductCreatedV1 as ProductCreated, "1", Products, "product.created", "product", product_id);
+
+impl From<ProductCreatedV1> for ProductCreated {
+    fn from(old: ProductCreatedV1) -> ProductCreated {
+        let ProductCreatedV1 { product_id, sku, name, price, category_id, image_url, draft } = old;
+        ProductCreated { product_id, sku, name, price, category_id, image_url, draft, supplier_id: None }
+    }
+}
+
+impl From<ProductCreated> for ProductCreatedV1 {
+    fn from(newest: ProductCreated) -> ProductCreatedV1 {
+        let ProductCreated { product_id, sku, name, price, category_id, image_url, draft, supplier_id: _ } = newest;
+        ProductCreatedV1 { product_id, sku, name, price, category_id, image_url, draft }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{CorrelationId, Currency, Draft, Envelope};
+
+    fn created() -> ProductCreated {
+        ProductCreated {
+            product_id: ProductId::new(),
+            sku: "TEA-1".to_owned(),
+            name: "Sencha".to_owned(),
+            price: Money::parse("7.90", Currency::EUR).unwrap(),
+            category_id: Some(CategoryId::new()),
+            image_url: None,
+            draft: true,
+            supplier_id: Some(uuid::Uuid::now_v7()),
+        }
+    }
+
+    fn envelope(event: &impl Event) -> Envelope {
+        Draft::new(event, 1, CorrelationId::new(), "products").envelope
+    }
+
+    #[test]
+    fn both_versions_decode_as_the_newest() {
+        let event = created();
+        let (old, new) = (envelope(&ProductCreatedV1::from(event.clone())), envelope(&event));
+        assert_eq!([&old.event_type, &old.version, &new.version], ["ProductCreated", "1", "2"]);
+        assert!(!old.payload.get().contains("supplier_id"));
+        assert_eq!(new.decode::<ProductCreated>().unwrap(), event);
+        assert_eq!(old.decode::<ProductCreated>().unwrap(), ProductCreated { supplier_id: None, ..event });
+    }
+
+    #[test]
+    fn a_future_version_and_a_malformed_old_one_are_refused() {
+        let future = Envelope { version: "3".to_owned(), ..envelope(&created()) };
+        let error = future.decode::<ProductCreated>().unwrap_err().to_string();
+        assert!(error.starts_with("unknown version `3` of event `ProductCreated`: this release reads 1 and 2"));
+
+        let payload = serde_json::value::to_raw_value(&serde_json::json!({"sku": "TEA-1"})).unwrap();
+        let malformed = Envelope { version: "1".to_owned(), payload, ..future };
+        assert!(malformed.decode::<ProductCreated>().unwrap_err().to_string().starts_with("malformed payload"));
+    }
+}
