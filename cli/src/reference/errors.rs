@@ -79,7 +79,7 @@ const FAILURES: &[(&str, &str)] = &[
     ("ORDER_CALLED_OFF", "The order was cancelled before it was paid"),
     ("OUT_OF_STOCK", "A line has too little stock"),
     ("PAYMENT_DECLINED", "The bank declined the payment"),
-    ("PRICE_CHANGED", "A price is no longer the one in the cart"),
+    ("PRICE_CHANGED", "A price is now higher than the one in the cart"),
     ("PRODUCT_UNAVAILABLE", "A product was deleted or is a draft"),
 ];
 

@@ -62,6 +62,14 @@ const BREAKS: &[(&str, &str)] = &[
          VALUES (gen_random_uuid(), gen_random_uuid(), 1, 'EUR', 'pm_card_visa', 'captured')",
     ),
     (
+        "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
+        "UPDATE orders.order_items SET price = price + 1",
+    ),
+    (
+        "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
+        r#"UPDATE cart.saga_states SET payload = jsonb_set(payload, '{total,amount}', '"0.00"')"#,
+    ),
+    (
         "a confirmed order has bought its stock",
         "UPDATE catalog.inventory_reservations SET status = 'held' WHERE status = 'committed'",
     ),

@@ -126,6 +126,16 @@ impl Charges {
     }
 }
 
+/// The tax rate of a shipping zone. It applies to goods and shipping together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TaxRate {
+    /// The rate in thousandths of a percent: 19 % is 19000.
+    #[schema(examples(19000))]
+    pub thousandths: u32,
+    /// True if prices include the tax, false if it is added on top.
+    pub included: bool,
+}
+
 /// A shopper started checkout. The event contains the final snapshot of the cart and starts the order saga.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CartCheckoutInitiated {
@@ -139,11 +149,14 @@ pub struct CartCheckoutInitiated {
     pub user_id: UserId,
     /// Line items being ordered. Never empty.
     pub lines: Vec<OrderLine>,
-    /// Amount to pay: the sum of the line items, shipping and added tax.
+    /// The most that the shopper pays: the sum of the line items, shipping and added tax.
     pub total: Money,
     /// Shipping and tax amounts; absent if the shop has configured neither.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub charges: Option<Charges>,
+    /// The tax rate behind `charges`; absent if the shop has no shipping zones.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_rate: Option<TaxRate>,
     /// Payment method to charge, e.g. `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,

@@ -25,7 +25,7 @@ pub struct OrderPlaced {
     pub statuses: Vec<OrderStatus>,
     /// Line items to reserve, with their expected prices.
     pub lines: Vec<OrderLine>,
-    /// Total that the shopper will pay.
+    /// The most that the shopper will pay. It falls if `StockReserved` has lower prices.
     pub total: Money,
 }
 event!(OrderPlaced, Orders, "order.placed", "order", order_id);

@@ -70,6 +70,15 @@ pub struct StockLine {
     pub quantity: u32,
 }
 
+/// The catalogue price of a product.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ProductPrice {
+    /// Id of the product.
+    pub product_id: ProductId,
+    /// Price of one unit.
+    pub unit_price: Money,
+}
+
 /// Stock was reserved for all line items of an order. The event's aggregate is the order, not the product.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct StockReserved {
@@ -83,6 +92,9 @@ pub struct StockReserved {
     pub lines: Vec<StockLine>,
     /// Time after which the reservation may be released if its order is unknown or finished.
     pub expires_at: DateTime<Utc>,
+    /// Products that now cost less than in `OrderPlaced`. The order is charged these prices. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lowered_prices: Vec<ProductPrice>,
 }
 event!(StockReserved, Products, "product.stock_reserved", "order", order_id);
 
@@ -92,7 +104,7 @@ event!(StockReserved, Products, "product.stock_reserved", "order", order_id);
 pub enum StockRefusal {
     /// There is not enough stock.
     OutOfStock,
-    /// The product's price differs from the price in the cart.
+    /// The product's price is higher than the price in the cart.
     PriceChanged,
     /// The product is no longer in the catalogue.
     ProductUnavailable,

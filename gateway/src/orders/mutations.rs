@@ -21,7 +21,8 @@ pub struct CheckoutInput {
     /// The shipping address.
     shipping_address: Address,
     /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
-    /// the userError is CART_CHANGED. This prevents charging a price that was not shown.
+    /// the userError is CART_CHANGED, also if the cart is already being checked out for another total. The order never
+    /// costs more; it costs less if a price has fallen.
     expected_total: Option<MoneyInput>,
     /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
     /// Defaults to the best supported match for the request's Accept-Language header.

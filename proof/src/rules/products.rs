@@ -71,7 +71,8 @@ fn order_lines(setup: &Setup, order: u8) -> Vec<OrderLine> {
         name: String::new(),
         sku: None,
         quantity: u32::from(*quantity),
-        unit_price: Money::zero(EUR),
+        // Odd orders were placed before the price fell, which must not change what happens to their stock.
+        unit_price: Money::from_minor(i64::from(order % 2), EUR).expect("in range"),
     };
     setup.orders[usize::from(order)].lines.iter().map(line).collect()
 }

@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use cart_client::CheckoutCart;
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
-use events::{CartCheckoutInitiated, CartId, Draft, OrderId, TraceParent, UserId};
+use events::{CartCheckoutInitiated, CartId, Draft, Money, OrderId, ProductId, ProductPrice, TraceParent, UserId};
 use service::Error;
 use service::idempotency::{self, Requests};
 
 use crate::SERVICE;
 use crate::destinations::DestinationCache;
-use crate::model::{Checkout, StoredCart, cart_not_found};
+use crate::model::{Checkout, StoredCart, at_lower_prices, cart_not_found};
 use crate::repository::destinations::Revision;
-use crate::repository::{carts, checkouts};
+use crate::repository::{carts, checkouts, products};
 
 /// Batcher for checkout requests.
 pub type Checkouts = Requests<Request, CartCheckoutInitiated>;
@@ -83,13 +83,20 @@ impl Begun {
         stored: &mut StoredCart,
         request: &Request,
     ) -> Result<CartCheckoutInitiated, Error> {
+        let expected = request.input.expected_total;
         match stored.checkout(request.user)? {
-            Checkout::Begun(order_id) => match self.of(order_id) {
-                Some(checkout) => Ok(checkout),
-                None => Ok(checkouts::payload(tx, order_id).await?),
-            },
+            Checkout::Begun(order_id) => {
+                let checkout = match self.of(order_id) {
+                    Some(checkout) => checkout,
+                    None => checkouts::payload(tx, order_id).await?,
+                };
+                as_expected(tx, checkout.clone(), expected).await?;
+                Ok(checkout)
+            }
             Checkout::Begin => {
-                let checkout = stored.begin_checkout(request.user, request.input.clone(), &self.sent.destinations)?;
+                let checkout = stored.snapshot(request.user, request.input.clone(), &self.sent.destinations)?;
+                let checkout = as_expected(tx, checkout, expected).await?;
+                stored.begin_checkout(&checkout);
                 let draft = Draft::new(&checkout, stored.version, checkout.correlation_id, SERVICE);
                 tx.note_traces(request.trace.map(|trace| (draft.envelope.event_id, trace)));
                 self.drafts.push(draft);
@@ -103,4 +110,21 @@ impl Begun {
     fn of(&self, order_id: OrderId) -> Option<CartCheckoutInitiated> {
         self.checkouts.iter().map(|(checkout, _)| checkout).find(|checkout| checkout.order_id == order_id).cloned()
     }
+}
+
+/// Checks the total that the shopper expects. Only a total other than the checkout's costs a query.
+///
+/// A checkout keeps the cart's prices unless the shopper insists on lower ones. The read model may be behind, so the
+/// stock reservation decides whether a price has fallen.
+async fn as_expected(
+    tx: &Transaction,
+    checkout: CartCheckoutInitiated,
+    expected: Option<Money>,
+) -> Result<CartCheckoutInitiated, Error> {
+    let Some(expected) = expected.filter(|expected| *expected != checkout.total) else { return Ok(checkout) };
+    let ids: Vec<ProductId> = checkout.lines.iter().map(|line| line.product_id).collect();
+    let found = products::find_each(tx, &ids).await?.into_values();
+    let current: Vec<ProductPrice> =
+        found.map(|product| ProductPrice { product_id: product.id, unit_price: product.price }).collect();
+    at_lower_prices(&checkout, expected, &current)
 }

@@ -1,9 +1,9 @@
 //! The cart service: shopping carts, shipping zones and the first step of every checkout.
 //!
 //! Adding to a cart never checks stock; only the stock reservation does. A line keeps the price that the shopper saw
-//! when it was last added. If the catalogue price differs at checkout, the order is rejected (`PRICE_CHANGED`) and the
-//! reopened cart shows the current prices. A shopper therefore never pays a price that was not shown, and a cart's
-//! total never changes unnoticed.
+//! when it was last added. If the catalogue price is higher at checkout, the order is rejected (`PRICE_CHANGED`) and
+//! the reopened cart shows the current prices. If it is lower, the order is charged the lower price. A shopper
+//! therefore never pays more than was shown, and a cart's total never changes unnoticed.
 //!
 //! Names and prices come from a read model of the catalogue, projected from product events. A product missing from the
 //! read model is fetched from the products service, outside any transaction.

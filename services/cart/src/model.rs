@@ -2,10 +2,10 @@
 
 mod destinations;
 
-use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, Destination, MAX_QUANTITY};
+use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, Destination, MAX_QUANTITY, with_lower_prices};
 use events::{
     CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Money, MoneyError, OrderId,
-    OrderLine, ProductId, UserId,
+    OrderLine, ProductId, ProductPrice, UserId,
 };
 use service::{Caller, Error};
 
@@ -213,31 +213,21 @@ impl StoredCart {
         }
     }
 
-    /// Starts the checkout: assigns the cart to the user and freezes it. The returned snapshot is both the response and
-    /// the event.
+    /// Builds the snapshot of a new checkout, which is both the response and the event.
     ///
-    /// Errors: 409 if the shop does not ship to the address, or if the total differs from the one the shopper was
-    /// shown.
-    pub fn begin_checkout(
-        &mut self,
+    /// Errors: 409 if the shop does not ship to the address.
+    pub fn snapshot(
+        &self,
         user: UserId,
         input: CheckoutCart,
         destinations: &[Destination],
     ) -> Result<CartCheckoutInitiated, Error> {
         let shipping_address = input.shipping_address.tidy();
         let region = shipping_address.country_code.parse().map_err(|error: String| Error::internal(error))?;
-        let Some(quote) = Terms::of(destinations, region, self.cart.total.currency()).quote(self.cart.total)? else {
+        let terms = Terms::of(destinations, region, self.cart.total.currency());
+        let Some(quote) = terms.quote(self.cart.total)? else {
             return Err(destination_not_served(region));
         };
-        if input.expected_total.is_some_and(|shown| shown != quote.total) {
-            let message = format!("the total has changed to {}; review the cart and check out again", quote.total);
-            return Err(Error::conflict("cart_changed", message));
-        }
-        let order_id = OrderId::new();
-        self.cart.user_id = Some(user);
-        self.cart.status = CartStatus::CheckingOut;
-        self.order_id = Some(order_id);
-        self.version += 1;
         let line = |item: &CartItem| OrderLine {
             product_id: item.product_id,
             name: item.name.clone(),
@@ -247,16 +237,25 @@ impl StoredCart {
         };
         Ok(CartCheckoutInitiated {
             cart_id: self.cart.id,
-            order_id,
+            order_id: OrderId::new(),
             correlation_id: CorrelationId::new(),
             user_id: user,
             lines: self.cart.items.iter().map(line).collect(),
             total: quote.total,
             charges: (!destinations.is_empty()).then_some(quote.charges),
+            tax_rate: terms.tax_rate(),
             payment_method: input.payment_method.trim().to_owned(),
             shipping_address,
             language: input.language,
         })
+    }
+
+    /// Starts the checkout: assigns the cart to the user and freezes it.
+    pub fn begin_checkout(&mut self, checkout: &CartCheckoutInitiated) {
+        self.cart.user_id = Some(checkout.user_id);
+        self.cart.status = CartStatus::CheckingOut;
+        self.order_id = Some(checkout.order_id);
+        self.version += 1;
     }
 
     /// Builds the event for an added product.
@@ -298,6 +297,22 @@ impl StoredCart {
         self.cart.item_count = self.cart.items.iter().map(|item| i64::from(item.quantity)).sum();
         Ok(())
     }
+}
+
+/// Returns the checkout at the `current` prices where they are lower, if the shopper expects exactly that total.
+///
+/// Errors: 409 if the shopper expects another total.
+pub fn at_lower_prices(
+    checkout: &CartCheckoutInitiated,
+    expected: Money,
+    current: &[ProductPrice],
+) -> Result<CartCheckoutInitiated, Error> {
+    let lowered = with_lower_prices(checkout, current).map_err(too_expensive)?;
+    if lowered.total == expected {
+        return Ok(lowered);
+    }
+    let message = format!("the total is {}, not {expected}; review the cart and check out again", checkout.total);
+    Err(Error::conflict("cart_changed", message))
 }
 
 fn too_expensive(error: MoneyError) -> Error {

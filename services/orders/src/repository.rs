@@ -72,6 +72,15 @@ database::statements! {
             INSERT INTO timeline (order_id, event_id, event, service, at)
             VALUES ($1, $3, 'AddressCorrected', 'orders', now()))
         UPDATE orders SET shipping_address = $2, version = version + 1, updated_at = now() WHERE id = $1";
+    REPRICE = "WITH snapshot AS (UPDATE saga_states SET payload = $2::text::jsonb WHERE order_id = $1),
+        items AS (
+            UPDATE order_items i SET price = line.price
+            FROM unnest($3::uuid[], $4::numeric[]) AS line (product_id, price)
+            WHERE i.order_id = $1 AND i.product_id = line.product_id)
+        UPDATE orders
+        SET total = $5::numeric, tax_total = $6::numeric, included_tax = $7::numeric,
+            subtotal = $5::numeric - shipping_total - $6::numeric
+        WHERE id = $1";
     TRACK = "WITH parcel AS (
             INSERT INTO parcels (order_id, tracking) VALUES ($1, $2)
             ON CONFLICT (order_id) DO UPDATE SET tracking = excluded.tracking)
@@ -277,6 +286,18 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewT
         .column(happened, |it| it.cause.service.as_str())
         .column(happened, |it| it.detail.as_deref())
         .column(happened, |it| it.cause.at)
+}
+
+/// Builds the command that replaces an order's prices and amounts with those of this snapshot.
+pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
+    Command::new(REPRICE)
+        .with(snapshot.order_id)
+        .with(json(snapshot))
+        .column(&snapshot.lines, |line| line.product_id)
+        .column(&snapshot.lines, |line| line.unit_price.decimal())
+        .with(snapshot.total.decimal())
+        .with(snapshot.due().tax_total.decimal())
+        .with(snapshot.due().included_tax.decimal())
 }
 
 /// A new timeline entry.

@@ -43,6 +43,7 @@ struct Changes {
     confirmed: Vec<OrderId>,
     released: Vec<OrderId>,
     holds: Vec<StockReserved>,
+    repriced: Vec<CartCheckoutInitiated>,
     drafts: Vec<Draft>,
     emails: Vec<Mail>,
 }
@@ -136,6 +137,7 @@ impl Decided {
         let status = |hold: &StockReserved| saga(&hold.order_id).map(|saga| model::reservation_status(&saga.state));
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
         let mut commands = vec![repository::save(config, &moved, &changes.happened)];
+        commands.extend(changes.repriced.iter().map(repository::reprice));
         commands.extend(repository::begin_undos(&changes.undos));
         commands.extend(repository::end_undos(&changes.answered));
         commands.extend(repository::record_reservations(&holds));
@@ -163,6 +165,14 @@ impl Changes {
         }
         if matches!(step.input, Input::Cancel) {
             saga.cancel_reason.clone_from(&step.note);
+        }
+        // Amounts can change only in the transition that requests the payment.
+        if let Some(hold) = step.hold.as_ref().filter(|hold| !hold.lowered_prices.is_empty())
+            && commands.contains(&Command::RequestPayment)
+        {
+            saga.snapshot = cart_client::with_lower_prices(&saga.snapshot, &hold.lowered_prices)
+                .expect("amounts that were in range stay so when they fall");
+            self.repriced.push(saga.snapshot.clone());
         }
         let due_at = saga.locked_at + config.payment_deadline;
         let drafts = model::drafts(saga, step, &to, &commands, due_at);

@@ -128,13 +128,14 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
     let mut products = BTreeSet::new();
     for request in requests {
         match (request, orders.get(&request.order_id()).map(|order| &order.standing)) {
-            (Request::Place(placement), None) => {
+            // A repeated request needs the prices, too: its reply names those that have fallen.
+            (Request::Place(placement), _) => {
                 products.extend(placement.lines.iter().map(|line| line.product_id));
             }
             (Request::Release(..), Some(ReservationState::Held(hold) | ReservationState::Committed(hold))) => {
                 products.extend(hold.lines.iter().map(|line| line.product_id));
             }
-            (Request::Place(_), Some(_)) | (Request::Release(..), _) | (Request::Commit(_), _) => {}
+            (Request::Release(..), _) | (Request::Commit(_), _) => {}
         }
     }
     Vec::from_iter(products)

@@ -41,6 +41,12 @@ const RULES: &[(&str, &str)] = &[
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND (c.charges IS DISTINCT FROM 1 OR c.net <> o.total)",
     ),
     (
+        "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
+        "SELECT o.id::text FROM orders.orders o LEFT JOIN cart.saga_states agreed ON agreed.order_id = o.id
+         WHERE o.subtotal <> (SELECT sum(price * quantity) FROM orders.order_items i WHERE i.order_id = o.id)
+            OR o.total > (agreed.payload #>> '{total,amount}')::numeric",
+    ),
+    (
         "an order that is not confirmed keeps no money in the provider's books",
         "SELECT c.order_id::text FROM payments.test_provider_charges c LEFT JOIN orders.orders o ON o.id = c.order_id
          WHERE c.status = 'captured' AND c.amount <> c.refunded

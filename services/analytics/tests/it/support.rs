@@ -174,6 +174,7 @@ impl Story {
             lines: self.lines.clone(),
             total: self.total,
             charges: None,
+            tax_rate: None,
             payment_method: "pm_card_visa".into(),
             shipping_address,
             language: None,
@@ -193,6 +194,7 @@ impl Story {
             reservation_id: ReservationId::new(),
             lines: stock.collect(),
             expires_at: at(60),
+            lowered_prices: Vec::new(),
         };
         vec![self.filled(), self.draft(&initiated, 2, 1), self.draft(&placed, 2, 1), self.draft(&reserved, 1, 2)]
     }

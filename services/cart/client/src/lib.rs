@@ -3,6 +3,7 @@
 
 mod destinations;
 mod http;
+mod pricing;
 mod types;
 
 use async_trait::async_trait;
@@ -13,6 +14,7 @@ pub use destinations::{
     CartQuote, Destination, DestinationList, InCurrency, ListQuotes, Percent, Quote, QuoteList, Rate, Region, SendTo,
 };
 pub use http::Http;
+pub use pricing::with_lower_prices;
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,
     WhoseCart,
@@ -29,7 +31,8 @@ pub const MAX_CARTS: usize = 100;
 /// (409). Changing an abandoned cart reactivates it.
 ///
 /// Prices: a line keeps the price it had when it was last added, until the caller asks for the current price. When a
-/// checkout is rejected, all lines are repriced. A shopper therefore never pays a price that was not shown.
+/// checkout is rejected, all lines are repriced. A shopper therefore never pays more than was shown. If a price has
+/// fallen, the order is charged the lower one.
 ///
 /// Every mutation honours the caller's idempotency key.
 #[async_trait]
@@ -80,7 +83,7 @@ pub trait CartApi: Send + Sync + 'static {
 
     /// Starts the checkout of an active cart, exactly once. Assigns the order id and correlation id, takes a snapshot,
     /// and publishes and returns `CartCheckoutInitiated`. A cart that is already checking out returns the same event
-    /// again for any valid input. An anonymous cart is assigned to the caller.
+    /// again, unless `expected_total` contradicts it. An anonymous cart is assigned to the caller.
     ///
     /// Errors: 401 if not signed in, `cart_empty` (409), `cart_changed` (409), `destination_not_served` (409),
     /// `cart_not_found` (404), `cart_already_ordered` (409), `validation_failed` (422).

@@ -93,7 +93,7 @@ pub struct CartItem {
     pub sku: Option<String>,
     /// Number of units.
     pub quantity: i32,
-    /// Unit price that the shopper sees and will pay.
+    /// Unit price that the shopper sees. The order is charged this price, or the current one if that is lower.
     pub unit_price: Money,
     /// Unit price times quantity.
     pub line_total: Money,
@@ -145,8 +145,8 @@ pub struct CheckoutCart {
     /// Shipping address.
     #[garde(dive)]
     pub shipping_address: Address,
-    /// Total shown to the shopper, including shipping and tax. If the actual total differs, the checkout fails with 409
-    /// `cart_changed`, so the shopper never pays a price that was not shown.
+    /// Total shown to the shopper, including shipping and tax. The checkout fails with 409 `cart_changed` unless it is
+    /// the cart's total, or its total at prices that have since fallen. The shopper never pays more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub expected_total: Option<Money>,

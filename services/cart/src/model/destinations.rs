@@ -1,7 +1,7 @@
 //! Shipping and tax calculation for a cart.
 
 use cart_client::{Destination, Quote, Rate, Region};
-use events::{Charges, Currency, Money, MoneyError};
+use events::{Charges, Currency, Money, TaxRate};
 use service::Error;
 
 use super::too_expensive;
@@ -33,45 +33,34 @@ impl<'a> Terms<'a> {
 
     /// Computes the charges and total for a subtotal. `None` if the shop does not ship there.
     pub fn quote(self, subtotal: Money) -> Result<Option<Quote>, Error> {
-        let charges = match self {
-            Terms::Everywhere => Ok(Charges::none(subtotal.currency())),
-            Terms::At(rate) => charges(rate, subtotal),
-            Terms::Nowhere => return Ok(None),
-        };
-        let quote = charges.and_then(|charges| {
-            let total = subtotal.plus(charges.shipping_total)?.plus(charges.tax_total)?;
-            Ok(Quote { charges, total })
-        });
-        quote.map(Some).map_err(too_expensive)
+        match self {
+            Terms::Everywhere => Ok(Some(Quote { charges: Charges::none(subtotal.currency()), total: subtotal })),
+            Terms::At(rate) => {
+                let is_free = rate.free_from.is_some_and(|limit| subtotal.minor() >= limit.minor());
+                let shipping = if is_free { Money::zero(subtotal.currency()) } else { rate.shipping };
+                Quote::new(subtotal, shipping, tax_rate(rate)).map(Some).map_err(too_expensive)
+            }
+            Terms::Nowhere => Ok(None),
+        }
     }
+
+    /// Returns the tax rate, if a shipping zone applies.
+    pub fn tax_rate(self) -> Option<TaxRate> {
+        match self {
+            Terms::At(rate) => Some(tax_rate(rate)),
+            Terms::Everywhere | Terms::Nowhere => None,
+        }
+    }
+}
+
+fn tax_rate(rate: &Rate) -> TaxRate {
+    TaxRate { thousandths: rate.tax_percent.thousandths(), included: rate.tax_included }
 }
 
 /// Returns the 409 error for a country that has no shipping zone in the cart's currency.
 pub fn destination_not_served(region: Region) -> Error {
     let message = format!("this cart cannot be shipped to {region}; choose an address in another country");
     Error::conflict("destination_not_served", message)
-}
-
-/// Taxes are rounded once, half up: on goods and shipping together.
-fn charges(rate: &Rate, subtotal: Money) -> Result<Charges, MoneyError> {
-    const HUNDRED_PERCENT: u32 = 100_000;
-    let nothing = Money::zero(subtotal.currency());
-    let is_free = rate.free_from.is_some_and(|limit| subtotal.minor() >= limit.minor());
-    let shipping_total = if is_free { nothing } else { rate.shipping };
-    let gross = subtotal.plus(shipping_total)?;
-    let percent = rate.tax_percent.thousandths();
-    let (tax_total, included_tax) = match rate.tax_included {
-        true => (nothing, share(gross, percent, HUNDRED_PERCENT + percent)?),
-        false => (share(gross, percent, HUNDRED_PERCENT)?, nothing),
-    };
-    Ok(Charges { shipping_total, tax_total, included_tax })
-}
-
-/// Computes `amount * parts / whole`, rounded half up. The amount must not be negative.
-fn share(amount: Money, parts: u32, whole: u32) -> Result<Money, MoneyError> {
-    let (parts, whole) = (i128::from(parts), i128::from(whole));
-    let minor = (2 * i128::from(amount.minor()) * parts + whole) / (2 * whole);
-    Money::from_minor(i64::try_from(minor).map_err(|_| MoneyError::OutOfRange)?, amount.currency())
 }
 
 #[cfg(test)]

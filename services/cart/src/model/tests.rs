@@ -28,6 +28,12 @@ fn cart_of(lines: &[(u8, i64, i32)]) -> StoredCart {
     cart
 }
 
+fn to_london() -> CheckoutCart {
+    let address = serde_json::json!({"full_name": "Ada", "line1": "Street 1", "city": "London",
+        "postal_code": "SW1Y 4JH", "country_code": "GB"});
+    serde_json::from_value(serde_json::json!({"payment_method": "pm_card_visa", "shipping_address": address})).unwrap()
+}
+
 fn check_sums(cart: &Cart) {
     let mut total = 0;
     for item in &cart.items {
@@ -77,6 +83,39 @@ proptest! {
             }
             check_sums(&cart.cart);
         }
+    }
+
+    #[test]
+    fn lower_prices_never_raise_an_amount_and_the_amounts_add_up(
+        lines in prop::collection::btree_map(0..6_u8, (0..5_000_i64, 0..5_000_i64, 1..4_i32), 1..6),
+        thousandths in 0..30_000_i64,
+        tax_included: bool,
+        has_rate: bool,
+    ) {
+        let euros = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
+        let tax_percent = cart_client::Percent::from_decimal(rust_decimal::Decimal::new(thousandths, 3)).unwrap();
+        let rate = cart_client::Rate { shipping: euros(490), free_from: Some(euros(5_000)), tax_percent, tax_included };
+        let zone = Destination { country_code: "*".parse().unwrap(), rate, updated_at: chrono::Utc::now() };
+        let cart = cart_of(&Vec::from_iter(lines.iter().map(|(number, line)| (*number, line.0, line.2))));
+        let mut agreed = cart.snapshot(UserId::new(), to_london(), &[zone]).unwrap();
+        let rate = agreed.tax_rate.unwrap();
+        agreed.tax_rate = has_rate.then_some(rate);
+        let price = |(number, line): (&u8, &(i64, i64, i32))| {
+            ProductPrice { product_id: product(*number, 0).id, unit_price: euros(line.1) }
+        };
+
+        let lowered = with_lower_prices(&agreed, &Vec::from_iter(lines.iter().map(price))).unwrap();
+
+        let subtotal: i64 = lines.values().map(|(old, new, quantity)| old.min(new) * i64::from(*quantity)).sum();
+        let charged: i64 = lowered.lines.iter().map(|line| line.unit_price.minor() * i64::from(line.quantity)).sum();
+        let due = lowered.due();
+        prop_assert_eq!(charged, subtotal);
+        prop_assert_eq!(due.shipping_total, agreed.due().shipping_total);
+        prop_assert_eq!(lowered.total.minor(), subtotal + due.shipping_total.minor() + due.tax_total.minor());
+        prop_assert!(lowered.total.minor() <= agreed.total.minor());
+        let exact = cart_client::Quote::new(euros(subtotal), due.shipping_total, rate).unwrap().charges;
+        let tax = |charges: events::Charges| charges.tax_total.minor() + charges.included_tax.minor();
+        prop_assert!((tax(due) - tax(exact)).abs() <= i64::from(!has_rate));
     }
 
     #[test]

@@ -3,11 +3,11 @@
 use std::collections::HashSet;
 
 use cart_client::{AddItem, CartApi, CartStatus, CheckoutCart};
-use events::{CartCheckoutInitiated, CartId};
+use events::{CartCheckoutInitiated, CartId, Money};
 use futures_util::future::join_all;
 use tokio::sync::oneshot;
 
-use crate::support::{Shop, checkout, eur, refusal, set, with_key};
+use crate::support::{Shop, checkout, created, eur, refusal, set, with_key};
 
 #[tokio::test]
 async fn a_checkout_fixes_the_order_and_freezes_the_cart() {
@@ -135,8 +135,41 @@ async fn nobody_orders_for_a_total_that_was_not_shown() {
     assert_eq!(shop.get(&ada, shown.id).await, changed, "and nothing has begun");
     let begun = shop.carts.checkout(&ada, shown.id, order(changed.total)).await.expect("begun");
     assert_eq!(begun.total, changed.total);
-    let again = shop.carts.checkout(&ada, shown.id, order(shown.total)).await.expect("whatever it says");
-    assert_eq!(again, begun);
+}
+
+#[tokio::test]
+async fn a_second_checkout_must_expect_the_total_of_the_first() {
+    let shop = Shop::open().await;
+    let (ada, product) = (shop.shopper(), shop.product("10.00").await);
+    let cart = shop.cart_with(&ada, product, 1).await;
+    let order = async |key, expected_total| {
+        shop.carts.checkout(&with_key(&ada, key), cart.id, CheckoutCart { expected_total, ..checkout() }).await
+    };
+    let first = order("first", Some(eur("10.00"))).await.expect("begun");
+    let dollars = Money::parse("10.00", "USD".parse().expect("a currency")).expect("an amount");
+    for (key, total) in [("less", eur("1.00")), ("more", eur("11.00")), ("dollars", dollars)] {
+        assert_eq!(refusal(order(key, Some(total)).await), "cart_changed", "{key}");
+    }
+    for (key, total) in [("first", Some(eur("10.00"))), ("again", Some(eur("10.00"))), ("any", None)] {
+        assert_eq!(order(key, total).await.expect("the first order"), first, "{key}");
+    }
+}
+
+#[tokio::test]
+async fn the_shopper_may_expect_the_old_or_the_lowered_total() {
+    let shop = Shop::open().await;
+    let (ada, product) = (shop.shopper(), shop.product("12.50").await);
+    let (one, other) = (shop.cart_with(&ada, product, 2).await, shop.cart_with(&ada, product, 2).await);
+    shop.tell(&created(product, "10.00"), 2).await;
+    let order = async |cart_id, total| {
+        shop.carts.checkout(&ada, cart_id, CheckoutCart { expected_total: Some(eur(total)), ..checkout() }).await
+    };
+    assert_eq!(refusal(order(one.id, "22.00").await), "cart_changed");
+    let lowered = order(one.id, "20.00").await.expect("begun");
+    assert_eq!((lowered.total, lowered.lines[0].unit_price), (eur("20.00"), eur("10.00")));
+    let shown = order(other.id, "25.00").await.expect("begun");
+    assert_eq!(shown.total, eur("25.00"), "the stock reservation lowers it");
+    assert_eq!(order(other.id, "20.00").await.expect("the same order"), shown);
 }
 
 #[tokio::test]

@@ -39,6 +39,7 @@ fn reserved(of: &CartCheckoutInitiated, reservation_id: ReservationId) -> StockR
         reservation_id,
         lines: stock_lines(of),
         expires_at: Utc::now() + Duration::hours(1),
+        lowered_prices: Vec::new(),
     }
 }
 

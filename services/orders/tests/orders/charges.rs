@@ -1,6 +1,6 @@
 //! Shipping costs and taxes: orders store the amounts that the cart calculated.
 
-use events::{CartCheckoutInitiated, Charges, OrderStatus};
+use events::{CartCheckoutInitiated, Charges, OrderStatus, ProductPrice, TaxRate};
 use orders_client::{CorrectAddress, Order, OrdersApi};
 
 use crate::support::{Checkout, Shop, eur, refusal};
@@ -53,4 +53,28 @@ async fn an_order_stays_in_the_country_that_its_shipping_and_taxes_are_for() {
             assert_eq!(corrected.expect("corrected").status, OrderStatus::Pending);
         }
     }
+}
+
+#[tokio::test]
+async fn lower_prices_are_stored_charged_and_confirmed_once() {
+    let shop = Shop::open().await;
+    let charges = Charges { shipping_total: eur("4.90"), tax_total: eur("2.61"), included_tax: eur("0") };
+    let tax_rate = Some(TaxRate { thousandths: 8_875, included: false });
+    let agreed = CartCheckoutInitiated { total: eur("31.99"), charges: Some(charges), tax_rate, ..Checkout::new().0 };
+    let it = shop.cart_of(Checkout(agreed));
+    let coffee_at = |price| vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur(price) }];
+    shop.tell(vec![it.initiated()]).await;
+    shop.tell(vec![it.reserved_at(coffee_at("5.00"))]).await;
+    let (event, envelope) = shop.told(&it).await.pop().expect("an event");
+    assert_eq!((event.as_str(), &envelope["payload"]["amount"]["amount"]), ("PaymentRequested", &"21.12".into()));
+
+    // The payment has been requested, so a second reply must not change the amounts.
+    shop.tell(vec![it.reserved_at(coffee_at("1.00"))]).await;
+    shop.tell(vec![it.processed()]).await;
+    let order = shop.order(&it).await;
+    assert_eq!(amounts(&order), ["14.50", "4.90", "1.72", "0.00", "21.12"]);
+    assert_eq!(Vec::from_iter(order.items.iter().map(|item| item.unit_price)), [eur("5.00"), eur("4.50")]);
+    let (event, envelope) = shop.told(&it).await.pop().expect("an event");
+    assert_eq!((event.as_str(), &envelope["payload"]["total"]["amount"]), ("OrderConfirmed", &"21.12".into()));
+    assert_eq!(envelope["payload"]["lines"][0]["unit_price"]["amount"], "5.00");
 }

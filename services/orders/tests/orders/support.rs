@@ -407,6 +407,7 @@ impl Checkout {
             lines: vec![line("Morning Coffee", 2, "9.99"), line("Evening Tea", 1, "4.50")],
             total: eur("24.48"),
             charges: None,
+            tax_rate: None,
             payment_method: "pm_card_visa".to_owned(),
             shipping_address: Address {
                 full_name: "Ada Lovelace".to_owned(),
@@ -444,10 +445,21 @@ impl Checkout {
     }
 
     pub fn reserved(&self) -> Draft {
+        self.reserved_at(Vec::new())
+    }
+
+    pub fn reserved_at(&self, lowered_prices: Vec<events::ProductPrice>) -> Draft {
         let lines = self.stock();
         let (order_id, cart_id) = (self.id(), self.0.cart_id);
         let expires_at = Utc::now() + Duration::from_secs(3600);
-        let event = StockReserved { order_id, cart_id, reservation_id: ReservationId::new(), lines, expires_at };
+        let event = StockReserved {
+            order_id,
+            cart_id,
+            reservation_id: ReservationId::new(),
+            lines,
+            expires_at,
+            lowered_prices,
+        };
         self.draft(&event, "products")
     }
 

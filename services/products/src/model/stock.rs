@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
 use events::{
-    CartId, Money, OrderId, OrderLine, ProductId, RefusedLine, ReservationId, StockLine, StockRefusal, StockReleased,
-    StockReservationFailed, StockReserved,
+    CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, StockLine, StockRefusal,
+    StockReleased, StockReservationFailed, StockReserved,
 };
 use products_client::StockPolicy;
 
@@ -36,7 +36,7 @@ pub struct Placement {
     pub order_id: OrderId,
     /// The cart it came from.
     pub cart_id: CartId,
-    /// The lines to reserve, with their expected prices. Lines of the same product add up.
+    /// The lines to reserve, with the highest prices that the shopper accepts. Lines of the same product add up.
     pub lines: Vec<OrderLine>,
     /// The id that the reservation gets if it succeeds.
     pub reservation_id: ReservationId,
@@ -177,6 +177,7 @@ impl Ledger {
     pub fn apply(&mut self, request: Request) -> Result<Option<Answer>, Illegal> {
         let order_id = request.order_id();
         let standing = self.orders.get(&order_id).map(|order| order.standing.clone());
+        let lowered_prices = self.lowered_prices(&request);
         let (cart_id, next) = match (standing, request) {
             (None, Request::Place(placement)) => (placement.cart_id, self.place(&placement)?),
             // A duplicate: repeat the reply.
@@ -184,7 +185,7 @@ impl Ledger {
                 Some(ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_)),
                 Request::Place(_),
             ) => {
-                return Ok(self.first_answer(order_id));
+                return Ok(self.first_answer(order_id, lowered_prices));
             }
             // The release arrived before the order.
             (Some(ReservationState::Released(_)), Request::Place(_)) => return Ok(None),
@@ -218,7 +219,7 @@ impl Ledger {
         Ok(match &self.orders[&order_id].standing {
             ReservationState::Released(hold) => Some(released(order_id, hold.as_ref())),
             ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_) => {
-                self.first_answer(order_id)
+                self.first_answer(order_id, lowered_prices)
             }
         })
     }
@@ -271,7 +272,7 @@ impl Ledger {
                 Some(product) if product.price.currency() != line.unit_price.currency() => {
                     StockRefusal::ProductUnavailable
                 }
-                Some(product) if product.price != line.unit_price => StockRefusal::PriceChanged,
+                Some(product) if product.price.minor() > line.unit_price.minor() => StockRefusal::PriceChanged,
                 Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
                     StockRefusal::OutOfStock
                 }
@@ -285,6 +286,18 @@ impl Ledger {
         refused
     }
 
+    /// Returns the products of a placement that now cost less than its lines say.
+    fn lowered_prices(&self, request: &Request) -> Vec<ProductPrice> {
+        let Request::Place(placement) = request else { return Vec::new() };
+        let lowered = |line: &OrderLine| {
+            let unit_price = self.shelf.products.get(&line.product_id)?.price;
+            let is_lower =
+                unit_price.currency() == line.unit_price.currency() && unit_price.minor() < line.unit_price.minor();
+            is_lower.then_some(ProductPrice { product_id: line.product_id, unit_price })
+        };
+        placement.lines.iter().filter_map(lowered).collect()
+    }
+
     fn shift(&mut self, product_id: ProductId, units: i32) {
         if let Some(product) = self.shelf.products.get_mut(&product_id) {
             product.available += units;
@@ -293,7 +306,7 @@ impl Ledger {
     }
 
     /// Builds the reply to an order's reservation request.
-    fn first_answer(&self, order_id: OrderId) -> Option<Answer> {
+    fn first_answer(&self, order_id: OrderId, lowered_prices: Vec<ProductPrice>) -> Option<Answer> {
         let OrderStock { cart_id, standing } = self.orders.get(&order_id)?;
         match standing {
             ReservationState::Held(hold) | ReservationState::Committed(hold) => Some(Answer::Reserved(StockReserved {
@@ -302,6 +315,7 @@ impl Ledger {
                 reservation_id: hold.reservation_id,
                 lines: hold.lines.clone(),
                 expires_at: hold.expires_at,
+                lowered_prices,
             })),
             ReservationState::Refused(lines) => Some(Answer::Failed(StockReservationFailed {
                 order_id,

@@ -100,6 +100,19 @@ fn each_reason_is_told() {
 }
 
 #[test]
+fn a_lower_price_is_reported_and_only_a_higher_one_refuses() {
+    let mut ledger = Ledger::new(shelf(&[5, 5]), BTreeMap::new());
+    let mixed = ledger.apply(place(1, vec![line(0, 1, 900), line(1, 1, 499)])).unwrap();
+    assert_eq!(refusals(mixed), [(product(1), StockRefusal::PriceChanged)]);
+
+    let lowered = place(2, vec![line(0, 1, 501), line(1, 1, 500)]);
+    let answer = ledger.apply(lowered.clone()).unwrap();
+    let Some(Answer::Reserved(reserved)) = &answer else { panic!("{answer:?}") };
+    assert_eq!(reserved.lowered_prices, [ProductPrice { product_id: product(0), unit_price: euros(500) }]);
+    assert_eq!(ledger.apply(lowered).unwrap(), answer);
+}
+
+#[test]
 fn a_line_in_another_currency_has_to_leave_its_cart() {
     let mut ledger = Ledger::new(shelf(&[5]), BTreeMap::new());
     let mut asked = line(0, 1, 500);
