@@ -240,6 +240,7 @@ services:
       <<: *common
       PRODUCTS_DATABASE_URL: *products-database
       PRODUCTS_AMQP_URL: *products-broker
+      USERS_URL: *users-url
       REDIS_URL: redis://:${REDIS_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@redis:6379/
     # Downloads the images of imports.
     networks: [inside, outside]
@@ -262,6 +263,7 @@ services:
       <<: *common
       CART_DATABASE_URL: *cart-database
       CART_AMQP_URL: *cart-broker
+      USERS_URL: *users-url
       PRODUCTS_URL: *products-url
     depends_on:
       <<: *needs
@@ -296,6 +298,7 @@ services:
       <<: *common
       PAYMENTS_DATABASE_URL: *payments-database
       PAYMENTS_AMQP_URL: *payments-broker
+      USERS_URL: *users-url
       # Set this to take payments with Stripe. Only this service needs to reach Stripe.
       STRIPE_SECRET_KEY:
       STRIPE_WEBHOOK_SECRET:
@@ -311,6 +314,7 @@ services:
       <<: *common
       ANALYTICS_DATABASE_URL: *analytics-database
       ANALYTICS_AMQP_URL: *analytics-broker
+      USERS_URL: *users-url
     depends_on: *needs
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, analytics]}
 

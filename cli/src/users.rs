@@ -16,7 +16,7 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// Give a user the admin role, effective from their next login
+    /// Give a user the admin role; their access tokens are revoked, and the next one has the role
     Promote {
         /// The user's email address
         email: String,
@@ -40,7 +40,7 @@ async fn apply(settings: &wire::Settings, action: &Action) -> Result<String> {
     match action {
         Action::Promote { email } => {
             wire::promote(settings, email).await.map_err(|error| without_account(error, email))?;
-            Ok(format!("{email} will be an admin from their next login.\n"))
+            Ok(format!("{email} is now an admin.\n"))
         }
         Action::NewPassword { email } => {
             let password =

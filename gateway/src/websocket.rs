@@ -116,6 +116,7 @@ impl Close {
     const UNAUTHORIZED: Close = Close(4401, "Unauthorized");
     const FORBIDDEN: Close = Close(4403, "Forbidden: the token is not valid");
     const EXPIRED: Close = Close(4403, "Forbidden: the token has expired");
+    const REVOKED: Close = Close(4403, "Forbidden: the token was revoked");
     const PROTOCOL: Close = Close(4406, "Subprotocol not acceptable");
     const INIT_TIMEOUT: Close = Close(4408, "Connection initialisation timeout");
     const ID_IN_USE: Close = Close(4409, "Subscriber for this id already exists");
@@ -234,6 +235,9 @@ impl Connection {
                     return Err(Close::INIT_TIMEOUT);
                 }
                 () = expiry(&self.caller) => return Err(Close::EXPIRED),
+                () = self.gateway.config.keys.revocations().revoked(self.caller.claims.as_deref()) => {
+                    return Err(Close::REVOKED);
+                }
                 _ = pings.tick() => {
                     if unanswered_pings == 2 {
                         return Err(Close::SILENT);

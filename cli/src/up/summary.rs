@@ -45,7 +45,7 @@ const IN_THE_DEMO: &str = r#"  1. Buy something: open URL, pick a demo login, an
 
 /// Suggestions for an empty shop.
 const IN_AN_EMPTY_SHOP: &str = r#"  1. Register at URL, then make your account an admin: PROMOTE EMAIL
-  2. Log in again, and add products at URL/console, by hand or from a CSV file
+  2. Add products at URL/console, by hand or from a CSV file
 "#;
 
 const EVERYWHERE: &str = r#"  3. Kill the database during a checkout: the shop restarts it, and no order is lost or duplicated

@@ -3,6 +3,7 @@
 mod demo;
 mod imports;
 mod operators;
+mod revocations;
 mod schemas;
 mod serve;
 mod settings;

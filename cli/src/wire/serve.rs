@@ -25,7 +25,7 @@ use users_client::UsersApi;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::settings::Messages;
-use super::{Error, Settings, demo, schemas};
+use super::{Error, Settings, demo, revocations, schemas};
 use crate::{open_files, service_name::ServiceName};
 
 /// Time that consumers and relays get to finish their current work after the HTTP servers have drained.
@@ -48,6 +48,10 @@ pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: Cance
     let mut servers = tokio::task::JoinSet::new();
     for (service, listener) in listeners {
         let router = process.mount(service).await?;
+        // Before the first request, and after users is mounted, which comes first if it runs here.
+        if servers.is_empty() {
+            revocations::follow(&settings, process.users_database.take(), &process.tasks).await?;
+        }
         let app = server::app(router, settings.app(service)?);
         let token = shutdown.clone();
         servers.spawn(async move { server::serve(listener, app, token, server::DRAIN_TIMEOUT).await });
@@ -236,6 +240,8 @@ struct Process<'a> {
     brokers: Brokers,
     /// Sends the emails of all services, if SMTP is configured.
     mailer: Option<Arc<Mailer>>,
+    /// The database of the users service, once it is mounted in this process.
+    users_database: Option<Database>,
 }
 
 impl<'a> Process<'a> {
@@ -262,7 +268,7 @@ impl<'a> Process<'a> {
         });
         let (clients, brokers) = (Clients::over_http(settings, services)?, Brokers::default());
         let mailer = settings.mail()?.map(Mailer::new);
-        Ok(Process { settings, clients, shutdown, sockets, tasks, wakes, brokers, mailer })
+        Ok(Process { settings, clients, shutdown, sockets, tasks, wakes, brokers, mailer, users_database: None })
     }
 
     /// Builds a service, starts its tasks, and returns its routes.
@@ -309,6 +315,7 @@ impl<'a> Process<'a> {
             ServiceName::Users => {
                 let users = users::Users::new(database.clone(), self.settings.keys()?, tunables.users.clone());
                 self.clients.users.get_or_insert_with(|| users.clone());
+                self.users_database = Some(database.clone());
                 if let Some(mailer) = self.mailer.clone() {
                     let letters = mail::deliver(users::SERVICE, database, users.clone(), mailer, token.clone());
                     self.tasks.spawn("email delivery of users", letters);

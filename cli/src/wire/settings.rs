@@ -13,7 +13,7 @@ use messaging::{Declares, RabbitConfig};
 use payments::StripeConfig;
 use service::server::AppConfig;
 use service::telemetry::LogFormat;
-use service::{ConfigError, Env, TokenKeys};
+use service::{ConfigError, Env, Revocations, TokenKeys};
 
 use self::collector::Collector;
 use self::tunables::Tunables;
@@ -24,6 +24,8 @@ use crate::service_name::ServiceName;
 pub struct Settings {
     env: Env,
     owner_url: Option<String>,
+    /// Shared by all token keys of the process.
+    revocations: Revocations,
     /// Timeouts, limits and retention periods of the services.
     pub tunables: Tunables,
 }
@@ -42,7 +44,12 @@ impl Settings {
     /// Reads all variables and validates those that are set. A missing variable is reported when it is needed.
     pub fn new(env: Env) -> Result<Settings, Error> {
         let tunables = Tunables::from_env(&env)?;
-        let settings = Settings { owner_url: postgres_url(&env, "DATABASE_URL"), env, tunables };
+        let settings = Settings {
+            owner_url: postgres_url(&env, "DATABASE_URL"),
+            env,
+            revocations: Revocations::default(),
+            tunables,
+        };
         settings.check_urls()?;
         for service in ServiceName::ALL {
             settings.port(service)?;
@@ -255,7 +262,7 @@ impl Settings {
 
     /// Returns the keys that sign and verify tokens.
     pub fn keys(&self) -> Result<TokenKeys, Error> {
-        Ok(TokenKeys::from_env(&self.env)?)
+        Ok(TokenKeys::from_env(&self.env)?.with_revocations(self.revocations.clone()))
     }
 
     /// Whether demo mode is on: the gateway shows the demo logins, and admins can send poison messages.
@@ -284,6 +291,7 @@ impl Settings {
     pub fn app(&self, service: ServiceName) -> Result<AppConfig, Error> {
         let limits = &self.tunables.requests;
         let app = AppConfig {
+            keys: self.keys()?,
             request_timeout: limits.timeout,
             body_limit_bytes: limits.body_bytes,
             upload_route: matches!(service, ServiceName::Gateway | ServiceName::Products)

@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 
 use crate::config::{ConfigError, Env};
 use crate::error::Error;
+use crate::revocations::Revocations;
 use crate::signed_address::{AddressSigner, keyed, sign};
 
 mod hs256;
@@ -87,6 +88,10 @@ pub struct Claims {
     pub exp: i64,
     /// The issuer: always [`ISSUER`].
     pub iss: String,
+    /// Version of the account that the token describes: its `updated_at`, in Unix microseconds. Orders the token
+    /// against revocations. Without it, `iat` does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ver: Option<i64>,
 }
 
 impl Claims {
@@ -94,7 +99,16 @@ impl Claims {
     pub fn new(user_id: UserId, email: impl Into<String>, username: impl Into<String>, role: Role) -> Self {
         let iat = chrono::Utc::now().timestamp();
         let exp = iat + TOKEN_LIFETIME.as_secs().cast_signed();
-        Self { user_id, email: email.into(), username: username.into(), role, iat, exp, iss: ISSUER.to_owned() }
+        Self {
+            user_id,
+            email: email.into(),
+            username: username.into(),
+            role,
+            iat,
+            exp,
+            iss: ISSUER.to_owned(),
+            ver: None,
+        }
     }
 }
 
@@ -122,7 +136,7 @@ impl fmt::Debug for Token {
 
 /// Keys for signing and verifying tokens. HS256 only; cheap to clone.
 #[derive(Clone)]
-pub struct TokenKeys(Arc<Keys>);
+pub struct TokenKeys(Arc<Keys>, Revocations);
 
 struct Keys {
     sign: EncodingKey,
@@ -151,12 +165,22 @@ impl TokenKeys {
         let address_signer = AddressSigner::new(secrets());
         let derive = keyed(&sign(keyed(secret.as_bytes()), "prost: derived secrets"));
         let sign = EncodingKey::from_secret(secret.as_bytes());
-        Ok(Self(Arc::new(Keys { sign, verify, validation, address_signer, derive })))
+        Ok(Self(Arc::new(Keys { sign, verify, validation, address_signer, derive }), Revocations::default()))
     }
 
     /// Reads `JWT_SECRET` and `JWT_SECRET_PREVIOUS`.
     pub fn from_env(env: &Env) -> Result<Self, ConfigError> {
         Self::new(&env.required("JWT_SECRET", "at least 32 bytes")?, env.get("JWT_SECRET_PREVIOUS").as_deref())
+    }
+
+    /// Returns keys that refuse the tokens in this list.
+    pub fn with_revocations(self, revocations: Revocations) -> Self {
+        Self(self.0, revocations)
+    }
+
+    /// Returns the list of revocations that [`TokenKeys::verify`] checks.
+    pub fn revocations(&self) -> &Revocations {
+        &self.1
     }
 
     /// Returns the signer for client addresses, whose key is derived from the same secret.
@@ -175,7 +199,8 @@ impl TokenKeys {
         encode(&Header::new(Algorithm::HS256), claims, &self.0.sign).map(Token::new).map_err(Error::internal)
     }
 
-    /// Verifies a token and returns its claims; 401 unless it is an unexpired HS256 token issued by this shop.
+    /// Verifies a token and returns its claims; 401 unless it is an HS256 token issued by this shop, and neither
+    /// expired nor revoked.
     pub fn verify(&self, token: &str) -> Result<Claims, Error> {
         let invalid = || Error::unauthenticated("invalid_token", "the token is not valid");
         if token.len() > MAX_TOKEN_BYTES {
@@ -183,7 +208,7 @@ impl TokenKeys {
         }
         for key in &self.0.verify {
             match decode::<Claims>(token, key, &self.0.validation) {
-                Ok(data) => return Ok(data.claims),
+                Ok(data) => return self.1.check(&data.claims).map(|()| data.claims),
                 Err(error) => match error.kind() {
                     ErrorKind::InvalidSignature => {}
                     ErrorKind::ExpiredSignature => {

@@ -122,6 +122,14 @@ impl<S: Sync> FromRequestParts<S> for Caller {
                 return Err(Error::unauthenticated("invalid_token", "send only one Authorization header"));
             }
         };
+        // Shoppers go on with an outdated list of revocations, and so do services, whose tokens have the nil id.
+        if let Some(admin) = caller.claims.as_deref().filter(|claims| claims.role == Role::Admin)
+            && !admin.user_id.uuid().is_nil()
+        {
+            origin.keys.revocations().current().await?;
+            // The list may have been updated meanwhile.
+            origin.keys.revocations().check(admin)?;
+        }
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
         Ok(Caller { idempotency_key, ..caller })
     }

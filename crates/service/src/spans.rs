@@ -8,8 +8,8 @@ use traces::{CORRELATION_ID, KeyValue, Span, SpanKind};
 
 use crate::error::Error;
 
-/// Monitoring routes, which are polled every few seconds and not traced.
-const PROBES: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
+/// Routes that are polled every few seconds and not traced.
+const PROBES: [&str; 5] = ["/health", "/livez", "/readyz", "/metrics", "/revocations"];
 
 /// Starts the server span of a request, named after its route if one matched.
 pub(crate) fn of_request(

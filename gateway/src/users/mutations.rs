@@ -149,7 +149,7 @@ macro_rules! session_payload {
         pub struct $name {
             #[doc = concat!("The account; null ", $nothing, ".")]
             pub user: Option<$crate::users::User>,
-            #[doc = concat!("Bearer token, valid for 24 hours; null ", $nothing, ". Keep it in memory: \
+            #[doc = concat!("Bearer token, valid for 24 hours unless revoked; null ", $nothing, ". Keep it in memory: \
                 `refreshSession` issues the next one from the session cookie.")]
             pub token: Option<String>,
             /// Why the mutation failed; empty on success. If `user` is set, these errors explain why the cart could not
@@ -324,7 +324,8 @@ impl UserMutations {
         UpdateProfilePayload::new(update.await.map(|user| User::new(user, scope.caller.clone())))
     }
 
-    /// Changes the caller's password and ends all their sessions. The calling browser gets a new session.
+    /// Changes the caller's password, ends all their sessions and revokes their tokens, including the one that this
+    /// request carries. Returns a new token, and the calling browser gets a new session.
     async fn change_password(
         &self,
         ctx: &Context<'_>,
@@ -337,10 +338,10 @@ impl UserMutations {
             let (current_password, new) = (Secret::new(input.current_password), Secret::new(input.new_password));
             let language = scope.language(input.language)?.unwrap_or_default();
             let change = ChangePassword { current_password, new_password: new.clone(), language };
+            // The email address in the token may be out of date. Read it first, because the change revokes the token.
+            let email = scope.clients.users.profile(&caller, own).await?.email;
             scope.clients.users.change_password(&caller, change).await?;
             let caller = caller.with_idempotency_key(None);
-            // The email address in the token may be out of date.
-            let email = scope.clients.users.profile(&caller, own).await?.email;
             scope.clients.users.login(&caller, Login { email, password: new }).await
         };
         let answer = match settle(change.await)? {
@@ -410,8 +411,8 @@ impl UserMutations {
         DeleteAccountPayload::new(close.await)
     }
 
-    /// Changes a user's role (admin) and records this in the audit log. The role takes effect with the user's next
-    /// token, within 24 hours. The last admin cannot be demoted.
+    /// Changes a user's role (admin) and records this in the audit log. The user's tokens are revoked within 5
+    /// seconds, and their next token has the new role. The last admin cannot be demoted.
     async fn set_user_role(
         &self,
         ctx: &Context<'_>,

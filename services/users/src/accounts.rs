@@ -138,7 +138,7 @@ impl Users {
     }
 }
 
-/// Gives an account the admin role, effective from its next login. Database access is the only authorisation. 404
+/// Gives an account the admin role, which revokes its access tokens. Database access is the only authorisation. 404
 /// `user_not_found`.
 pub async fn promote(database: &Database, email: &str) -> Result<User, Error> {
     let wanted = email.trim().to_owned();

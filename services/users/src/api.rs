@@ -8,6 +8,7 @@ use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
 use events::UserId;
 use service::{Admin, ApiRouter, Caller, Error, ErrorBody, Json, Page, PageQuery, Path, Query, SignedIn};
+use users_client::revocations::{RevocationList, RevocationsApi, RevocationsQuery};
 use users_client::{
     ByIds, ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout,
     Refresh, Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter, UsersApi,
@@ -15,7 +16,7 @@ use users_client::{
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::Users;
+use crate::{RevocationFeed, Users};
 
 type Service = State<Arc<Users>>;
 
@@ -36,6 +37,7 @@ pub fn router(service: Arc<Users>) -> OpenApiRouter {
         .admin(routes!(set_role))
         .signed_in(routes!(close_account))
         .admin(routes!(users))
+        .admin(routes!(revocations))
         .signed_in(routes!(users_by_ids))
         .with_state(service)
 }
@@ -109,7 +111,8 @@ async fn refresh(
     service.refresh(&caller, input).await.map(Json)
 }
 
-/// Ends the session of a refresh token, regardless of the bearer token. Without one, ends all of the caller's sessions.
+/// Ends the session of a refresh token, regardless of the bearer token. Without one, ends all of the caller's sessions
+/// and revokes all their access tokens.
 #[utoipa::path(post, path = "/logout", tag = "users", request_body = Option<Logout>,
     responses((status = 204), (status = 401, body = ErrorBody)))]
 async fn logout(
@@ -256,4 +259,15 @@ async fn users_by_ids(
     Query(query): Query<ByIds>,
 ) -> Result<Json<Vec<User>>, Error> {
     service.users_by_ids(&caller, &query.ids).await.map(Json)
+}
+
+/// Lists the accounts whose access tokens were recently revoked. Every process polls this.
+#[utoipa::path(get, path = "/revocations", tag = "users", params(RevocationsQuery),
+    responses((status = 200, body = RevocationList)))]
+async fn revocations(
+    State(service): Service,
+    Admin(caller): Admin,
+    Query(query): Query<RevocationsQuery>,
+) -> Result<Json<RevocationList>, Error> {
+    RevocationFeed(service.database.clone()).revocations(&caller, query).await.map(Json)
 }

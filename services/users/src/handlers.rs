@@ -19,7 +19,7 @@ use users_client::{
 
 use crate::model::{self, Attempt};
 use crate::repository::roles::{self, AccountRole};
-use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests};
+use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
 use crate::resets::{self, Link};
 use crate::sessions::{RefreshToken, SUCCESSORS, invalid_credentials, token_hash, too_many_failures};
 use crate::{SERVICE, Users};
@@ -38,7 +38,8 @@ fn own_or_admin(caller: &Caller, id: UserId) -> Result<(), Error> {
     if claims.user_id == id || caller.is_admin() { Ok(()) } else { Err(not_found()) }
 }
 
-/// Checks the role in the database. A token outlives a demotion, and a demoted admin must not restore their own role.
+/// Checks the role in the database. A token outlives a demotion by a moment, in which a demoted admin must not restore
+/// their own role.
 async fn check_still_admin(tx: &Transaction, id: UserId) -> Result<(), Error> {
     if roles::is_no_admin(tx, id).await? {
         return Err(Error::forbidden("this requires the admin role, which your account no longer has"));
@@ -315,6 +316,9 @@ impl UsersApi for Users {
                     return Err(too_many_failures(after));
                 }
                 audit_admin_change(tx, &caller, id, UPDATE).await?;
+                if let Some(email) = change.email.as_deref().filter(|_| caller.user_id() != Some(id)) {
+                    revocations::revoke_unless_email(tx, id, email).await?;
+                }
                 repository::update(tx, id, &change).await?.ok_or_else(not_found)
             })
         })

@@ -11,6 +11,7 @@ mod model;
 mod passwords;
 mod repository;
 mod resets;
+mod revocations;
 mod sessions;
 
 use std::sync::Arc;
@@ -26,6 +27,7 @@ pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
 pub use api::router;
 pub use config::UsersConfig;
 use hasher::Hasher;
+pub use revocations::RevocationFeed;
 
 /// Name of the service, used for its database role and in queue names.
 pub const SERVICE: &str = "users";
@@ -46,7 +48,14 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Returns every SQL statement of the service with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [repository::ALL, repository::guests::ALL, repository::resets::ALL, repository::roles::ALL].concat()
+    [
+        repository::ALL,
+        repository::guests::ALL,
+        repository::resets::ALL,
+        repository::revocations::ALL,
+        repository::roles::ALL,
+    ]
+    .concat()
 }
 
 /// Returns no consumers, because the service consumes no events.

@@ -39,6 +39,7 @@ macro_rules! blocked {
 // Below the macros that they use.
 pub(crate) mod guests;
 pub(crate) mod resets;
+pub(crate) mod revocations;
 pub(crate) mod roles;
 
 database::statements! {
@@ -375,8 +376,10 @@ pub(crate) async fn refreshed_just_now(
     found.map(|row| Ok(Successor { user: user(&row)?, is_used: row.get("is_used") })).transpose()
 }
 
-/// Returns whether there was a session to end, that is, whether the token was used before.
+/// Ends the session of a refresh token that was used before, and revokes the account's access tokens, one of which a
+/// thief may have. Returns whether there was a session to end.
 pub(crate) async fn end_reused(tx: &Transaction, token: &[u8]) -> Result<bool, Error> {
+    revocations::revoke_if_reused(tx, token).await?;
     end(tx, END_REUSED, &token).await
 }
 
@@ -384,13 +387,15 @@ pub(crate) async fn end_session(tx: &Transaction, token: &[u8]) -> Result<(), Er
     end(tx, END_SESSION, &token).await.map(drop)
 }
 
+/// Revokes a user's access tokens and ends all their sessions.
 pub(crate) async fn end_sessions(tx: &Transaction, user: UserId) -> Result<(), Error> {
+    revocations::revoke(tx, user).await?;
     end(tx, END_SESSIONS, &user).await.map(drop)
 }
 
-/// Ends all sessions of a user and begins one.
+/// Ends all sessions of a user and begins one. Revokes no access token.
 pub(crate) async fn begin_only_session(tx: &Transaction, user: UserId, token: &NewToken) -> Result<(), Error> {
-    end_sessions(tx, user).await?;
+    end(tx, END_SESSIONS, &user).await?;
     let lifetime_s = token.lifetime.as_secs_f64();
     tx.execute(BEGIN_SESSION, &[&token.hash, &Uuid::now_v7(), &user, &lifetime_s]).await?;
     Ok(())

@@ -79,6 +79,7 @@ fn claims(user: &User, signed_at: DateTime<Utc>) -> Claims {
         iat,
         exp: iat + TOKEN_LIFETIME.as_secs().cast_signed(),
         iss: ISSUER.to_owned(),
+        ver: Some(user.updated_at.timestamp_micros()),
     }
 }
 

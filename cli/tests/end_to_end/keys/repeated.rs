@@ -33,6 +33,14 @@ const REFUSED: [(Method, &str); 3] = [
 /// Of accounts one has one: another's is hidden before its key is looked at.
 const OWN_ACCOUNT: &str = "/profile/{id}";
 
+/// Operations that revoke the token that they are sent with. A repeat gets the first response or, soon, a 401.
+const REVOKING: [&str; 4] = ["/password", "/logout", "/close-account", "/profile/"];
+
+fn is_revoked(request: &Request, answer: &Answer) -> bool {
+    let revokes = request.method != Method::PATCH && REVOKING.iter().any(|path| request.uri.starts_with(path));
+    revokes && answer.status == 401 && answer.text.contains("revoked")
+}
+
 /// A request, and what it was answered first.
 struct Answered {
     request: Request,
@@ -68,6 +76,11 @@ impl Trial<'_> {
         }
     }
 
+    /// Sends a request whose key was used before. `None` if its first use revoked its token.
+    async fn repeat(&mut self, request: &Request) -> Option<Answer> {
+        self.send(request).await.filter(|answer| !is_revoked(request, answer))
+    }
+
     /// Once.
     async fn first<'b>(&mut self, operation: &'b Described, rule: &'b Rule) -> Option<Done<'b>> {
         let (key, owner) = (Uuid::now_v7().to_string(), self.world.person(Role::User).await);
@@ -82,11 +95,11 @@ impl Trial<'_> {
     /// Again, and with another body.
     async fn again(&mut self, done: &Done<'_>, state: &mut State) {
         let Done { rule, answered: Answered { request, answer }, .. } = done;
-        if let Some(again) = self.send(request).await {
+        if let Some(again) = self.repeat(request).await {
             self.note(request, difference(answer, &again));
         }
         if let Some(other) = request.for_something_else()
-            && let Some(refusal) = self.send(&other).await
+            && let Some(refusal) = self.repeat(&other).await
         {
             let is_refused = (refusal.status, refusal.json["error"].as_str()) == (422, Some("idempotency_key_reused"));
             let is_hidden = rule.path == OWN_ACCOUNT && refusal.status == 404;
@@ -116,7 +129,7 @@ impl Trial<'_> {
     async fn all_again(&mut self, when: &str) {
         let before = State::at_rest(self.world).await;
         for Answered { request, answer } in std::mem::take(&mut self.answered) {
-            if let Some(again) = self.send(&request).await {
+            if let Some(again) = self.repeat(&request).await {
                 self.note(&request, difference(&answer, &again).map(|found| format!("after {when}: {found}")));
             }
             self.answered.push(Answered { request, answer });

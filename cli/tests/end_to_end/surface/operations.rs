@@ -168,6 +168,7 @@ fn users() -> Vec<Rule> {
         post("users", "/profile/{id}/role", ADMIN).at("/profile/$user/role").body(json!({"role": "admin"})),
         post("users", "/close-account", SIGNED_IN).body(json!({"password": PASSWORD})).answers(204),
         get("users", "/users", ADMIN).at("/users?q=name&role=user&limit=5"),
+        get("users", "/revocations", ADMIN).at("/revocations?since_us=1"),
         get("users", "/users/by-ids", OWN_LISTED).at("/users/by-ids?ids=$user"),
     ]
 }

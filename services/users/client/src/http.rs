@@ -13,7 +13,7 @@ use crate::types::{
 
 /// Calls the REST endpoints of the users service.
 #[derive(Clone, Debug)]
-pub struct Http(HttpClient);
+pub struct Http(pub(crate) HttpClient);
 
 impl Http {
     /// Creates a client. `base_url` is the value of `USERS_URL`, e.g. `http://127.0.0.1:8083`.

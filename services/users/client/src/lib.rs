@@ -4,6 +4,7 @@
 
 mod api;
 mod http;
+pub mod revocations;
 mod types;
 
 pub use api::UsersApi;

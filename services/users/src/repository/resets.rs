@@ -16,8 +16,10 @@ database::statements! {
     /// Locks an account and reads it with its password hash.
     LOCK = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE id = $1 AND NOT is_guest AND deleted_at IS NULL FOR NO KEY UPDATE");
-    /// Replaces the password hash and marks the address as verified, since the user received the email.
-    RESET = concat!("UPDATE users SET password_hash = $2, email_verified = true, updated_at = now()
+    /// Replaces the password hash, revokes the access tokens and marks the address as verified, since the user received
+    /// the email.
+    RESET = concat!("UPDATE users SET password_hash = $2, email_verified = true, updated_at = now(),
+            tokens_revoked_at = clock_timestamp()
         WHERE id = $1 RETURNING ", user_columns!());
 }
 

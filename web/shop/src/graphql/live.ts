@@ -11,6 +11,9 @@ export type LiveState = 'idle' | 'connected' | 'lost'
 const FIRST_WAIT_MS = 250
 const LONGEST_WAIT_MS = 8_000
 
+/** The close code for a token that is expired or revoked. */
+const FORBIDDEN = 4403
+
 /**
  * One WebSocket for all subscriptions, opened with the first and closed after the last. It connects again for as long
  * as somebody listens, and each subscription then begins anew with the current state: nothing is missed.
@@ -35,6 +38,8 @@ export function createLive(session: Session, load = () => import('graphql-ws')) 
   function newClient(createClient: typeof CreateClient): Client {
     const url = new URL('/graphql', location.href)
     url.protocol = url.protocol.replace('http', 'ws')
+    let token: string | null = null
+    let isRefused = false
     return createClient({
       url: url.href,
       lazyCloseTimeout: 3_000,
@@ -44,13 +49,17 @@ export function createLive(session: Session, load = () => import('graphql-ws')) 
       retryWait: (retries) =>
         new Promise((resolve) => setTimeout(resolve, Math.min(FIRST_WAIT_MS * 2 ** retries, LONGEST_WAIT_MS))),
       connectionParams: async () => {
-        if (session.isStale()) await session.refresh()
-        const token = session.token()
+        if (session.isStale() || (isRefused && token === session.token())) await session.refresh()
+        token = session.token()
         return token ? { Authorization: `Bearer ${token}` } : {}
       },
       on: {
         connected: () => (state.value = 'connected'),
-        closed: (event) => (state.value = (event as CloseEvent).code === 1000 ? 'idle' : 'lost'),
+        closed: (event) => {
+          const { code } = event as CloseEvent
+          isRefused = code === FORBIDDEN
+          state.value = code === 1000 ? 'idle' : 'lost'
+        },
       },
     })
   }

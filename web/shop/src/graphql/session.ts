@@ -67,8 +67,12 @@ export function createSession(refreshGrant: Refresh) {
 
   /** Asks for a new token; callers at the same time share one request, since each use of the cookie replaces it. */
   function refresh(): Promise<void> {
+    const before = token
     underWay ??= refreshGrant()
-      .then(adopt)
+      .then((grant) => {
+        // A login, logout or password change in the meantime is newer than this response.
+        if (token === before) adopt(grant)
+      })
       .finally(() => {
         underWay = undefined
       })

@@ -1,0 +1,112 @@
+//! Keeps this process's list of token revocations up to date. See ADR 34 in `docs/adr`.
+
+use std::time::Duration;
+
+use database::{Database, PoolLimits};
+use service::{Caller, Shutdown, TokenKeys};
+use users::RevocationFeed;
+use users_client::revocations::{RevocationsApi, RevocationsQuery};
+
+use super::{Error, Settings};
+use crate::service_name::ServiceName;
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Timeout of one request to one source.
+const POLL_TIMEOUT: Duration = Duration::from_secs(3);
+/// Number of failed polls in a row that is logged. Fewer are normal while the users service starts.
+const FAILURES_TO_WARN: u32 = 5;
+
+struct Source {
+    api: Box<dyn RevocationsApi>,
+    next: RevocationsQuery,
+}
+
+impl Source {
+    fn new(api: impl RevocationsApi + 'static) -> Source {
+        Source { api: Box::new(api), next: RevocationsQuery::default() }
+    }
+
+    async fn poll(&mut self, keys: &TokenKeys) -> Result<(), service::Error> {
+        let caller = Caller::of_service("revocations", keys)?;
+        let response = tokio::time::timeout(POLL_TIMEOUT, self.api.revocations(&caller, self.next)).await;
+        let list = response.map_err(service::Error::unavailable)??;
+        keys.revocations().update(&list.items);
+        self.next.since_us = Some(list.next_since_us);
+        Ok(())
+    }
+}
+
+struct Follower {
+    keys: TokenKeys,
+    /// Tried in order, until one responds.
+    sources: Vec<Source>,
+    failures: u32,
+}
+
+impl Follower {
+    async fn poll(&mut self) {
+        let mut errors = Vec::new();
+        for source in &mut self.sources {
+            let Err(error) = source.poll(&self.keys).await else {
+                if std::mem::take(&mut self.failures) >= FAILURES_TO_WARN {
+                    tracing::info!("token revocations are up to date again");
+                }
+                return;
+            };
+            errors.push(error);
+        }
+        // An older users service has no feed. Admins must be able to work until it is upgraded.
+        if errors.iter().any(service::Error::is_not_found) {
+            self.keys.revocations().update(&[]);
+        }
+        self.failures = self.failures.saturating_add(1);
+        if self.failures == FAILURES_TO_WARN {
+            tracing::warn!(
+                ?errors,
+                "cannot read token revocations, so revoked tokens may be accepted; check that USERS_URL is set and \
+                 that the users service is running and upgraded"
+            );
+        }
+    }
+}
+
+/// Loads the revocations once, if it can, and then polls for more until `tasks` stop. `local` is the database of the
+/// users service if that runs in this process.
+pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdown) -> Result<(), Error> {
+    let keys = settings.keys()?;
+    // Without either, the address of the users service is a guess, and admins must not depend on it.
+    if local.is_some() || settings.url(ServiceName::Users).is_some() {
+        keys.revocations().expect_update();
+    }
+    let sources = match local {
+        Some(database) => vec![Source::new(RevocationFeed(database))],
+        None => remote_sources(settings)?,
+    };
+    let mut follower = Follower { keys, sources, failures: 0 };
+    follower.poll().await;
+    let polls = async move {
+        loop {
+            tokio::time::sleep(POLL_INTERVAL).await;
+            follower.poll().await;
+        }
+    };
+    let stop = tasks.token();
+    tasks.spawn("token revocations", async move {
+        tokio::select! {
+            () = stop.cancelled() => {}
+            () = polls => {}
+        }
+    });
+    Ok(())
+}
+
+/// Returns the users service and, if this process has a login for it, that service's database. The pool connects only
+/// when it is used.
+fn remote_sources(settings: &Settings) -> Result<Vec<Source>, Error> {
+    let mut sources = vec![Source::new(users_client::Http::new(&settings.url_or_default(ServiceName::Users)?)?)];
+    if let Ok(login) = settings.login(ServiceName::Users) {
+        let limits = PoolLimits { max: 1, warm: 0, ..settings.pool_limits(ServiceName::Users)? };
+        sources.push(Source::new(RevocationFeed(Database::connect(&login, &limits)?)));
+    }
+    Ok(sources)
+}

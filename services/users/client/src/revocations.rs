@@ -1,0 +1,40 @@
+//! The feed of token revocations, which every process polls.
+
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Revocation};
+use utoipa::{IntoParams, ToSchema};
+
+use crate::Http;
+
+/// `GET /revocations`
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct RevocationsQuery {
+    /// `next_since_us` of the previous response. If omitted, all revocations of the last 25 hours are returned.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since_us: Option<i64>,
+}
+
+/// Recent revocations.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RevocationList {
+    /// The newest revocations, at most 100,001. Consecutive responses overlap.
+    pub items: Vec<Revocation>,
+    /// The `since_us` of the next request.
+    pub next_since_us: i64,
+}
+
+/// Reads token revocations.
+#[async_trait]
+pub trait RevocationsApi: Send + Sync {
+    /// Returns the revocations since a previous call. Admins only.
+    async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error>;
+}
+
+#[async_trait]
+impl RevocationsApi for Http {
+    async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
+        self.0.get(caller, "/revocations").query(&query).send().await
+    }
+}

@@ -1,0 +1,30 @@
+//! The feed of token revocations. See ADR 34 in `docs/adr`.
+
+use std::time::Duration;
+
+use async_trait::async_trait;
+use chrono::{DateTime, Utc};
+use database::Database;
+use service::{Caller, Error, REVOCATION_LIFETIME};
+use users_client::revocations::{RevocationList, RevocationsApi, RevocationsQuery};
+
+use crate::repository::revocations;
+
+/// Overlap of consecutive responses. A revocation gets its time before it commits, so it can appear after newer ones.
+const OVERLAP: Duration = Duration::from_secs(60);
+
+/// Reads revocations from the database of the users service. Needs nothing else of the service, so another process can
+/// use it while the service is down.
+pub struct RevocationFeed(pub Database);
+
+#[async_trait]
+impl RevocationsApi for RevocationFeed {
+    async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
+        caller.admin()?;
+        let now = Utc::now();
+        let since = query.since_us.and_then(DateTime::from_timestamp_micros).unwrap_or_default();
+        let db = self.0.read().await?;
+        let (as_of, items) = revocations::list(&db, since.clamp(now - REVOCATION_LIFETIME, now)).await?;
+        Ok(RevocationList { items, next_since_us: (as_of - OVERLAP).timestamp_micros() })
+    }
+}
