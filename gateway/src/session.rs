@@ -16,6 +16,7 @@ use axum::http::header::{ACCEPT_LANGUAGE, COOKIE, HOST, HeaderValue, ORIGIN};
 use axum::http::{HeaderMap, StatusCode};
 use chrono::{DateTime, Utc};
 use events::Language;
+use service::FORWARDED_HOST;
 use users_client::{Logout, Refresh, Secret};
 
 use crate::errors::{fault, payload};
@@ -42,6 +43,8 @@ const MAX_TOKEN_BYTES: usize = 128;
 #[derive(Default)]
 pub struct Session {
     page: Page,
+    /// The headers that made the page foreign, for the log.
+    mismatch: Option<String>,
     language: Option<Language>,
     presented: Option<Secret>,
     leaving: Mutex<Option<HeaderValue>>,
@@ -72,7 +75,11 @@ impl Session {
         let presented = if page == Page::Foreign { None } else { token(headers) };
         let accepted = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
         let language = accepted.and_then(Language::accepted);
-        Session { page, language, presented, ..Session::default() }
+        let mismatch = (page == Page::Foreign).then(|| {
+            let [origin, host, forwarded] = ["origin", "host", FORWARDED_HOST].map(|name| first_value(headers, name));
+            format!("Origin {origin:.200}, Host {host:.200}, trusted X-Forwarded-Host {forwarded:.200}")
+        });
+        Session { page, mismatch, language, presented, ..Session::default() }
     }
 
     /// Returns the best supported match for the request's `Accept-Language`, if there is one.
@@ -88,6 +95,13 @@ impl Session {
     /// Sets the cookie to a refresh token, until that token expires.
     pub fn keep(&self, token: &Secret, until: DateTime<Utc>) {
         self.is_begun.store(true, Ordering::Relaxed);
+        if let Some(headers) = &self.mismatch {
+            tracing::warn!(
+                headers,
+                "no session cookie was set, because Origin does not match the host. A reverse proxy must pass Host \
+                 unchanged, or send X-Forwarded-Host and be listed in TRUSTED_PROXIES"
+            );
+        }
         self.leave(token.reveal(), (until - Utc::now()).num_seconds().max(0));
     }
 
@@ -119,12 +133,25 @@ impl Session {
     }
 }
 
-/// Whether the request's `Origin` matches its `Host`. A reverse proxy must leave `Host` unchanged.
+/// Whether the request's `Origin` matches its `Host`, or the `X-Forwarded-Host` of a trusted proxy.
 pub fn is_own_origin(headers: &HeaderMap) -> bool {
-    let text = |value: Option<&HeaderValue>| value.and_then(|value| value.to_str().ok()).map(str::to_owned);
-    let origin = text(headers.get(ORIGIN));
-    let authority = origin.as_deref().and_then(|origin| origin.split_once("://")).map(|(_, authority)| authority);
-    authority.is_some() && authority == text(headers.get(HOST)).as_deref()
+    let origin = headers.get(ORIGIN).and_then(|origin| origin.to_str().ok()?.split_once("://"));
+    let Some((scheme, authority)) = origin else { return false };
+    let default_port = if scheme == "https" { ":443" } else { ":80" };
+    let authority = authority.strip_suffix(default_port).unwrap_or(authority);
+    let is_origin = |host: &str| {
+        !host.is_empty() && host.strip_suffix(default_port).unwrap_or(host).eq_ignore_ascii_case(authority)
+    };
+    let forwarded = first_value(headers, FORWARDED_HOST);
+    is_origin(first_value(headers, HOST.as_str()))
+        || is_origin(forwarded)
+        || !forwarded.is_empty() && is_origin(&format!("{forwarded}:{}", first_value(headers, "x-forwarded-port")))
+}
+
+/// Returns the first element of a header, which in a chain of proxies is the browser's. Empty if there is none.
+fn first_value<'a>(headers: &'a HeaderMap, name: &str) -> &'a str {
+    let line = headers.get(name).and_then(|value| value.to_str().ok());
+    line.and_then(|line| line.split(',').next()).unwrap_or_default().trim()
 }
 
 fn token(headers: &HeaderMap) -> Option<Secret> {
@@ -173,7 +200,7 @@ impl SessionMutations {
     /// Exchanges the refresh token in the browser's HttpOnly cookie for a bearer token and a new refresh token. Several
     /// tabs can do this concurrently. Returns nulls if there is no session, or if the page's origin differs from that
     /// of `/graphql`. A separate storefront must therefore proxy `/graphql` under its own origin, with `Host`
-    /// unchanged.
+    /// unchanged or in `X-Forwarded-Host`.
     async fn refresh_session(
         &self,
         ctx: &Context<'_>,
@@ -256,6 +283,27 @@ mod tests {
         let foreign = Session::default();
         assert!(!foreign.is_begun());
         assert_eq!((kept(&foreign), foreign.is_begun()), (None, true), "the answer holds a token nevertheless");
+    }
+
+    #[test]
+    fn a_forwarded_host_counts_like_the_host() {
+        for (origin, host, port, is_own) in [
+            ("https://shop.example", "shop.example", "", true),
+            ("https://shop.example", "Shop.Example:443, edge.internal", "", true),
+            ("https://shop.example:443", "shop.example:443", "", true),
+            ("https://shop.example:8443", "shop.example", "8443", true),
+            ("http://[2001:db8::1]:81", "[2001:db8::1]:81", "", true),
+            ("https://shop.example:8443", "shop.example", "443", false),
+            ("https://shop.example", "shop.example:80", "", false),
+            ("https://other.example", "shop.example", "", false),
+            ("https://", "", "", false),
+        ] {
+            let [forwarded_host, forwarded_port] =
+                [FORWARDED_HOST, "x-forwarded-port"].map(axum::http::HeaderName::from_static);
+            let session =
+                session(&[(HOST, "gateway:8080"), (ORIGIN, origin), (forwarded_host, host), (forwarded_port, port)]);
+            assert_eq!(kept(&session).is_some(), is_own, "{origin} through {host}");
+        }
     }
 
     #[test]

@@ -57,6 +57,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
         .address_signer()
         .address(request.headers(), correlation_id)
         .or_else(|| peer.map(|peer| config.trusted_proxies.client(peer, request.headers())));
+    config.trusted_proxies.drop_untrusted_host(peer, request.headers_mut());
     request.extensions_mut().insert(Origin { correlation_id, address, keys: config.keys.clone() });
     let method = method_label(request.method());
     let path = request.extensions().get::<MatchedPath>().cloned();

@@ -40,7 +40,7 @@ pub use extract::{Binary, Json, Path, Query};
 pub use idempotency::IdempotencyKey;
 pub use ids::IdsQuery;
 pub use pagination::{Page, PageQuery};
-pub use proxies::TrustedProxies;
+pub use proxies::{FORWARDED_HOST, TrustedProxies};
 pub use rate_limit::AddressLimit;
 pub use revocations::{MAX_REVOCATIONS, REVOCATION_LIFETIME, Revocation, Revocations};
 pub use router::ApiRouter;

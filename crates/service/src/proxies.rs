@@ -1,4 +1,5 @@
-//! Trusted proxies: determines the client address from `X-Forwarded-For`.
+//! Trusted proxies: determines the client address from `X-Forwarded-For`, and decides whether
+//! `X-Forwarded-Host` counts.
 
 use std::net::IpAddr;
 use std::str::FromStr;
@@ -8,8 +9,12 @@ use axum::http::HeaderMap;
 /// Header in which a proxy, or Prost's own HTTP client, forwards the client address.
 pub(crate) const FORWARDED_FOR: &str = "x-forwarded-for";
 
-/// Proxies whose `X-Forwarded-For` is trusted (`TRUSTED_PROXIES`: comma-separated addresses and networks). Empty by
-/// default, so the peer is the client. Prost's own processes need not be listed: they sign the address they forward.
+/// Header in which a proxy that rewrites `Host` forwards the original. Handlers see it only if the proxy is trusted.
+pub const FORWARDED_HOST: &str = "x-forwarded-host";
+
+/// Proxies whose `X-Forwarded-For` and `X-Forwarded-Host` are trusted (`TRUSTED_PROXIES`: comma-separated addresses and
+/// networks). Empty by default, so the peer is the client. Prost's own processes need not be listed: they sign the
+/// address they forward.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TrustedProxies(Vec<Network>);
 
@@ -27,10 +32,11 @@ impl TrustedProxies {
             return peer;
         }
         let mut client = peer;
-        let forwarded = headers.get_all(FORWARDED_FOR).iter().filter_map(|value| value.to_str().ok());
-        let hops: Vec<&str> = forwarded.flat_map(|line| line.split(',')).map(str::trim).collect();
-        for hop in hops.into_iter().rev() {
-            let Ok(address) = hop.parse::<IpAddr>() else { break };
+        // Split as bytes: what the client wrote at the start of a line must not make the proxy's part unreadable.
+        let lines = headers.get_all(FORWARDED_FOR).iter();
+        let hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).map(<[u8]>::trim_ascii);
+        for hop in hops.rev().filter(|hop| !hop.is_empty()) {
+            let Some(address) = std::str::from_utf8(hop).ok().and_then(hop_address) else { break };
             client = address.to_canonical();
             if !self.trusts(client) {
                 break;
@@ -39,9 +45,29 @@ impl TrustedProxies {
         client
     }
 
+    /// Removes `X-Forwarded-Host` unless the peer is a trusted proxy.
+    pub(crate) fn drop_untrusted_host(&self, peer: Option<IpAddr>, headers: &mut HeaderMap) {
+        if !peer.is_some_and(|peer| self.trusts(peer.to_canonical())) {
+            headers.remove(FORWARDED_HOST);
+        }
+    }
+
     fn trusts(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(address))
     }
+}
+
+/// Parses one hop. Proxies may add a port, brackets, an IPv6 zone or quotes to the address.
+fn hop_address(hop: &str) -> Option<IpAddr> {
+    let address = |text: &str| {
+        let text = text.strip_prefix('[').and_then(|inner| inner.strip_suffix(']')).unwrap_or(text);
+        text.split_once('%').map_or(text, |(address, _zone)| address).parse::<IpAddr>().ok()
+    };
+    let hop = hop.trim_matches('"');
+    address(hop).or_else(|| {
+        let (host, port) = hop.rsplit_once(':')?;
+        port.parse::<u16>().ok().and(address(host))
+    })
 }
 
 impl Network {
@@ -105,6 +131,37 @@ mod tests {
         assert_eq!(client("10.0.0.0/8,::1", "::1", &["1.2.3.4"]), "1.2.3.4");
         assert_eq!(client("10.0.0.0/8", "::ffff:10.1.2.3", &["1.2.3.4"]), "1.2.3.4");
         assert_eq!(client("0.0.0.0/0", "10.1.2.3", &["1.2.3.4"]), "1.2.3.4");
+    }
+
+    #[test]
+    fn a_hop_may_have_a_port_brackets_a_zone_or_quotes() {
+        for (line, expected) in [
+            ("203.0.113.7:50986", "203.0.113.7"),
+            ("203.0.113.7:50986, 10.9.9.9:443,", "203.0.113.7"),
+            ("[::ffff:203.0.113.7]:80", "203.0.113.7"),
+            ("é, 203.0.113.7", "203.0.113.7"),
+            ("[2001:db8::7]", "2001:db8::7"),
+            ("[2001:db8::7]:50986", "2001:db8::7"),
+            ("\"[2001:db8::7]:50986\"", "2001:db8::7"),
+            ("2001:db8::7:50986", "2001:db8::7"),
+            ("2001:db8::7:443", "2001:db8::7:443"),
+            ("[2001:db8::7%eth0]:80", "2001:db8::7"),
+            ("203.0.113.7:http", "10.1.2.3"),
+            ("[2001:db8::7", "10.1.2.3"),
+        ] {
+            assert_eq!(client("10.0.0.0/8", "10.1.2.3", &["6.6.6.6", line]), expected, "{line}");
+        }
+    }
+
+    #[test]
+    fn only_a_trusted_proxy_can_forward_a_host() {
+        let proxies: TrustedProxies = "10.0.0.0/8".parse().unwrap();
+        for (peer, is_kept) in [("10.1.2.3", true), ("::ffff:10.1.2.3", true), ("203.0.113.9", false)] {
+            let mut headers = HeaderMap::new();
+            headers.insert(FORWARDED_HOST, "shop.example".parse().unwrap());
+            proxies.drop_untrusted_host(peer.parse().ok(), &mut headers);
+            assert_eq!(headers.contains_key(FORWARDED_HOST), is_kept, "{peer}");
+        }
     }
 
     #[test]
