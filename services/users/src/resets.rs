@@ -18,7 +18,7 @@ use uuid::Uuid;
 use crate::Users;
 use crate::model::Attempt;
 use crate::repository::{self, Credentials, Limit, resets};
-use crate::sessions::{token_hash, too_many_failures};
+use crate::sessions::token_hash;
 
 const RESET: &str = "password_reset";
 const CHANGED: &str = "password_changed";
@@ -55,7 +55,8 @@ pub(crate) async fn request(
     language: Language,
 ) -> Result<(), Error> {
     if let Some(after) = repository::fail(tx, &Attempt::new("letters", caller.address), REQUESTS).await? {
-        return Err(too_many_failures(after));
+        let message = "too many password reset requests from your network; please try again later";
+        return Err(Error::too_many_requests(message, after));
     }
     let Some(account) = resets::find_by_email(tx, email).await? else { return Ok(()) };
     let id = account.user.id;
