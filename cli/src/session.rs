@@ -90,7 +90,11 @@ pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<V
     let mut variables: Vec<(String, String)> = std::env::vars().filter(|(name, _)| !is_decided_here(name)).collect();
     let mut decide = |name: &str, value: String| variables.push((name.to_owned(), value));
     decide("JWT_SECRET", folder.jwt_secret()?);
-    decide("DEMO", (!folder.is_without_demo()).to_string());
+    if folder.is_without_demo() {
+        decide("DEMO", false.to_string());
+    } else if asks_for_demo() || shop.is_none_or(|shop| shop.host.to_canonical().is_loopback()) {
+        decide("DEMO", true.to_string());
+    }
     let postgres = folder.postgres();
     for (name, database) in [("DATABASE_URL", DATABASE), ("ANALYTICS_DATABASE_URL", ANALYTICS_DATABASE)] {
         match postgres.socket_url(database)? {
@@ -111,9 +115,15 @@ pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<V
     Ok(variables)
 }
 
+/// Whether the environment has `DEMO=true`, which opens a demo shop's admin login to the network.
+fn asks_for_demo() -> bool {
+    Env::process().get("DEMO").is_some_and(|value| value == "true")
+}
+
 /// Returns the names of the set environment variables that `prost up` ignores.
-pub fn ignored_variables() -> Vec<String> {
-    std::env::vars().map(|(name, _)| name).filter(|name| is_decided_here(name)).collect()
+pub fn ignored_variables(folder: &DataFolder) -> Vec<String> {
+    let is_honoured = |name: &str| name == "DEMO" && asks_for_demo() && !folder.is_without_demo();
+    std::env::vars().map(|(name, _)| name).filter(|name| is_decided_here(name) && !is_honoured(name)).collect()
 }
 
 /// Whether the data folder determines this variable. Values meant for other deployments must not leak into its shop.

@@ -115,7 +115,7 @@ async fn open(
             Ok(()) => {
                 terminal::finish(progress);
                 drop(starting);
-                announce(plan, logins, audience)?;
+                announce(plan, &logins, audience)?;
                 ended(serving.await, signals)
             }
             Err(error) => Err(error),
@@ -148,11 +148,7 @@ fn announce(plan: &Plan, logins: &[DemoLogin], audience: Audience) -> Result<()>
 }
 
 /// Sets up the servers, databases, secrets, tables and demo data.
-async fn prepare(
-    plan: &Plan,
-    private: &[Arc<dyn Server>],
-    progress: &Progress,
-) -> Result<(Settings, &'static [DemoLogin])> {
+async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) -> Result<(Settings, Vec<DemoLogin>)> {
     logging::start(logging::Default::Quiet)?;
     for server in private {
         server.prepare(progress).await?;
@@ -162,7 +158,7 @@ async fn prepare(
     for database in [DATABASE, ANALYTICS_DATABASE] {
         postgres.create_database(database).await?;
     }
-    let ignored = session::ignored_variables();
+    let ignored = session::ignored_variables(&plan.folder);
     if !ignored.is_empty() {
         progress.step(format!("prost up ignores these environment variables: {}", ignored.join(", ")));
     }
@@ -191,11 +187,11 @@ async fn prepare(
             plan.folder.command(&format!("users new-password {email}"))
         ));
     }
-    Ok((settings, &[]))
+    Ok((settings, Vec::new()))
 }
 
 fn private_settings(plan: &Plan) -> Result<Settings> {
-    Ok(Settings::new(Env::map(session::private_environment(&plan.folder, Some(&plan.shop))?))?)
+    Ok(Settings::new(Env::map(session::private_environment(&plan.folder, Some(&plan.shop))?))?.demo_by_default())
 }
 
 /// Starts the servers in spawned tasks, so that cancellation leaves none half-started.

@@ -1,5 +1,7 @@
 //! The summary that `up` prints when the shop is ready.
 
+use service::Role;
+
 use crate::{
     data_folder::{DataFolder, Shop, in_shell},
     terminal::Paint,
@@ -19,6 +21,13 @@ pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint
         text.push_str(&format!("\n{}\n", paint.bold("Demo logins")));
         for DemoLogin { email, password, role, .. } in logins {
             text.push_str(&format!("  {email}  {password}  ({role})\n"));
+        }
+        if logins.iter().all(|login| login.role != Role::Admin) {
+            text.push_str(&format!(
+                "  The public admin password is refused, because the shop listens on {}. Get your own with\n  {}, or start with DEMO=true to let anybody in.\n",
+                shop.host,
+                folder.command("users new-password admin@prost.example"),
+            ));
         }
     }
     let things = if logins.is_empty() { IN_AN_EMPTY_SHOP } else { IN_THE_DEMO };

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use messaging::Transport;
+use service::Role;
 
 use super::serve::{catalogue, open_database};
 use super::{Error, Settings};
@@ -10,14 +11,20 @@ use crate::service_name::ServiceName;
 
 /// Loads the demo catalogue into an empty shop. In a demo shop it also creates and returns the demo logins, whose
 /// passwords are public. Existing data is left unchanged.
-pub async fn seed(settings: &Settings) -> Result<&'static [users::DemoLogin], Error> {
+pub async fn seed(settings: &Settings) -> Result<Vec<users::DemoLogin>, Error> {
     let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
     products::seed(&products).await?;
     if !settings.is_demo()? {
-        return Ok(&[]);
+        return Ok(Vec::new());
     }
     users(settings).await?.seed().await?;
-    Ok(&users::DEMO_LOGINS)
+    shown_logins(settings)
+}
+
+/// Returns the demo logins that this shop accepts.
+fn shown_logins(settings: &Settings) -> Result<Vec<users::DemoLogin>, Error> {
+    let shows_admin = settings.demo_admin()? != users::DemoAdmin::Nobody;
+    Ok(users::DEMO_LOGINS.into_iter().filter(|login| shows_admin || login.role != Role::Admin).collect())
 }
 
 /// Whether the shop has accounts but no demo accounts, which means that it was never a demo.
@@ -31,13 +38,13 @@ pub async fn lock_demo_logins(settings: &Settings) -> Result<Vec<&'static str>, 
 }
 
 /// Builds the gateway's demo features: the logins it shows and the poison messages it can send.
-pub fn of_gateway(transport: Transport) -> Arc<gateway::Demo> {
+pub fn of_gateway(settings: &Settings, transport: Transport) -> Result<Arc<gateway::Demo>, Error> {
     let login = |login: &users::DemoLogin| gateway::DemoLogin {
         email: login.email.to_owned(),
         password: login.password.to_owned(),
         role: login.role,
     };
-    gateway::Demo::new(users::DEMO_LOGINS.iter().map(login).collect(), gateway::poison_over(transport))
+    Ok(gateway::Demo::new(shown_logins(settings)?.iter().map(login).collect(), gateway::poison_over(transport)))
 }
 
 /// Gives a user the admin role.

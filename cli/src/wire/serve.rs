@@ -313,7 +313,9 @@ impl<'a> Process<'a> {
         let token = self.tasks.token();
         Ok(match service {
             ServiceName::Users => {
-                let users = users::Users::new(database.clone(), self.settings.keys()?, tunables.users.clone());
+                let config = users::UsersConfig { demo_admin: self.settings.demo_admin()?, ..tunables.users.clone() };
+                let users = users::Users::new(database.clone(), self.settings.keys()?, config);
+                users.log_out_demo_admins().await?;
                 self.clients.users.get_or_insert_with(|| users.clone());
                 self.users_database = Some(database.clone());
                 if let Some(mailer) = self.mailer.clone() {
@@ -397,7 +399,7 @@ impl Process<'_> {
     async fn mount_gateway(&self) -> Result<Router, Error> {
         let transport = self.transport(ServiceName::Gateway, None)?;
         let tap = gateway::tap_source(transport.clone());
-        let demo = self.settings.is_demo()?.then(|| demo::of_gateway(transport.clone()));
+        let demo = self.settings.is_demo()?.then(|| demo::of_gateway(self.settings, transport.clone())).transpose()?;
         let config = gateway::GatewayConfig { demo, ..self.settings.gateway()? };
         let gateway = gateway::Gateway::new(self.clients.all(), tap, config, self.sockets.clone());
         let router = gateway::router(gateway);

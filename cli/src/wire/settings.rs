@@ -4,6 +4,7 @@ mod collector;
 mod names;
 mod tunables;
 
+use std::net::IpAddr;
 use std::num::NonZeroU16;
 use std::time::Duration;
 
@@ -26,6 +27,8 @@ pub struct Settings {
     owner_url: Option<String>,
     /// Shared by all token keys of the process.
     revocations: Revocations,
+    /// The value of `DEMO` if it is unset.
+    is_demo_by_default: bool,
     /// Timeouts, limits and retention periods of the services.
     pub tunables: Tunables,
 }
@@ -48,6 +51,7 @@ impl Settings {
             owner_url: postgres_url(&env, "DATABASE_URL"),
             env,
             revocations: Revocations::default(),
+            is_demo_by_default: false,
             tunables,
         };
         settings.check_urls()?;
@@ -267,7 +271,26 @@ impl Settings {
 
     /// Whether demo mode is on: the gateway shows the demo logins, and admins can send poison messages.
     pub fn is_demo(&self) -> Result<bool, Error> {
-        Ok(self.env.parse_or("DEMO", false, "true or false")?)
+        Ok(self.env.parse_or("DEMO", self.is_demo_by_default, "true or false")?)
+    }
+
+    /// Turns demo mode on unless `DEMO` is set. Unlike `DEMO=true`, this does not open the demo admin to the network.
+    pub fn demo_by_default(self) -> Settings {
+        Settings { is_demo_by_default: true, ..self }
+    }
+
+    /// Returns who may log in as the demo admin, whose password is public.
+    pub fn demo_admin(&self) -> Result<users::DemoAdmin, Error> {
+        let host = self.host();
+        let is_loopback = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
+            Ok(address) => address.to_canonical().is_loopback(),
+            Err(_) => host.eq_ignore_ascii_case("localhost"),
+        };
+        Ok(match (self.env.parse_or("DEMO", false, "true or false")?, is_loopback) {
+            (true, _) => users::DemoAdmin::Anybody,
+            (false, true) => users::DemoAdmin::Loopback,
+            (false, false) => users::DemoAdmin::Nobody,
+        })
     }
 
     /// Returns the trace collector, if one is configured.

@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use crate::Users;
 use crate::model::Attempt;
-use crate::repository;
+use crate::repository::{self, Credentials};
 
 /// Rows per insert statement.
 const CHUNK: usize = 1000;
@@ -83,18 +83,19 @@ impl Users {
     pub async fn lock_demo_logins(&self) -> Result<Vec<&'static str>, Error> {
         let mut locked = Vec::new();
         for login in DEMO_LOGINS {
-            let found = {
-                let db = self.database.read().await?;
-                let attempt = Attempt::new(login.email, None);
-                repository::find_for_login(&db, &attempt, self.limit(), login.email).await?.1
-            };
-            let Some(found) = found else { continue };
+            let Some(found) = self.demo_account(login).await? else { continue };
             if self.hasher.verify(None, Secret::new(login.password), Some(found.password_hash)).await? {
                 self.renew_password(login.email).await?;
                 locked.push(login.email);
             }
         }
         Ok(locked)
+    }
+
+    /// Finds the account with the email address of a demo login.
+    pub(crate) async fn demo_account(&self, login: DemoLogin) -> Result<Option<Credentials>, Error> {
+        let db = self.database.read().await?;
+        Ok(repository::find_for_login(&db, &Attempt::new(login.email, None), self.limit(), login.email).await?.1)
     }
 
     /// Registers `count` customers who all have `password`, with one hash and a few statements.

@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use service::{ConfigError, Env};
 
+use crate::DemoAdmin;
+
 /// Minimum bcrypt cost. Lower settings are rejected.
 const MIN_COST: u32 = 10;
 const MAX_COST: u32 = 16;
@@ -38,6 +40,8 @@ pub struct UsersConfig {
     pub sends_email: bool,
     /// Grace period in which a used refresh token returns its next unused successor instead of ending the session.
     pub refresh_grace: Duration,
+    /// Who may log in as the demo admin while its password is public.
+    pub demo_admin: DemoAdmin,
 }
 
 impl Default for UsersConfig {
@@ -54,6 +58,7 @@ impl Default for UsersConfig {
             guests_kept: Duration::from_secs(180 * 24 * 60 * 60),
             sends_email: false,
             refresh_grace: Duration::from_secs(30),
+            demo_admin: DemoAdmin::Loopback,
         }
     }
 }

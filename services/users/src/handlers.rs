@@ -188,6 +188,9 @@ impl UsersApi for Users {
         let Some(credentials) = credentials.filter(|_| is_right) else {
             return Err(self.failed(attempt, invalid_credentials()).await);
         };
+        if self.is_barred_demo_admin(&credentials.user, caller.address).await? {
+            return Err(invalid_credentials());
+        }
         let refresh = RefreshToken::random();
         let (token, checked) = (refresh.stored(self.config.refresh_lifetime), credentials.clone());
         let started = self
@@ -213,7 +216,7 @@ impl UsersApi for Users {
         self.logged_in(credentials.user, refresh)
     }
 
-    async fn refresh(&self, _caller: &Caller, input: Refresh) -> Result<LoginAnswer, Error> {
+    async fn refresh(&self, caller: &Caller, input: Refresh) -> Result<LoginAnswer, Error> {
         let used = token_hash(&input.refresh_token);
         let successors = RefreshToken::successors(&self.keys, &used);
         let stored = successors.each_ref().map(|next| next.stored(self.config.refresh_lifetime));
@@ -225,6 +228,9 @@ impl UsersApi for Users {
         let refreshed = traded.and_then(|(user, place)| Some((user, successors.into_iter().nth(place)?)));
         let invalid = || Error::unauthenticated("invalid_refresh_token", "this session has ended; log in again");
         let (user, next) = refreshed.ok_or_else(invalid)?;
+        if self.is_barred_demo_admin(&user, caller.address).await? {
+            return Err(invalid());
+        }
         self.logged_in(user, next)
     }
 

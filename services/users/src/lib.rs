@@ -5,6 +5,7 @@
 mod accounts;
 mod api;
 mod config;
+mod demo_admin;
 mod handlers;
 mod hasher;
 mod model;
@@ -26,6 +27,7 @@ use tokio_util::sync::CancellationToken;
 pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
 pub use api::router;
 pub use config::UsersConfig;
+pub use demo_admin::DemoAdmin;
 use hasher::Hasher;
 pub use revocations::RevocationFeed;
 

@@ -1,0 +1,56 @@
+//! Keeps an admin with a public demo password out of a shop that others can reach.
+//!
+//! The password stays as it is, so the login works again when the shop is local again or runs with `DEMO=true`.
+
+use std::net::IpAddr;
+
+use service::{Error, Role};
+use users_client::{Secret, User};
+
+use crate::{DEMO_LOGINS, Users, repository};
+
+/// The clients that may use a demo login that has the admin role and its public password.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DemoAdmin {
+    /// All clients.
+    Anybody,
+    /// Clients on this machine. A gateway or proxy in front of the service may have others.
+    Loopback,
+    /// No client.
+    Nobody,
+}
+
+impl Users {
+    /// Whether the user is an admin with a public password, which the client at `address` may not use.
+    pub(crate) async fn is_barred_demo_admin(&self, user: &User, address: Option<IpAddr>) -> Result<bool, Error> {
+        let is_allowed = match self.config.demo_admin {
+            DemoAdmin::Anybody => true,
+            DemoAdmin::Loopback => address.is_none_or(|address| address.is_loopback()),
+            DemoAdmin::Nobody => false,
+        };
+        let login = DEMO_LOGINS.iter().find(|login| login.email.eq_ignore_ascii_case(&user.email));
+        let Some(login) = login.filter(|_| !is_allowed && user.role == Role::Admin) else { return Ok(false) };
+        let found = {
+            let db = self.database.read().await?;
+            repository::credentials_of(&db, user.id).await?
+        };
+        self.hasher.verify(address, Secret::new(login.password), found.map(|found| found.password_hash)).await
+    }
+
+    /// Ends the sessions and revokes the tokens of demo admins whom no client may use. Call it before serving.
+    pub async fn log_out_demo_admins(&self) -> Result<(), Error> {
+        for login in DEMO_LOGINS {
+            let Some(found) = self.demo_account(login).await? else { continue };
+            if self.is_barred_demo_admin(&found.user, None).await? {
+                let id = found.user.id;
+                self.database.write(move |tx| Box::pin(async move { repository::end_sessions(tx, id).await })).await?;
+                tracing::warn!(
+                    "the demo admin {0} cannot log in, because its password is public and HOST is not a loopback \
+                     address. Run `prost users new-password {0}`, or set DEMO=true to let anybody in",
+                    login.email
+                );
+            }
+        }
+        Ok(())
+    }
+}
