@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use events::{OrderStatus, UserId};
 use operations::{OperationsApi, Trace};
-use orders_client::{OrderFilter, OrderNumber, OrdersApi, Saga, SagaDetail, SagaFilter};
+use orders_client::{Order, OrderFilter, OrderNumber, OrdersApi, Saga, SagaDetail, SagaFilter};
 use serde_json::json;
 use service::{Caller, PageQuery};
 use users_client::UserFilter;
@@ -39,7 +39,7 @@ enum Action {
         /// Filter by status: an order status, or STUCK
         #[arg(long, value_name = "STATUS", value_parser = status)]
         status: Option<String>,
-        /// Filter by the email address of the customer's account
+        /// Filter by the customer's email address
         #[arg(long, value_name = "EMAIL")]
         email: Option<String>,
         /// Maximum number of sagas to list
@@ -87,11 +87,12 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         let (orders, caller) = (wire::sagas(settings).await?, operator::caller()?);
         match action {
             Action::List { status, email, limit } => {
-                let user_id = match email {
-                    Some(email) => Some(account(settings, &caller, &email).await?),
-                    None => None,
+                let users = match email {
+                    Some(email) => customers(settings, &caller, &email).await?.into_iter().map(Some).collect(),
+                    None => vec![None],
                 };
-                list(&orders, &caller, SagaFilter { status, user_id }, limit, json).await
+                let filter = |user_id| SagaFilter { status: status.clone(), user_id };
+                list(&orders, &caller, &users.into_iter().map(filter).collect::<Vec<_>>(), limit, json).await
             }
             Action::Show { id } => {
                 let id = id_of(&orders, &caller, id).await?;
@@ -116,23 +117,35 @@ async fn id_of(orders: &Arc<dyn OrdersApi>, caller: &Caller, wanted: Wanted) -> 
         Wanted::Number(number) => number,
     };
     let filter = OrderFilter { number: Some(number.clone()), ..OrderFilter::default() };
-    let found = orders.orders(caller, filter, PageQuery::first(1)).await?;
-    found.items.first().map(|order| order.id.uuid()).ok_or_else(|| {
-        let fix = "List sagas with ./prost saga list";
-        Error::failed(format!("no order has the number {}", number.as_str().to_uppercase()), fix)
-    })
+    let found = orders.orders(caller, filter, PageQuery::default()).await?;
+    let number = number.as_str();
+    match found.items.as_slice() {
+        [] => Err(Error::failed(format!("no order has the number {number}"), "List sagas with ./prost saga list")),
+        [order] => Ok(order.id.uuid()),
+        several => {
+            let describe = |order: &Order| format!("{} (placed {} UTC)", order.id, time(order.created_at));
+            let orders = several.iter().map(describe).collect::<Vec<_>>().join(", ");
+            Err(Error::failed(format!("several orders match {number}: {orders}"), "Use the order id instead"))
+        }
+    }
 }
 
-/// Finds a user by email address, ignoring case.
-async fn account(settings: &Settings, caller: &Caller, email: &str) -> Result<UserId> {
+/// Finds the account and all guests with an email address, ignoring case.
+async fn customers(settings: &Settings, caller: &Caller, email: &str) -> Result<Vec<UserId>> {
     let filter = UserFilter { q: Some(email.to_owned()), ..UserFilter::default() };
     let accounts = wire::accounts(settings).await?;
-    let found = accounts.users(caller, filter, PageQuery::first(20)).await?;
-    let is_theirs = |user: &&users_client::User| user.email.eq_ignore_ascii_case(email.trim());
-    found.items.iter().find(is_theirs).map(|user| user.id).ok_or_else(|| {
-        let fix = "Look up the order by its id with ./prost saga show";
-        Error::failed(format!("no account has the email address {email}"), fix)
+    let found = operator::up_to(usize::MAX, async |page| {
+        let found = accounts.users(caller, filter.clone(), page).await?;
+        Ok((found.items, found.next_cursor))
     })
+    .await?;
+    let is_theirs = |user: &&users_client::User| user.email.eq_ignore_ascii_case(email.trim());
+    let ids: Vec<UserId> = found.iter().filter(is_theirs).map(|user| user.id).collect();
+    if ids.is_empty() {
+        let fix = "Look up the order by its id with ./prost saga show";
+        return Err(Error::failed(format!("no account has the email address {email}"), fix));
+    }
+    Ok(ids)
 }
 
 /// Collects the saga's events from all services. Services whose database is unreachable are listed in the result.
@@ -172,16 +185,21 @@ fn unknown(error: service::Error, id: Uuid) -> Error {
 async fn list(
     orders: &Arc<dyn OrdersApi>,
     caller: &Caller,
-    filter: SagaFilter,
+    filters: &[SagaFilter],
     limit: usize,
     json: bool,
 ) -> Result<()> {
-    let everything = filter.status.is_none() && filter.user_id.is_none();
-    let items: Vec<Saga> = operator::up_to(limit, async |page| {
-        let found = orders.sagas(caller, filter.clone(), page).await?;
-        Ok((found.items, found.next_cursor))
-    })
-    .await?;
+    let everything = filters.iter().all(|filter| filter.status.is_none() && filter.user_id.is_none());
+    let mut items: Vec<Saga> = Vec::new();
+    for filter in filters {
+        let sagas = operator::up_to(limit, async |page| {
+            let found = orders.sagas(caller, filter.clone(), page).await?;
+            Ok((found.items, found.next_cursor))
+        });
+        items.extend(sagas.await?);
+    }
+    items.sort_by_key(|saga| saga.id);
+    items.truncate(limit);
     if json {
         return terminal::print_json(&json!({ "items": items }));
     }
@@ -197,9 +215,10 @@ async fn list(
             saga.owed.join(", "),
             time(saga.updated_at),
             saga.correlation_id.to_string(),
+            saga.number_or_short(),
         ]
     };
-    let head = ["STARTED (UTC)", "ORDER", "STATUS", "PENDING COMPENSATIONS", "UPDATED (UTC)", "CORRELATION"];
+    let head = ["STARTED (UTC)", "ORDER", "STATUS", "PENDING COMPENSATIONS", "UPDATED (UTC)", "CORRELATION", "NUMBER"];
     let mut text = terminal::headed(head, items.iter().map(row));
     if items.len() == limit {
         text.push_str(&format!(
@@ -217,8 +236,12 @@ fn print_saga(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
     }
     let saga = &detail.saga;
     let mut text = format!(
-        "Order {} is {}\n  saga {}, correlation {}\n",
-        saga.order_id, saga.status, saga.id, saga.correlation_id
+        "Order {} is {}\n  number {}, saga {}, correlation {}\n",
+        saga.order_id,
+        saga.status,
+        saga.number_or_short(),
+        saga.id,
+        saga.correlation_id
     );
     if !saga.owed.is_empty() {
         text.push_str(&format!(

@@ -43,7 +43,7 @@ use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
-use orders_client::OrdersApi;
+use orders_client::{OrderLinksApi, OrdersApi};
 use payments_client::PaymentsApi;
 use products_client::imports::ImportsApi;
 use products_client::{GroupsApi, ProductsApi};
@@ -84,6 +84,8 @@ pub struct Clients {
     pub cart: Arc<dyn CartApi>,
     /// Orders.
     pub orders: Arc<dyn OrdersApi>,
+    /// The links in order emails.
+    pub order_links: Arc<dyn OrderLinksApi>,
     /// Payments.
     pub payments: Arc<dyn PaymentsApi>,
     /// Reports.

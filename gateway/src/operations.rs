@@ -193,16 +193,17 @@ impl OperationQueries {
     }
 
     /// Searches all services (admin). Accepts the id of an order, saga, correlation, event, dead letter or account; an
-    /// order number (the last eight digits of the order's id); or an email address or username, or a prefix of one.
+    /// order number; an email address or username, or a prefix of one; or the name of an order's recipient. If orders or
+    /// users is unavailable, the other results are returned with an error.
     #[graphql(complexity = "50 + 20 * child_complexity")]
     async fn search(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "An id, order number, email address or username.")] text: String,
+        #[graphql(desc = "An id, order number, email address, username or recipient's name.")] text: String,
     ) -> Result<Findings> {
         let scope = Scope::of(ctx);
         scope.caller.admin().map_err(fault)?;
-        search::search(scope, text.trim()).await.map_err(fault)
+        search::search(ctx, text.trim()).await.map_err(fault)
     }
 }
 

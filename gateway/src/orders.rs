@@ -1,6 +1,7 @@
 //! GraphQL types and queries for orders.
 
 mod by_address;
+mod links;
 mod mutations;
 mod payments;
 
@@ -16,6 +17,7 @@ use crate::scalars::{DateTime, Money};
 use crate::scope::Scope;
 use crate::users::User;
 
+pub use links::OrderLinkQueries;
 pub use mutations::OrderMutations;
 pub use payments::Payment;
 
@@ -67,6 +69,11 @@ impl Order {
     /// The order's id.
     async fn id(&self) -> ID {
         self.order.id.to_string().into()
+    }
+
+    /// The order's unique number, for people to quote, e.g. P-100001. Older orders have one like 420BB03E.
+    async fn number(&self) -> String {
+        self.order.number_or_short()
     }
 
     /// The order's status.
@@ -325,9 +332,10 @@ impl OrderQueries {
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
         #[graphql(desc = "Only orders with this status.")] status: Option<OrderStatus>,
         #[graphql(
-            desc = "Finds an order by its id, its correlation id, the id of an event that changed it, or its number \
-                    (the last eight digits of its id). Admins can also give an exact email address, which finds the \
-                    orders of the latest 100 customers with that address."
+            desc = "Finds an order by its number, its id, its correlation id, or the id of an event that changed it. \
+                    Eight hexadecimal digits find every order whose id ends in them. Admins can also give an exact \
+                    email address, or the recipient's name: each word must start a word of that name, ignoring case \
+                    and accents."
         )]
         q: Option<String>,
         #[graphql(desc = "Only orders placed at or after this time.")] from: Option<DateTime>,
@@ -359,7 +367,7 @@ impl OrderQueries {
     }
 }
 
-/// Finds orders by an id, an order number, or a customer's email address.
+/// Finds orders by an id, an order number, a customer's email address or the recipient's name.
 async fn searched(
     scope: &Scope,
     filter: OrderFilter,
@@ -369,7 +377,8 @@ async fn searched(
     let filter = match (text.parse(), text.parse()) {
         (Ok(about), _) => OrderFilter { about: Some(about), ..filter },
         (_, Ok(number)) => OrderFilter { number: Some(number), ..filter },
-        _ => return by_address::orders(scope, &filter, text, page).await,
+        _ if text.contains('@') => return by_address::orders(scope, &filter, text, page).await,
+        _ => OrderFilter { recipient: Some(text.to_owned()), ..filter },
     };
     scope.clients.orders.orders(&scope.caller, filter, page).await
 }

@@ -7,7 +7,7 @@ use crate::demo::{DemoMutations, DemoQueries};
 use crate::destinations::{DestinationMutations, DestinationQueries};
 use crate::imports::{ImportMutations, ImportQueries};
 use crate::operations::{OperationMutations, OperationQueries};
-use crate::orders::{OrderMutations, OrderQueries};
+use crate::orders::{OrderLinkQueries, OrderMutations, OrderQueries};
 use crate::products::{GroupMutations, GroupQueries, ProductMutations, ProductQueries};
 use crate::reports::ReportQueries;
 use crate::session::SessionMutations;
@@ -24,6 +24,7 @@ pub struct Query(
     CartQueries,
     DestinationQueries,
     OrderQueries,
+    OrderLinkQueries,
     UserQueries,
     OperationQueries,
     ReportQueries,

@@ -9,6 +9,7 @@ pub fn order(version: i64, status: OrderStatus) -> Order {
     let zero = Money::zero(Currency::EUR);
     Order {
         id: OrderId::new(),
+        number: None,
         user_id: UserId::new(),
         cart_id: CartId::new(),
         status,

@@ -11,7 +11,7 @@ use database::{Database, PoolLimits};
 use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
-use orders_client::OrdersApi;
+use orders_client::{OrderLinksApi, OrdersApi};
 use payments::Providers;
 use payments_client::PaymentsApi;
 use products_client::imports::ImportsApi;
@@ -161,6 +161,7 @@ struct Clients {
     imports: Option<Arc<dyn ImportsApi>>,
     cart: Option<Arc<dyn CartApi>>,
     orders: Option<Arc<dyn OrdersApi>>,
+    order_links: Option<Arc<dyn OrderLinksApi>>,
     payments: Option<Arc<dyn PaymentsApi>>,
     analytics: Option<Arc<dyn AnalyticsApi>>,
     /// Operations API of every service that has a database.
@@ -187,6 +188,7 @@ impl Clients {
             clients.cart = Some(Arc::new(cart_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Orders)? {
+            clients.order_links = Some(Arc::new(orders_client::Http::new(&url)?));
             clients.orders = Some(Arc::new(orders_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Payments)? {
@@ -215,6 +217,7 @@ impl Clients {
             imports: mounted(&self.imports),
             cart: mounted(&self.cart),
             orders: mounted(&self.orders),
+            order_links: mounted(&self.order_links),
             payments: mounted(&self.payments),
             analytics: mounted(&self.analytics),
             operations: self.operations.clone(),
@@ -350,14 +353,15 @@ impl<'a> Process<'a> {
                 let orders = orders::Orders::new(database, mounted(&self.clients.cart), tunables.orders.clone());
                 self.clients.orders.get_or_insert_with(|| orders.clone());
                 let (payments, keys) = (mounted(&self.clients.payments), self.settings.keys()?);
+                let links = orders::links::Links::new(orders.clone(), mounted(&self.clients.users), keys.clone());
+                self.clients.order_links.get_or_insert_with(|| links.clone());
                 if let Some(mailer) = self.mailer.clone() {
-                    let users = mounted(&self.clients.users);
-                    let letters = orders::deliver_emails(orders.clone(), users, keys.clone(), mailer, token.clone());
+                    let letters = orders::deliver_emails(links.clone(), mailer, token.clone());
                     self.tasks.spawn("email delivery of orders", letters);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));
                 self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, token));
-                (orders::router(orders.clone()), orders::consumers(&orders))
+                (orders::router(orders.clone()).merge(orders::links::router(links)), orders::consumers(&orders))
             }
             ServiceName::Payments => {
                 let providers = self.providers(&database)?;

@@ -24,15 +24,16 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let shopper = shop.client().with_token(token.as_str().expect("a token"));
 
     let cart = shopper.cart_with(&product, 2).await;
-    let checkout = "mutation($input: CheckoutInput!) { checkout(input: $input) { order { id } userErrors { code } } }";
+    let checkout =
+        "mutation($input: CheckoutInput!) { checkout(input: $input) { order { id number } userErrors { code } } }";
     let address = json!({"fullName": "Ada Lovelace", "line1": "Hauptstraße 1", "city": "Wien", "postalCode": "1010",
                          "countryCode": "AT"});
     let input =
         json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": address, "language": "de-AT"});
     let answer = shopper.graphql(checkout, json!({ "input": input })).await;
     let order = answer["checkout"]["order"]["id"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned();
-    let number = order[28..].to_uppercase();
-    let link = format!("https://shop.test/orders/{order}");
+    let number = answer["checkout"]["order"]["number"].as_str().expect("a number");
+    let link = format!("https://shop.test/orders/{order}/view#token=");
 
     let confirmed = mail.next_email().await;
     assert_eq!(
@@ -42,7 +43,7 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     for told in ["2 × Ceylon: 2.500,00 EUR", "Gesamt: 2.500,00 EUR", "Hauptstraße 1\n1010 Wien", &link] {
         assert!(confirmed.text.contains(told), "{told} is missing in {}", confirmed.text);
     }
-    assert!(confirmed.html.contains(&format!(r#"<a href="{link}">"#)), "{}", confirmed.html);
+    assert!(confirmed.html.contains(&format!(r#"<a href="{link}"#)), "{}", confirmed.html);
 
     let ship = "mutation($input: ShipOrderInput!) { shipOrder(input: $input) { userErrors { code } } }";
     let tracking = json!({"carrier": "Post", "number": "AT1", "url": "https://post.test/AT1"});

@@ -26,6 +26,8 @@ mod logins;
 mod messages;
 mod metrics;
 mod operations;
+mod order_links;
+mod order_search;
 mod paging;
 mod personal_data;
 mod plans;

@@ -21,6 +21,8 @@ pub struct Saga {
     pub(super) id: ID,
     /// The id of the saga's order.
     pub(super) order_id: ID,
+    /// The number of the saga's order.
+    pub(super) order_number: String,
     /// The id that the saga's events and log lines share.
     pub(super) correlation_id: ID,
     /// The saga's status: an OrderStatus value, or STUCK.
@@ -83,6 +85,7 @@ impl From<orders_client::Saga> for Saga {
         Saga {
             id: saga.id.to_string().into(),
             order_id: saga.order_id.to_string().into(),
+            order_number: saga.number_or_short(),
             correlation_id: saga.correlation_id.to_string().into(),
             status: saga.status,
             owed: saga.owed,

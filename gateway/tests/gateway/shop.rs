@@ -223,6 +223,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
     };
     Order {
         id: OrderId::new(),
+        number: Some("P-100001".to_owned()),
         user_id: buyer.id,
         cart_id: CartId::new(),
         status: OrderStatus::Pending,

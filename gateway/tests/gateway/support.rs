@@ -51,6 +51,8 @@ impl Running {
             imports: Arc::new(products_client::Http::new("http://127.0.0.1:0").unwrap()),
             cart: shop.clone(),
             orders: shop.clone(),
+            // Never called: links are tested against the real service.
+            order_links: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
             payments: shop.clone(),
             analytics: shop.clone(),
             operations: vec![Operated { service: "orders", api: shop.clone() }],

@@ -47,7 +47,8 @@ async fn place(
 }
 
 /// List the caller's orders. Admins see all users' orders.
-#[utoipa::path(get, path = "/orders", params(OrderFilter, PageQuery), responses((status = 200, body = Page<Order>)))]
+#[utoipa::path(get, path = "/orders", params(OrderFilter, PageQuery),
+    responses((status = 200, body = Page<Order>), (status = 403, body = ErrorBody)))]
 async fn list(
     State(orders): Service,
     SignedIn(caller): SignedIn,

@@ -4,16 +4,17 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use chrono::Utc;
 use events::{OrderId, UserId};
 use mail::{Due, Mail, Mailer, Recipient, Recipients};
 use serde_json::{Value, json};
-use service::{Caller, Error, TokenKeys};
+use service::Error;
 use tokio_util::sync::CancellationToken;
-use users_client::UsersApi;
 
+use crate::SERVICE;
+use crate::links::{self, Links};
 use crate::model::Stored;
 use crate::saga::Command;
-use crate::{Orders, SERVICE, repository};
 
 /// Returns the email for a saga command, if any. Failure and cancellation emails are sent only after all compensations
 /// complete.
@@ -30,38 +31,24 @@ pub fn for_command(saga: &Stored, command: &Command) -> Option<Mail> {
     Some(Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, data))
 }
 
-struct OrderRecipients {
-    orders: Arc<Orders>,
-    users: Arc<dyn UsersApi>,
-    keys: TokenKeys,
-}
-
 #[async_trait]
-impl Recipients for OrderRecipients {
+impl Recipients for Links {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
-        let caller = Caller::of_service(SERVICE, &self.keys)?;
-        let found = self.users.users_by_ids(&caller, &[user]).await?.pop();
-        Ok(found.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
+        Ok(self.customer(user).await?.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
     }
 
     async fn data(&self, letter: &Due) -> Result<Option<Value>, Error> {
         let id: OrderId = serde_json::from_value(letter.data["order_id"].clone()).map_err(Error::internal)?;
-        let db = self.orders.database.read().await?;
-        let Some(order) = repository::order(&db, id).await? else { return Ok(None) };
-        // The order number, as the storefront shows it.
-        let number = id.to_string()[28..].to_uppercase();
-        Ok(Some(json!({ "number": number, "order": order })))
+        let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
+        let Some(customer) = self.customer(order.user_id).await? else { return Ok(None) };
+        // Browsers send a fragment neither to the server nor in `Referer`.
+        let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
+        Ok(Some(json!({ "number": order.number_or_short(), "order_path": path, "order": order })))
     }
 }
 
 /// Sends queued order emails until `shutdown`.
-pub async fn deliver_emails(
-    orders: Arc<Orders>,
-    users: Arc<dyn UsersApi>,
-    keys: TokenKeys,
-    mailer: Arc<Mailer>,
-    shutdown: CancellationToken,
-) {
-    let database = orders.database.clone();
-    mail::deliver(SERVICE, database, Arc::new(OrderRecipients { orders, users, keys }), mailer, shutdown).await;
+pub async fn deliver_emails(links: Arc<Links>, mailer: Arc<Mailer>, shutdown: CancellationToken) {
+    let database = links.orders.database.clone();
+    mail::deliver(SERVICE, database, links, mailer, shutdown).await;
 }

@@ -20,6 +20,9 @@ use crate::runner::{self, Outcome};
 use crate::saga::Input;
 use crate::{Orders, OrdersConfig, SERVICE, repository};
 
+/// Maximum length of a name to search for.
+const MAX_RECIPIENT_BYTES: usize = 254;
+
 const RETRY_SAGA: Action = Action::named("saga.retry");
 const SHIP_ORDER: Action = Action::named("order.ship");
 const DELIVER_ORDER: Action = Action::named("order.deliver");
@@ -67,6 +70,14 @@ impl OrdersApi for Orders {
 
     async fn orders(&self, caller: &Caller, filter: OrderFilter, page: PageQuery) -> Result<Page<Order>, Error> {
         let claims = caller.user()?;
+        if let Some(name) = &filter.recipient {
+            caller.admin()?;
+            if name.len() > MAX_RECIPIENT_BYTES || name.contains('\0') {
+                let rule =
+                    format!("recipient must be at most {MAX_RECIPIENT_BYTES} bytes and contain no NUL characters");
+                return Err(Error::invalid("recipient", "invalid", rule));
+            }
+        }
         let user = if caller.is_admin() { filter.user_id } else { Some(claims.user_id) };
         if filter.user_id.is_some_and(|wanted| user != Some(wanted)) {
             return Page::new(&page, Vec::new(), |order: &Order| order.id);

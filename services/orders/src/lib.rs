@@ -5,6 +5,7 @@ mod consumers;
 mod durations;
 mod emails;
 mod handlers;
+pub mod links;
 mod model;
 mod placement;
 mod privacy;
@@ -40,6 +41,7 @@ pub const SCHEMA: &str = "orders";
 /// Tables that the service requires.
 pub const TABLES: &[&str] = &[
     "orders",
+    "order_keys",
     "order_items",
     "saga_states",
     "compensation_log",
@@ -61,7 +63,8 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [repository::ALL, repository::sagas::ALL, reconciliation::ALL, privacy::ALL, pruning::ALL].concat()
+    [repository::ALL, repository::search::ALL, repository::sagas::ALL, reconciliation::ALL, privacy::ALL, pruning::ALL]
+        .concat()
 }
 
 /// Settings of the orders service: saga timeouts, data retention and emails.

@@ -184,7 +184,7 @@ fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
 }
 
 /// Builds the initial order for a checkout.
-pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
+pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateTime<Utc>) -> Order {
     let Charges { shipping_total, tax_total, included_tax } = checkout.due();
     let CartCheckoutInitiated { cart_id, order_id, correlation_id, user_id, lines, total, shipping_address, .. } =
         checkout;
@@ -199,6 +199,7 @@ pub fn placed(checkout: CartCheckoutInitiated, at: DateTime<Utc>) -> Order {
     };
     Order {
         id: order_id,
+        number,
         user_id,
         cart_id,
         status: OrderStatus::Pending,

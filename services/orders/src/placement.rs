@@ -32,7 +32,7 @@ async fn place(
     let mut answers = Vec::with_capacity(checkouts.len());
     for checkout in checkouts {
         answers.push(Some(match stored.get(&checkout.order_id) {
-            Some(at) => Ok(model::placed(checkout, *at)),
+            Some(new) => Ok(model::placed(checkout, new.number.clone(), new.at)),
             None => Ok(others.get(&checkout.order_id).cloned().ok_or_else(not_found)?),
         }));
     }

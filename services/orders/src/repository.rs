@@ -1,6 +1,7 @@
 //! SQL for orders, sagas and timelines. Batches are passed as array parameters.
 
 pub mod sagas;
+pub mod search;
 
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
@@ -24,12 +25,13 @@ macro_rules! order_columns {
     () => {
         "id, user_id, cart_id, currency, status, version, subtotal, shipping_total, tax_total, included_tax, total, \
          shipping_address, saga_correlation_id, failure_code, failure_reason, created_at, updated_at, shipped_at, \
-         delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking"
+         delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
+         (SELECT number FROM order_keys WHERE order_id = orders.id) AS number"
     };
 }
 
 database::statements! {
-    /// Inserts orders with their items and sagas. Existing orders are left unchanged.
+    /// Inserts orders with their items and sagas. Existing orders are left unchanged. A trigger numbers the new ones.
     INSERT = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address)
@@ -140,15 +142,7 @@ database::statements! {
             SELECT ", order_columns!(), " FROM orders WHERE user_id = users.id AND ($2::uuid IS NULL OR id < $2)
             ORDER BY id DESC LIMIT $3) AS of_user
         ORDER BY id DESC");
-    /// Each branch uses its own index.
-    ABOUT = "SELECT id FROM orders WHERE id = $1
-        UNION SELECT id FROM orders WHERE saga_correlation_id = $1
-        UNION SELECT order_id FROM timeline WHERE event_id = $1";
-    /// Searches one user's orders, or else the newest million. Lookups are for recent orders, and an index on the
-    /// number would add a write to every checkout.
-    NUMBERED = "SELECT id FROM (
-            SELECT id FROM orders WHERE $2::uuid IS NULL OR user_id = $2 ORDER BY id DESC LIMIT 1000000) AS latest
-        WHERE right(id::text, 8) = $1 LIMIT 1";
+    NUMBERS = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";
     /// Separate statement for a single order, so that one generic plan serves every order.
     ITEMS_OF_ONE = "SELECT order_id, product_id, name, quantity, price, currency, sku FROM order_items
         WHERE order_id = $1 ORDER BY id";
@@ -161,12 +155,20 @@ database::statements! {
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) ORDER BY t.order_id, t.heard";
 }
 
-/// Inserts the orders that do not exist yet. Returns the creation time of each new order.
+/// The values that the database gives a new order.
+pub struct Inserted {
+    /// Order number.
+    pub number: Option<String>,
+    /// Creation time.
+    pub at: DateTime<Utc>,
+}
+
+/// Inserts the orders that do not exist yet, in one round trip. Returns the new ones.
 pub async fn insert(
     tx: &Transaction,
     checkouts: impl IntoIterator<Item = &CartCheckoutInitiated>,
     patience: Duration,
-) -> Result<HashMap<OrderId, DateTime<Utc>>, Error> {
+) -> Result<HashMap<OrderId, Inserted>, Error> {
     // Sort by key to avoid deadlocks between batches, and drop duplicates.
     let checkouts: BTreeMap<OrderId, &CartCheckoutInitiated> =
         checkouts.into_iter().map(|it| (it.order_id, it)).collect();
@@ -194,8 +196,14 @@ pub async fn insert(
         .column(charges(), |it| it.shipping_total.decimal())
         .column(charges(), |it| it.tax_total.decimal())
         .column(charges(), |it| it.included_tax.decimal());
-    let rows = tx.run(&insert).await?;
-    Ok(rows.iter().map(|row| (row.get("id"), row.get("created_at"))).collect())
+    let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
+    let mut numbers: HashMap<OrderId, String> =
+        rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
+    let inserted = |row: &Row| {
+        let id: OrderId = row.get("id");
+        (id, Inserted { number: numbers.remove(&id), at: row.get("created_at") })
+    };
+    Ok(rows[0].iter().map(inserted).collect())
 }
 
 fn json(value: &impl serde::Serialize) -> String {
@@ -375,12 +383,7 @@ pub async fn orders(
     after: Option<OrderId>,
     rows: i64,
 ) -> Result<Vec<Order>, Error> {
-    let found = match (&filter.about, &filter.number) {
-        (Some(id), _) => Some(db.query(ABOUT, &[id]).await?),
-        (None, Some(number)) => Some(db.query(NUMBERED, &[&number.as_str(), &filter.user_id]).await?),
-        (None, None) => None,
-    };
-    let about: Option<Vec<OrderId>> = found.map(|rows| rows.iter().map(|row| row.get("id")).collect());
+    let about = search::candidates(db, filter, after, rows).await?;
     let status = filter.status.map(OrderStatus::as_str);
     // Narrow the index scan by id. The id is generated at checkout, and the order is stored at most a month later (if
     // its event was replayed). Clock skew is less than a day.
@@ -442,6 +445,7 @@ fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result
     let shipping_address = shipping_address.map(|Json(address)| address);
     Ok(Order {
         id: row.try_get("id")?,
+        number: row.try_get("number")?,
         user_id: row.try_get("user_id")?,
         cart_id: row.try_get("cart_id")?,
         status,

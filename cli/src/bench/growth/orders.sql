@@ -7,6 +7,9 @@ INSERT INTO orders.orders (id, user_id, cart_id, currency, subtotal, total, stat
         'pm_card_visa', '{"full_name": "Load Test", "line1": "1 Bench Road", "city": "Berlin", "postal_code": "10115",
             "country_code": "DE"}', at, at
     FROM grown.orders g;
+-- Triggers are off while loading.
+INSERT INTO orders.order_keys (order_id, recipient)
+    SELECT grown.id('005', g), 'load test' FROM grown.orders g;
 INSERT INTO orders.order_items (order_id, product_id, name, quantity, price, currency, created_at)
     SELECT grown.id('005', g), product, 'Late Riesling ' || n, 1, 19.90, 'EUR', at FROM grown.orders g;
 INSERT INTO orders.saga_states (id, correlation_id, status, order_id, payload, created_at, updated_at)

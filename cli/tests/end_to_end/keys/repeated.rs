@@ -12,10 +12,12 @@ use crate::surface::state::State;
 use crate::surface::{Answer, World};
 
 /// What changes something and is done anew each time: whoever asks for a token gets a new one; a refresh token is its
-/// own key; there is nothing to be stopped twice; and a word of Stripe only makes payments ask Stripe.
-const ANEW: [(&str, Method, &str); 4] = [
+/// own key; there is nothing to be stopped twice; and a word of Stripe only makes payments ask Stripe. Viewing an
+/// order by its link changes nothing.
+const ANEW: [(&str, Method, &str); 5] = [
     ("users", Method::POST, "/login"),
     ("users", Method::POST, "/refresh"),
+    ("orders", Method::POST, "/orders/{id}/view"),
     ("analytics", Method::DELETE, "/admin/reports/rebuild"),
     ("payments", Method::POST, "/webhooks/stripe"),
 ];

@@ -47,6 +47,13 @@ impl Client {
         Client { token: Some(token.to_owned()), ..self.clone() }
     }
 
+    /// Starts a session as a new guest with this email address.
+    pub async fn as_guest(&self, email: &str) -> Client {
+        let start = "mutation($email: String!) { continueAsGuest(input: {email: $email}) { token } }";
+        let data = self.graphql(start, json!({"email": email})).await;
+        self.with_token(data["continueAsGuest"]["token"].as_str().unwrap_or_else(|| panic!("{data}")))
+    }
+
     /// Sends a document; `Err` for transport failures and top-level errors.
     pub async fn try_graphql(&self, query: &str, variables: Value) -> Result<Value, String> {
         let mut request =

@@ -42,6 +42,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "Cart",
     "CartItem",
     "Charges",
+    "LinkedOrder",
     "Order",
     "OrderConnection",
     "OrderEdge",
@@ -228,6 +229,7 @@ fn shopping() -> Vec<FieldRule> {
         field("Query.cart", CART_READ, json!({"id": "$cart"})),
         field("Query.orders", OWN_LISTED, orders),
         field("Query.order", OWN_OR_ADMIN, json!({"id": "$order"})),
+        field("Query.linkedOrder", PUBLIC, json!({"id": "$order", "token": "$link"})),
         field("Query.destinations", PUBLIC, json!({})),
         // As without it: everywhere, free and untaxed.
         change("Mutation.setDestination", ADMIN, free),

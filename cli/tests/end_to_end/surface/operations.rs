@@ -282,6 +282,7 @@ fn orders() -> Vec<Rule> {
             .at("/orders/$order/ship")
             .body(json!({"tracking": {"carrier": "DHL", "number": "1"}})),
         post("orders", "/orders/{id}/deliver", ADMIN).at("/orders/$shipped/deliver"),
+        post("orders", "/orders/{id}/view", PUBLIC).at("/orders/$order/view").body(json!({"token": "$link"})),
         get("orders", "/orders/{id}/timeline", OWN_OR_ADMIN).at("/orders/$order/timeline"),
         get("orders", "/orders/timelines", OWN_LISTED).at("/orders/timelines?ids=$order"),
         get("orders", "/admin/sagas", ADMIN).at("/admin/sagas?status=CONFIRMED&limit=5"),

@@ -96,6 +96,7 @@ impl<'a> Things<'a> {
             "letter" | "queue" => return self.letter().await,
             "cart" | "item" => return self.cart().await,
             "order" | "payment" => return self.order().await,
+            "link" => self.link().await,
             "booked" => self.booked().await,
             "shipped" => return self.shipped().await,
             "stuck" => return self.stuck().await,
@@ -218,6 +219,15 @@ impl<'a> Things<'a> {
         let uri = format!("/orders/{}/ship", self.made["order"]);
         self.world.succeed(self.world.ask("orders", Method::POST, &uri).bearer_auth(&admin.token)).await;
         self.made.insert("shipped".to_owned(), self.made["order"].clone());
+    }
+
+    /// The token of the link in the order's emails.
+    async fn link(&mut self) -> String {
+        if !self.made.contains_key("order") {
+            self.order().await;
+        }
+        let order = self.made["order"].parse().expect("an order id");
+        orders::links::sign(&self.world.keys, order, &self.owner.email, chrono::Utc::now())
     }
 
     /// An order whose saga gave up.

@@ -13,7 +13,7 @@ use crate::{
 
 /// [`OrdersApi`] client for an orders service that runs in another process.
 pub struct Http {
-    http: HttpClient,
+    pub(crate) http: HttpClient,
 }
 
 impl Http {

@@ -1,6 +1,7 @@
 //! Client library of the orders service: the [`OrdersApi`] trait, its types and an HTTP client.
 
 mod http;
+mod links;
 mod number;
 mod types;
 
@@ -9,6 +10,7 @@ use events::{OrderId, UserId};
 use service::{Caller, Error, Page, PageQuery};
 
 pub use http::Http;
+pub use links::{LinkedOrder, OpenLink, OrderLinksApi};
 pub use number::OrderNumber;
 pub use types::*;
 

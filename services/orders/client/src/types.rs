@@ -77,11 +77,17 @@ pub struct OrderFilter {
     /// Only the order with this order id, saga correlation id or timeline event id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<Uuid>,
-    /// Only the order with this number (the last eight hexadecimal digits of its id).
+    /// Only the order with this number; case and a leading `#` are ignored. Eight hexadecimal digits find every order
+    /// whose id ends in them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(value_type = Option<String>, example = "F30C4DBD")]
-    #[schema(value_type = Option<String>, example = "F30C4DBD")]
+    #[param(value_type = Option<String>, example = "P-100001")]
+    #[schema(value_type = Option<String>, example = "P-100001")]
     pub number: Option<OrderNumber>,
+    /// Only orders to this recipient (admin). Each word must start a word of the name in the shipping address, ignoring
+    /// case and accents. At most 254 bytes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(example = "Ines Probst")]
+    pub recipient: Option<String>,
     /// Only orders placed at or after this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<DateTime<Utc>>,
@@ -114,6 +120,10 @@ pub struct OrdersOfUser {
 pub struct Order {
     /// Order id.
     pub id: OrderId,
+    /// Unique order number, for people to quote. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "P-100001")]
+    pub number: Option<String>,
     /// Id of the customer.
     pub user_id: UserId,
     /// Id of the cart that the order was placed from.
@@ -163,6 +173,13 @@ pub struct Order {
     pub delivered_at: Option<DateTime<Utc>>,
     /// When the order was cancelled.
     pub cancelled_at: Option<DateTime<Utc>>,
+}
+
+impl Order {
+    /// Returns the order's number, or its short number if the previous release produced this response.
+    pub fn number_or_short(&self) -> String {
+        self.number.clone().unwrap_or_else(|| OrderNumber::short(self.id).into())
+    }
 }
 
 /// Returns whether an order with this status can be cancelled. Matches the saga's decision, unless the status changes
@@ -252,6 +269,10 @@ pub struct Saga {
     pub id: Uuid,
     /// Order id.
     pub order_id: OrderId,
+    /// Order number. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "P-100001")]
+    pub order_number: Option<String>,
     /// Id of the customer.
     pub user_id: UserId,
     /// Correlation id used in events and logs.
@@ -268,6 +289,13 @@ pub struct Saga {
     pub updated_at: DateTime<Utc>,
     /// Deadline of the current state, after which the watchdog handles the saga.
     pub expires_at: Option<DateTime<Utc>>,
+}
+
+impl Saga {
+    /// Returns the order's number, or its short number if the previous release produced this response.
+    pub fn number_or_short(&self) -> String {
+        self.order_number.clone().unwrap_or_else(|| OrderNumber::short(self.order_id).into())
+    }
 }
 
 /// Saga with its timeline and compensations.

@@ -7,13 +7,15 @@ use uuid::Uuid;
 
 database::statements! {
     SAGAS = "SELECT id, order_id, (SELECT user_id FROM orders WHERE orders.id = order_id) AS user_id, correlation_id,
-            status, compensation_log, asked, created_at, updated_at, expires_at
+            status, compensation_log, asked, created_at, updated_at, expires_at,
+            (SELECT number FROM order_keys WHERE order_keys.order_id = saga_states.order_id) AS order_number
         FROM saga_states
         WHERE ($1::text IS NULL OR status = $1) AND ($2::uuid IS NULL OR id > $2)
           AND ($4::uuid IS NULL OR order_id IN (SELECT o.id FROM orders o WHERE o.user_id = $4))
         ORDER BY id LIMIT $3";
     SAGA = "SELECT id, order_id, (SELECT user_id FROM orders WHERE orders.id = order_id) AS user_id, correlation_id,
-            status, compensation_log, asked, created_at, updated_at, expires_at
+            status, compensation_log, asked, created_at, updated_at, expires_at,
+            (SELECT number FROM order_keys WHERE order_keys.order_id = saga_states.order_id) AS order_number
         FROM saga_states
         WHERE order_id = ANY (ARRAY[$1, (SELECT o.id FROM orders o WHERE o.saga_correlation_id = $1)]) OR id = $1";
     COMPENSATIONS = "SELECT compensation_event, status, created_at, completed_at FROM compensation_log
@@ -36,6 +38,7 @@ fn saga_from(row: &Row) -> Saga {
     Saga {
         id: row.get("id"),
         order_id: row.get("order_id"),
+        order_number: row.get("order_number"),
         user_id: row.get("user_id"),
         correlation_id: row.get("correlation_id"),
         status: row.get("status"),

@@ -17,6 +17,7 @@ mod privacy;
 mod pruning;
 mod races;
 mod saga;
+mod search;
 mod support;
 mod tracking;
 mod undoing;

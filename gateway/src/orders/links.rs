@@ -1,0 +1,105 @@
+//! GraphQL query for the signed links in order emails.
+
+use async_graphql::{Context, ID, Object};
+use events::OrderId;
+use orders_client::OpenLink;
+
+use super::{Address, OrderItem, OrderStatus, Tracking};
+use crate::errors::found;
+use crate::scalars::{DateTime, Money};
+use crate::scope::Scope;
+
+/// Order link queries.
+#[derive(Default)]
+pub struct OrderLinkQueries;
+
+#[Object]
+impl OrderLinkQueries {
+    /// The order that the link in an order email opens; needs no login. Null if the token is invalid or older than 90
+    /// days, or if the customer's account has since been closed or has another email address. Use POST, which keeps the
+    /// token out of access logs.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn linked_order(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order's id, from the path of the link.")] id: ID,
+        #[graphql(desc = "The token in the fragment of the link.", secret)] token: String,
+    ) -> Option<LinkedOrder> {
+        let Ok(id) = id.parse::<OrderId>() else { return None };
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.order_links.open(&scope.caller, id, OpenLink { token }).await).map(LinkedOrder)
+    }
+}
+
+/// The part of an order that the link in its emails shows.
+pub struct LinkedOrder(orders_client::LinkedOrder);
+
+/// The part of an order that the link in its emails shows.
+#[Object]
+impl LinkedOrder {
+    /// The order's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The order's unique number, e.g. P-100001.
+    async fn number(&self) -> &str {
+        &self.0.number
+    }
+
+    /// The order's status.
+    async fn status(&self) -> OrderStatus {
+        self.0.status.into()
+    }
+
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED.
+    async fn failure_code(&self) -> Option<&str> {
+        self.0.failure_code.as_deref()
+    }
+
+    /// The order's line items.
+    #[graphql(complexity = "1 + 5 * child_complexity")]
+    async fn items(&self) -> Vec<OrderItem<'_>> {
+        self.0.items.iter().map(OrderItem).collect()
+    }
+
+    /// The sum of the line totals.
+    async fn subtotal(&self) -> Money {
+        Money(self.0.subtotal)
+    }
+
+    /// The shipping cost; zero if shipping was free.
+    async fn shipping_total(&self) -> Money {
+        Money(self.0.shipping_total)
+    }
+
+    /// Tax added on top of the prices; zero if prices include tax.
+    async fn tax_total(&self) -> Money {
+        Money(self.0.tax_total)
+    }
+
+    /// Tax included in the prices; zero if tax was added on top.
+    async fn included_tax(&self) -> Money {
+        Money(self.0.included_tax)
+    }
+
+    /// The amount to pay: subtotal, shipping and added tax.
+    async fn total(&self) -> Money {
+        Money(self.0.total)
+    }
+
+    /// The shipping address; null once it is erased.
+    async fn shipping_address(&self) -> Option<Address> {
+        self.0.shipping_address.clone().map(Address::from)
+    }
+
+    /// The shipment's tracking details; null if none were given, and once they are erased.
+    async fn tracking(&self) -> Option<Tracking> {
+        self.0.tracking.clone().map(Tracking::from)
+    }
+
+    /// When the order was placed.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+}

@@ -1,0 +1,75 @@
+//! Order links: the signed links in order emails, which show one order without a login.
+
+use std::fmt;
+
+use async_trait::async_trait;
+use chrono::{DateTime, Utc};
+use events::{Address, Money, OrderId, OrderStatus, Tracking};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{Http, OrderItem};
+
+/// Request to read the order of a link. `Debug` does not print the token.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OpenLink {
+    /// The `token` in the fragment of the link.
+    pub token: String,
+}
+
+impl fmt::Debug for OpenLink {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("OpenLink(…)")
+    }
+}
+
+/// The part of an order that its link shows. It does not identify the account, cart or payment.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct LinkedOrder {
+    /// Order id.
+    pub id: OrderId,
+    /// Order number.
+    #[schema(example = "P-100001")]
+    pub number: String,
+    /// Current status.
+    pub status: OrderStatus,
+    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
+    pub failure_code: Option<String>,
+    /// Line items.
+    pub items: Vec<OrderItem>,
+    /// Sum of the line totals.
+    pub subtotal: Money,
+    /// Shipping cost; zero for free shipping.
+    pub shipping_total: Money,
+    /// Tax added to the prices; zero if prices include tax.
+    pub tax_total: Money,
+    /// Tax included in the prices; zero if tax is added to them.
+    pub included_tax: Money,
+    /// Amount to pay: subtotal, shipping and added tax.
+    pub total: Money,
+    /// Shipping address; null once it is erased.
+    pub shipping_address: Option<Address>,
+    /// Tracking information, if provided and not erased.
+    pub tracking: Option<Tracking>,
+    /// When the order was placed.
+    pub created_at: DateTime<Utc>,
+}
+
+/// Reads orders through their links. The token is the only credential.
+#[async_trait]
+pub trait OrderLinksApi: Send + Sync {
+    /// Returns the order that the token was signed for.
+    ///
+    /// Errors: `order_not_found` if the token is invalid or expired, or if the customer's account has since been closed
+    /// or has another email address.
+    async fn open(&self, caller: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error>;
+}
+
+#[async_trait]
+impl OrderLinksApi for Http {
+    async fn open(&self, caller: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
+        self.http.post(caller, &format!("/orders/{id}/view")).json(&link).send().await
+    }
+}

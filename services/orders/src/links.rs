@@ -1,0 +1,68 @@
+//! Order links: the signed links in order emails, which show one order without a login. They are read-only, because
+//! emails get forwarded.
+
+mod api;
+mod token;
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use chrono::Utc;
+use events::{Money, OrderId, UserId};
+use orders_client::{LinkedOrder, OpenLink, Order, OrderLinksApi};
+use service::{Caller, Error, TokenKeys};
+use users_client::{User, UsersApi};
+
+use crate::handlers::not_found;
+use crate::{Orders, SERVICE};
+
+pub use api::router;
+pub use token::sign;
+
+/// Opens order links, and signs them for emails.
+pub struct Links {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) keys: TokenKeys,
+    users: Arc<dyn UsersApi>,
+}
+
+impl Links {
+    /// Creates the feature. `users` is asked for the customer each time that a link is signed or opened.
+    pub fn new(orders: Arc<Orders>, users: Arc<dyn UsersApi>, keys: TokenKeys) -> Arc<Links> {
+        Arc::new(Links { orders, keys, users })
+    }
+
+    /// Returns a customer's account; `None` if it is closed.
+    pub(crate) async fn customer(&self, id: UserId) -> Result<Option<User>, Error> {
+        let caller = Caller::of_service(SERVICE, &self.keys)?;
+        Ok(self.users.users_by_ids(&caller, &[id]).await?.pop())
+    }
+}
+
+#[async_trait]
+impl OrderLinksApi for Links {
+    async fn open(&self, _: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
+        let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
+        let customer = self.customer(order.user_id).await?.ok_or_else(not_found)?;
+        let is_valid = token::is_valid(&self.keys, &link.token, id, &customer.email, Utc::now());
+        is_valid.then(|| linked(order)).ok_or_else(not_found)
+    }
+}
+
+fn linked(order: Order) -> LinkedOrder {
+    LinkedOrder {
+        id: order.id,
+        number: order.number_or_short(),
+        status: order.status,
+        failure_code: order.failure_code,
+        items: order.items,
+        subtotal: order.subtotal,
+        shipping_total: order.shipping_total,
+        tax_total: order.tax_total,
+        included_tax: order.included_tax.unwrap_or_else(|| Money::zero(order.total.currency())),
+        total: order.total,
+        shipping_address: order.shipping_address,
+        tracking: order.tracking,
+        created_at: order.created_at,
+    }
+}
