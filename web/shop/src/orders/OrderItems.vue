@@ -9,7 +9,7 @@ import { useFormat } from '@/ui/useFormat'
 import type { Order } from './useOrder'
 
 /** What was bought, at the prices of then. */
-defineProps<{ order: Order }>()
+defineProps<{ order: Pick<Order, 'items' | 'subtotal' | 'shippingTotal' | 'taxTotal' | 'includedTax' | 'total'> }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 </script>

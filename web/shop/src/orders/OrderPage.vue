@@ -9,7 +9,6 @@ import { usePageTitle } from '@/app/usePageTitle'
 import AddressLines from '@/checkout/AddressLines.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import { shortId } from '@/ui/shortId'
 import OrderAgain from './OrderAgain.vue'
 import OrderItems from './OrderItems.vue'
 import OrderNextStep from './OrderNextStep.vue'
@@ -44,7 +43,7 @@ usePageTitle(() => (outcome.value ? t(`orders.outcome.${outcome.value}.title`) :
 <template>
   <div class="page min-h-dvh pt-10 md:pt-14">
     <p class="min-h-6 text-muted">
-      {{ order ? $t('orders.heading', { id: shortId(order.id), at: dateTime(order.createdAt) }) : '' }}
+      {{ order ? $t('orders.heading', { id: order.number, at: dateTime(order.createdAt) }) : '' }}
     </p>
     <!-- There from the beginning: a new region would not be read out, and a new heading would lose the focus. -->
     <div role="status">

@@ -35,7 +35,7 @@ const names = computed(() => props.order.items.map(({ name }) => name))
       >
         <span :lang="catalogLanguage">{{ names[0] }}</span>{{ names.length > 1 ? ` ${$t('orders.more', { n: names.length - 1 })}` : '' }}
       </RouterLink>
-      <p class="mt-0.5 text-sm text-muted">{{ date(order.createdAt) }}</p>
+      <p class="mt-0.5 text-sm text-muted">{{ order.number }} · {{ date(order.createdAt) }}</p>
       <StatusText :status="order.status" class="mt-1 text-sm sm:hidden" />
     </div>
     <StatusText :status="order.status" class="w-40 max-sm:hidden" />

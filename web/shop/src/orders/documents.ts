@@ -67,6 +67,7 @@ export const OrderQuery = graphql(
     query Order($id: ID!) {
       order(id: $id) {
         ...OrderProgressFields
+        number
         createdAt
         items {
           ...OrderItemFields
@@ -84,6 +85,52 @@ export const OrderQuery = graphql(
     }
   `,
   [OrderProgressFields, OrderItemFields, OrderSumFields, AddressFields],
+)
+
+export const LinkedOrderQuery = graphql(
+  `
+    query LinkedOrder($id: ID!, $token: String!) {
+      linkedOrder(id: $id, token: $token) {
+        id
+        number
+        status
+        failureCode
+        createdAt
+        items {
+          ...OrderItemFields
+        }
+        subtotal {
+          amount
+          currencyCode
+        }
+        shippingTotal {
+          amount
+          currencyCode
+        }
+        taxTotal {
+          amount
+          currencyCode
+        }
+        includedTax {
+          amount
+          currencyCode
+        }
+        total {
+          amount
+          currencyCode
+        }
+        shippingAddress {
+          ...AddressFields
+        }
+        tracking {
+          carrier
+          number
+          url
+        }
+      }
+    }
+  `,
+  [OrderItemFields, AddressFields],
 )
 
 export const OrderStatusSubscription = graphql(
@@ -105,6 +152,7 @@ export const OrdersQuery = graphql(
         edges {
           node {
             id
+            number
             status
             createdAt
             total {

@@ -18,4 +18,10 @@ export const orderRoutes: RouteRecordRaw[] = [
     component: () => import('./OrderPage.vue'),
     meta: { title: 'orders.one', requires: 'login' },
   },
+  {
+    path: 'orders/:id/view',
+    beforeEnter: [() => addBundle(ordersTexts), () => addBundle(checkoutTexts)],
+    component: () => import('./LinkedOrderPage.vue'),
+    meta: { title: 'orders.one' },
+  },
 ]

@@ -9,7 +9,7 @@ import {
   emptyOutbox,
   fillOutbox,
   logIn,
-  placeOrder,
+  numberOf, placeOrder,
   poison,
   stick,
   stickMany,
@@ -196,8 +196,8 @@ describe('orders', () => {
     await withConsole('/console/orders', async (page) => {
       await page.getByRole('search', { name: /Order number/ }).getByRole('searchbox').fill('demo@prost.example')
       await page.waitForURL(/q=demo/)
-      await page.getByRole('link', { name: id.slice(-8) }).click()
-      await page.getByRole('heading', { name: `Order ${id.slice(-8)}` }).waitFor()
+      await page.getByRole('link', { name: await numberOf(customer, id) }).click()
+      await page.getByRole('heading', { name: `Order ${await numberOf(customer, id)}` }).waitFor()
 
       // By keyboard: into the chart, to its third bar, and open it.
       await page.getByRole('option').first().waitFor()
@@ -267,7 +267,7 @@ describe('orders', () => {
     await stick(shop, id)
     await withConsole('/console', async (page) => {
       await page.getByRole('link', { name: /^Stuck orders/ }).click()
-      await page.getByRole('link', { name: id.slice(-8) }).click()
+      await page.getByRole('link', { name: await numberOf(customer, id) }).click()
       await page.getByText('Pending compensation').waitFor()
       await page.getByRole('button', { name: 'Retry' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Retry' }).click()
@@ -488,7 +488,7 @@ test('whatever an operator has an id of is found in one place', async () => {
     await page.keyboard.press('/')
     await page.keyboard.type(id)
     await page.keyboard.press('Enter')
-    await page.getByRole('link', { name: id.slice(-8) }).click()
+    await page.getByRole('link', { name: await numberOf(customer, id) }).click()
     await page.getByRole('main').getByText('Payment declined').first().waitFor()
   })
 })

@@ -21,7 +21,7 @@ export async function createProduct(page, sku) {
  */
 export async function followOrder(page, { id, trace }) {
   await page.goto('/console/orders')
-  await page.getByRole('link', { name: id.slice(-8) }).click()
+  await page.getByRole('table').getByTitle(id).click()
   await page.getByRole('option', { name: /^StockReserved from products, orders: Processed, after .+, attempts: 1$/ }).click()
   const event = page.getByRole('region', { name: 'StockReserved' })
   for (const service of ['orders', 'cart']) {

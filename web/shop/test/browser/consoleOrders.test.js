@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { caller, placeOrder, visitConsole } from './operator.js'
+import { caller, numberOf, placeOrder, visitConsole } from './operator.js'
 import { openShop } from './shop.js'
 
 let shop, customer
@@ -14,7 +14,7 @@ after(() => shop?.close())
 
 test('one that the filters hid is found by its number, and the way back leads to what was found', async () => {
   const id = await placeOrder(customer)
-  const number = id.slice(-8)
+  const number = await numberOf(customer, id)
   await visitConsole(shop, '/console/orders?status=CANCELLED&from=2020-01-01&to=2020-01-02', async (page) => {
     await page.getByText('Try changing the status or date filters.').waitFor()
     await page.getByRole('search', { name: /Order number/ }).getByRole('searchbox').fill(number)
@@ -22,6 +22,19 @@ test('one that the filters hid is found by its number, and the way back leads to
     await page.getByRole('heading', { name: `Order ${number}` }).waitFor()
     await page.getByRole('main').getByRole('link', { name: 'Orders', exact: true }).click()
     await page.waitForURL((url) => url.pathname === '/console/orders' && url.search === `?q=${number}`)
+    await page.getByRole('table').getByRole('link', { name: number }).waitFor()
+  })
+})
+
+test('an order is found by its recipient, and by the short number in an older email', async () => {
+  const id = await placeOrder(customer)
+  const number = await numberOf(customer, id)
+  await visitConsole(shop, '/console/orders?q=anna+OHM', async (page) => {
+    await page.getByRole('table').getByRole('link', { name: number }).waitFor()
+    await page.keyboard.press('/')
+    await page.keyboard.type(`#${id.slice(-8)}`)
+    await page.keyboard.press('Enter')
+    await page.getByRole('heading', { level: 1, name: /^Results for/ }).waitFor()
     await page.getByRole('table').getByRole('link', { name: number }).waitFor()
   })
 })
@@ -35,9 +48,9 @@ test('the list is carried away for the books, as it is filtered', async () => {
     ])
     assert.equal(download.suggestedFilename(), 'orders.csv')
     const [columns, order, ...others] = (await readFile(await download.path(), 'utf8')).split('\n')
-    const parts = 'subtotal,shipping,added_tax,included_tax'
+    const parts = 'subtotal,shipping,added_tax,included_tax,number'
     assert.equal(columns, `\uFEFForder,placed_at_utc,state,email,total,currency,paid,refunded,payment,${parts}`)
-    const sums = /,CONFIRMED,demo@prost\.example,(\d+\.\d\d),EUR,\1,0\.00,[0-9a-f-]{36},\1,0\.00,0\.00,0\.00$/
+    const sums = /,CONFIRMED,demo@prost\.example,(\d+\.\d\d),EUR,\1,0\.00,[0-9a-f-]{36},\1,0\.00,0\.00,0\.00,P-\d+$/
     assert.ok(order.startsWith(`${id},20`) && sums.test(order), order)
     assert.deepEqual(others, [])
   })
@@ -46,7 +59,9 @@ test('the list is carried away for the books, as it is filtered', async () => {
 test('those that are packed are shipped together, and one is tracked by who ordered it', async () => {
   const [id, other] = [await placeOrder(customer), await placeOrder(customer)]
   await visitConsole(shop, '/console/orders?status=CONFIRMED', async (page) => {
-    for (const order of [id, other]) await page.getByRole('checkbox', { name: `Select order ${order.slice(-8)}` }).click()
+    for (const order of [id, other]) {
+      await page.getByRole('checkbox', { name: `Select order ${await numberOf(customer, order)}` }).click()
+    }
     await page.getByRole('button', { name: 'Mark 2 orders as shipped' }).click()
     const dialog = page.getByRole('dialog')
     await dialog.getByRole('button', { name: 'Mark as shipped', exact: true }).click()
@@ -70,7 +85,7 @@ test('one is packed by a slip that tells where it goes and what is in it, and no
   const id = await placeOrder(customer)
   await visitConsole(shop, `/console/orders/${id}`, async (page) => {
     await page.getByRole('link', { name: 'Packing slip' }).click()
-    await page.getByRole('heading', { level: 2, name: `Order ${id.slice(-8)}` }).waitFor()
+    await page.getByRole('heading', { level: 2, name: `Order ${await numberOf(customer, id)}` }).waitFor()
     await page.evaluate(() => void (window.print = () => (document.title = 'printed')))
     await page.getByRole('button', { name: 'Print' }).click()
     assert.equal(await page.title(), 'printed')

@@ -67,6 +67,9 @@ export async function placeOrder(ask, paymentMethod = 'pm_card_visa') {
   return id
 }
 
+/** Returns the number of an order. */
+export const numberOf = async (ask, id) => (await ask('query ($id: ID!) { order(id: $id) { number } }', { id })).order.number
+
 /** Sends a message that no service can read, and waits until it is parked: once for each queue that it went into. */
 export async function poison(ask) {
   const sent = await ask('mutation { sendPoisonMessage(input: {}) { queue queues eventId userErrors { code } } }')

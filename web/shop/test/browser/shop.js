@@ -45,10 +45,10 @@ export const LOOKS = [
   { device: 'phone', theme: 'dark' },
 ]
 
-/** Starts a shop with nothing in front of it; `prost('reset', '--yes')` deletes it again. */
-export async function startProst() {
+/** Starts a shop with nothing in front of it, and these extra settings; `prost('reset', '--yes')` deletes it again. */
+export async function startProst(settings = {}) {
   const dataDir = join(env.SHOPS_DIR ?? tmpdir(), `shop-${randomUUID()}`)
-  const prost = (...args) => run(binary, ['--data-dir', dataDir, ...args])
+  const prost = (...args) => run(binary, ['--data-dir', dataDir, ...args], { env: { ...env, ...settings } })
   const port = await freePorts(8)
   await prost('up', '--detach', '--port', String(port))
   return { prost, origin: `http://127.0.0.1:${port}` }
@@ -60,9 +60,9 @@ export async function startProst() {
  * With `shared`, a full run reuses the shop that run.js started. Other files use it at the same time, so the tests may add
  * their own customers, carts and orders, but must not change products, stock levels or settings, or count all orders.
  */
-export async function openShop({ shared = false } = {}) {
-  const running = env.SHOP ?? (shared ? env.SHARED_SHOP : undefined)
-  const { origin, prost } = running ? { origin: running } : await startProst()
+export async function openShop({ shared = false, settings } = {}) {
+  const running = settings ? undefined : (env.SHOP ?? (shared ? env.SHARED_SHOP : undefined))
+  const { origin, prost } = running ? { origin: running } : await startProst(settings)
   const reset = () => prost?.('reset', '--yes')
   try {
     const browser = await chromium.launch(CHROMIUM)

@@ -15,11 +15,15 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
 
 <template>
   <PageHead :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')" :text="$t('console.findHint')" />
-  <FaultNotice v-if="error" :fault="error" @retry="retry" />
+  <div v-if="found" role="status" class="max-w-prose text-sm text-warning *:mb-6">
+    <p v-if="found.unreachable.length > 0">{{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}</p>
+    <p v-if="found.truncated.length > 0">{{ $t('console.foundMore') }}</p>
+  </div>
+  <FaultNotice v-if="error && !found?.unreachable.length" :fault="error" @retry="retry" />
   <div v-else-if="fetching && !found" aria-hidden="true" class="space-y-3">
     <USkeleton v-for="index in 5" :key="index" class="h-8 w-full" />
   </div>
-  <p v-else-if="found && total === 0" class="max-w-prose border-t border-default py-10 text-muted">
+  <p v-else-if="found && total === 0 && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
     {{ $t('console.foundNothing') }}
   </p>
   <div v-else-if="found" class="space-y-10">

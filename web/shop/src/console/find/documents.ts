@@ -5,6 +5,8 @@ export const FindQuery = graphql(
   `
     query Find($text: String!) {
       search(text: $text) {
+        truncated
+        unreachable
         orders {
           ...OrderRowFields
         }

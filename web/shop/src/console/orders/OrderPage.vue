@@ -4,7 +4,6 @@ import { computed, nextTick, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import { shortId } from '@/ui/shortId'
 import PageHead from '../parts/PageHead.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { useFilters } from '../parts/useFilters'
@@ -26,7 +25,7 @@ const { duration } = useTimes()
 const { filters, retype } = useFilters('event')
 const { order, saga, events, acts, status, error, fetching, retry } = useOrder(() => props.id)
 
-const title = computed(() => t('consoleOrders.title', { id: shortId(props.id) }))
+const title = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 usePageTitle(() => title.value)
 
 const selected = computed(() => events.value.find((event) => event.eventId === filters.value.event))

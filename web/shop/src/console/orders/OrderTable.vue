@@ -5,7 +5,6 @@ import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import type { ResultOf } from '@/graphql/tada'
 import MoneyText from '@/ui/MoneyText.vue'
-import { shortId } from '@/ui/shortId'
 import DataTable from '../parts/DataTable.vue'
 import TimeText from '../parts/TimeText.vue'
 import type { OrderRowFields } from './documents'
@@ -69,17 +68,17 @@ function summary({ items }: OrderRow) {
         v-if="isShippable(row)"
         class="relative z-10"
         :model-value="chosen?.includes(row.id)"
-        :aria-label="$t('consoleOrders.shipments.selectOne', { id: shortId(row.id) })"
+        :aria-label="$t('consoleOrders.shipments.selectOne', { id: row.number })"
         @update:model-value="choose([row.id], $event === true)"
       />
     </template>
     <template #order="{ row }">
       <RouterLink
         :to="{ name: 'console-order', params: { id: row.id } }"
-        class="font-mono text-[0.8125rem] font-medium text-highlighted after:absolute after:inset-0 hover:underline"
+        class="font-mono text-[0.8125rem] font-medium whitespace-nowrap text-highlighted after:absolute after:inset-0 hover:underline"
         :title="row.id"
       >
-        {{ shortId(row.id) }}
+        {{ row.number }}
       </RouterLink>
     </template>
     <template #status="{ row }">

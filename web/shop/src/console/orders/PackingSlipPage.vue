@@ -7,7 +7,6 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import AddressLines from '@/checkout/AddressLines.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
-import { shortId } from '@/ui/shortId'
 import { useFormat } from '@/ui/useFormat'
 import PageHead from '../parts/PageHead.vue'
 import OrderStatusTag from './OrderStatusTag.vue'
@@ -25,7 +24,7 @@ const { date } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 const { order, error, fetching, retry } = usePackingSlip(() => props.id)
 
-const number = computed(() => t('consoleOrders.title', { id: shortId(props.id) }))
+const number = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 // A browser prints it at the edge of the paper.
 usePageTitle(() => `${t('consoleOrders.slip.title')} · ${number.value}`)
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
-import { shortId } from '@/ui/shortId'
 import { useLongWork } from '../parts/useLongWork'
 import { useShipments } from './useShipments'
 import type { Shipment } from './useShipments'
@@ -38,9 +37,9 @@ const { isRunning, start, close } = useLongWork(
             {{ $t('consoleOrders.shipments.stopped', { n: total - done }) }}
           </p>
           <ul v-if="failures.length > 0" class="mt-3 space-y-1 text-sm">
-            <li v-for="{ id, reason } in failures" :key="id">
+            <li v-for="{ id, number, reason } in failures" :key="id">
               <RouterLink :to="{ name: 'console-order', params: { id } }" class="font-mono text-primary hover:underline">
-                {{ shortId(id) }}
+                {{ number }}
               </RouterLink>
               <span class="ml-2 text-error">{{ reason }}</span>
             </li>

@@ -3,7 +3,6 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import { shortId } from '@/ui/shortId'
 import DataTable from '../parts/DataTable.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import TimeText from '../parts/TimeText.vue'
@@ -42,9 +41,9 @@ const columns = computed(() => [
     <template #order="{ row }">
       <RouterLink
         :to="{ name: 'console-order', params: { id: row.orderId } }"
-        class="font-mono text-[0.8125rem] font-medium text-highlighted after:absolute after:inset-0 hover:underline"
+        class="font-mono text-[0.8125rem] font-medium whitespace-nowrap text-highlighted after:absolute after:inset-0 hover:underline"
       >
-        {{ shortId(row.orderId) }}
+        {{ row.orderNumber }}
       </RouterLink>
     </template>
     <template #owed="{ row }">{{ row.owed.map((undo) => $t(`consoleOrders.undo.${undo}`)).join(', ') }}</template>

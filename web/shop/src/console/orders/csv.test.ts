@@ -5,6 +5,7 @@ import type { BookedOrder } from './useOrderExport'
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 const order: BookedOrder = {
   id: 'an-order',
+  number: 'P-100001',
   status: 'CONFIRMED',
   createdAt: '2026-11-20T23:30:00.123456+01:00',
   subtotal: euros('1234567890118.20'),
@@ -21,9 +22,9 @@ const lineOf = (changes: Partial<BookedOrder>) => toCsv([{ ...order, ...changes 
 it('the books get every cent, as text, and times in UTC', () => {
   expect(toCsv([order], 'en-IE')).toBe(
     '\uFEFForder,placed_at_utc,state,email,total,currency,paid,refunded,payment,' +
-      'subtotal,shipping,added_tax,included_tax\n' +
+      'subtotal,shipping,added_tax,included_tax,number\n' +
       'an-order,2026-11-20 22:30:00,CONFIRMED,ada@prost.example,1234567890123.10,EUR,1234567890123.10,0.30,a-payment,' +
-      '1234567890118.20,4.90,0.00,197115881279.32',
+      '1234567890118.20,4.90,0.00,197115881279.32,P-100001',
   )
 })
 
@@ -37,7 +38,7 @@ it.each([
 it('a German spreadsheet gets its own commas and semicolons', () => {
   expect(toCsv([order], 'de-DE').split('\n')[1]).toBe(
     'an-order;2026-11-20 22:30:00;CONFIRMED;ada@prost.example;1234567890123,10;EUR;1234567890123,10;0,30;a-payment;' +
-      '1234567890118,20;4,90;0,00;197115881279,32',
+      '1234567890118,20;4,90;0,00;197115881279,32;P-100001',
   )
 })
 

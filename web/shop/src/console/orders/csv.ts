@@ -9,7 +9,7 @@ import type { BookedOrder } from './useOrderExport'
  */
 const COLUMNS = [
   ...['order', 'placed_at_utc', 'state', 'email', 'total', 'currency', 'paid', 'refunded', 'payment'],
-  ...['subtotal', 'shipping', 'added_tax', 'included_tax'],
+  ...['subtotal', 'shipping', 'added_tax', 'included_tax', 'number'],
 ]
 
 /** Orders as the books need them, a line for each. */
@@ -32,5 +32,6 @@ function lineOf({ id, createdAt, status, customer, total, payments, ...parts }: 
     parts.shippingTotal,
     parts.taxTotal,
     parts.includedTax,
+    parts.number,
   ]
 }

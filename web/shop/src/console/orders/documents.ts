@@ -4,6 +4,7 @@ import { graphql } from '@/graphql/tada'
 export const OrderRowFields = graphql(`
   fragment OrderRowFields on Order @_unmask {
     id
+    number
     status
     createdAt
     updatedAt
@@ -54,6 +55,7 @@ export const BookedOrdersQuery = graphql(
         edges {
           node {
             id
+            number
             status
             createdAt
             ...OrderSumFields
@@ -90,6 +92,7 @@ export const PackingSlipQuery = graphql(
     query PackingSlip($id: ID!) {
       order(id: $id) {
         id
+        number
         status
         createdAt
         addressStamp
@@ -123,6 +126,7 @@ export const StuckQuery = graphql(`
       items {
         id
         orderId
+        orderNumber
         correlationId
         owed
         asked

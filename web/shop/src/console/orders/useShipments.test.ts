@@ -7,7 +7,7 @@ import { useShipments } from './useShipments'
 const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
 const refusal = { code: 'ORDER_NOT_SHIPPABLE', field: null, message: 'only a confirmed order can be shipped' }
 
-const shown = (id: string) => ({ id, addressStamp: 'A' })
+const shown = (id: string) => ({ id, number: `number of ${id}`, addressStamp: 'A' })
 
 /** A shop that ships every order but `cancelled`, and calls `after` each time. */
 function shipping(after: () => void = () => undefined) {
@@ -31,7 +31,7 @@ it('an order that is refused is named, and the others are shipped', async () => 
   await run(['first', 'cancelled', 'last'].map(shown))
   expect(asked).toEqual(['first', 'cancelled', 'last'])
   expect([state.value, done.value]).toEqual(['done', 3])
-  expect(failures.value).toEqual([{ id: 'cancelled', reason: refusal.message }])
+  expect(failures.value).toEqual([{ id: 'cancelled', number: 'number of cancelled', reason: refusal.message }])
 })
 
 it('a parcel goes where its slip says, which may have been printed before the address was corrected', async () => {

@@ -7,6 +7,7 @@ import { expectedStamp } from './printedAddresses'
 /** An order that is packed, and where it goes as far as is shown. */
 export interface Shipment {
   id: string
+  number: string
   addressStamp: string | null
 }
 
@@ -17,16 +18,16 @@ export function useShipments() {
 
   const state = ref<'ready' | 'running' | 'stopping' | 'done'>('ready')
   const done = ref(0)
-  const failures = shallowRef<readonly { id: string; reason: string }[]>([])
+  const failures = shallowRef<readonly { id: string; number: string; reason: string }[]>([])
 
   async function run(orders: readonly Shipment[]) {
     state.value = 'running'
     for (const order of orders) {
       if (state.value !== 'running') break
-      const { id } = order
+      const { id, number } = order
       const isShipped = await shipment.run({ id, expectedAddressStamp: expectedStamp(order) })
       const reason = isShipped ? null : reasonOf(shipment)
-      if (reason) failures.value = [...failures.value, { id, reason }]
+      if (reason) failures.value = [...failures.value, { id, number, reason }]
       done.value += 1
     }
     state.value = 'done'
