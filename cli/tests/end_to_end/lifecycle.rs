@@ -291,6 +291,27 @@ async fn a_shop_with_accounts_of_its_own_never_becomes_a_demo() {
     assert!(shop.data_dir.join("without-demo").exists());
 }
 
+#[tokio::test]
+async fn a_demo_beyond_loopback_shows_its_admin_only_on_request() {
+    let shop = TestShop::new();
+    let login =
+        "mutation { loginUser(input: {email: \"admin@prost.example\", password: \"admin-password\"}) { token } }";
+    for (demo, is_open) in [("", false), ("true", true)] {
+        let mut up = shop.command(&["up", "--detach", "--host", "0.0.0.0", "--port", &shop.port.to_string()]);
+        let output = up.env("DEMO", demo).output().expect("run the binary");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        // A new client each time, because a kept connection ends with the shop.
+        let client = crate::support::Client::new(format!("http://127.0.0.1:{}", shop.port));
+        let shown = client.graphql("{ demo { logins { password } } }", serde_json::json!({})).await.to_string();
+        for text in [shown.as_str(), &String::from_utf8_lossy(&output.stdout)] {
+            assert!(text.contains("demo-password") && text.contains("admin-password") == is_open, "{text}");
+        }
+        let logged_in = client.graphql(login, serde_json::json!({})).await;
+        assert_eq!(logged_in["loginUser"]["token"].is_string(), is_open, "{logged_in}");
+        shop.succeed(&["down"]);
+    }
+}
+
 #[test]
 fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
     let shop = TestShop::new();

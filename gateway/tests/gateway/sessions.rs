@@ -138,7 +138,7 @@ async fn a_changed_password_begins_a_new_session() {
     let (data, cookie) = send(&running, from(OWN, Some("old"), Some(&token), change)).await;
     assert_eq!(data["changePassword"]["user"]["username"], "ann");
     assert!(data["changePassword"]["token"].is_string() && cookie.is_some());
-    assert_eq!(running.shop.take_calls(), ["change_password", "profile", "login"]);
+    assert_eq!(running.shop.take_calls(), ["profile", "change_password", "login"]);
 
     running.shop.refuse("change_password", Error::invalid("current_password", "wrong", "not the present one"));
     let (data, cookie) = send(&running, from(OWN, Some("old"), Some(&token), change)).await;

@@ -1,8 +1,11 @@
 //! Security tests against a running shop.
 
 mod authorisation;
+mod demo_admin;
 mod fields;
 mod limits;
 mod logs;
 mod privileges;
+mod proxies;
+mod revocation;
 mod tokens;

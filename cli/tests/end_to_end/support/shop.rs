@@ -208,7 +208,13 @@ impl Shop {
 
     /// Starts a process that serves this service, or `all`.
     pub fn start(&mut self, service: &str) {
+        self.start_with(service, &[]);
+    }
+
+    /// Like `start`, with settings for this process only.
+    pub fn start_with(&mut self, service: &str, settings: &[(&str, &str)]) {
         let mut command = self.command(&["serve", service]);
+        command.envs(settings.iter().copied());
         if let Some(log) = &self.log {
             command.stderr(log.try_clone().expect("a handle on the log"));
         }
@@ -313,7 +319,7 @@ impl Drop for Shop {
 }
 
 /// Waits until the process at this URL says that it is ready.
-async fn is_ready(service: &str, url: &str) {
+pub async fn is_ready(service: &str, url: &str) {
     let http = super::client::http();
     eventually(Duration::from_secs(60), || async {
         match http.get(format!("{url}/health")).send().await {

@@ -3,9 +3,11 @@
 
 mod accounts;
 mod customers;
+mod demo_admin;
 mod guests;
 mod paging;
 mod resets;
 mod rest;
+mod revocations;
 mod sessions;
 mod support;

@@ -143,6 +143,7 @@ async fn an_account_gets_three_letters_an_hour_and_a_network_asks_twenty_times()
     let asked =
         join_all((0..25).map(|number| world.forget(&here, if number % 2 == 0 { "ada" } else { "nobody" }))).await;
     let refused: Vec<Error> = asked.into_iter().filter_map(Result::err).collect();
+    assert!(refused.iter().all(|error| error.message.contains("password reset requests")), "{refused:?}");
     assert!(refused.len() == 5 && refused.iter().all(|error| error.status.as_u16() == 429), "{refused:?}");
     world.forget(&elsewhere, "ada").await.unwrap();
     assert_eq!(world.letters().await.len(), 3);
@@ -166,4 +167,17 @@ async fn every_letter_can_be_written() {
         ("SHOP_URL", "https://shop.example.org"),
     ]);
     assert!(MailConfig::from_env(&env, &[&users::EMAIL_TEMPLATES]).unwrap().is_some());
+}
+
+#[tokio::test]
+async fn a_reset_revokes_earlier_tokens_and_its_replay_revives_none() {
+    let world = with_letters().await;
+    let ada = world.register("ada").await;
+    world.forget(&anonymous(), "ada").await.unwrap();
+    let link = world.link().await.unwrap();
+    let once = crate::support::keyed(&anonymous(), &uuid::Uuid::now_v7().to_string());
+    let reset = world.reset(&once, &link, NEW).await.unwrap();
+    assert!(!world.accepts(&ada.token).await && world.accepts(&reset.token).await);
+    world.users.renew_password("ada@example.com").await.unwrap();
+    assert!(!world.accepts(&world.reset(&once, &link, NEW).await.unwrap().token).await);
 }

@@ -7,6 +7,7 @@ use events::CorrelationId;
 use service::{Caller, Error, IdempotencyKey, TokenKeys};
 use testkit::TestDatabase;
 use users::{Users, UsersConfig};
+use users_client::revocations::{RevocationsApi, RevocationsQuery};
 use users_client::{ChangePassword, Guest, Login, LoginAnswer, Register, Registered, Secret, UsersApi};
 
 pub const PASSWORD: &str = "correct horse";
@@ -53,6 +54,15 @@ impl World {
 
     pub fn caller(&self, token: &str) -> Caller {
         anonymous().with_token(&self.keys, token).unwrap()
+    }
+
+    /// Whether a process that has just read the revocations accepts the token.
+    pub async fn accepts(&self, token: &str) -> bool {
+        let feed = users::RevocationFeed(self.db.database(users::SERVICE, users::SCHEMA));
+        let list = feed.revocations(&Caller::at_the_shell("test"), RevocationsQuery::default()).await.unwrap();
+        let keys = self.keys.clone().with_revocations(service::Revocations::default());
+        keys.revocations().update(&list.items);
+        keys.verify(token).is_ok()
     }
 
     pub async fn admin(&self) -> Caller {
