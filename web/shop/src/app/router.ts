@@ -62,10 +62,12 @@ export function createShopRouter(session: Session) {
     if (requires === 'admin' && !session.isAdmin.value) return { name: 'console-denied', query: { next: to.fullPath } }
   })
 
-  // Who logs out, here or in another tab, does not stay where a login is needed.
+  // Who logs out, here or in another tab, does not stay where a login is needed; nor does a former admin.
   watch(session.user, (user) => {
     const { meta, fullPath } = router.currentRoute.value
     if (!user && meta.requires) void router.push({ name: 'login', query: { next: fullPath } })
+    else if (meta.requires === 'admin' && !session.isAdmin.value)
+      void router.push({ name: 'console-denied', query: { next: fullPath } })
   })
 
   // A title is a text: where the first page is quicker than the texts, it waits for them.

@@ -62,3 +62,20 @@ it('is lost while its code cannot be loaded, and connects when the network is ba
   await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
   unsubscribe()
 })
+
+it('asks for a new token when the gateway closes the socket over the old one', async () => {
+  class RefusingSocket extends GreetingSocket {
+    override send(text: string) {
+      if (text.includes('Bearer revoked')) this.close(4403)
+      else super.send(text)
+    }
+  }
+  vi.stubGlobal('WebSocket', RefusingSocket)
+  let token = 'revoked'
+  const refresh = () => Promise.resolve(void (token = 'new'))
+  const live = createLive({ ...session, token: () => token, refresh })
+  const { unsubscribe } = subscribe(live)
+  await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
+  expect(token).toBe('new')
+  unsubscribe()
+})

@@ -62,6 +62,13 @@ describe('a session', () => {
     expect(session.user.value?.username).toBe('anna')
   })
 
+  it('keeps a login that arrives while it asks', async () => {
+    const session = createSession(() => Promise.resolve(null))
+    session.adopt(grant('anna', 60))
+    await session.restored
+    expect(session.user.value?.username).toBe('anna')
+  })
+
   it('ends with a logout, and asks no more', async () => {
     const refresh = vi.fn(() => Promise.resolve(grant('anna', 60)))
     const session = createSession(refresh)
