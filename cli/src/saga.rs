@@ -139,7 +139,7 @@ async fn customers(settings: &Settings, caller: &Caller, email: &str) -> Result<
         Ok((found.items, found.next_cursor))
     })
     .await?;
-    let is_theirs = |user: &&users_client::User| user.email.eq_ignore_ascii_case(email.trim());
+    let is_theirs = |user: &&users_client::User| service::email_address::is_same(&user.email, email);
     let ids: Vec<UserId> = found.iter().filter(is_theirs).map(|user| user.id).collect();
     if ids.is_empty() {
         let fix = "Look up the order by its id with ./prost saga show";

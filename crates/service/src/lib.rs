@@ -12,6 +12,7 @@ mod compression;
 mod concurrency_limiter;
 pub mod config;
 mod description;
+pub mod email_address;
 mod error;
 pub mod extract;
 pub mod health;

@@ -3,7 +3,7 @@
 
 use database::Database;
 use events::UserId;
-use service::{Error, Role};
+use service::{Error, Role, email_address};
 use users_client::{Secret, User};
 use uuid::Uuid;
 
@@ -130,7 +130,7 @@ impl Users {
     pub async fn renew_password(&self, email: &str) -> Result<Secret, Error> {
         let password = Secret::new(hex::encode(rand::random::<[u8; 8]>()));
         let hash = self.hasher.hash(None, password.clone()).await?;
-        let wanted = email.trim().to_owned();
+        let wanted = email_address::normalize(email);
         let is_known = self
             .database
             .write(move |tx| Box::pin(async move { repository::renew_hash(tx, &wanted, &hash).await }))
@@ -142,7 +142,7 @@ impl Users {
 /// Gives an account the admin role, which revokes its access tokens. Database access is the only authorisation. 404
 /// `user_not_found`.
 pub async fn promote(database: &Database, email: &str) -> Result<User, Error> {
-    let wanted = email.trim().to_owned();
+    let wanted = email_address::normalize(email);
     database
         .write_statement(move |db| Box::pin(async move { repository::roles::promote(db, &wanted).await }))
         .await?

@@ -10,7 +10,7 @@ use database::audit::{self, Action, Operator, Subject};
 use events::UserId;
 use serde_json::json;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Role};
+use service::{Caller, Error, Page, PageQuery, Role, email_address};
 use tokio::time::Instant;
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, MAX_IDS,
@@ -169,12 +169,14 @@ impl UsersApi for Users {
     }
 
     async fn login(&self, caller: &Caller, input: Login) -> Result<LoginAnswer, Error> {
-        let (mut attempt, limit) = (Attempt::new(&input.email, caller.address), self.limit());
+        // Not validated: an account may have an address from before a rule was added.
+        let email = email_address::normalize(&input.email);
+        let (mut attempt, limit) = (Attempt::new(&email, caller.address), self.limit());
         let (blocked, credentials) = {
             let db = self.database.read().await?;
             // Stored addresses are ASCII. The database lower-cases some non-ASCII letters to ASCII ones, and each such
             // spelling of an address would get its own failure counter.
-            let email = Some(input.email.trim()).filter(|email| email.is_ascii()).unwrap_or_default();
+            let email = Some(email.as_str()).filter(|email| email.is_ascii()).unwrap_or_default();
             repository::find_for_login(&db, &attempt, limit, email).await?
         };
         if let Some(after) = blocked {
@@ -325,7 +327,11 @@ impl UsersApi for Users {
                 if let Some(email) = change.email.as_deref().filter(|_| caller.user_id() != Some(id)) {
                     revocations::revoke_unless_email(tx, id, email).await?;
                 }
-                repository::update(tx, id, &change).await?.ok_or_else(not_found)
+                let user = repository::update(tx, id, &change).await?.ok_or_else(not_found)?;
+                if change.email.is_some() && caller.user()?.user_id != id {
+                    repository::resets::confirm_address(tx, id).await?;
+                }
+                Ok(user)
             })
         })
         .await;

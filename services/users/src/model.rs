@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use events::UserId;
-use service::{Error, FieldError};
+use service::{Error, FieldError, email_address};
 use sha2::{Digest, Sha256};
 use users_client::{KeepAccount, Register, Secret, UpdateProfile};
 
@@ -33,7 +33,7 @@ pub(crate) fn new_account(input: Register) -> Result<NewAccount, Error> {
     }
 }
 
-/// Validates and trims an email address.
+/// Validates and normalises an email address.
 pub(crate) fn address(text: &str) -> Result<String, Error> {
     email(text).map_err(|field| Error::validation(vec![field]))
 }
@@ -64,16 +64,20 @@ const CLOSED_NAME: &str = "deleted-";
 const CLOSED_ADDRESS: &str = "@deleted.invalid";
 
 fn email(text: &str) -> Result<String, FieldError> {
-    let text = text.trim();
+    let text = email_address::normalize(text);
     if text.len() > EMAIL_MAX_BYTES {
         return Err(FieldError::new("email", "too_long", "email address must be at most 254 characters"));
     }
-    let has_dot = text.rsplit_once('@').is_some_and(|(_, domain)| domain.contains('.'));
+    // garde also accepts stray dots and IP addresses, to which no email can be sent.
+    let is_deliverable = text.rsplit_once('@').is_some_and(|(local, domain)| {
+        let top_level = domain.rsplit_once('.').map_or("", |(_, label)| label);
+        !local.split('.').any(str::is_empty) && top_level.contains(|c: char| c.is_ascii_alphabetic())
+    });
     let is_reserved = text.to_ascii_lowercase().ends_with(CLOSED_ADDRESS);
-    if !text.is_ascii() || !has_dot || is_reserved || garde::rules::email::parse_email(text).is_err() {
+    if !text.is_ascii() || !is_deliverable || is_reserved || garde::rules::email::parse_email(&text).is_err() {
         return Err(FieldError::new("email", "invalid", "enter a valid email address, such as ada@example.com"));
     }
-    Ok(text.to_owned())
+    Ok(text)
 }
 
 fn username(text: &str) -> Result<String, FieldError> {
@@ -160,6 +164,7 @@ fn network(address: IpAddr) -> String {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
 
     use super::*;
 
@@ -175,7 +180,11 @@ mod tests {
     fn every_wrong_field_is_named() {
         let nothing = new_account(register("", " ", ""));
         assert_eq!(codes(nothing), ["email invalid", "username too_short", "password too_short"]);
-        for email in ["ada", "ada@", "@example.com", "ada@example", "a b@example.com", "ada@exämple.com", "a@b@c.de"] {
+        let malformed =
+            ["ada", "ada@", "@example.com", "ada@example", "a b@example.com", "adä@example.com", "a@b@c.de"];
+        let undeliverable =
+            ["ada.@example.com", ".ada@example.com", "a..da@example.com", "a@[192.0.2.1]", "a@192.0.2.1"];
+        for email in malformed.into_iter().chain(undeliverable) {
             assert_eq!(codes(new_account(register(email, "ada", "12345678"))), ["email invalid"], "{email}");
         }
         let long = format!("{}@example.com", "a".repeat(250));
@@ -206,6 +215,24 @@ mod tests {
         assert_eq!(at("2001:db8::1"), at("2001:db8::ffff"));
         assert_ne!(at("2001:db8::1"), at("2001:db8:0:1::1"));
         assert_eq!(at("::ffff:10.0.0.1"), at("10.0.0.1"));
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 2000, rng_seed: RngSeed::Fixed(5321), ..ProptestConfig::default() })]
+
+        #[test]
+        fn every_accepted_address_can_be_sent_to(
+            local in r#"[ab.]{1,5}|[!-~]{1,4}|[a.+'"\u{202A}]{1,6}|a{62,66}"#,
+            domain in r"([aZ1üß茶_\u{200B}-]{1,4}[.。]){1,2}[a-c]{1,3}\.?|[aü]{55,65}\.de|\[?192\.0\.2\.1\]?|\[::ffff:192\.0\.2\.1\]",
+        ) {
+            if let Ok(accepted) = email(&format!("{local}@{domain}")) {
+                let to = lettre::message::Mailbox::new(None, accepted.parse::<lettre::Address>()?);
+                let message = lettre::Message::builder().from(to.clone()).to(to).body(String::new())?;
+                prop_assert_eq!(&message.envelope().to()[0].to_string(), &accepted);
+                prop_assert!(accepted.is_ascii(), "not every server supports SMTPUTF8");
+                prop_assert_eq!(email(&accepted).ok(), Some(accepted));
+            }
+        }
     }
 
     proptest! {

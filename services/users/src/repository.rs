@@ -5,7 +5,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, ToSql, Transaction, WriteSql};
 use events::UserId;
-use service::{Error, OnConstraint, Role};
+use service::{Error, OnConstraint, Role, email_address};
 use users_client::{Session, UpdateProfile, User};
 use uuid::Uuid;
 
@@ -65,7 +65,7 @@ database::statements! {
     /// Accounts, newest first.
     LIST = concat!("SELECT ", user_columns!(), " FROM users
         WHERE deleted_at IS NULL AND ($1::uuid IS NULL OR id < $1) AND ($2::text IS NULL OR role = $2)
-            AND ($3::text IS NULL OR lower(email) LIKE lower($3) OR lower(username) LIKE lower($3))
+            AND ($3::text IS NULL OR lower(email) LIKE lower($5) OR lower(username) LIKE lower($3))
         ORDER BY id DESC LIMIT $4");
     /// An account with its hash, to check a password against.
     FIND_BY_ID_FOR_LOGIN = concat!("SELECT ", user_columns!(), ", password_hash FROM users
@@ -269,9 +269,10 @@ pub(crate) async fn list(
     before: Option<UserId>,
     limit: i64,
 ) -> Result<Vec<User>, Error> {
-    let pattern = prefix.map(|prefix| prefix.replace('\\', "\\\\").replace('%', "\\%").replace('_', "\\_") + "%");
+    let pattern = |prefix: &str| prefix.replace('\\', "\\\\").replace('%', "\\%").replace('_', "\\_") + "%";
+    let (username, email) = (prefix.map(pattern), prefix.map(|prefix| pattern(&email_address::normalize(prefix))));
     let role = role.map(Role::as_str);
-    db.query(LIST, &[&before, &role, &pattern, &limit]).await?.iter().map(user).collect()
+    db.query(LIST, &[&before, &role, &username, &limit, &email]).await?.iter().map(user).collect()
 }
 
 pub(crate) async fn credentials_of(db: &Connection, id: UserId) -> Result<Option<Credentials>, Error> {

@@ -13,6 +13,8 @@ database::statements! {
     FIND_BY_EMAIL = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE lower(email) = lower($1) AND NOT is_guest AND deleted_at IS NULL
             AND coalesce(email_changed_at < now() - interval '7 days', true)");
+    /// Ends the 7 days' wait.
+    CONFIRM_ADDRESS = "UPDATE users SET email_changed_at = NULL WHERE id = $1";
     /// Locks an account and reads it with its password hash.
     LOCK = concat!("SELECT ", user_columns!(), ", password_hash FROM users
         WHERE id = $1 AND NOT is_guest AND deleted_at IS NULL FOR NO KEY UPDATE");
@@ -25,6 +27,12 @@ database::statements! {
 
 pub(crate) async fn find_by_email(db: &Connection, email: &str) -> Result<Option<Credentials>, Error> {
     db.query_opt(FIND_BY_EMAIL, &[&email]).await?.as_ref().map(credentials).transpose()
+}
+
+/// Allows reset emails at once, because an admin entered the address, not the holder of the account's token.
+pub(crate) async fn confirm_address(tx: &Transaction, id: UserId) -> Result<(), Error> {
+    tx.execute(CONFIRM_ADDRESS, &[&id]).await?;
+    Ok(())
 }
 
 /// Locks an account, so that its password cannot change during the transaction. `None` if it does not exist or is a

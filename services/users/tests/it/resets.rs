@@ -123,6 +123,23 @@ async fn a_link_dies_with_its_password_and_with_its_address() {
 }
 
 #[tokio::test]
+async fn an_address_that_an_admin_entered_gets_a_link_at_once() {
+    let world = with_letters().await;
+    let (ada, admin) = (world.register("ada").await, world.admin().await);
+    let address = |name: &str| UpdateProfile { email: Some(format!("{name}@example.com")), username: None };
+    world.users.update_profile(&world.caller(&ada.token), ada.user.id, address("typo")).await.unwrap();
+    let renamed = UpdateProfile { email: None, username: Some("lovelace".into()) };
+    world.users.update_profile(&admin, ada.user.id, renamed).await.unwrap();
+    world.forget(&anonymous(), "typo").await.unwrap();
+    assert!(world.letters().await.is_empty(), "no admin has entered this address");
+
+    world.users.update_profile(&admin, ada.user.id, address("right")).await.unwrap();
+    world.forget(&anonymous(), "right").await.unwrap();
+    let link = world.link().await.unwrap();
+    assert_eq!(world.reset(&anonymous(), &link, NEW).await.unwrap().user.email, "right@example.com");
+}
+
+#[tokio::test]
 async fn nobody_learns_who_has_an_account() {
     let world = with_letters().await;
     world.register("ada").await;

@@ -1,0 +1,55 @@
+//! Normal form of email addresses, in which they are stored, compared and sent.
+
+/// Removes invisible marks and surrounding whitespace, and converts an international domain to punycode. Keeps the case
+/// of ASCII addresses. It does not validate, so it also suits look-ups and the start of an address.
+pub fn normalize(text: &str) -> String {
+    let visible = |text: &str| text.replace(is_invisible, "");
+    let Some((local, domain)) = text.rsplit_once('@') else { return visible(text).trim().to_owned() };
+    let plain = visible(domain).trim_end().to_owned();
+    let domain = if plain.is_ascii() {
+        plain
+    } else {
+        // Joiners are part of some Persian and Indic names. IDNA rejects them everywhere else.
+        let joined = domain.replace(|c: char| is_invisible(c) && !matches!(c, '\u{200C}' | '\u{200D}'), "");
+        idna::domain_to_ascii(joined.trim_end()).or_else(|_| idna::domain_to_ascii(&plain)).unwrap_or(plain)
+    };
+    format!("{}@{domain}", visible(local).trim_start())
+}
+
+/// Whether two spellings name the same address, ignoring case.
+pub fn is_same(one: &str, other: &str) -> bool {
+    normalize(one).eq_ignore_ascii_case(&normalize(other))
+}
+
+/// Unicode's `Default_Ignorable_Code_Point`: direction marks, zero-width spaces, soft hyphens and so on.
+fn is_invisible(c: char) -> bool {
+    matches!(
+        u32::from(c),
+        0xAD | 0x34F | 0x61C | 0x115F..=0x1160 | 0x17B4..=0x17B5 | 0x180B..=0x180F | 0x200B..=0x200F | 0x202A..=0x202E
+            | 0x2060..=0x206F | 0x3164 | 0xFE00..=0xFE0F | 0xFEFF | 0xFFA0 | 0xFFF0..=0xFFF8 | 0x1BCA0..=0x1BCA3
+            | 0x1D173..=0x1D17A | 0xE0000..=0xE0FFF
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn spellings_of_an_address_have_one_normal_form() {
+        for (typed, normal) in [
+            (" Mira@Example.com\n", "Mira@Example.com"),
+            ("\u{202A} mira@example.com\u{A0}\u{202C}", "mira@example.com"),
+            ("\u{FEFF}mi\u{AD}ra@exam\u{200B}ple.com\u{200E}", "mira@example.com"),
+            ("mira@BÜCHER.example", "mira@xn--bcher-kva.example"),
+            ("\u{2066}mira@bu\u{308}\u{200D}cher。example\u{2069}", "mira@xn--bcher-kva.example"),
+            ("mira@straße.example", "mira@xn--strae-oqa.example"),
+            ("mira@نامه\u{200C}ای.example", "mira@xn--mgba3gch31f060k.example"),
+            ("\u{202A}mir", "mir"),
+        ] {
+            assert_eq!(normalize(typed), normal, "{typed:?}");
+        }
+        assert!(is_same("MIRA@bücher.example", "mira@XN--bcher-kva.example"));
+        assert!(!is_same("mira@bücher.example", "mira@bucher.example"));
+    }
+}
