@@ -87,6 +87,12 @@ groups:
         annotations:
           summary: "The oldest pending email of {{ $labels.service }} has waited {{ $value | humanizeDuration }}"
           action: "`prost mail list --status pending` shows the cause; usually the mail server is unreachable or rejects the login"
+      - alert: ProstSenderRejected
+        expr: sum by (service) (increase(mails_sender_rejections_total[1h])) > 0
+        labels: {severity: warn}
+        annotations:
+          summary: "The mail server rejects the login, sender or relay rights of {{ $labels.service }}"
+          action: "`prost mail list --status pending` shows the reply; correct SMTP_URL, MAIL_FROM or the provider's settings within a day"
       - alert: ProstLettersRefused
         expr: >-
           sum by (service) (increase(mails_total{outcome="refused"}[1h])) > 3

@@ -4,15 +4,19 @@ use std::path::PathBuf;
 
 use include_dir::Dir;
 use lettre::message::Mailbox;
-use lettre::transport::smtp::AsyncSmtpTransportBuilder;
-use lettre::{AsyncSmtpTransport, Tokio1Executor};
-use service::{ConfigError, Env};
+use lettre::transport::smtp::authentication::Credentials;
+use lettre::transport::smtp::client::{Tls, TlsParameters};
+use lettre::transport::smtp::{SMTP_PORT, SUBMISSION_PORT, SUBMISSIONS_PORT};
+use percent_encoding::percent_decode_str;
+use service::{ConfigError, Env, email_address};
+use url::Url;
 
+use crate::smtp::Server;
 use crate::templates::Templates;
 
 /// Email configuration: SMTP server, sender and templates.
 pub struct MailConfig {
-    pub(crate) server: AsyncSmtpTransportBuilder,
+    pub(crate) server: Server,
     pub(crate) from: Mailbox,
     pub(crate) texts: Templates,
 }
@@ -29,9 +33,11 @@ impl MailConfig {
         let Some(url) = url else { return Ok(None) };
         let expected =
             "smtps://user:password@mail.example.org, or smtp://user:password@mail.example.org:587?tls=required";
-        let server = AsyncSmtpTransport::<Tokio1Executor>::from_url(&url)
-            .map_err(|error| ConfigError::secret("SMTP_URL", format!("{expected} ({error})")))?;
+        let mut server = server(&url).map_err(|why| ConfigError::secret("SMTP_URL", format!("{expected} ({why})")))?;
         let (from, shop_url) = (from?, shop_url?);
+        if server.hello.is_empty() {
+            server.hello = host_name(&shop_url, &from);
+        }
         let folder = templates.as_ref().map(PathBuf::from);
         let texts = Templates::load(letters, folder.as_deref(), &shop_url).map_err(|wrong| {
             let expected = format!("a directory of valid email templates; {wrong}");
@@ -41,10 +47,76 @@ impl MailConfig {
     }
 }
 
+/// Parses `SMTP_URL`. Its path, if any, is the name for `EHLO`. The error quotes nothing from the URL.
+fn server(url: &str) -> Result<Server, String> {
+    let url = Url::parse(url).map_err(|error| error.to_string())?;
+    let host = url.host_str().ok_or("the host is missing")?.trim_matches(['[', ']']).to_owned();
+    let parameters = || TlsParameters::new(host.clone()).map_err(|error| error.to_string());
+    let mode = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, mode)| mode);
+    let (tls, port) = match (url.scheme(), mode.as_deref()) {
+        ("smtps", _) => (Tls::Wrapper(parameters()?), SUBMISSIONS_PORT),
+        ("smtp", Some("required")) => (Tls::Required(parameters()?), SUBMISSION_PORT),
+        ("smtp", Some("opportunistic")) => (Tls::Opportunistic(parameters()?), SUBMISSION_PORT),
+        ("smtp", None) => (Tls::None, SMTP_PORT),
+        _ => return Err("unknown scheme or value of tls".to_owned()),
+    };
+    let decode = |text: &str| match percent_decode_str(text).decode_utf8() {
+        Ok(text) => Ok(text.into_owned()),
+        Err(_) => Err("the login is not UTF-8"),
+    };
+    let credentials = match url.password() {
+        Some(password) => Some(Credentials::new(decode(url.username())?, decode(password)?)),
+        None => None,
+    };
+    let hello = url.path().trim_matches('/').to_owned();
+    Ok(Server { host, port: url.port().unwrap_or(port), tls, credentials, hello })
+}
+
+/// Returns the shop's host name. Servers expect a full domain name, so the sender's replaces `localhost` or an IP address.
+fn host_name(shop_url: &str, from: &Mailbox) -> String {
+    let url = Url::parse(shop_url).ok();
+    let domain = url.as_ref().and_then(Url::domain).map(|domain| domain.trim_end_matches('.'));
+    domain.filter(|domain| domain.contains('.')).unwrap_or(from.email.domain()).to_owned()
+}
+
 fn from(env: &Env) -> Result<Mailbox, ConfigError> {
-    let expected = "the sender address of emails, e.g. Teahouse <orders@example.org>";
+    let expected = "one sender address, optionally after a name on the same line, e.g. Teahouse <orders@example.org>";
     let from = env.required("MAIL_FROM", expected)?;
-    from.parse().map_err(|_| ConfigError::invalid("MAIL_FROM", from, expected))
+    mailbox(&from).ok_or_else(|| ConfigError::invalid("MAIL_FROM", from, expected))
+}
+
+/// Parses `address` or `name <address>`. Unlike in a header, the name may contain any punctuation without quotes.
+fn mailbox(text: &str) -> Option<Mailbox> {
+    let (name, address) = match text.rsplit_once('<') {
+        Some((name, rest)) => {
+            let (address, after) = rest.split_once('>')?;
+            email_address::normalize(after).is_empty().then_some((name.trim(), address))?
+        }
+        None => ("", text),
+    };
+    let is_list = name.contains('@') && name.contains('>');
+    if is_list || name.contains(['\r', '\n']) {
+        return None;
+    }
+    let name = unquoted(name).unwrap_or_else(|| name.to_owned());
+    let name = Some(name).filter(|name| !name.trim().is_empty());
+    let mailbox = Mailbox::new(name, email_address::normalize(address).parse().ok()?);
+    // lettre parses the header again when it builds a message.
+    mailbox.to_string().parse::<Mailbox>().is_ok().then_some(mailbox)
+}
+
+/// Returns the content of `text` if it is one quoted string.
+fn unquoted(text: &str) -> Option<String> {
+    let mut chars = text.strip_prefix('"')?.strip_suffix('"')?.chars();
+    let mut content = String::new();
+    while let Some(c) = chars.next() {
+        content.push(match c {
+            '"' => return None,
+            '\\' => chars.next()?,
+            c => c,
+        });
+    }
+    Some(content)
 }
 
 fn shop_url(env: &Env) -> Result<String, ConfigError> {
@@ -56,5 +128,61 @@ fn shop_url(env: &Env) -> Result<String, ConfigError> {
             Ok(url.trim_end_matches('/').to_owned())
         }
         _ => Err(ConfigError::invalid("SHOP_URL", url, expected)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lettre::Message;
+
+    use super::*;
+
+    #[test]
+    fn a_sender_may_have_any_name() {
+        let plain = [
+            "Rincón Casa, muebles y más",
+            "Tea & Co. (Berlin)",
+            "Shop: tea; cups [24/7]",
+            r#""Post" Café "Süd""#,
+            r"We <3 tea \ 9",
+            "tea@home",
+            "お茶 🍵",
+        ];
+        let quoted = [(r#""Tea, \"Inc.\"""#, r#"Tea, "Inc.""#)];
+        for (typed, name) in plain.map(|name| (name, name)).into_iter().chain(quoted) {
+            let from = mailbox(&format!("{typed} <orders@bücher.example>")).unwrap_or_else(|| panic!("{typed}"));
+            assert_eq!(from.name.as_deref(), Some(name));
+            let message = Message::builder().from(from.clone()).to(from).body(String::new()).unwrap();
+            assert_eq!(message.envelope().from().unwrap().to_string(), "orders@xn--bcher-kva.example");
+            assert!(message.formatted().is_ascii(), "{typed}");
+        }
+        for bare in ["tea@shop.test", "<tea@shop.test>", "\u{202A}tea@shop.test\u{202C}"] {
+            assert_eq!(mailbox(bare).unwrap().to_string(), "tea@shop.test");
+        }
+        for wrong in ["Tea", "Tea <tea>", "Tea <a@b.test> x", "A <a@b.test>, B <b@b.test>", "A\nBcc: x <a@b.test>"] {
+            assert!(mailbox(wrong).is_none(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn the_url_names_port_encryption_and_login() {
+        let parts = |url| {
+            let server = server(url).unwrap();
+            (server.port, format!("{:?}", server.tls), server.credentials)
+        };
+        let login = Some(Credentials::new("me@shop.test".to_owned(), "a/b".to_owned()));
+        assert_eq!(parts("smtp://me%40shop.test:a%2Fb@mail.test"), (25, "None".to_owned(), login));
+        assert_eq!(parts("smtp://mail.test?tls=required"), (587, "Required".to_owned(), None));
+        assert_eq!(parts("smtps://mail.test"), (465, "Wrapper".to_owned(), None));
+        assert_eq!(server("smtp://mail.test:2525/out.shop.test").unwrap().hello, "out.shop.test");
+    }
+
+    #[test]
+    fn the_host_name_is_a_full_domain_name() {
+        let from = mailbox("tea@sender.test").unwrap();
+        assert_eq!(host_name("https://bücher.example:8443/shop", &from), "xn--bcher-kva.example");
+        for url in ["http://localhost:8080", "http://127.0.0.1:8080"] {
+            assert_eq!(host_name(url, &from), "sender.test");
+        }
     }
 }

@@ -11,7 +11,10 @@
 
 mod config;
 mod delivery;
+mod fault;
+mod mailer;
 mod operators;
+mod smtp;
 mod table;
 mod templates;
 
@@ -22,8 +25,9 @@ use service::Error;
 use uuid::Uuid;
 
 pub use config::MailConfig;
-pub use delivery::{Mailer, deliver};
+pub use delivery::deliver;
 pub use events::Language;
+pub use mailer::Mailer;
 pub use operators::{Email, EmailFilter, EmailStatus, list, retry};
 pub use table::{record, recording};
 

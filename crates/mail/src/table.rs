@@ -16,10 +16,11 @@ database::statements! {
         ON CONFLICT (id) DO NOTHING";
     CLAIM = "WITH due AS (
             SELECT id FROM mails WHERE sent_at IS NULL AND failed_at IS NULL AND next_attempt_at <= now()
-            ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED)
+            ORDER BY next_attempt_at, recorded_at LIMIT $1 FOR UPDATE SKIP LOCKED)
         UPDATE mails SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
         FROM due WHERE mails.id = due.id
         RETURNING mails.id, user_id, template, language, data, recorded_at";
+    RENEW = "UPDATE mails SET next_attempt_at = now() + $3::float8 * interval '1 second' WHERE id = $1 AND lease = $2";
     SENT = "UPDATE mails SET sent_at = now(), attempts = attempts + 1, last_error = NULL, lease = NULL
         WHERE id = $1 AND lease = $2";
     VOID = "DELETE FROM mails WHERE id = $1 AND lease = $2";
@@ -74,7 +75,7 @@ pub(crate) struct Claimed {
     pub recorded_at: DateTime<Utc>,
 }
 
-/// Leases up to `limit` due emails under the id `lease`, and returns them oldest first.
+/// Leases up to `limit` due emails under the id `lease`.
 pub(crate) async fn claim(
     tx: &Transaction,
     limit: i64,
@@ -92,9 +93,12 @@ pub(crate) async fn claim(
         recorded_at: row.get("recorded_at"),
     };
     let rows = tx.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64()]).await?;
-    let mut letters: Vec<Claimed> = rows.iter().map(claimed).collect();
-    letters.sort_by_key(|claimed| claimed.recorded_at);
-    Ok(letters)
+    Ok(rows.iter().map(claimed).collect())
+}
+
+/// Extends the lease on an email to `duration` from now.
+pub(crate) async fn renew(tx: &Transaction, id: Uuid, lease: Uuid, duration: Duration) -> Result<(), Error> {
+    tx.execute(RENEW, &[&id, &lease, &duration.as_secs_f64()]).await.map(drop)
 }
 
 /// Marks an email as sent.

@@ -18,6 +18,7 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
+mod smtp;
 mod texts;
 
 const TABLE: &str = include_str!("../../../../services/orders/migrations/0017_mails.up.sql");

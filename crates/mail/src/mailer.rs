@@ -1,0 +1,85 @@
+//! The mailer: renders a queued email as a MIME message, and holds the server that it goes to.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{Mailbox, MultiPart};
+use lettre::{Address, Message};
+use tokio::time::timeout;
+
+use crate::fault::{Effect, Fault};
+use crate::smtp::{Server, Session};
+use crate::table::Claimed;
+use crate::templates::Templates;
+use crate::{MailConfig, Recipients};
+
+/// Timeout for looking up an email's recipient and data.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
+/// Timeout of [`Mailer::check`], for which a person waits.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// SMTP client with the sender address and the templates.
+pub struct Mailer {
+    pub(crate) server: Server,
+    pub(crate) from: Mailbox,
+    texts: Templates,
+}
+
+/// An email that is ready to be sent.
+pub(crate) struct Rendered {
+    pub to: Address,
+    pub content: Vec<u8>,
+}
+
+impl Mailer {
+    /// Creates a mailer. It connects only when there is something to send.
+    pub fn new(config: MailConfig) -> Arc<Mailer> {
+        let MailConfig { server, from, texts } = config;
+        Arc::new(Mailer { server, from, texts })
+    }
+
+    /// Checks that the server accepts a connection and login; returns the reason if not.
+    pub async fn check(&self) -> Result<(), String> {
+        let too_slow = |_| format!("no login after {} s", CHECK_TIMEOUT.as_secs());
+        let opened = timeout(CHECK_TIMEOUT, Session::open(&self.server)).await.map_err(too_slow)?;
+        opened.map_err(|fault| fault.reason)?.close().await;
+        Ok(())
+    }
+
+    /// Renders an email. `None` if it is obsolete: no recipient, no data or an empty template.
+    pub(crate) async fn render(
+        &self,
+        claimed: &Claimed,
+        recipients: &dyn Recipients,
+    ) -> Result<Option<Rendered>, Fault> {
+        let letter = &claimed.letter;
+        let lookup = async {
+            let Some(recipient) = recipients.recipient(letter.user_id).await? else { return Ok(None) };
+            Ok::<_, service::Error>(recipients.data(letter).await?.map(|data| (recipient, data)))
+        };
+        let found = timeout(LOOKUP_TIMEOUT, lookup)
+            .await
+            .map_err(|_| Fault::local(Effect::Defer, "recipient lookup timed out"))?
+            .map_err(|error| Fault::local(Effect::Defer, format!("recipient lookup failed: {error:?}")))?;
+        let Some((recipient, data)) = found else { return Ok(None) };
+        let to = recipient.email.parse::<Address>().map_err(|error| Fault::local(Effect::Fail, error))?;
+        let written = self
+            .texts
+            .write(&letter.template, letter.language, &recipient.name, &data)
+            .map_err(|error| Fault::local(Effect::Fail, error))?;
+        let Some(written) = written else { return Ok(None) };
+        let message = Message::builder()
+            .from(self.from.clone())
+            .to(Mailbox::new(None, to.clone()))
+            .subject(written.subject)
+            .date(claimed.recorded_at.into())
+            // Stable across attempts, so that mail clients hide a duplicate sent after a crash.
+            .message_id(Some(format!("<{}@{}>", letter.id, self.from.email.domain())))
+            // Suppresses auto-replies such as out-of-office messages.
+            .raw_header(HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".to_owned()))
+            .multipart(MultiPart::alternative_plain_html(written.text, written.html))
+            .map_err(|error| Fault::local(Effect::Fail, error))?;
+        Ok(Some(Rendered { to, content: message.formatted() }))
+    }
+}

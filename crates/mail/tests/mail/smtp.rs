@@ -1,0 +1,119 @@
+//! Tests against a loopback SMTP server whose replies each test chooses.
+
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+
+use super::*;
+
+const ADA: &str = "ada@reader.test";
+/// The starts of the lines that the shop sends for one email, each with the reply that accepts it.
+const DIALOGUE: [(&str, &str); 6] = [
+    ("EHLO shop.test\r\n", "250-mail.test\r\n250 AUTH PLAIN"),
+    ("AUTH PLAIN", "235 welcome"),
+    ("MAIL FROM:<tea@shop.test>", "250 ok"),
+    ("RCPT TO:<ada@reader.test>", "250 ok"),
+    ("DATA", "354 go on"),
+    (".\r\n", "250 queued"),
+];
+
+async fn listen() -> (TcpListener, String) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("smtp://me:secret@{}", listener.local_addr().unwrap());
+    (listener, url)
+}
+
+/// Accepts a connection and follows the dialogue, until the shop waits for the reply to the line `last`.
+async fn accept_until(listener: &TcpListener, last: &str) -> BufReader<TcpStream> {
+    let mut peer = BufReader::new(listener.accept().await.unwrap().0);
+    reply(&mut peer, "220 mail.test").await;
+    for (expected, accepted) in DIALOGUE {
+        let mut line = String::new();
+        while !line.starts_with(expected) {
+            assert!(line.is_empty() || expected.starts_with('.'), "{line:?} instead of {expected:?}");
+            line.clear();
+            assert_ne!(peer.read_line(&mut line).await.unwrap(), 0, "closed before {expected:?}");
+        }
+        if expected.starts_with(last) {
+            break;
+        }
+        reply(&mut peer, accepted).await;
+    }
+    peer
+}
+
+async fn reply(peer: &mut BufReader<TcpStream>, text: &str) {
+    peer.write_all(format!("{text}\r\n").as_bytes()).await.unwrap();
+}
+
+impl Service {
+    fn deliver_until(&self, url: &str, shutdown: &CancellationToken) -> JoinHandle<()> {
+        let (database, accounts) = (self.database.clone(), self.accounts.clone());
+        tokio::spawn(mail::deliver("orders", database, accounts, Mailer::new(config(url)), shutdown.clone()))
+    }
+
+    async fn due(&self) -> i64 {
+        let sql = "SELECT count(*) FROM mails WHERE sent_at IS NULL AND next_attempt_at <= now()";
+        self.db().await.query_one(sql, &[]).await.unwrap().get(0)
+    }
+}
+
+#[tokio::test]
+async fn an_email_waits_while_the_server_rejects_the_shop() {
+    let (listener, url) = listen().await;
+    let service = Service::new(&[ADA]).await;
+    service.write_to(service.user(ADA), Uuid::now_v7(), Language::English).await;
+    service.deliver(&url);
+    for (line, code, text) in [
+        ("AUTH", 535, "wrong password"),
+        ("MAIL", 550, "unknown account"),
+        ("RCPT", 553, "sender not yours"),
+        (".", 554, "address is not verified"),
+    ] {
+        reply(&mut accept_until(&listener, line).await, &format!("{code} {text}")).await;
+        service.wait_for(text, |email| email.last_error.as_ref().is_some_and(|error| error.contains(text))).await;
+        assert_eq!(service.letters().await[0].status, EmailStatus::Pending, "{text}");
+        service.let_time_pass().await;
+    }
+    reply(&mut accept_until(&listener, ".").await, "250 queued").await;
+    service.wait_for("it is sent", |email| email.status == EmailStatus::Sent).await;
+}
+
+#[tokio::test]
+async fn a_slow_acknowledgement_outlasts_the_lease_and_a_shutdown() {
+    let (listener, url) = listen().await;
+    let (service, shutdown) = (Service::new(&[ADA]).await, CancellationToken::new());
+    for _ in 0..2 {
+        service.write_to(service.user(ADA), Uuid::now_v7(), Language::English).await;
+    }
+    let delivery = service.deliver_until(&url, &shutdown);
+    let mut peer = accept_until(&listener, ".").await;
+
+    // The first renewal comes after 20 s, so the acknowledgement is at least that late.
+    service.let_time_pass().await;
+    eventually(Duration::from_secs(60), async || match service.due().await {
+        1 => Ok(()),
+        due => Err(format!("the lease is not renewed: {due} emails are due")),
+    })
+    .await;
+
+    shutdown.cancel();
+    reply(&mut peer, "250 queued").await;
+    drop(peer);
+    delivery.await.unwrap();
+    let emails = service.letters().await;
+    let sent: Vec<_> = emails.iter().filter(|email| email.status == EmailStatus::Sent).collect();
+    assert!(matches!(sent[..], [email] if email.attempts == 1), "{emails:?}");
+    assert_eq!(service.due().await, 1, "another process can send the second email at once");
+}
+
+#[tokio::test]
+async fn a_shutdown_releases_an_email_that_the_server_has_not_received() {
+    let (listener, url) = listen().await;
+    let (service, shutdown) = (Service::new(&[ADA]).await, CancellationToken::new());
+    service.write_to(service.user(ADA), Uuid::now_v7(), Language::English).await;
+    let delivery = service.deliver_until(&url, &shutdown);
+    let _silent = accept_until(&listener, "RCPT").await;
+    shutdown.cancel();
+    delivery.await.unwrap();
+    assert_eq!((service.due().await, service.letters().await[0].attempts), (1, 0));
+}
