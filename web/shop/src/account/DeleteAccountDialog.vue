@@ -7,6 +7,7 @@ import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
+import { isSameEmail } from './accountRules'
 import { DeleteAccountMutation } from './documents'
 import { tellTabs } from './sessionTabs'
 import { useSession } from './useSession'
@@ -20,10 +21,7 @@ const { run, userErrors, fault, pending } = useAction(DeleteAccountMutation)
 const form = reactive({ typed: '', password: '' })
 
 /** There is no way back, so it takes more than a click. A guest has no password. */
-const isConfirmed = computed(
-  () =>
-    form.typed.trim().toLowerCase() === props.user.email.toLowerCase() && (props.user.isGuest || form.password !== ''),
-)
+const isConfirmed = computed(() => isSameEmail(form.typed, props.user.email) && (props.user.isGuest || form.password !== ''))
 
 async function submit() {
   const payload = await run(props.user.isGuest ? {} : { password: form.password })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { faultsOf } from './accountRules'
+import { faultsOf, isSameEmail } from './accountRules'
 
 const good = { email: 'ada@prost.example', username: 'Ada', password: '12345678' }
 const namesOf = (fields: Parameters<typeof faultsOf>[0]) => faultsOf(fields).map(({ name }) => name)
@@ -11,6 +11,16 @@ describe('the rules of an account', () => {
 
   it('name each field that is to blame', () => {
     expect(namesOf({ email: 'ada', username: '  ', password: '1234567' })).toEqual(['email', 'username', 'password'])
+  })
+
+  it('accept international and pasted addresses, but no stray dots', () => {
+    for (const email of ['mira@bücher.example', '\u202a mira@example.com \u202c']) expect(namesOf({ email })).toEqual([])
+    for (const email of ['mira.@example.com', 'mi..ra@example.com']) expect(namesOf({ email })).toEqual(['email'])
+  })
+
+  it('treat a domain and its punycode as equal', () => {
+    expect(isSameEmail('\u202aMira@bücher.example', 'mira@xn--bcher-kva.example')).toBe(true)
+    for (const typed of ['', 'mira@', 'mira@bucher.example']) expect(isSameEmail(typed, 'mira@xn--bcher-kva.example')).toBe(false)
   })
 
   it('count a password in characters below, in bytes above', () => {

@@ -10,6 +10,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { useFilters } from '../parts/useFilters'
 import { useTimes } from '../parts/useTimes'
+import EmailDialog from './EmailDialog.vue'
 import RoleDialog from './RoleDialog.vue'
 import RoleTag from './RoleTag.vue'
 import { useCustomer } from './useCustomers'
@@ -27,6 +28,7 @@ const { customer, orders, pageInfo, error, fetching, retry } = useCustomer(() =>
 }))
 usePageTitle(() => customer.value?.email)
 
+const isCorrectingEmail = ref(false)
 const isChangingRole = ref(false)
 </script>
 
@@ -36,6 +38,9 @@ const isChangingRole = ref(false)
     :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }"
   >
     <template v-if="customer" #beside><RoleTag :customer="customer" /></template>
+    <UButton v-if="customer" color="neutral" variant="outline" icon="i-lucide-pencil" @click="isCorrectingEmail = true">
+      {{ $t('consoleCustomers.correct.action') }}
+    </UButton>
     <UButton
       v-if="customer && !customer.isGuest"
       color="neutral"
@@ -71,5 +76,6 @@ const isChangingRole = ref(false)
       </DetailList>
     </section>
   </div>
+  <EmailDialog v-if="customer && isCorrectingEmail" :customer="customer" @close="isCorrectingEmail = false" />
   <RoleDialog v-if="customer && isChangingRole" :customer="customer" @close="isChangingRole = false" />
 </template>

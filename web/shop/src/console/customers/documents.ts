@@ -53,6 +53,24 @@ export const CustomerQuery = graphql(
   [CustomerFields, OrderRowFields],
 )
 
+export const CorrectEmailMutation = graphql(
+  `
+    mutation CorrectEmail($input: UpdateProfileInput!) {
+      updateProfile(input: $input) {
+        user {
+          ...CustomerFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [CustomerFields],
+)
+
 export const SetRoleMutation = graphql(
   `
     mutation SetUserRole($input: SetUserRoleInput!) {
