@@ -28,6 +28,9 @@ pub async fn run(options: Options) -> Result<()> {
     let services: BTreeSet<ServiceName> = options.services.into_iter().flat_map(|selection| selection.0).collect();
     let services: Vec<ServiceName> = services.into_iter().collect();
     let settings = Settings::new(Env::process())?;
+    for warning in settings.warnings() {
+        tracing::warn!("{warning}");
+    }
     let shutdown = CancellationToken::new();
     let asked = shutdown.clone();
     signals::listen(&[SignalKind::interrupt(), SignalKind::terminate()], move |nth| match nth {

@@ -30,7 +30,12 @@ pub async fn run<T>(
     let progress = terminal::progress();
     let mut started = StartedServers::default();
     let outcome = match started.settings(folder, needs, &progress).await {
-        Ok(settings) => work(&settings, &progress).await,
+        Ok(settings) => {
+            for warning in settings.warnings() {
+                terminal::print_stderr(&format!("warning: {warning}"));
+            }
+            work(&settings, &progress).await
+        }
         Err(error) => Err(error),
     };
     for server in started.servers.iter().rev() {
@@ -87,7 +92,7 @@ impl StartedServers {
 
 /// Returns this process's environment, with the variables that the data folder determines replaced.
 pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<Vec<(String, String)>> {
-    let mut variables: Vec<(String, String)> = std::env::vars().filter(|(name, _)| !is_decided_here(name)).collect();
+    let mut variables: Vec<(String, String)> = process_variables().filter(|(name, _)| !is_decided_here(name)).collect();
     let mut decide = |name: &str, value: String| variables.push((name.to_owned(), value));
     decide("JWT_SECRET", folder.jwt_secret()?);
     if folder.is_without_demo() {
@@ -120,10 +125,15 @@ fn asks_for_demo() -> bool {
     Env::process().get("DEMO").is_some_and(|value| value == "true")
 }
 
+/// Like `std::env::vars`, which would panic on a value that is not UTF-8, and print it.
+fn process_variables() -> impl Iterator<Item = (String, String)> {
+    std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value.to_string_lossy().into_owned()))
+}
+
 /// Returns the names of the set environment variables that `prost up` ignores.
 pub fn ignored_variables(folder: &DataFolder) -> Vec<String> {
     let is_honoured = |name: &str| name == "DEMO" && asks_for_demo() && !folder.is_without_demo();
-    std::env::vars().map(|(name, _)| name).filter(|name| is_decided_here(name) && !is_honoured(name)).collect()
+    process_variables().map(|(name, _)| name).filter(|name| is_decided_here(name) && !is_honoured(name)).collect()
 }
 
 /// Whether the data folder determines this variable. Values meant for other deployments must not leak into its shop.

@@ -163,6 +163,9 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
         progress.step(format!("prost up ignores these environment variables: {}", ignored.join(", ")));
     }
     let mut settings = private_settings(plan)?;
+    for warning in settings.warnings() {
+        progress.step(format!("warning: {warning}"));
+    }
     if let Some(stripe) = settings.stripe()? {
         progress.step(format!("payments go to Stripe in {}", stripe.mode));
     }

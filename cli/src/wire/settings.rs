@@ -3,6 +3,7 @@
 mod collector;
 mod names;
 mod tunables;
+mod urls;
 
 use std::net::IpAddr;
 use std::num::NonZeroU16;
@@ -68,11 +69,26 @@ impl Settings {
         if settings.env.get("JWT_SECRET").is_some() || settings.env.get("JWT_SECRET_PREVIOUS").is_some() {
             settings.app(ServiceName::Gateway)?;
         }
-        names::refuse_unknown(&settings.env)?;
         Ok(settings)
     }
 
+    /// Returns a warning for each variable that looks like a setting but is ignored. It never contains the value.
+    pub fn warnings(&self) -> Vec<String> {
+        names::warnings(&self.env)
+    }
+
     fn check_urls(&self) -> Result<(), Error> {
+        let shared = ["AMQP_URL", "REDIS_URL", "SMTP_URL", "SHOP_URL", "STRIPE_API_BASE"].map(str::to_owned);
+        let own =
+            ServiceName::ALL.into_iter().flat_map(|service| ["URL", "AMQP_URL"].map(|name| variable(service, name)));
+        for name in shared.into_iter().chain(own) {
+            if self.env.get(&name).is_some_and(|url| urls::exposes_password(&url)) {
+                return Err(ConfigError::secret(name, urls::EXPECTED).into());
+            }
+        }
+        if self.host().contains(['@', '/']) {
+            return Err(ConfigError::invalid("HOST", self.host(), "an IP address or a host name").into());
+        }
         if let Some(url) = &self.owner_url {
             parse_url("DATABASE_URL", url)?;
         }
@@ -230,8 +246,9 @@ impl Settings {
     pub fn port(&self, service: ServiceName) -> Result<u16, Error> {
         let expected = "a port, 1 to 65529";
         let base: NonZeroU16 = self.env.parse_or("PORT", NonZeroU16::new(8080).expect("not zero"), expected)?;
-        let expected_own = "a port, 1 to 65535 (Kubernetes sets tcp://…: enableServiceLinks: false)";
-        let own: Option<NonZeroU16> = self.env.parse(&variable(service, "PORT"), expected_own)?;
+        let name = variable(service, "PORT");
+        let own: Option<NonZeroU16> =
+            if names::is_linked_port(&self.env, &name) { None } else { self.env.parse(&name, "a port, 1 to 65535")? };
         match own {
             Some(port) => Ok(port.get()),
             None => base
@@ -351,6 +368,9 @@ fn postgres_url(env: &Env, variable: &str) -> Option<String> {
 /// The value may hold a password, so it is never part of the error.
 fn parse_url(variable: &str, url: &str) -> Result<(), Error> {
     match url.parse::<tokio_postgres::Config>() {
+        Ok(config) if urls::exposes_postgres_password(&config) => {
+            Err(ConfigError::secret(variable, urls::EXPECTED).into())
+        }
         Ok(_) => Ok(()),
         Err(_) => Err(ConfigError::secret(variable, "postgres://user:password@host:5432/database").into()),
     }

@@ -53,15 +53,26 @@ pub enum ConfigError {
 }
 
 impl ConfigError {
-    /// Creates the error for a variable with an invalid value.
+    /// Creates the error for a variable with an invalid value. Hides a value that may contain a secret.
     pub fn invalid(variable: impl Into<String>, value: impl Into<String>, expected: impl Display) -> Self {
-        Self::Invalid { variable: variable.into(), value: value.into(), expected: expected.to_string() }
+        let value: String = value.into();
+        if may_contain_secret(&value) {
+            return Self::secret(variable, expected);
+        }
+        Self::Invalid { variable: variable.into(), value, expected: expected.to_string() }
     }
 
     /// Creates the error for an invalid secret, without its value.
     pub fn secret(variable: impl Into<String>, expected: impl Display) -> Self {
         Self::InvalidSecret { variable: variable.into(), expected: expected.to_string() }
     }
+}
+
+/// Whether a value looks like a URL with a login or a query, a connection string or a Stripe key.
+fn may_contain_secret(value: &str) -> bool {
+    let has_login = value.rsplit_once('@').is_some_and(|(before, _)| before.contains(':'));
+    let is_key = ["sk_", "rk_", "whsec_"].iter().any(|prefix| value.starts_with(prefix));
+    has_login || is_key || value.contains("password=") || value.contains('?') && value.contains('=')
 }
 
 impl Env {

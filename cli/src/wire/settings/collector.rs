@@ -7,6 +7,7 @@ use reqwest::Url;
 use service::{ConfigError, Env};
 
 use super::tunables::whole;
+use super::urls;
 
 /// The port of OTLP over gRPC, by convention.
 const GRPC_PORT: u16 = 4317;
@@ -27,26 +28,52 @@ enum Protocol {
 }
 
 impl Collector {
-    /// Returns `None` unless `OTEL_EXPORTER_OTLP_ENDPOINT` is set. Without it, invalid values of the other variables
-    /// are ignored, because they may be meant for other programs.
+    /// Returns `None` if no endpoint is set or tracing is turned off. Invalid values of the other variables are then
+    /// ignored, because they may be meant for other programs.
     pub fn from_env(env: &Env) -> Result<Option<Collector>, ConfigError> {
-        let endpoint = env.get("OTEL_EXPORTER_OTLP_ENDPOINT");
-        let checked = check(env);
-        let Some(endpoint) = endpoint else { return Ok(None) };
+        let variable = in_effect(env, "ENDPOINT");
+        let (is_on, checked) = (is_on(env), check(env));
+        let Some(endpoint) = env.get(&variable) else { return Ok(None) };
+        if !is_on? {
+            return Ok(None);
+        }
         let (protocol, timeout) = checked?;
-        let url = url(&endpoint, protocol).map_err(|expected| {
-            // It may hold a password.
-            ConfigError::secret("OTEL_EXPORTER_OTLP_ENDPOINT", expected)
-        })?;
+        // The value may hold a password.
+        let mut url = url(&endpoint, protocol).map_err(|expected| ConfigError::secret(&variable, expected))?;
+        if variable == "OTEL_EXPORTER_OTLP_ENDPOINT" {
+            let path = format!("{}/v1/traces", url.path().trim_end_matches('/'));
+            url.set_path(&path);
+        }
         Ok(Some(Collector { url, timeout }))
+    }
+}
+
+/// Returns the name of the variable that decides an exporter option: the one for traces if it is set, else the one for
+/// all signals.
+fn in_effect(env: &Env, option: &str) -> String {
+    let (own, shared) = (format!("OTEL_EXPORTER_OTLP_TRACES_{option}"), format!("OTEL_EXPORTER_OTLP_{option}"));
+    env.get(&shared); // counts as known either way
+    if env.get(&own).is_some() { own } else { shared }
+}
+
+fn is_on(env: &Env) -> Result<bool, ConfigError> {
+    let read = |name: &str| env.get(name).map(|value| value.to_lowercase());
+    match (read("OTEL_SDK_DISABLED").as_deref(), read("OTEL_TRACES_EXPORTER").as_deref()) {
+        (Some("true"), _) | (_, Some("none")) => Ok(false),
+        (Some(other), _) if other != "false" => Err(ConfigError::invalid("OTEL_SDK_DISABLED", other, "true or false")),
+        (_, Some(list)) if !list.split(',').any(|exporter| exporter.trim() == "otlp") => {
+            Err(ConfigError::invalid("OTEL_TRACES_EXPORTER", list, "otlp or none"))
+        }
+        _ => Ok(true),
     }
 }
 
 fn check(env: &Env) -> Result<(Option<Protocol>, Duration), ConfigError> {
     let words = [("http/protobuf", Protocol::HttpProtobuf)];
-    let protocol = env.choice("OTEL_EXPORTER_OTLP_PROTOCOL", &words);
-    let timeout = whole(env, "OTEL_EXPORTER_OTLP_TIMEOUT", 10_000, 1);
-    let pairs = ["OTEL_EXPORTER_OTLP_HEADERS", "OTEL_RESOURCE_ATTRIBUTES"].map(|name| check_pairs(env, name));
+    let protocol = env.choice(&in_effect(env, "PROTOCOL"), &words);
+    let timeout = whole(env, &in_effect(env, "TIMEOUT"), 10_000, 1);
+    let headers = in_effect(env, "HEADERS");
+    let pairs = [headers.as_str(), "OTEL_RESOURCE_ATTRIBUTES"].map(|name| check_pairs(env, name));
     env.get("OTEL_SERVICE_NAME");
     let sampling = check_sampling(env);
     let queue = whole(env, "OTEL_BSP_MAX_QUEUE_SIZE", 2_048, 1);
@@ -81,22 +108,20 @@ fn check_sampling(env: &Env) -> Result<(), ConfigError> {
     }
 }
 
-/// Validates the endpoint, which is shared by all signals, and appends the path for traces.
+/// Validates an endpoint.
 fn url(endpoint: &str, protocol: Option<Protocol>) -> Result<Url, &'static str> {
     const EXPECTED: &str = "the URL of a collector that accepts OTLP over HTTP, e.g. http://127.0.0.1:4318";
-    let mut url: Url = endpoint.parse().map_err(|_| EXPECTED)?;
+    let url: Url = endpoint.parse().map_err(|_| EXPECTED)?;
     if !matches!(url.scheme(), "http" | "https") || !url.has_host() || url.query().is_some() {
         return Err(EXPECTED);
     }
-    if !url.username().is_empty() || url.password().is_some() {
+    if !url.username().is_empty() || url.password().is_some() || urls::exposes_password(endpoint) {
         return Err("a URL without credentials; put those in OTEL_EXPORTER_OTLP_HEADERS");
     }
     if url.port() == Some(GRPC_PORT) && protocol.is_none() {
         return Err("OTLP over HTTP, usually on port 4318: 4317 is the gRPC port, and gRPC is not supported \
                     (if your collector accepts HTTP there, set OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf)");
     }
-    let path = format!("{}/v1/traces", url.path().trim_end_matches('/'));
-    url.set_path(&path);
     Ok(url)
 }
 
@@ -120,11 +145,41 @@ mod tests {
     }
 
     #[test]
+    fn variables_for_traces_override_those_for_all_signals() {
+        let variables = [
+            ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://127.0.0.1:4318/spans"),
+            ("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "http/protobuf"),
+            ("OTEL_EXPORTER_OTLP_TRACES_TIMEOUT", "250"),
+            ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4317"),
+            ("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc"),
+            ("OTEL_EXPORTER_OTLP_TIMEOUT", "9000"),
+        ];
+        for variables in [&variables[..3], &variables[..]] {
+            let found = collector(variables).unwrap().unwrap();
+            assert_eq!((found.url.as_str(), found.timeout.as_millis()), ("http://127.0.0.1:4318/spans", 250));
+        }
+    }
+
+    #[test]
+    fn tracing_can_be_turned_off() {
+        let endpoint = ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4318");
+        for off in [("OTEL_SDK_DISABLED", "TRUE"), ("OTEL_TRACES_EXPORTER", "none")] {
+            assert!(collector(&[endpoint, off, ("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc")]).unwrap().is_none());
+        }
+        let on = [endpoint, ("OTEL_SDK_DISABLED", "false"), ("OTEL_TRACES_EXPORTER", "console,otlp")];
+        assert!(collector(&on).unwrap().is_some());
+    }
+
+    #[test]
     fn what_cannot_be_followed_is_refused_by_name_and_only_where_traces_are_exported() {
         let endpoint = ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4318");
         for (name, value) in [
             ("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc"),
             ("OTEL_EXPORTER_OTLP_TIMEOUT", "10s"),
+            ("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "grpc"),
+            ("OTEL_EXPORTER_OTLP_TRACES_HEADERS", "s3cret"),
+            ("OTEL_SDK_DISABLED", "maybe"),
+            ("OTEL_TRACES_EXPORTER", "zipkin"),
             ("OTEL_EXPORTER_OTLP_HEADERS", "s3cret"),
             ("OTEL_RESOURCE_ATTRIBUTES", "production"),
             ("OTEL_TRACES_SAMPLER", "xray"),

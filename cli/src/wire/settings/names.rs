@@ -1,6 +1,6 @@
-//! Rejects misspelt environment variables, which would otherwise silently leave a default in effect.
+//! Warnings about misspelt environment variables, which would otherwise silently leave a default in effect.
 
-use service::{ConfigError, Env};
+use service::Env;
 
 use crate::service_name::ServiceName;
 
@@ -24,19 +24,28 @@ const FAMILIES: [&str; 13] = [
 /// Read by the command line itself.
 const READ_ELSEWHERE: [&str; 1] = ["PROST_DATA_DIR"];
 
-/// Fails if a variable has one of Prost's prefixes but was never read.
-pub fn refuse_unknown(env: &Env) -> Result<(), ConfigError> {
+/// Warns of each variable that has one of Prost's prefixes but was never read, or that Kubernetes has overwritten. These
+/// are no errors, because platforms and other programs use the same prefixes.
+pub fn warnings(env: &Env) -> Vec<String> {
     let asked = env.asked();
     let mut names = env.names();
     names.sort();
-    let known = |name: &str| asked.contains(name) || READ_ELSEWHERE.contains(&name);
-    match names.into_iter().find(|name| is_ours(name) && !known(name)) {
-        Some(name) => {
-            let expected = "a known variable name; see docs/configuration.md";
-            Err(ConfigError::secret(name, expected))
+    let warning = |name: String| {
+        if !asked.contains(&name) && !READ_ELSEWHERE.contains(&name.as_str()) {
+            Some(format!("{name} is not a setting of Prost, and is ignored; see docs/configuration.md"))
+        } else if is_linked_port(env, &name) {
+            Some(format!("{name} is a Kubernetes service link, and is ignored; set enableServiceLinks: false"))
+        } else {
+            None
         }
-        None => Ok(()),
-    }
+    };
+    names.into_iter().filter(|name| is_ours(name)).filter_map(warning).collect()
+}
+
+/// Whether a variable holds the address that Kubernetes injects for a Service, e.g. `CART_PORT=tcp://10.0.0.7:8082`.
+pub fn is_linked_port(env: &Env, name: &str) -> bool {
+    let is_link = |value: String| ["tcp://", "udp://", "sctp://"].iter().any(|scheme| value.starts_with(scheme));
+    name.ends_with("_PORT") && env.get(name).is_some_and(is_link)
 }
 
 fn is_ours(name: &str) -> bool {
@@ -67,13 +76,5 @@ mod tests {
         for name in ["PATH", "HOST", "CARTON", "DATABASE_HOST", "CART_SERVICE_HOST", "CART_PORT_8082_TCP_ADDR"] {
             assert!(!is_ours(name), "{name}");
         }
-    }
-
-    #[test]
-    fn an_empty_name_in_the_environment_is_nobodys() {
-        let env = Env::map([("PATH", "/bin"), ("CART_SWEEP_S", "1")]);
-        assert!(refuse_unknown(&env).is_err());
-        env.get("CART_SWEEP_S");
-        assert_eq!(refuse_unknown(&env), Ok(()));
     }
 }

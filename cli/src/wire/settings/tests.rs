@@ -116,7 +116,6 @@ fn the_shop_writes_once_it_knows_a_mail_server_and_its_own_name() {
         (&[server, from, ("SHOP_URL", "example.org")], "SHOP_URL"),
         (&[("SMTP_URL", "mail:s3cret@example.org")], "SMTP_URL"),
         (&[server, from, shop, ("MAIL_TEMPLATES", "/nowhere")], "MAIL_TEMPLATES"),
-        (&[("SMTP_PASSWORD", "s3cret")], "SMTP_PASSWORD"),
     ] {
         let error = settings(variables).err().unwrap_or_else(|| panic!("{variables:?} was accepted")).to_string();
         assert!(error.starts_with(named) && !error.contains("s3cret"), "{error}");
@@ -165,13 +164,71 @@ fn a_service_with_its_own_login_to_the_broker_declares_its_own_queues_only() {
 }
 
 #[test]
-fn a_misspelt_variable_is_refused_by_name() {
-    for name in ["ORDERS_PAYMENT_DEADLINE", "GATEWAY_AMQP", "JWT_SECRET_OLD", "GRAPHQL_DEPTH"] {
-        let error = settings(&[(name, "s3cret")]).err().unwrap_or_else(|| panic!("{name} was accepted")).to_string();
-        assert!(error.contains(name) && error.contains("docs/configuration.md"), "{error}");
-        assert!(!error.contains("s3cret"), "{error}");
+fn an_unknown_variable_causes_a_warning() {
+    for (name, value) in [
+        ("ORDERS_PAYMENT_DEADLINE", "s3cret"),
+        ("JWT_SECRET_OLD", "s3cret"),
+        ("SMTP_PASSWORD", "s3cret"),
+        ("STRIPE_PUBLISHABLE_KEY", "s3cret"),
+        ("PROST_SERVICE_HOST", "10.0.0.7"),
+        ("PROST_PORT", "tcp://10.0.0.7:80"),
+        ("ORDERS_PORT", "tcp://10.0.0.7:80"),
+    ] {
+        let settings = settings(&[(name, value)]).unwrap();
+        let warnings = settings.warnings();
+        assert!(matches!(&warnings[..], [only] if only.starts_with(name) && !only.contains(value)), "{warnings:?}");
+        assert_eq!(settings.port(ServiceName::Orders).unwrap(), 8084);
     }
-    assert!(settings(&[("SOMEBODY_ELSES", "x"), ("CART_SERVICE_HOST", "10.0.0.7")]).is_ok());
+    let others = [("SOMEBODY_ELSES", "x"), ("CART_SERVICE_HOST", "10.0.0.7"), ("CART_PORT", "80")];
+    assert!(settings(&others).unwrap().warnings().is_empty());
+}
+
+#[test]
+fn a_password_in_the_wrong_part_of_a_url_is_refused_and_not_shown() {
+    for (variable, scheme) in [
+        ("DATABASE_URL", "postgres"),
+        ("CART_DATABASE_URL", "postgres"),
+        ("AMQP_URL", "amqp"),
+        ("CART_AMQP_URL", "amqps"),
+        ("REDIS_URL", "redis"),
+        ("SMTP_URL", "smtp"),
+        ("SHOP_URL", "https"),
+        ("USERS_URL", "http"),
+        ("STRIPE_API_BASE", "https"),
+        ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http"),
+        ("CORS_ALLOWED_ORIGINS", "ftp"),
+        ("HOST", "http"),
+        ("PORT", "http"),
+    ] {
+        for rest in [
+            "me:pw@one/0,SCHEME://me:s3cret@two/0",
+            "me:pw@one:1,SCHEME://me:s3cret@two:1",
+            "me:pw@one/0 SCHEME://me:s3cret@two/0",
+            "me:pw@one/0;me:s3cret@two/0",
+            "me:pw@one/0&password=s3cret",
+        ] {
+            let value = format!("SCHEME://{rest}").replace("SCHEME", scheme);
+            let variables = [(variable, value.as_str()), ("STRIPE_SECRET_KEY", "sk_test_key")];
+            let error = only(&variables).err().unwrap_or_else(|| panic!("{variable}={value} was accepted"));
+            let error = error.to_string();
+            assert!(error.starts_with(variable) && !error.contains("s3cret"), "{error}");
+        }
+    }
+    for (variable, value) in [
+        ("AMQP_URL", "amqp://me:12/s3cret@host"),
+        ("DATABASE_URL", "postgres://me:p@s3cret@host/prost"),
+        ("DATABASE_URL", "postgres://me%3As3cret@host/prost"),
+    ] {
+        assert!(only(&[(variable, value)]).is_err_and(|error| !error.to_string().contains("s3cret")), "{value}");
+    }
+    for (variable, value) in [
+        ("AMQP_URL", "amqp://me:a,b%2F@host:5672/shop@eu?heartbeat=5"),
+        ("DATABASE_URL", "postgres://me%40server:a/b@one:5432,two:5432/prost"),
+        ("DATABASE_URL", "host=one user=me password=a:b@c"),
+        ("REDIS_URL", "redis+unix:///run/redis.sock?pass=a:b@c"),
+    ] {
+        assert!(only(&[(variable, value)]).is_ok(), "{value}");
+    }
 }
 
 #[test]
