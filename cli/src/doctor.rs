@@ -1,6 +1,6 @@
 //! `prost doctor`: checks the machine and the shop, and suggests fixes.
 
-use std::{path::Path, time::Duration};
+use std::path::Path;
 
 use ::mail::Mailer;
 use gateway::WebSocketLimits;
@@ -23,7 +23,6 @@ use crate::{
 const DEFAULT_PORT: u16 = 8080;
 const LEAST_MEMORY_MB: u64 = 512;
 const LEAST_DISK_MB: u64 = 1024;
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// PostgreSQL 15.0, in `server_version_num` format.
 const OLDEST_POSTGRES: i32 = 150_000;
 
@@ -210,7 +209,7 @@ async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
         let postgres = folder.postgres();
         let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
         // Detect a hung server first, because the other checks would block on it.
-        if timeout(RESPONSE_TIMEOUT, ask_server(&postgres.url(DATABASE)?)).await.is_err() {
+        if let Err(database::Error::TimedOut(_)) = ask_server(&postgres.url(DATABASE)?).await {
             let found = format!("running (process {pid}), but not responding");
             let advice = format!("See its log: {}. Stop it with ./prost down", postgres.log().display());
             return Ok(vec![Finding::bad("database", found, advice)]);
@@ -225,11 +224,16 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
             let pools = settings.pool_sum(&ServiceName::ALL)?;
             vec![server_version(&found), connections(found.most_connections, found.open_connections, pools)]
         }
+        Err(database::Error::Postgres(error)) => {
+            return Ok(vec![Finding::bad("database", wire::describe(&error), wire::remedy(&error))]);
+        }
         Err(error) => {
-            return Ok(vec![Finding::bad("database", error.to_string(), wire::remedy(&error))]);
+            let advice = "Check the server's load and log, and that DATABASE_URL names a PostgreSQL server";
+            return Ok(vec![Finding::bad("database", error.to_string(), advice)]);
         }
     };
     findings.extend(broker(settings).await);
+    findings.extend(redis(settings).await);
     findings.extend(stripe(settings).await?);
     findings.extend(mail(settings).await?);
     for check in wire::check_schemas(settings).await? {
@@ -245,12 +249,25 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
 /// Checks RabbitMQ, if it is configured.
 async fn broker(settings: &Settings) -> Option<Finding> {
     let config = settings.broker()?;
-    Some(match Transport::rabbit(config).check().await {
+    // Connects as a service does. `check` is for readiness probes, and gives up sooner.
+    Some(match Transport::rabbit(config).declare().await {
         Ok(()) => Finding::good("broker", "RabbitMQ is reachable"),
         Err(error) => Finding::bad(
             "broker",
             error.to_string(),
             "Check AMQP_URL and that RabbitMQ is running. Meanwhile orders are accepted and their events wait in the outbox",
+        ),
+    })
+}
+
+/// Checks Redis, if it is configured.
+async fn redis(settings: &Settings) -> Option<Finding> {
+    Some(match cache::Backend::check_server(&settings.redis_url()?).await {
+        Ok(()) => Finding::good("cache", "Redis is reachable"),
+        Err(error) => Finding::warning(
+            "cache",
+            error,
+            "Check REDIS_URL and that Redis is running. Meanwhile the catalogue is read from the database",
         ),
     })
 }
@@ -305,18 +322,21 @@ fn server_version(server: &DatabaseServer) -> Finding {
     }
 }
 
-async fn ask_server(url: &str) -> Result<DatabaseServer, tokio_postgres::Error> {
-    let (client, connection) = database::connect(url).await?;
+/// Queries the server, with the timeouts of a service's pool.
+async fn ask_server(url: &str) -> Result<DatabaseServer, database::Error> {
+    let limit = database::connect_timeout(&url.parse::<tokio_postgres::Config>()?);
+    let connected = timeout(limit, database::connect(url)).await;
+    let (client, connection) = connected.map_err(|_| database::Error::TimedOut(limit))??;
     let connection = tokio::spawn(connection);
-    let row = client
-        .query_one(
-            "SELECT current_setting('server_version') AS version,
+    let query = client.query_one(
+        "SELECT current_setting('server_version') AS version,
                     current_setting('server_version_num')::int AS version_number,
                     current_setting('max_connections')::bigint AS most_connections,
                     (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend') AS open_connections",
-            &[],
-        )
-        .await?;
+        &[],
+    );
+    let limit = database::RESPONSE_TIMEOUT;
+    let row = timeout(limit, query).await.map_err(|_| database::Error::TimedOut(limit))??;
     drop(client);
     if let Ok(closed) = connection.await {
         closed?;

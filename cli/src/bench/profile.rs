@@ -66,7 +66,7 @@ pub async fn end(shop: &Shop) -> Result<Vec<Statement>> {
 
 fn unavailable(error: &tokio_postgres::Error) -> Error {
     Error::failed(
-        format!("pg_stat_statements is unavailable: {error}"),
+        format!("pg_stat_statements is unavailable: {}", crate::wire::describe(error)),
         "Install PostgreSQL's contrib modules, or omit --profile",
     )
 }

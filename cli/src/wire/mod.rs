@@ -33,7 +33,7 @@ pub enum Error {
     #[error("cannot connect to the database: {}. {}", describe(.0), remedy(.0))]
     Connect(tokio_postgres::Error),
     /// A database statement failed.
-    #[error("database error: {}", describe(.0))]
+    #[error("database error: {}. {}", describe(.0), database::remedy(.0).unwrap_or("Run ./prost doctor, and see the server's log"))]
     Database(#[from] tokio_postgres::Error),
     /// A migration failed.
     #[error("{}{}", .0, advice(.0))]
@@ -86,9 +86,8 @@ fn advice(error: &MigrateError) -> &'static str {
 
 /// Returns advice for a failed database connection.
 pub fn remedy(error: &tokio_postgres::Error) -> &'static str {
-    let is_too_plain = error.as_db_error().is_some_and(|refusal| refusal.message().contains("no encryption"));
-    if is_too_plain {
-        "The server requires encryption: add ?sslmode=require to DATABASE_URL"
+    if let Some(remedy) = database::remedy(error) {
+        remedy
     } else if error.to_string().contains("TLS") {
         "sslmode=require needs a server with TLS and a certificate that is trusted by this machine or listed in SSL_CERT_FILE"
     } else {
@@ -96,7 +95,8 @@ pub fn remedy(error: &tokio_postgres::Error) -> &'static str {
     }
 }
 
-fn describe(error: &tokio_postgres::Error) -> String {
+/// Returns the cause of a database error. The driver's own text is only "db error".
+pub fn describe(error: &tokio_postgres::Error) -> String {
     error.as_db_error().map_or_else(
         || std::error::Error::source(error).map_or_else(|| error.to_string(), ToString::to_string),
         |db| db.message().to_owned(),

@@ -254,7 +254,7 @@ async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error> {
 pub async fn connect(url: &str) -> Result<Client, Error> {
     let (client, connection) = database::connect(url).await.map_err(Error::Connect)?;
     tokio::spawn(async move {
-        if let Err(error) = connection.await {
+        if let Err(error) = connection.await.map_err(database::Error::from) {
             tracing::debug!(%error, "the database owner's connection closed");
         }
     });

@@ -1,8 +1,10 @@
 //! `prost doctor`: passes a healthy shop, and reports each problem with advice.
 
 use std::process::Command;
+use std::time::Duration;
 
 use serde_json::Value;
+use testkit::FaultProxy;
 
 use crate::support::{Shop, Transport};
 
@@ -22,10 +24,17 @@ fn only_fault(findings: &[Value]) -> (&str, &str, &str) {
     (text("what"), text("found"), text("advice"))
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread")]
 async fn doctor_finds_nothing_wrong_with_a_sound_shop() {
     let shop = Shop::migrated(Transport::Rabbit).await;
-    let (findings, code) = examine(&mut shop.command(&["doctor", "--json"]));
+    // Declaring the topology over this link takes longer than a readiness probe waits.
+    let broker = shop.broker.as_ref().expect("a broker").url();
+    let slow = FaultProxy::of_url(broker).await;
+    slow.delay(Duration::from_millis(20));
+    let mut doctor = shop.command(&["doctor", "--json"]);
+    doctor.env("AMQP_URL", slow.rewrite(broker)).env("REDIS_URL", testkit::redis_url().await);
+    let (findings, code) = examine(&mut doctor);
+    assert!(findings.iter().any(|it| it["what"] == "cache" && it["verdict"] == "good"), "{findings:?}");
     assert_eq!(code, Some(0), "{findings:?}");
     let seen: Vec<&str> = findings.iter().filter_map(|finding| finding["what"].as_str()).collect();
     for expected in ["prost", "memory", "disk", "open files", "database", "connections", "broker", "tables of orders"] {
@@ -50,6 +59,12 @@ async fn doctor_names_what_is_wrong_and_what_to_do() {
     let (what, found, advice) = only_fault(&findings);
     assert!(what == "tables of orders" && found.contains("timeline") && advice.contains("migrate up"), "{findings:?}");
     assert_eq!(code, Some(1));
+
+    let mut misspelt: reqwest::Url = shop.database.owner_url().parse().expect("a URL");
+    misspelt.set_path("no_such_shop");
+    let (findings, _) = examine(doctor().env("DATABASE_URL", misspelt.as_str()));
+    let (_, found, advice) = only_fault(&findings);
+    assert!(found.contains("no_such_shop") && advice.contains("Create the database"), "{findings:?}");
 
     let nowhere = "postgres://somebody:s3cret@127.0.0.1:1/prost";
     let (findings, code) = examine(doctor().env("DATABASE_URL", nowhere));

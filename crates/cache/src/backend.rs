@@ -51,6 +51,11 @@ impl Backend {
         redis::Client::open(url).map(|_| ()).map_err(|_| BadUrl)
     }
 
+    /// Checks that the Redis server at `url` accepts the login and responds; returns the reason if not.
+    pub async fn check_server(url: &str) -> Result<(), String> {
+        crate::redis::ping(url).await.map_err(|error| error.to_string())
+    }
+
     /// Enables in-process caching for `time`, counted from `since`. The caller guarantees that no other process writes
     /// during that period. Has no effect on a Redis backend.
     pub fn trust_for(&self, since: Instant, time: Duration) {

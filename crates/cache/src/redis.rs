@@ -85,15 +85,24 @@ pub(crate) struct Shared {
     versions: Script,
 }
 
+fn connection_config() -> ConnectionManagerConfig {
+    ConnectionManagerConfig::new()
+        .set_connection_timeout(Some(Duration::from_secs(1)))
+        .set_response_timeout(Some(Duration::from_secs(1)))
+        .set_number_of_retries(1)
+        .set_max_delay(Duration::from_millis(100))
+}
+
+/// Connects with the cache's own timeouts and retries, and sends a `PING`.
+pub(crate) async fn ping(url: &str) -> Result<(), RedisError> {
+    let mut connection = ConnectionManager::new_with_config(redis::Client::open(url)?, connection_config()).await?;
+    redis::cmd("PING").exec_async(&mut connection).await
+}
+
 impl Shared {
     pub(crate) fn new(url: &str, namespace: &str, distrust_for: Duration) -> Result<Shared, RedisError> {
-        let config = ConnectionManagerConfig::new()
-            .set_connection_timeout(Some(Duration::from_secs(1)))
-            .set_response_timeout(Some(Duration::from_secs(1)))
-            .set_number_of_retries(1)
-            .set_max_delay(Duration::from_millis(100));
         Ok(Shared {
-            connection: ConnectionManager::new_lazy_with_config(redis::Client::open(url)?, config)?,
+            connection: ConnectionManager::new_lazy_with_config(redis::Client::open(url)?, connection_config())?,
             namespace: namespace.into(),
             calls: Semaphore::new(MAX_CALLS),
             distrust_for,

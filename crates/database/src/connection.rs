@@ -16,7 +16,7 @@ use crate::{AsSql, Command, Error, ReadOnly};
 
 /// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(40);
+pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(40);
 /// The server cancels any statement that takes longer than this.
 pub(crate) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 

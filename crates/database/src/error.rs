@@ -9,7 +9,7 @@ use tokio_postgres::error::SqlState;
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// No connection was available: the server is unreachable, or all connections stayed busy.
-    #[error("no database connection: {}", chain(.0))]
+    #[error("no database connection: {}", describe_pool(.0))]
     Pool(#[from] PoolError),
     /// The server rejected or aborted a statement.
     #[error("{}", describe(.0))]
@@ -28,9 +28,37 @@ pub enum Error {
     Panicked,
 }
 
+fn describe_pool(error: &PoolError) -> String {
+    match error {
+        PoolError::Backend(error) => describe(error),
+        other => chain(other),
+    }
+}
+
+/// Returns what the operator can do about an error, if its cause lies in the server's setup.
+pub fn remedy(error: &tokio_postgres::Error) -> Option<&'static str> {
+    let refusal = error.as_db_error()?;
+    Some(match refusal.code().code() {
+        "28000" if refusal.message().contains("no encryption") => {
+            "The server requires encryption: add ?sslmode=require to DATABASE_URL"
+        }
+        "28000" => "Check the user in DATABASE_URL, and that the server's pg_hba.conf admits it from this machine",
+        "28P01" => "Check the user and password in DATABASE_URL; percent-encode special characters",
+        "3D000" => "Create the database, or correct its name in DATABASE_URL",
+        "25006" => "Point DATABASE_URL at the primary server, and check that it accepts writes",
+        "53100" => "Free disk space on the database server",
+        "53300" => "Raise max_connections of the server, or lower DATABASE_POOL_MAX",
+        "57P03" => "Wait until the server has started or recovered",
+        _ => return None,
+    })
+}
+
 pub(crate) fn describe(error: &tokio_postgres::Error) -> String {
     match error.as_db_error() {
-        Some(db) => format!("database error {}: {}", db.code().code(), db.message()),
+        Some(db) => {
+            let remedy = remedy(error).map(|remedy| format!(". {remedy}")).unwrap_or_default();
+            format!("database error {}: {}{remedy}", db.code().code(), db.message())
+        }
         None => format!("database connection: {}", chain(error)),
     }
 }

@@ -25,12 +25,12 @@ mod transaction;
 
 pub use batcher::{Attempt, BatchResults, Batcher, Failure};
 pub use command::Command;
-pub use connection::Connection;
-pub use error::{Error, is_conflict};
+pub use connection::{Connection, RESPONSE_TIMEOUT};
+pub use error::{Error, is_conflict, remedy};
 pub use handover::HandoverReceiver;
 pub use lookup::Lookup;
 pub use old_rows::OldRows;
-pub use pool::{Database, Login, PoolLimits};
+pub use pool::{Database, Login, PoolLimits, connect_timeout};
 pub use sql::{AsSql, ReadOnly, ReadSql, Sql, WriteSql, writes};
 pub use tls::{Driver, connect};
 pub use transaction::Transaction;

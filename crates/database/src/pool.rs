@@ -19,6 +19,11 @@ use crate::{BoxFuture, Connection, Driver, Error, Transaction};
 /// Timeout for logging in once the server has been reached.
 const LOGIN_LIMIT: Duration = Duration::from_secs(3);
 
+/// Returns how long a pool waits for a new connection to these hosts, including the login.
+pub fn connect_timeout(config: &tokio_postgres::Config) -> Duration {
+    config.get_hosts().iter().map(|_| ADDRESS_LIMIT).sum::<Duration>() + LOGIN_LIMIT
+}
+
 /// Size limits and timeouts of a connection pool.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PoolLimits {
@@ -130,7 +135,7 @@ impl Database {
     pub fn connect(login: &Login, limits: &PoolLimits) -> Result<Database, tokio_postgres::Error> {
         let config = login.config()?;
         let tls = tls::connector(&config);
-        let all_hosts: Duration = config.get_hosts().iter().map(|_| ADDRESS_LIMIT).sum();
+        let create_timeout = connect_timeout(&config);
         let manager =
             Manager::from_config(config, tls.clone(), ManagerConfig { recycling_method: RecyclingMethod::Fast });
         let pool = Pool::builder(manager)
@@ -141,7 +146,7 @@ impl Database {
             .runtime(Runtime::Tokio1)
             .timeouts(Timeouts {
                 wait: Some(limits.wait),
-                create: Some(all_hosts + LOGIN_LIMIT),
+                create: Some(create_timeout),
                 recycle: Some(Duration::from_secs(5)),
             })
             .build()

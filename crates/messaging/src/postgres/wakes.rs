@@ -52,7 +52,7 @@ impl Wakes {
                     result = listener.listen(&login) => result,
                     () = shutdown.cancelled() => return,
                 };
-                if let Err(error) = listening {
+                if let Err(error) = listening.map_err(database::Error::from) {
                     tracing::warn!(%error, "lost the LISTEN connection; consumers poll once a second until it is restored");
                 }
                 if started.elapsed() > LISTEN_PAUSE {
