@@ -20,6 +20,7 @@ pub mod idempotency;
 pub mod ids;
 pub mod layers;
 pub mod pagination;
+mod preconditions;
 mod proxies;
 mod rate_limit;
 mod revocations;

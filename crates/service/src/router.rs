@@ -13,14 +13,17 @@
 //! | Has a query parameter | 422 |
 //! | Has a body | 413, and for JSON also 415 and 422 |
 //! | Accepts an idempotency key | 409, 422 |
+//! | Is not a GET | 412 |
 //!
 //! The router documents access but does not check it. The extractors do, and so do the handlers, which in-process
 //! clients call without a router. The end-to-end authorisation test fails if the documented and the enforced access
 //! differ.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use axum::http::{Method, StatusCode};
+use axum::middleware::from_fn_with_state;
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Operation, ParameterIn, PathItem};
 use utoipa::openapi::security::SecurityRequirement;
@@ -29,7 +32,7 @@ use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
 
 use crate::description::{BEARER, error_schemas};
 use crate::error::ErrorBody;
-use crate::idempotency;
+use crate::{idempotency, preconditions};
 
 const JSON: &str = "application/json";
 
@@ -75,7 +78,9 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     }
 
     fn with(self, access: Access, (mut schemas, mut paths, handlers): UtoipaMethodRouter<S>) -> Self {
+        let mut checking = Vec::new();
         for (method, operation) in paths.paths.values_mut().flat_map(operations) {
+            checking.extend(preconditions::checks_if_match(operation).then(|| method.clone()));
             operation.security = Some(access.security());
             name_responses(operation);
             for (status, causes) in standard_errors(access, &method, operation) {
@@ -83,6 +88,8 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
             }
         }
         schemas.extend(error_schemas());
+        let handlers =
+            handlers.route_layer(from_fn_with_state(Arc::<[Method]>::from(checking), preconditions::refuse_unchecked));
         Self(self.0.routes((schemas, paths, handlers)))
     }
 }
@@ -156,6 +163,9 @@ fn standard_errors(access: Access, method: &Method, operation: &Operation) -> BT
     if idempotency::accepts_key(method, operation) {
         errors.push((StatusCode::CONFLICT, "a request with the same idempotency key is still in progress"));
         errors.push((StatusCode::UNPROCESSABLE_ENTITY, "the idempotency key was used for a different request"));
+    }
+    if !method.is_safe() {
+        errors.push((StatusCode::PRECONDITION_FAILED, "the request has a precondition header that cannot be checked"));
     }
     let mut causes = BTreeMap::<_, Vec<_>>::new();
     for (status, cause) in errors {
@@ -260,8 +270,8 @@ mod tests {
         let cases = [
             (routes!(search), "/search", "get", "200 400 422 500 503"),
             (routes!(read), "/teas/{id}", "get", "200 400 404 500 503"),
-            (routes!(upload), "/images/{name}", "put", "200 400 409 413 422 500 503"),
-            (routes!(login), "/login", "post", "200 400 413 415 422 500 503"),
+            (routes!(upload), "/images/{name}", "put", "200 400 409 412 413 422 500 503"),
+            (routes!(login), "/login", "post", "200 400 412 413 415 422 500 503"),
         ];
         for (routes, path, method, expected) in cases {
             let document = document(ApiRouter::default().anonymous(routes));

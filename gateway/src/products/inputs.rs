@@ -66,8 +66,8 @@ pub struct UpdateProductInput {
     /// The `Product.version` that the client last read. If it has changed since, nothing is updated and the userError
     /// is PRODUCT_CHANGED.
     expected_version: Option<i32>,
-    /// Used with expectedVersion: the stock quantity that the client last read. If it has changed since, nothing is
-    /// updated.
+    /// The stock quantity that the client last read. If it has changed since, nothing is updated and the userError is
+    /// STOCK_CHANGED, or PRODUCT_CHANGED if both expectedVersion and stockQuantity are given.
     expected_stock: Option<i32>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
@@ -116,6 +116,7 @@ impl UpdateProductInput {
 
     /// Converts the input to the products service's request.
     pub fn change(&self) -> Result<UpdateProduct, Error> {
+        let is_checked_by_seen = self.expected_version.is_some() && self.stock_quantity.is_some();
         Ok(UpdateProduct {
             name: self.name.clone(),
             sku: self.sku.clone(),
@@ -125,6 +126,7 @@ impl UpdateProductInput {
             image_url: self.image_url.clone().into(),
             images: self.images.clone(),
             stock_quantity: self.stock_quantity,
+            expected_stock: self.expected_stock.filter(|_| !is_checked_by_seen),
             ..self.details.change()?
         })
     }

@@ -289,11 +289,14 @@ async fn ship(
     repository::lock(tx, &[id]).await?;
     let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
     let has_left = order.status == OrderStatus::Shipped && tracking.is_some();
+    // Any other order is refused below as not shippable.
+    if has_left || order.status == OrderStatus::Confirmed {
+        model::check_label(&order, expected_address_stamp.as_deref())?;
+    }
     if has_left && order.tracking == tracking {
         return Ok(order);
     }
     if !has_left {
-        model::check_label(&order, expected_address_stamp.as_deref())?;
         let step = Step { tracking: tracking.clone(), ..Step::of(id, Input::Ship) };
         let refusal = Error::conflict("order_not_shippable", "only a confirmed order can be shipped");
         take_step(tx, config, caller, &step, refusal).await?;

@@ -233,11 +233,9 @@ pub fn address_fingerprint(address: &Address) -> String {
     format!("{digits:08X}")
 }
 
-/// Rejects a shipment whose label has an outdated address. Orders that are not confirmed pass this check, so that the
-/// caller reports them as not shippable.
+/// Rejects a shipment whose label has an outdated address.
 pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Error> {
-    let is_right = expected_stamp.is_none_or(|expected| order.address_stamp.as_deref() == Some(expected));
-    if is_right || order.status != OrderStatus::Confirmed {
+    if expected_stamp.is_none_or(|expected| order.address_stamp.as_deref() == Some(expected)) {
         return Ok(());
     }
     let message = "the shipping address changed after this label was printed; reload the order and print a new label";

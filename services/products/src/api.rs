@@ -158,30 +158,38 @@ async fn update_product(
     headers: HeaderMap,
     Json(change): Json<UpdateProduct>,
 ) -> Result<Response, Error> {
-    let seen = precondition(&headers)?;
+    let seen = if_match(&headers)?.ok_or_else(|| {
+        let message = "the If-Match header is required; send the product's ETag";
+        Error::new(StatusCode::PRECONDITION_REQUIRED, "precondition_required", message)
+    })?;
     let product = service.update_product(&caller, id, seen, change).await?;
     Ok(([(ETAG, product.etag())], Json(product)).into_response())
 }
 
-fn precondition(headers: &HeaderMap) -> Result<Precondition, Error> {
-    let Some(header) = headers.get(IF_MATCH) else {
-        let message = "the If-Match header is required; send the product's ETag";
-        return Err(Error::new(StatusCode::PRECONDITION_REQUIRED, "precondition_required", message));
-    };
-    header.to_str().ok().and_then(Precondition::parse).ok_or_else(product_changed)
+/// Parses `If-Match`, which may come in several header lines. Errors: 412 if it can never match.
+fn if_match(headers: &HeaderMap) -> Result<Option<Precondition>, Error> {
+    let lines: Vec<&str> = headers.get_all(IF_MATCH).iter().map(|line| line.to_str().unwrap_or_default()).collect();
+    if lines.is_empty() {
+        return Ok(None);
+    }
+    Precondition::parse(&lines.join(",")).map(Some).ok_or_else(product_changed)
 }
 
 /// Deletes a product (admin). With `Prefer: return=representation`, returns the deleted product.
+///
+/// With `If-Match`, the product must still have this ETag.
 #[utoipa::path(delete, path = "/products/{id}", tag = "products",
-    params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header)),
-    responses((status = 200, body = Product), (status = 204)))]
+    params(("id" = uuid::Uuid, Path), ("Prefer" = Option<String>, Header), ("If-Match" = Option<String>, Header)),
+    responses((status = 200, body = Product), (status = 204),
+        (status = 412, body = ErrorBody, description = "`product_changed`")))]
 async fn delete_product(
     State(service): Service,
     Admin(caller): Admin,
     Path(id): Path<ProductId>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
-    service.delete_product(&caller, id).await.map(|product| deleted(product, &headers))
+    let seen = if_match(&headers)?.unwrap_or(Precondition::Exists);
+    service.delete_if(&caller, id, seen).await.map(|product| deleted(product, &headers))
 }
 
 /// Builds a DELETE response: the deleted resource if the `Prefer` header asks for it, otherwise 204.
@@ -190,18 +198,20 @@ fn deleted(thing: impl Serialize, headers: &HeaderMap) -> Response {
     if is_wanted { Json(thing).into_response() } else { StatusCode::NO_CONTENT.into_response() }
 }
 
-/// Sets or adjusts a product's available stock (admin).
+/// Sets or adjusts a product's available stock (admin). With `If-Match`, the product must still have this ETag.
 #[utoipa::path(post, path = "/products/{id}/stock", tag = "stock", request_body = StockAdjustment,
-    params(("id" = uuid::Uuid, Path)),
-    responses((status = 200, body = StockEntry),
+    params(("id" = uuid::Uuid, Path), ("If-Match" = Option<String>, Header)),
+    responses((status = 200, body = StockEntry), (status = 412, body = ErrorBody, description = "`product_changed`"),
         (status = 409, body = ErrorBody, description = "`insufficient_stock`, `stock_changed`")))]
 async fn adjust_stock(
     State(service): Service,
     Admin(caller): Admin,
     Path(id): Path<ProductId>,
+    headers: HeaderMap,
     Json(adjustment): Json<StockAdjustment>,
 ) -> Result<Json<StockEntry>, Error> {
-    service.adjust_stock(&caller, id, adjustment).await.map(Json)
+    let seen = if_match(&headers)?.unwrap_or(Precondition::Exists);
+    service.adjust_stock_if(&caller, id, seen, adjustment).await.map(Json)
 }
 
 /// Lists a product's stock adjustments, newest first (admin).

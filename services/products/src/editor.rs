@@ -133,9 +133,10 @@ impl Editor {
         find(tx, id).await
     }
 
-    /// Deletes one variant, and its group with the last one.
-    pub async fn delete(self, tx: &Transaction, id: ProductId) -> Result<Product, Error> {
+    /// Deletes one variant if it is still as it was `seen`, and its group with the last one.
+    pub async fn delete(self, tx: &Transaction, id: ProductId, seen: Precondition) -> Result<Product, Error> {
         let group = groups::lock_of_product(tx, id).await?.ok_or_else(no_product)?;
+        entry::check_tag(&catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?, &seen)?;
         self.delete_variants(tx, group.id, &[id]).await?.pop().ok_or_else(no_product)
     }
 

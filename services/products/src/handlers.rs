@@ -28,6 +28,50 @@ use crate::{Products, SERVICE, images};
 /// Candidates fetched per requested related product, because some may be sold out.
 const NEIGHBOURS: i64 = 3;
 
+/// The writes for which the REST API accepts an optional `If-Match`.
+impl Products {
+    pub(crate) async fn delete_if(&self, caller: &Caller, id: ProductId, seen: Precondition) -> Result<Product, Error> {
+        let editor = Editor::new(self, caller)?;
+        let (action, status) = ("DELETE /products/{id}", StatusCode::NO_CONTENT);
+        // Without a precondition, the idempotency fingerprint is that of the previous release.
+        let operation = match seen {
+            Precondition::Exists => Operation::new(SERVICE, action, status, caller, None, &id),
+            _ => Operation::new(SERVICE, action, status, caller, None, &(id, seen.header())),
+        }?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id, seen))).await
+    }
+
+    pub(crate) async fn adjust_stock_if(
+        &self,
+        caller: &Caller,
+        id: ProductId,
+        seen: Precondition,
+        adjustment: StockAdjustment,
+    ) -> Result<StockEntry, Error> {
+        let actor = caller.admin()?.user_id.to_string();
+        validate(&adjustment)?;
+        let change = StockChange::parse(&adjustment)?;
+        let (action, status) = ("POST /products/{id}/stock", StatusCode::OK);
+        let operation = match seen {
+            Precondition::Exists => Operation::new(SERVICE, action, status, caller, None, &(id, &adjustment)),
+            _ => Operation::new(SERVICE, action, status, caller, None, &(id, &adjustment, seen.header())),
+        }?;
+        let cache = self.cached.backend.clone();
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                if seen != Precondition::Exists || adjustment.expected_stock.is_some() {
+                    let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
+                    entry::check_tag(&product, &seen)?;
+                    adjustment.expected_stock.map_or(Ok(()), |expected| entry::check_stock(&product, expected))?;
+                }
+                tx.keep_until_end(cache.changing(vec![STOCK, product_tag(&id)]).await);
+                stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)
+            })
+        })
+        .await
+    }
+}
+
 #[async_trait]
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
@@ -183,10 +227,7 @@ impl ProductsApi for Products {
     }
 
     async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
-        caller.admin()?;
-        let operation = Operation::new(SERVICE, "DELETE /products/{id}", StatusCode::NO_CONTENT, caller, None, &id)?;
-        let editor = Editor::new(self, caller)?;
-        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id))).await
+        self.delete_if(caller, id, Precondition::Exists).await
     }
 
     async fn categories(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
@@ -290,23 +331,7 @@ impl ProductsApi for Products {
         id: ProductId,
         adjustment: StockAdjustment,
     ) -> Result<StockEntry, Error> {
-        let actor = caller.admin()?.user_id.to_string();
-        validate(&adjustment)?;
-        let change = StockChange::parse(&adjustment)?;
-        let input = (id, &adjustment);
-        let operation = Operation::new(SERVICE, "POST /products/{id}/stock", StatusCode::OK, caller, None, &input)?;
-        let cache = self.cached.backend.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                if let Some(expected) = adjustment.expected_stock {
-                    let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
-                    entry::check_stock(&product, expected)?;
-                }
-                tx.keep_until_end(cache.changing(vec![STOCK, product_tag(&id)]).await);
-                stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)
-            })
-        })
-        .await
+        self.adjust_stock_if(caller, id, Precondition::Exists, adjustment).await
     }
 
     async fn stock_history(&self, caller: &Caller, id: ProductId, page: &PageQuery) -> Result<Page<StockEntry>, Error> {

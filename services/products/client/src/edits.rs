@@ -197,6 +197,11 @@ pub struct UpdateProduct {
     #[garde(range(min = 0))]
     #[schema(minimum = 0)]
     pub stock_quantity: Option<i32>,
+    /// The stock that the caller read. If it has changed since, the update fails with 409 `stock_changed`, whichever
+    /// fields it changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub expected_stock: Option<i32>,
     /// Up to 3 options, with the same names as the other variants have. Their values are appended to the name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(are_options)))]

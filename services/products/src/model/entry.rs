@@ -55,19 +55,27 @@ pub fn check_stock(product: &Product, expected: i32) -> Result<(), Error> {
     Err(Error::conflict("stock_changed", message))
 }
 
-/// Checks an update's precondition. The stock is compared only if the update replaces it.
+/// Checks an update's preconditions. The stock in an entity tag is compared only if the update replaces the stock.
 pub fn check_unchanged(product: &Product, seen: &Precondition, change: &UpdateProduct) -> Result<(), Error> {
-    if is_unchanged(product, seen, change) { Ok(()) } else { Err(product_changed()) }
+    if !holds(seen, product.version, change.stock_quantity.and(Some(product.stock_quantity))) {
+        return Err(product_changed());
+    }
+    change.expected_stock.map_or(Ok(()), |expected| check_stock(product, expected))
 }
 
-fn is_unchanged(product: &Product, seen: &Precondition, change: &UpdateProduct) -> bool {
+/// Checks both parts of an entity tag: the version and the stock.
+pub fn check_tag(product: &Product, seen: &Precondition) -> Result<(), Error> {
+    if holds(seen, product.version, Some(product.stock_quantity)) { Ok(()) } else { Err(product_changed()) }
+}
+
+fn holds(seen: &Precondition, current_version: i64, current_stock: Option<i32>) -> bool {
     match seen {
         Precondition::Exists => true,
-        Precondition::Version(version) => *version == product.version,
+        Precondition::Version(version) => *version == current_version,
         Precondition::Representation(version, stock) => {
-            *version == product.version && (change.stock_quantity.is_none() || *stock == product.stock_quantity)
+            *version == current_version && current_stock.is_none_or(|current| current == *stock)
         }
-        Precondition::AnyOf(seen) => seen.iter().any(|seen| is_unchanged(product, seen, change)),
+        Precondition::AnyOf(seen) => seen.iter().any(|seen| holds(seen, current_version, current_stock)),
     }
 }
 
