@@ -319,8 +319,8 @@ impl CartMutations {
     }
 
     /// Merges a cart into the caller's latest active cart. A user has two active carts when an unsuccessful order
-    /// reopens its cart after they have started another. A cart is left unchanged if it is the latest one or cannot be
-    /// merged (different currencies).
+    /// reopens its cart after they have started another. If the carts do not fit into one, both stay as they are, and
+    /// the userError is CART_FULL, QUANTITY_TOO_LARGE or CURRENCY_MISMATCH.
     async fn merge_cart(
         &self,
         ctx: &Context<'_>,

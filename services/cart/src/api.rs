@@ -136,9 +136,11 @@ async fn clear_cart(State(carts): Service, caller: Caller, Path(cart_id): Path<C
 }
 
 /// Assigns an anonymous cart to the caller and merges it into the caller's latest active cart, if there is one. An
-/// older active cart of the caller is merged the same way.
+/// older active cart of the caller is merged the same way. If the carts do not fit into one, both stay as they are.
 #[utoipa::path(post, path = "/cart/{id}/adopt", tag = "cart", params(("id" = CartId, Path)),
-    responses((status = 200, body = Cart), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = Cart),
+        (status = 409, body = ErrorBody, description = "`cart_full`, `currency_mismatch`, `cart_not_active`"),
+        (status = 422, body = ErrorBody, description = "`quantity_too_large`")))]
 async fn adopt_cart(
     State(carts): Service,
     SignedIn(caller): SignedIn,

@@ -334,15 +334,15 @@ async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId)
     let mut given = given.pop().ok_or_else(cart_not_found)?;
     given.check_usable(Some(user))?;
     let is_own = given.cart.user_id.is_some();
-    if is_own && given.cart.status != CartStatus::Active {
+    if is_own && matches!(given.cart.status, CartStatus::CheckingOut | CartStatus::Ordered) {
         return Ok(given.cart);
     }
+    let is_in_use = is_own && given.cart.status == CartStatus::Active;
     given.reopen_for_change()?;
     // Between finding and locking it, the latest cart may have been checked out.
     let own = others.into_iter().find(|own| own.cart.user_id == Some(user) && own.cart.status == CartStatus::Active);
-    let merged = own.map(|own| own.merged_with(&given)).transpose()?.flatten();
-    let Some(mut merged) = merged else {
-        if !is_own {
+    let Some(mut merged) = own.map(|own| own.merged_with(&given)).transpose()? else {
+        if !is_in_use {
             given.cart.user_id = Some(user);
             store(tx, &mut given, &[], &[]).await?;
         }

@@ -124,12 +124,7 @@ impl StoredCart {
                 item.quantity = item.quantity.saturating_add(quantity);
                 item.unit_price = product.price;
             }
-            None if lines >= MAX_LINES => {
-                return Err(Error::conflict(
-                    "cart_full",
-                    format!("a cart can contain at most {MAX_LINES} different products"),
-                ));
-            }
+            None if lines >= MAX_LINES => return Err(cart_full()),
             None => self.cart.items.push(CartItem {
                 id: CartItemId::new(),
                 product_id: product.id,
@@ -174,18 +169,17 @@ impl StoredCart {
         self.recount()
     }
 
-    /// Returns this cart merged with `other`. Quantities of the same product add up, capped at 999. If `other` is
-    /// anonymous its prices win, because the shopper saw them last. `None` if the currencies differ or there would be
-    /// too many lines.
-    pub fn merged_with(&self, other: &StoredCart) -> Result<Option<StoredCart>, Error> {
+    /// Returns this cart merged with `other`. Quantities of the same product add up. If `other` is anonymous its prices
+    /// win, because the shopper saw them last.
+    ///
+    /// Errors: as [`add`](StoredCart::add), if anything in `other` does not fit.
+    pub fn merged_with(&self, other: &StoredCart) -> Result<StoredCart, Error> {
         let mut merged = self.clone();
         for line in &other.cart.items {
-            if merged.check_currency(line.unit_price.currency()).is_err() {
-                return Ok(None);
-            }
+            merged.check_currency(line.unit_price.currency())?;
             match merged.cart.items.iter_mut().find(|item| item.product_id == line.product_id) {
                 Some(item) => {
-                    item.quantity = (item.quantity + line.quantity).min(MAX_QUANTITY);
+                    item.quantity += line.quantity;
                     if other.cart.user_id.is_none() {
                         item.unit_price = line.unit_price;
                     }
@@ -193,8 +187,11 @@ impl StoredCart {
                 None => merged.cart.items.push(CartItem { id: CartItemId::new(), ..line.clone() }),
             }
         }
+        if merged.cart.items.len() > MAX_LINES {
+            return Err(cart_full());
+        }
         merged.recount()?;
-        Ok((merged.cart.items.len() <= MAX_LINES).then_some(merged))
+        Ok(merged)
     }
 
     /// Decides whether a checkout request by this user starts a checkout or repeats one.
@@ -313,6 +310,10 @@ pub fn at_lower_prices(
     }
     let message = format!("the total is {}, not {expected}; review the cart and check out again", checkout.total);
     Err(Error::conflict("cart_changed", message))
+}
+
+fn cart_full() -> Error {
+    Error::conflict("cart_full", format!("a cart can contain at most {MAX_LINES} different products"))
 }
 
 fn too_expensive(error: MoneyError) -> Error {

@@ -78,7 +78,10 @@ pub trait CartApi: Send + Sync + 'static {
 
     /// Assigns an anonymous cart to the caller. If the caller has an active cart, the given cart is merged into the
     /// latest one and deleted, and the merged cart is returned. An older active cart of the caller is merged the same
-    /// way. Carts that do not fit into one stay separate.
+    /// way.
+    ///
+    /// Errors: `cart_full` (409), `currency_mismatch` (409) or `quantity_too_large` (422) if the carts do not fit into
+    /// one. Both then stay as they are.
     async fn adopt(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error>;
 
     /// Starts the checkout of an active cart, exactly once. Assigns the order id and correlation id, takes a snapshot,

@@ -119,20 +119,25 @@ proptest! {
     }
 
     #[test]
-    fn merging_loses_nothing_that_fits(
+    fn merging_loses_nothing(
         one in prop::collection::btree_map(0..12_u8, (0..10_000_i64, 1..=MAX_QUANTITY), 0..12),
         other in prop::collection::btree_map(0..12_u8, (0..10_000_i64, 1..=MAX_QUANTITY), 0..12),
     ) {
         let lines = |map: &std::collections::BTreeMap<u8, (i64, i32)>| {
             cart_of(&map.iter().map(|(number, (minor, quantity))| (*number, *minor, *quantity)).collect::<Vec<_>>())
         };
-        let merged = lines(&one).merged_with(&lines(&other)).unwrap().expect("one currency, few lines");
+        let wanted = |number| [&one, &other].iter().filter_map(|map| map.get(&number)).map(|line| line.1).sum::<i32>();
+        let merged = lines(&one).merged_with(&lines(&other));
+        if (0..12).any(|number| wanted(number) > MAX_QUANTITY) {
+            prop_assert_eq!(merged.unwrap_err().code, "quantity_too_large");
+            return Ok(());
+        }
+        let merged = merged.unwrap();
         check_sums(&merged.cart);
         for number in 0..12 {
-            let wanted = [&one, &other].iter().filter_map(|map| map.get(&number)).map(|line| line.1).sum::<i32>();
             let id = product(number, 0).id;
             let found = merged.cart.items.iter().find(|item| item.product_id == id).map_or(0, |item| item.quantity);
-            prop_assert_eq!(found, wanted.min(MAX_QUANTITY));
+            prop_assert_eq!(found, wanted(number));
         }
     }
 }
@@ -140,13 +145,13 @@ proptest! {
 #[test]
 fn carts_that_do_not_fit_together_are_not_merged() {
     let many = |from: u8, to: u8| cart_of(&(from..to).map(|number| (number, 100, 1)).collect::<Vec<_>>());
-    assert!(many(0, 60).merged_with(&many(60, 100)).unwrap().is_some());
-    assert_eq!(many(0, 60).merged_with(&many(60, 101)).unwrap(), None);
+    assert_eq!(many(0, 60).merged_with(&many(50, 100)).unwrap().cart.items.len(), 100);
+    assert_eq!(many(0, 60).merged_with(&many(60, 101)).unwrap_err().code, "cart_full");
     let mut yen = StoredCart::new(CartId::new(), None, Currency::EUR);
     let price = Money::parse("500", "JPY".parse().unwrap()).unwrap();
     yen.add(&CatalogueProduct { price, ..product(1, 1) }, 1).unwrap();
-    assert_eq!(many(0, 2).merged_with(&yen).unwrap(), None);
-    assert_eq!(many(0, 0).merged_with(&yen).unwrap().map(|merged| merged.cart.total), Some(price));
+    assert_eq!(many(0, 2).merged_with(&yen).unwrap_err().code, "currency_mismatch");
+    assert_eq!(many(0, 0).merged_with(&yen).unwrap().cart.total, price);
 }
 
 #[test]

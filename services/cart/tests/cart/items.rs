@@ -207,7 +207,11 @@ async fn an_ownerless_cart_becomes_the_callers_or_joins_the_latest_one() {
     assert_eq!(shop.carts.adopt(&ada, first.id).await.expect("again").id, first.id);
     assert_eq!(refusal(shop.carts.adopt(&bob, first.id).await), "cart_not_found");
 
-    let second = shop.cart_with(&nobody, product, 600).await;
+    let too_many = shop.cart_with(&nobody, product, 400).await;
+    assert_eq!(refusal(shop.carts.adopt(&ada, too_many.id).await), "quantity_too_large");
+    assert_eq!((shop.get(&nobody, too_many.id).await.item_count, shop.get(&ada, first.id).await), (400, owned));
+
+    let second = shop.cart_with(&nobody, product, 399).await;
     shop.carts
         .add_item(&nobody, AddItem { cart_id: Some(second.id), product_id: other, quantity: 2 })
         .await

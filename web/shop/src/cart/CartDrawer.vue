@@ -7,11 +7,12 @@ import { useBackToClose } from '@/ui/useBackToClose'
 import CartEmpty from './CartEmpty.vue'
 import CartLines from './CartLines.vue'
 import CartReplaced from './CartReplaced.vue'
+import CartUnmerged from './CartUnmerged.vue'
 import { useCart } from './useCart'
 import { useCartDrawer } from './useCartDrawer'
 
 const { isOpen } = useCartDrawer()
-const { cart, count, error, fetching, refresh, wasReplaced } = useCart()
+const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
 
 watch(isOpen, (open) => open && refresh(), { immediate: true })
@@ -33,6 +34,7 @@ watch(
   >
     <template #body>
       <CartReplaced v-if="wasReplaced" class="mt-5" />
+      <CartUnmerged v-if="unmerged" v-bind="unmerged" class="mt-5" />
       <CartLines v-if="cart" :key="cart.id" v-model:settling="isSettling" :cart="cart" />
       <FaultNotice v-else-if="error" :fault="error" class="mt-6" @retry="refresh" />
       <div v-else-if="fetching" class="mt-6 space-y-4" aria-hidden="true">

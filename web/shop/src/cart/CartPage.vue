@@ -10,10 +10,11 @@ import { useFormat } from '@/ui/useFormat'
 import CartEmpty from './CartEmpty.vue'
 import CartLines from './CartLines.vue'
 import CartReplaced from './CartReplaced.vue'
+import CartUnmerged from './CartUnmerged.vue'
 import { warningsOf } from './lineWarnings'
 import { useCart } from './useCart'
 
-const { cart, count, error, fetching, refresh, wasReplaced } = useCart()
+const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
 const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line).length > 0) ?? false)
 
@@ -42,6 +43,7 @@ onMounted(refresh)
     <div class="mt-8 grid gap-x-16 gap-y-10 lg:grid-cols-[1fr_22rem]">
       <div class="min-w-0">
         <CartReplaced v-if="wasReplaced" class="mb-6" />
+        <CartUnmerged v-if="unmerged" v-bind="unmerged" class="mb-6" />
         <CartLines v-if="cart" :key="cart.id" v-model:settling="isSettling" :cart="cart" class="border-t border-default" />
         <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
         <div v-else-if="fetching" class="space-y-6" aria-hidden="true">

@@ -40,7 +40,8 @@ function visiting(state: ReturnType<typeof shop>) {
       if (operationName === 'MergeCart') {
         state.asked.push(`join ${variables.input.cartId}`)
         if (state.joinsNothing) throw new TypeError('the connection was lost')
-        return { mergeCart: { cart: cart(state.own), userErrors: [] } }
+        const code = state.refuses[variables.input.cartId]
+        return { mergeCart: code ? { cart: null, userErrors: [{ code, field: null, message: '' }] } : { cart: cart(state.own), userErrors: [] } }
       }
       const into: string = variables.input.cartId ?? NEW_CART
       state.asked.push(`add to ${into}`)
@@ -204,6 +205,28 @@ describe('a cart that comes back from an order', () => {
     sessionStorage.removeItem('prost.checkout.attempt')
     await refresh()
     expect(joins()).toEqual(['join next-cart'])
+  })
+})
+
+describe('a cart that does not fit into that of the account', () => {
+  it.each([
+    ['the guest', () => (useCartId().value = 'other-cart')],
+    ['an earlier order', () => sessionStorage.setItem('prost.cart.hidden', 'other-cart')],
+  ])('is shown, and merged once there is room: that of %s', async (_, leave) => {
+    leave()
+    const state = shop('own-cart')
+    state.refuses['other-cart'] = 'CART_FULL'
+    const { refresh, unmerged, tell } = visiting(state)
+    tell(grant('ada'))
+    await flushPromises()
+    await refresh()
+    expect(unmerged.value).toMatchObject({ cartId: 'other-cart', reason: { code: 'CART_FULL' } })
+
+    state.refuses = {}
+    await refresh()
+    await refresh()
+    expect(unmerged.value).toBeNull()
+    expect(state.asked.filter((asked) => asked.startsWith('join'))).toEqual(['join other-cart', 'join other-cart'])
   })
 })
 

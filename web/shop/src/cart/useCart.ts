@@ -43,6 +43,9 @@ const wasReplaced = ref(false)
  */
 const HIDDEN_KEY = 'prost.cart.hidden'
 
+/** A cart that does not fit into the account's, and why. The shop keeps it, and every refresh tries again. */
+const unmerged = ref<{ cartId: string; reason: UserError } | null>(null)
+
 /** A cart as it was last seen, and whose it is: an account's id, or for a guest the cart's own. */
 interface Seen {
   owner: string | null
@@ -100,10 +103,18 @@ function useCurrentCart() {
    * the next refresh. An order without an answer comes first: its cart may be the hidden one, and would be gone.
    */
   async function joinHidden() {
-    const cartId = sessionStorage.getItem(HIDDEN_KEY)
+    const hidden = sessionStorage.getItem(HIDDEN_KEY)
+    // The guest's cart is still known after a login that could not merge it.
+    const cartId = hidden ?? (isGuest.value ? null : guestId.value)
+    if (cartId !== unmerged.value?.cartId) unmerged.value = null
     if (!cartId || isOrderUnanswered()) return
     await merge({ cartId })
-    if (merged.value) sessionStorage.removeItem(HIDDEN_KEY)
+    if (!merged.value) return
+    const reason = merged.value.userErrors.find((refusal) => !isLost(refusal) && refusal.code !== 'VALIDATION_FAILED')
+    unmerged.value = reason ? { cartId, reason } : null
+    if (reason) return
+    if (hidden) sessionStorage.removeItem(HIDDEN_KEY)
+    else guestId.value = null
   }
 
   /** Finds the cart to put things into; after one was refused, another: a second tab may have begun it. */
@@ -122,12 +133,12 @@ function useCurrentCart() {
     return id ? { id } : { fault: error.value }
   }
 
-  return { cart, error, fetching: computed(() => !isKnown.value || fetching.value), refresh, findTarget, isGuest, guestId }
+  return { cart, error, fetching: computed(() => !isKnown.value || fetching.value), refresh, joinHidden, findTarget, isGuest, guestId }
 }
 
 /** The visitor's cart, and the way to fill it. */
 export function useCart() {
-  const { cart, error, fetching, refresh, findTarget, isGuest, guestId } = useCurrentCart()
+  const { cart, error, fetching, refresh, joinHidden, findTarget, isGuest, guestId } = useCurrentCart()
   const unanswered = ref<Attempt | null>(null)
   const add = useAction(AddToCartMutation, unanswered)
   const addingProduct = ref<string | null>(null)
@@ -192,6 +203,8 @@ export function useCart() {
     fetching,
     refresh,
     wasReplaced,
+    unmerged,
+    joinHidden,
     addToCart,
     addAll,
     /** The product that is being added at this moment. */

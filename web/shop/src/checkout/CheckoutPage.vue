@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { useMediaQuery } from '@vueuse/core'
-import { computed, watchEffect } from 'vue'
+import { computed, onMounted, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
 import { usePageTitle } from '@/app/usePageTitle'
 import CartEmpty from '@/cart/CartEmpty.vue'
 import CartReplaced from '@/cart/CartReplaced.vue'
+import CartUnmerged from '@/cart/CartUnmerged.vue'
 import { isOver, useCart } from '@/cart/useCart'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import AddressStep from './AddressStep.vue'
@@ -18,7 +19,9 @@ import { useCheckout } from './useCheckout'
 const { t } = useI18n()
 const route = useRoute()
 const router = useRouter()
-const { error, fetching, refresh } = useCart()
+const { error, fetching, refresh, joinHidden, unmerged } = useCart()
+// A login on the way here may have left the guest's items behind.
+onMounted(joinHidden)
 const checkout = useCheckout()
 const { cart, entered, step, open, goTo, placeOrder, resume, pending, isUnanswered, isUnderWay, userErrors, fault } = checkout
 const { reach, isReachKnown, chosenCountry, charges, taxKind, termsFault, refreshTerms } = checkout
@@ -57,6 +60,7 @@ usePageTitle(() => t(`checkout.${step.value}.title`))
 
     <div v-else class="grid gap-x-20 gap-y-12 lg:grid-cols-[1fr_22rem]">
       <div class="max-w-xl min-w-0">
+        <CartUnmerged v-if="unmerged && !isUnderWay" v-bind="unmerged" class="mb-8" />
         <CheckoutSteps :step="step" :open="isUnderWay ? [] : open" />
         <h1 :key="step" class="mt-8 text-title font-semibold text-highlighted">{{ $t(`checkout.${step}.title`) }}</h1>
         <AddressStep
