@@ -6,7 +6,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
-import { warningsOf } from './lineWarnings'
+import { loweredPrice, warningsOf } from './lineWarnings'
 import type { CartLine } from './useCart'
 
 /** One line: what it is, how many, what it costs, and what has changed since it was chosen. */
@@ -14,6 +14,7 @@ const props = defineProps<{ line: CartLine; quantity: number; busy: boolean }>()
 defineEmits<{ choose: [quantity: number]; remove: []; takePrice: [] }>()
 
 const warnings = computed(() => warningsOf(props.line))
+const lowered = computed(() => loweredPrice(props.line))
 const isSettled = computed(() => props.quantity === props.line.quantity)
 const catalogLanguage = useCatalogLanguage()
 </script>
@@ -46,6 +47,7 @@ const catalogLanguage = useCatalogLanguage()
       <p class="mt-0.5 text-sm text-muted">
         {{ $t('cart.each') }} <MoneyText :value="line.unitPrice" />
       </p>
+      <p v-if="lowered" class="mt-0.5 text-sm text-muted">{{ $t('cart.lowered') }} <MoneyText :value="lowered" /></p>
       <p v-if="line.product && stockLevel(line.product, line.quantity) === 'backorder'" class="mt-0.5 text-sm text-muted">
         {{ $t('catalog.stock.backorder') }}
       </p>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { warningsOf } from './lineWarnings'
+import { loweredPrice, warningsOf } from './lineWarnings'
 import type { CartLine } from './useCart'
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
@@ -44,10 +44,10 @@ describe('a line of the cart', () => {
     expect(warningsOf(line(1, { stockQuantity: 9, draft: true }))).toEqual([{ kind: 'gone' }])
   })
 
-  it('warns when the price is another, cheaper or dearer', () => {
-    for (const price of ['11.99', '12.01']) {
-      expect(warningsOf(line(1, { stockQuantity: 9, price }))).toEqual([{ kind: 'price', now: euros(price) }])
-    }
+  it('warns of a higher price, and only mentions a lower one', () => {
+    const [higher, lower] = [line(1, { stockQuantity: 9, price: '12.01' }), line(1, { stockQuantity: 9, price: '9.99' })]
+    expect([warningsOf(higher), loweredPrice(higher)]).toEqual([[{ kind: 'price', now: euros('12.01') }], null])
+    expect([warningsOf(lower), loweredPrice(lower)]).toEqual([[], euros('9.99')])
   })
 
   it('warns of both, and of a product that is gone of that alone', () => {

@@ -20,6 +20,12 @@ export function warningsOf(line: CartLine): LineWarning[] {
 
   const { price } = product
   const isSamePrice = price.amount === unitPrice.amount && price.currencyCode === unitPrice.currencyCode
-  if (!isSamePrice) warnings.push({ kind: 'price', now: price })
+  if (!isSamePrice && !loweredPrice(line)) warnings.push({ kind: 'price', now: price })
   return warnings
+}
+
+/** The product's price if it has fallen. The order is charged this price, so it needs no consent. */
+export function loweredPrice({ product, unitPrice }: CartLine): Money | null {
+  if (!product || product.draft || product.price.currencyCode !== unitPrice.currencyCode) return null
+  return Number(product.price.amount) < Number(unitPrice.amount) ? product.price : null
 }

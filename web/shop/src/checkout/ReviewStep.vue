@@ -3,7 +3,7 @@ import type { CombinedError } from '@urql/core'
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import { warningsOf } from '@/cart/lineWarnings'
+import { loweredPrice, warningsOf } from '@/cart/lineWarnings'
 import type { Cart } from '@/cart/useCart'
 import type { UserError } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -30,6 +30,7 @@ const { money } = useFormat()
 const { user } = useSession()
 const isLocked = computed(() => props.pending || props.unanswered)
 const needsALook = computed(() => props.cart?.items.some((line) => warningsOf(line).length > 0) ?? false)
+const isCheaper = computed(() => props.cart?.items.some(loweredPrice) ?? false)
 /** The button waits for the total, unless it has to be asked for once more. */
 const isReckoning = computed(() => props.cart !== null && !props.total && !props.fault)
 const method = computed(() => props.entered.paymentMethod ?? '')
@@ -84,6 +85,7 @@ const method = computed(() => props.entered.paymentMethod ?? '')
 
     <slot />
 
+    <p v-if="isCheaper" class="mt-6 text-sm text-muted">{{ $t('checkout.review.lowered') }}</p>
     <p v-if="needsALook && !isLocked" class="mt-6 text-sm text-warning">
       {{ $t('checkout.review.needsALook') }}
       <RouterLink :to="{ name: 'cart' }" class="font-medium underline underline-offset-4">
