@@ -4,6 +4,7 @@
 mod answers;
 mod bad_input;
 mod bench;
+mod carts;
 mod chaos;
 mod checkout;
 mod command_line;
@@ -12,6 +13,7 @@ mod demo;
 mod deploy;
 mod doctor;
 mod encrypted;
+mod event_versions;
 mod every_rule;
 mod following;
 mod forgotten;
