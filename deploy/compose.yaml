@@ -25,10 +25,9 @@ x-service: &service
   restart: unless-stopped
   # A service drains for at most 40 s: it finishes requests and messages in flight, and empties its outbox.
   stop_grace_period: 50s
-  pids_limit: 256
   deploy:
     resources:
-      limits: {cpus: "2", memory: 512M}
+      limits: {cpus: "2", memory: 512M, pids: 256}
       reservations: {memory: 64M}
 
 x-healthcheck: &healthcheck
@@ -137,10 +136,9 @@ services:
       <<: *healthcheck
       # Checks over TCP, because a temporary server without TCP runs while the cluster is initialised.
       test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=prost_admin, --dbname=prost]
-    pids_limit: 512
     deploy:
       resources:
-        limits: {memory: 2G}
+        limits: {memory: 2G, pids: 512}
     logging: *logging
 
   # Generates RabbitMQ's users, permissions and virtual host from the code and the passwords in .env.
@@ -156,8 +154,8 @@ services:
     restart: "no"
 
   rabbitmq:
-    # Untested with this version: the tests run on 3.10.
-    image: rabbitmq:4
+    # Pinned to a minor version, because RabbitMQ's data cannot skip one in an upgrade. The tests run on 3.10.
+    image: rabbitmq:4.2
     hostname: rabbitmq # the node's data is tied to its hostname
     networks: [inside]
     volumes:
@@ -173,10 +171,9 @@ services:
       test: [CMD, rabbitmq-diagnostics, --quiet, check_port_connectivity]
       interval: 10s
       timeout: 10s
-    pids_limit: 1024
     deploy:
       resources:
-        limits: {memory: 1G}
+        limits: {memory: 1G, pids: 1024}
     logging: *logging
 
   redis:
@@ -200,10 +197,9 @@ services:
     healthcheck:
       <<: *healthcheck
       test: [CMD-SHELL, 'REDISCLI_AUTH="$$REDIS_PASSWORD" redis-cli ping | grep -q PONG']
-    pids_limit: 64
     deploy:
       resources:
-        limits: {memory: 256M}
+        limits: {memory: 256M, pids: 64}
     logging: *logging
 
   # Creates missing tables, roles with their passwords, and queues. Admin commands also run in this container.
@@ -249,7 +245,7 @@ services:
     deploy:
       resources:
         # Decoding the largest accepted photo needs about 700 MB.
-        limits: {cpus: "2", memory: 1G}
+        limits: {cpus: "2", memory: 1G, pids: 256}
         reservations: {memory: 64M}
     depends_on:
       <<: *needs

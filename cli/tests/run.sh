@@ -25,6 +25,8 @@ TEXT
 
 summary=()
 failures=0
+# Arguments that leave out the Rust tests whose tools are missing.
+skipped=(--)
 
 # Runs one step of the tests, and remembers how it ended and how long it took.
 step() {
@@ -61,11 +63,15 @@ rust_tests() (
 )
 
 quick_rust_tests() {
-    if has_nextest; then rust_tests -E "$quick_filter"; else rust_tests --no-fail-fast --lib --bins; fi
+    if has_nextest; then rust_tests -E "$quick_filter" "${skipped[@]}"; else rust_tests --no-fail-fast --lib --bins; fi
 }
 
 slow_rust_tests() {
-    if has_nextest; then rust_tests -E "not ($quick_filter)"; else rust_tests --no-fail-fast --test '*'; fi
+    if has_nextest; then
+        rust_tests -E "not ($quick_filter)" "${skipped[@]}"
+    else
+        rust_tests --no-fail-fast --test '*' "${skipped[@]}"
+    fi
 }
 
 doc_tests() (cd "$root" && cargo test --workspace --locked --doc --quiet)
@@ -99,6 +105,27 @@ dependency_steps() {
         not_run "licences and sources of dependencies" \
             "cargo-deny is missing (cargo install --locked cargo-deny, or CI=true ./prost test)"
     fi
+}
+
+# Docker Compose from where an earlier run put it, or from the path. The tests find the `docker compose` plugin themselves.
+find_compose() {
+    export DOCKER_COMPOSE=$tools/docker-compose/bin/docker-compose
+    # conda-forge's build calls its version "dev".
+    [ -x "$DOCKER_COMPOSE" ] || docker compose version >/dev/null 2>&1 ||
+        [[ $(docker-compose version --short 2>/dev/null) =~ ^(v?[2-9]|dev) ]]
+}
+
+install_compose() (
+    cd / && command -v micromamba >/dev/null &&
+        micromamba create --quiet --yes --prefix "$tools/docker-compose" --channel conda-forge 'docker-compose>=2.27' >&2
+)
+
+# The deployment tests read deploy/compose.yaml with `docker compose config`, which needs no container engine.
+compose_steps() {
+    find_compose && return
+    if [ "${CI:-}" = true ] && install_compose && find_compose; then return; fi
+    skipped+=(--skip deploy::file:: --skip deploy::shop::)
+    not_run "deployment tests" "Docker Compose is missing (install it, or CI=true ./prost test with micromamba)"
 }
 
 find_chromium() {
@@ -161,6 +188,7 @@ passed_so_far() { [ "$failures" -eq 0 ]; }
 quick_steps() {
     local name
     dependency_steps
+    compose_steps
     step "web parts" build_web
     passed_so_far || return 0
     for name in $(web_with test); do step "web/$name: tests" web_script "$name" test; done

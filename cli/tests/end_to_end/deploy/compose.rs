@@ -1,25 +1,56 @@
-//! Parser for `deploy/compose.yaml`: resolves merge keys and substitutes an env file, as Docker Compose does.
+//! Reads `deploy/compose.yaml` with Docker Compose's `config` command, which needs no container engine.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output};
+use std::sync::LazyLock;
 
-use serde_norway::Value;
+use serde_json::Value;
+
+/// The command that runs Compose: the one that `./prost test` found, one that it installed earlier, or the system's.
+static COMPOSE: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let variable = |name: &str| std::env::var(name).unwrap_or_default();
+    let installed = |cache: String| vec![format!("{cache}/prost/docker-compose/bin/docker-compose")];
+    let candidates = [
+        vec![variable("DOCKER_COMPOSE")],
+        installed("/var/cache".to_owned()),
+        installed(format!("{}/.cache", variable("HOME"))),
+        vec!["docker".to_owned(), "compose".to_owned()],
+        vec!["docker-compose".to_owned()],
+    ];
+    let works = |words: &Vec<String>| {
+        Command::new(&words[0]).args(&words[1..]).arg("version").output().is_ok_and(|output| output.status.success())
+    };
+    candidates.into_iter().find(works).expect("Docker Compose is missing: install it, or run CI=true ./prost test")
+});
 
 /// Returns the path of the `deploy` folder.
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy")
 }
 
-/// The compose file, its aliases and merge keys resolved, its variables not.
-pub fn raw() -> Value {
-    let text = std::fs::read_to_string(folder().join("compose.yaml")).expect("read compose.yaml");
-    let mut file: Value = serde_norway::from_str(&text).expect("YAML");
-    // What is merged may merge something itself, three deep.
-    for _ in 0..3 {
-        file.apply_merge().expect("merge keys");
-    }
-    file
+/// Runs `docker compose config` with these variables in place of `deploy/.env`.
+pub fn config(env: &BTreeMap<String, String>, options: &[&str]) -> Output {
+    let kept = std::env::vars().filter(|(name, _)| matches!(name.as_str(), "PATH" | "HOME"));
+    let mut command = Command::new(&COMPOSE[0]);
+    command.args(&COMPOSE[1..]).env_clear().envs(kept).envs(env).arg("--file").arg(folder().join("compose.yaml"));
+    command.args(["--env-file", "/dev/null", "config", "--format", "json"]).args(options).output().expect("run Compose")
+}
+
+fn json(output: &Output) -> Value {
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    serde_json::from_slice(&output.stdout).expect("JSON")
+}
+
+/// The project of a new deployment, as Compose resolves it.
+pub fn project() -> Value {
+    json(&config(&fresh_env(), &[]))
+}
+
+/// The names of all variables in the file, and whether each has to be set.
+pub fn variables() -> BTreeMap<String, bool> {
+    let variables = json(&config(&fresh_env(), &["--variables"]));
+    entries(&variables).map(|(name, variable)| (name.clone(), variable["Required"] == true)).collect()
 }
 
 /// Runs `deploy/make-env` and returns the variables of a new deployment.
@@ -49,28 +80,35 @@ pub struct Container {
 
 /// The containers, with the values of an env file.
 pub fn containers(env: &BTreeMap<String, String>) -> BTreeMap<String, Container> {
-    let file = raw();
-    let services = file["services"].as_mapping().expect("services");
-    services.iter().map(|(name, service)| (text(name), container(service, env))).collect()
+    let project = json(&config(env, &[]));
+    entries(&project["services"]).map(|(name, service)| (name.clone(), container(service))).collect()
 }
 
-fn container(service: &Value, env: &BTreeMap<String, String>) -> Container {
-    let filled = |value: &Value| interpolate(&text(value), env);
-    let list = |value: &Value| value.as_sequence().into_iter().flatten().map(filled).collect();
-    let pairs = |value: &Value| value.as_mapping().cloned().unwrap_or_default();
+fn container(service: &Value) -> Container {
+    let list = |value: &Value| value.as_array().into_iter().flatten().map(text).collect();
+    let set = entries(&service["environment"]).filter(|(_, value)| !value.is_null());
     Container {
         command: list(&service["command"]),
-        environment: pairs(&service["environment"])
-            .iter()
-            .filter_map(|(name, value)| match value {
-                Value::Null => env.get(&text(name)).map(|value| (text(name), value.clone())),
-                value => Some((text(name), filled(value))),
-            })
-            .collect(),
+        environment: set.map(|(name, value)| (name.clone(), text(value))).collect(),
         health_check: list(&service["healthcheck"]["test"]),
-        needs: pairs(&service["depends_on"]).iter().map(|(on, how)| (text(on), text(&how["condition"]))).collect(),
-        grace_s: text(&service["stop_grace_period"]).trim_end_matches('s').parse().unwrap_or(10),
+        needs: entries(&service["depends_on"]).map(|(on, how)| (on.clone(), text(&how["condition"]))).collect(),
+        grace_s: service["stop_grace_period"].as_str().map_or(10, seconds),
     }
+}
+
+/// Converts a duration such as `50s` or `1m0s`.
+fn seconds(duration: &str) -> u64 {
+    let parts = duration.trim_end_matches('s').split('m');
+    parts.fold(0, |sum, part| sum * 60 + part.parse::<u64>().expect("minutes and seconds"))
+}
+
+fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+/// Returns a string as the container gets it. Compose's output doubles every `$`.
+fn text(value: &Value) -> String {
+    value.as_str().expect("a string").replace("$$", "$")
 }
 
 /// Returns the wanted containers and their dependencies in a valid start order.
@@ -92,53 +130,4 @@ fn visit(containers: &BTreeMap<String, Container>, name: &str, above: &mut BTree
     }
     above.remove(name);
     order.push(name.to_owned());
-}
-
-/// Converts a scalar to text; null becomes the empty string.
-pub fn text(value: &Value) -> String {
-    match value {
-        Value::String(text) => text.clone(),
-        Value::Number(number) => number.to_string(),
-        Value::Bool(value) => value.to_string(),
-        Value::Null => String::new(),
-        other => panic!("not a scalar: {other:?}"),
-    }
-}
-
-/// `${NAME}`, `${NAME:-default}`, `${NAME:?what is wrong}` and `$$`.
-fn interpolate(template: &str, env: &BTreeMap<String, String>) -> String {
-    let mut filled = String::new();
-    let mut rest = template;
-    while let Some((before, after)) = rest.split_once('$') {
-        filled.push_str(before);
-        rest = if let Some(literal) = after.strip_prefix('$') {
-            filled.push('$');
-            literal
-        } else {
-            let (expression, behind) = after.strip_prefix('{').and_then(|it| it.split_once('}')).expect("${…}");
-            filled.push_str(&value_of(expression, env));
-            behind
-        };
-    }
-    filled + rest
-}
-
-fn value_of(expression: &str, env: &BTreeMap<String, String>) -> String {
-    let (name, otherwise) = expression.split_once(':').unwrap_or((expression, "-"));
-    match (env.get(name).filter(|value| !value.is_empty()), otherwise.split_at(1)) {
-        (Some(value), _) => value.clone(),
-        (None, ("-", default)) => default.to_owned(),
-        (None, (_, complaint)) => panic!("{name} {complaint}"),
-    }
-}
-
-/// The names of all variables in a text, and whether each has to be set.
-pub fn variables(text: &str) -> BTreeMap<String, bool> {
-    let mut found = BTreeMap::new();
-    for piece in text.replace("$$", "").split("${").skip(1) {
-        let expression = piece.split('}').next().expect("closed");
-        let name = expression.split(':').next().expect("a name");
-        found.insert(name.to_owned(), expression.contains(":?"));
-    }
-    found
 }

@@ -1,38 +1,57 @@
 //! Static checks of `deploy/compose.yaml`, without a container engine.
 
 use std::collections::BTreeSet;
-use std::process::{Command, Output};
+use std::process::Command;
 
-use super::compose::{self, containers, fresh_env, raw, start_order, text};
+use super::compose::{self, containers, fresh_env, project, start_order};
 use crate::support::shop::SERVICES;
 
 #[test]
 fn every_service_is_a_container_of_its_own_with_limits_and_without_rights() {
-    let file = raw();
+    let file = project();
     for service in SERVICES {
         let container = &file["services"][service];
-        assert_eq!(text(&container["restart"]), "unless-stopped", "{service}");
+        assert_eq!(container["restart"], "unless-stopped", "{service}");
         assert_eq!(container["read_only"].as_bool(), Some(true), "{service}");
-        assert_eq!(text(&container["cap_drop"][0]), "ALL", "{service}");
-        assert_eq!(text(&container["security_opt"][0]), "no-new-privileges:true", "{service}");
+        assert_eq!(container["cap_drop"][0], "ALL", "{service}");
+        assert_eq!(container["security_opt"][0], "no-new-privileges:true", "{service}");
         assert!(container["deploy"]["resources"]["limits"]["memory"].is_string(), "{service} has no memory limit");
-        assert!(container["pids_limit"].is_number(), "{service} may fork without end");
-        assert!(container["healthcheck"]["test"].is_sequence(), "{service} has no health check");
+        assert!(container["deploy"]["resources"]["limits"]["pids"].is_number(), "{service} may fork without end");
+        assert!(container["healthcheck"]["test"].is_array(), "{service} has no health check");
         assert!(container.get("volumes").is_none(), "{service} keeps nothing");
     }
     let postgres = &file["services"]["postgres"];
-    assert_eq!(text(&postgres["container_name"]), "prost-postgres");
-    assert_eq!(text(&postgres["environment"]["POSTGRES_USER"]), "prost_admin");
-    assert_eq!(text(&postgres["environment"]["POSTGRES_DB"]), "prost");
+    assert_eq!(postgres["container_name"], "prost-postgres");
+    assert_eq!(postgres["environment"]["POSTGRES_USER"], "prost_admin");
+    assert_eq!(postgres["environment"]["POSTGRES_DB"], "prost");
+}
+
+#[test]
+fn rabbitmq_throttles_before_it_reaches_its_memory_limit() {
+    let file = project();
+    let rabbit = &file["services"]["rabbitmq"];
+    let version = rabbit["image"].as_str().and_then(|image| image.strip_prefix("rabbitmq:")).expect("a tag");
+    assert!(version.contains('.'), "{version} is not a minor version");
+    let limit = rabbit["deploy"]["resources"]["limits"]["memory"].as_str().expect("a limit");
+    let limit: u64 = limit.parse().expect("bytes");
+    let conf = std::fs::read_to_string(compose::folder().join("rabbitmq.conf")).expect("read");
+    let number = |key: &str, unit: &str| -> u64 {
+        let value = conf.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = ")?.strip_suffix(unit));
+        value.unwrap_or_else(|| panic!("{key} is not set")).parse().expect("a number")
+    };
+    let watermark = number("vm_memory_high_watermark.absolute", "MiB") << 20;
+    assert!(watermark <= limit / 10 * 7, "{watermark} of {limit} bytes");
+    assert!(number("raft.wal_max_size_bytes", "") * 4 <= watermark, "the log needs several times its size in memory");
 }
 
 #[test]
 fn only_the_gateway_has_a_port_on_the_host() {
-    for (name, container) in raw()["services"].as_mapping().expect("services") {
-        let is_open = container.get("ports").is_some() || text(&container["network_mode"]) == "host";
-        assert_eq!(is_open, text(name) == "gateway", "{}", text(name));
+    let file = project();
+    for (name, container) in file["services"].as_object().expect("services") {
+        let is_open = container.get("ports").is_some() || container["network_mode"] == "host";
+        assert_eq!(is_open, name == "gateway", "{name}");
     }
-    assert_eq!(raw()["networks"]["inside"]["internal"].as_bool(), Some(true));
+    assert_eq!(file["networks"]["inside"]["internal"].as_bool(), Some(true));
 }
 
 #[test]
@@ -92,7 +111,7 @@ fn documented() -> BTreeSet<String> {
 /// Where everything is, and who logs in how: the compose file's own business. A process in a container has no folder.
 fn is_decided_by_the_file(name: &str) -> bool {
     let whole = ["HOST", "PORT", "LOG_FORMAT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "NO_COLOR", "PROST_DATA_DIR"];
-    whole.contains(&name) || name.ends_with("_URL") || name.ends_with("_PORT")
+    whole.contains(&name) || name == "DATABASE_ROLE_PREFIX" || name.ends_with("_URL") || name.ends_with("_PORT")
 }
 
 #[test]
@@ -136,7 +155,7 @@ fn what_is_wrong_in_the_env_file_is_refused_by_name() {
 #[test]
 fn every_variable_is_in_the_example_and_no_secret_is() {
     let read = |name: &str| std::fs::read_to_string(compose::folder().join(name)).expect("read");
-    let used = compose::variables(&read("compose.yaml"));
+    let used = compose::variables();
     let example = compose::parse_env(&read(".env.example"));
     let apart = ["PROST_TAG"]; // which image, not how it is configured
     for name in used.keys().filter(|name| !apart.contains(&name.as_str())) {
@@ -191,50 +210,18 @@ fn the_image_has_all_that_it_is_built_from() {
     std::fs::remove_dir_all(&context).expect("clean up");
 }
 
-/// With Docker's own client, where it is installed: what is missing is told by name.
 #[test]
-fn dockers_client_reads_the_file_and_names_what_is_missing() {
-    let folder = tempfile();
-    let env = folder.join("env");
-    let lines: Vec<String> = fresh_env().iter().map(|(name, value)| format!("{name}={value}")).collect();
-    std::fs::write(&env, lines.join("\n")).expect("write");
-    if let Some(output) = config(&folder, &env) {
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    }
-    let without: Vec<String> = lines.into_iter().filter(|line| !line.starts_with("ORDERS_DB_PASSWORD=")).collect();
-    std::fs::write(&env, without.join("\n")).expect("write");
-    if let Some(output) = config(&folder, &env) {
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(!output.status.success() && said.contains("ORDERS_DB_PASSWORD"), "{said}");
-        assert!(said.contains("is missing in deploy/.env"), "{said}");
-    }
-    std::fs::remove_dir_all(&folder).expect("clean up");
+fn compose_names_a_missing_secret() {
+    let mut env = fresh_env();
+    env.remove("ORDERS_DB_PASSWORD");
+    let output = compose::config(&env, &[]);
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && said.contains("ORDERS_DB_PASSWORD"), "{said}");
+    assert!(said.contains("is missing in deploy/.env"), "{said}");
 }
 
 fn tempfile() -> std::path::PathBuf {
     let folder = std::env::temp_dir().join(format!("prost-compose-{}", uuid::Uuid::new_v4().simple()));
     std::fs::create_dir(&folder).expect("make a folder");
     folder
-}
-
-/// `config` of the plugin, else of the older program, which does not know the top-level `name` yet.
-fn config(folder: &std::path::Path, env: &std::path::Path) -> Option<Output> {
-    let arguments = |command: &mut Command, file: &std::path::Path| {
-        command.arg("--project-directory").arg(compose::folder()).arg("--file").arg(file);
-        command.arg("--env-file").arg(env).args(["config", "--quiet"]).env_clear();
-        if let Ok(path) = std::env::var("PATH") {
-            command.env("PATH", path);
-        }
-        command.output().ok()
-    };
-    let file = compose::folder().join("compose.yaml");
-    let has_plugin = Command::new("docker").args(["compose", "version"]).output().is_ok_and(|it| it.status.success());
-    if has_plugin {
-        return arguments(Command::new("docker").arg("compose"), &file);
-    }
-    let text = std::fs::read_to_string(&file).expect("read");
-    let older = folder.join("compose.yaml");
-    let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with("name:")).collect();
-    std::fs::write(&older, lines.join("\n")).expect("write");
-    arguments(&mut Command::new("docker-compose"), &older)
 }
