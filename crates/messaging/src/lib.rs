@@ -16,6 +16,7 @@ mod rabbit;
 mod relay;
 mod session;
 mod spans;
+pub mod switch;
 mod transport;
 
 pub use consumer::{Consumer, Handler, HandlerError};

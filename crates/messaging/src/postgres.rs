@@ -86,7 +86,7 @@ impl PostgresTransport {
     }
 
     /// Puts due retries back into their queues, once a second, however busy the queues are.
-    async fn sweep(&self) -> Result<(), TransportError> {
+    pub async fn sweep(&self) -> Result<(), TransportError> {
         {
             let mut swept = self.swept.lock().unwrap_or_else(PoisonError::into_inner);
             if swept.elapsed() < SWEEP {

@@ -92,6 +92,16 @@ impl Transport {
         Transport { inner: Inner::Rabbit(rabbit) }
     }
 
+    /// Makes browsing and counting dead letters exact across processes, with a lock in the service's `database`. Only
+    /// RabbitMQ needs it.
+    #[must_use]
+    pub fn locking_in(self, database: &Database) -> Transport {
+        match self.inner {
+            Inner::Rabbit(rabbit) => Transport::over(rabbit.locking_in(database.clone())),
+            inner @ Inner::Postgres(_) => Transport { inner },
+        }
+    }
+
     /// Checks that the transport is reachable, for readiness probes.
     pub async fn check(&self) -> Result<(), TransportError> {
         match &self.inner {

@@ -95,6 +95,7 @@ pub struct Operations {
 impl Operations {
     /// Creates the operations on a service's database and transport.
     pub fn new(service: &'static str, database: Database, transport: Transport) -> Arc<Operations> {
+        let transport = transport.locking_in(&database);
         Arc::new(Operations { service, database, transport })
     }
 

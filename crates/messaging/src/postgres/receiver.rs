@@ -164,7 +164,8 @@ impl PostgresReceiver {
         self.scans.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    async fn lease(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
+    /// Leases up to `max` messages without waiting.
+    pub async fn lease(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
         let db = self.transport.database.write_autocommit().await?;
         let scan = self.scans().lease.begin(Instant::now());

@@ -1,8 +1,10 @@
 //! Dead letters on RabbitMQ, where a queue can only be browsed by fetching its messages and requeueing them.
 //!
-//! Fetched messages are invisible to others until they are requeued, so a process browses one queue at a time. Requeued
+//! Fetched messages are invisible to others until they are requeued, so browsing takes a lock. Requeued
 //! messages keep their position. Quorum queues count each fetch as a delivery, but the topology sets their delivery
 //! limit out of reach, and a replay resets the count.
+
+use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
 use events::topology::Queue;
@@ -14,12 +16,16 @@ use uuid::Uuid;
 
 use super::headers::{self, number_of, text_of};
 use super::publisher::{self, Message};
-use super::{RabbitTransport, topology};
+use super::{RabbitTransport, count, topology};
 use crate::dead_letters::{BodyFields, DeadLetter, DeadLetterFilter};
 use crate::transport::TransportError;
 
 /// Maximum number of dead letters to browse. In a longer queue, the rest become visible as these are removed.
 const MAX_BROWSED: usize = 10_000;
+
+/// How long requeueing may make no progress before it is assumed that another program took the messages.
+const REQUEUE_LIMIT: Duration = Duration::from_secs(5);
+const REQUEUE_POLL: Duration = Duration::from_millis(5);
 
 /// UUID namespace for deriving ids for messages that have none, i.e. those of other programs.
 const NAMESPACE: Uuid = Uuid::from_u128(0x2f1c_6e0a_95d4_4b7e_8a53_d1c0_7be4_6f98);
@@ -63,8 +69,9 @@ impl RabbitTransport {
 
     /// Fetches up to `most` of the oldest messages and requeues them all.
     async fn browse(&self, queue: &Queue, most: usize) -> Result<Vec<DeadLetter>, TransportError> {
-        let _alone = self.looking.lock().await;
-        let channel = self.connections.consuming.link().await?.channel().await?;
+        let link = self.connections.consuming.link().await?;
+        let _lock = self.lock_dead_letters().await?;
+        let channel = link.channel().await?;
         let mut letters = Vec::new();
         let mut last = None;
         while letters.len() < most
@@ -73,14 +80,15 @@ impl RabbitTransport {
             last = Some(message.delivery_tag);
             letters.push(dead_letter(queue, &message));
         }
-        requeue(&channel, last).await?;
+        requeue(&channel, queue, last, letters.len()).await?;
         Ok(letters)
     }
 
     /// Applies the action to each message with a `wanted` id, one at a time, and requeues the others.
     async fn apply(&self, queue: &Queue, wanted: &[Uuid], action: Action) -> Result<Vec<Uuid>, TransportError> {
-        let _alone = self.looking.lock().await;
-        let channel = self.connections.consuming.link().await?.channel().await?;
+        let link = self.connections.consuming.link().await?;
+        let _lock = self.lock_dead_letters().await?;
+        let channel = link.channel().await?;
         let mut done = Vec::new();
         let mut last = None;
         let mut seen = 0;
@@ -100,7 +108,7 @@ impl RabbitTransport {
             channel.basic_ack(message.delivery_tag, BasicAckOptions::default()).await?;
             done.push(letter.id);
         }
-        requeue(&channel, last).await?;
+        requeue(&channel, queue, last, seen - done.len()).await?;
         Ok(done)
     }
 
@@ -138,16 +146,28 @@ async fn next(channel: &Channel, queue: &Queue) -> Result<Option<BasicGetMessage
     Ok(channel.basic_get(ShortString::from(queue.dead_letter_queue()), BasicGetOptions::default()).await?)
 }
 
-/// Requeues all unacknowledged messages up to `last`. Closes the channel cleanly, so that they are back on return.
-async fn requeue(channel: &Channel, last: Option<u64>) -> Result<(), TransportError> {
+/// Requeues the `held` unacknowledged messages up to `last`, and waits until they are back. A quorum queue takes them
+/// back one by one, and does not confirm it.
+async fn requeue(channel: &Channel, queue: &Queue, last: Option<u64>, held: usize) -> Result<(), TransportError> {
     if let Some(last) = last {
+        let mut ready = count(channel, queue.dead_letter_queue()).await?;
+        let expected = ready.saturating_add(i64::try_from(held).unwrap_or(i64::MAX));
         channel.basic_nack(last, BasicNackOptions { multiple: true, requeue: true }).await?;
+        let mut progressed_at = Instant::now();
+        while ready < expected && progressed_at.elapsed() < REQUEUE_LIMIT {
+            tokio::time::sleep(REQUEUE_POLL).await;
+            let now = count(channel, queue.dead_letter_queue()).await?;
+            if now > ready {
+                progressed_at = Instant::now();
+            }
+            ready = now;
+        }
     }
     channel.close(200, "seen".into()).await?;
     Ok(())
 }
 
-fn dead_letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
+pub(super) fn dead_letter(queue: &Queue, message: &BasicGetMessage) -> DeadLetter {
     let none = FieldTable::default();
     let table = message.properties.headers().as_ref().unwrap_or(&none);
     let text = |name: &str| text_of(table, name);

@@ -4,6 +4,7 @@
 //! and one for consuming, which it never blocks. Services in one process that share a login also share its connections
 //! ([`Brokers`]). Each service has its own channels for each kind of publishing and for each subscription.
 
+mod browse_lock;
 mod dead_letters;
 mod headers;
 mod link;
@@ -12,10 +13,12 @@ mod receiver;
 mod rights;
 mod tap;
 mod topology;
+mod transfer;
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use database::Database;
 use database::outbox::Recorded;
 use events::topology::{Exchange, QUEUES, Queue};
 use futures_util::future::try_join_all;
@@ -134,13 +137,19 @@ pub(crate) struct RabbitTransport {
     redirects: Arc<Publisher>,
     /// Locked while dead letters are being browsed.
     looking: Arc<tokio::sync::Mutex<()>>,
+    /// The database through which that lock extends to other processes.
+    lock_database: Option<Database>,
 }
 
 impl RabbitTransport {
     fn new(connections: Connections) -> RabbitTransport {
         let publisher = |lanes| Arc::new(Publisher::new(Arc::clone(&connections.publishing), lanes));
         let (events, redirects) = (publisher(LANES), publisher(1));
-        RabbitTransport { events, redirects, connections, looking: Arc::default() }
+        RabbitTransport { events, redirects, connections, looking: Arc::default(), lock_database: None }
+    }
+
+    pub fn locking_in(self, database: Database) -> RabbitTransport {
+        RabbitTransport { lock_database: Some(database), ..self }
     }
 
     /// Checks that a connection exists or can be opened. A blocked one passes, because the outbox buffers events
@@ -192,7 +201,9 @@ impl RabbitTransport {
 
     /// Counts the ready and dead-lettered messages of each of a service's queues.
     pub async fn backlogs(&self, service: &str) -> Result<Vec<QueueBacklog>, TransportError> {
-        let channel = self.connections.consuming.link().await?.channel().await?;
+        let link = self.connections.consuming.link().await?;
+        let _lock = self.lock_dead_letters().await?;
+        let channel = link.channel().await?;
         let own = QUEUES.iter().filter(|queue| queue.service == service);
         let backlogs = try_join_all(own.map(async |queue| {
             let (ready, dead) =
@@ -225,7 +236,11 @@ impl RabbitTransport {
 
 /// Messages that are ready in a queue.
 async fn count(channel: &Channel, queue: String) -> Result<i64, TransportError> {
+    Ok(i64::from(inspect(channel, queue).await?.message_count()))
+}
+
+/// Returns the counts of a queue without creating it.
+async fn inspect(channel: &Channel, queue: String) -> Result<lapin::Queue, TransportError> {
     let passive = QueueDeclareOptions { passive: true, ..QueueDeclareOptions::default() };
-    let queue = channel.queue_declare(ShortString::from(queue), passive, FieldTable::default()).await?;
-    Ok(i64::from(queue.message_count()))
+    Ok(channel.queue_declare(ShortString::from(queue), passive, FieldTable::default()).await?)
 }

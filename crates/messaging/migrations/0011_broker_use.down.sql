@@ -1,0 +1,2 @@
+DROP FUNCTION record_broker_use(), is_broker_used();
+DROP TABLE broker_use;
