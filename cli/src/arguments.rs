@@ -75,7 +75,7 @@ pub enum Command {
     Bench(bench::Options),
     /// Diagnose this machine and the shop, and suggest fixes
     Doctor(doctor::Options),
-    /// Generate the configuration for your own RabbitMQ broker
+    /// Configure your own RabbitMQ broker, or move the shop off it
     Broker(broker::Options),
     /// Print the event schemas and their channels as an AsyncAPI 3 document
     Asyncapi,

@@ -1,6 +1,7 @@
-//! `prost broker definitions`: generates the RabbitMQ virtual host, users and permissions that the services need.
+//! `prost broker`: generates the RabbitMQ virtual host, users and permissions that the services need, and moves a shop
+//! off RabbitMQ.
 //!
-//! Load them at node startup (`load_definitions`) or with `rabbitmqctl import_definitions`. Queues are not included:
+//! Load the definitions at node startup (`load_definitions`) or with `rabbitmqctl import_definitions`. Queues are not included:
 //! `prost migrate up` declares them.
 
 use std::path::PathBuf;
@@ -12,10 +13,12 @@ use service::Env;
 use sha2::{Digest, Sha256};
 
 use crate::{
+    data_folder::DataFolder,
     error::{Error, Result},
     service_name::ServiceName,
+    session::{self, Needs},
     terminal,
-    wire::{Messages, Settings},
+    wire::{self, Messages, Settings},
 };
 
 /// Options of `broker`.
@@ -33,13 +36,38 @@ enum What {
         #[arg(long, value_name = "FILE")]
         output: Option<PathBuf>,
     },
+    /// Move all messages and dead letters from RabbitMQ to PostgreSQL, so that the shop can start without AMQP_URL
+    Drain,
+    /// Let the shop start without AMQP_URL although RabbitMQ was not drained; use it only if the broker is lost
+    Forget,
 }
 
 /// Runs the command.
-pub fn run(options: Options) -> Result<()> {
-    let settings = Settings::new(Env::process())?;
-    let What::Definitions { output } = options.what;
-    let definitions = definitions(&settings)?;
+pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
+    match options.what {
+        What::Definitions { output } => write_definitions(output),
+        What::Drain => {
+            let moved = session::run(folder, Needs::Messages, async |settings, _| {
+                Ok(wire::drain_broker(settings, administrator(settings)?).await?)
+            })
+            .await?;
+            terminal::print(&format!("Messages moved to PostgreSQL: {moved}. Start the services without AMQP_URL.\n"))
+        }
+        What::Forget => {
+            session::run(folder, Needs::Databases, async |settings, _| Ok(wire::forget_broker(settings).await?))
+                .await?;
+            terminal::print("The shop can start without AMQP_URL. Republish the lost events: see docs/operations.md.\n")
+        }
+    }
+}
+
+fn administrator(settings: &Settings) -> Result<RabbitConfig> {
+    let missing = || Error::failed("AMQP_URL is not set", "Set it to the URL of the broker's administrator account");
+    settings.broker().ok_or_else(missing)
+}
+
+fn write_definitions(output: Option<PathBuf>) -> Result<()> {
+    let definitions = definitions(&Settings::new(Env::process())?)?;
     match output {
         None => terminal::print_json(&definitions),
         Some(file) => {
@@ -50,8 +78,7 @@ pub fn run(options: Options) -> Result<()> {
 
 /// Gives the administrator full permissions, and each service with its own login only those it needs.
 fn definitions(settings: &Settings) -> Result<Value> {
-    let missing = || Error::failed("AMQP_URL is not set", "Set it to the URL of the broker's administrator account");
-    let administrator = login(&settings.broker().ok_or_else(missing)?)?;
+    let administrator = login(&administrator(settings)?)?;
     let everything = || ".*".to_owned();
     let all = Rights { configure: everything(), write: everything(), read: everything() };
     let mut users = vec![user(&administrator, &["administrator"])];

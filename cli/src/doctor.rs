@@ -232,8 +232,10 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
             return Ok(vec![Finding::bad("database", error.to_string(), advice)]);
         }
     };
+    findings.push(names(settings).await?);
     findings.extend(broker(settings).await);
     findings.extend(redis(settings).await);
+    findings.extend(stranded(settings).await);
     findings.extend(stripe(settings).await?);
     findings.extend(mail(settings).await?);
     for check in wire::check_schemas(settings).await? {
@@ -270,6 +272,37 @@ async fn redis(settings: &Settings) -> Option<Finding> {
             "Check REDIS_URL and that Redis is running. Meanwhile the catalogue is read from the database",
         ),
     })
+}
+
+/// Reports the shop's roles and analytics database, and whether other databases use the roles too.
+async fn names(settings: &Settings) -> Result<Finding> {
+    let names = wire::names(settings).await?;
+    let found = format!("roles {}_*, analytics database {}", names.role_prefix, names.analytics);
+    if names.shared_with.is_empty() {
+        return Ok(Finding::good("names", found));
+    }
+    Ok(Finding::warning(
+        "names",
+        format!("{found}; the roles also have privileges in {}", names.shared_with.join(", ")),
+        "If that is another shop, see \"Several shops on one server\" in docs/operations.md",
+    ))
+}
+
+/// Looks for messages on the transport that the shop is not configured for.
+async fn stranded(settings: &Settings) -> Option<Finding> {
+    const WHAT: &str = "stranded messages";
+    let finding = match settings.messages(ServiceName::Orders) {
+        wire::Messages::Rabbit(_) => wire::messages_in_postgres(settings).await.map(|count| {
+            let advice =
+                "Run every service with AMQP_URL and DATABASE_URL: each moves its own to RabbitMQ within a minute";
+            (count > 0).then(|| Finding::bad(WHAT, format!("{count} wait in PostgreSQL's queues"), advice))
+        }),
+        wire::Messages::Postgres => wire::is_broker_used(settings).await.map(|is_used| {
+            let advice = "Set AMQP_URL again, or stop all services and run ./prost broker drain with it";
+            is_used.then(|| Finding::bad(WHAT, "the shop last ran on RabbitMQ, which was not drained", advice))
+        }),
+    };
+    finding.unwrap_or_else(|error| Some(Finding::warning(WHAT, error.to_string(), "./prost migrate up")))
 }
 
 /// Checks Stripe, if it is configured.

@@ -2,6 +2,7 @@
 
 use std::{os::unix::process::CommandExt, path::PathBuf, process::Command};
 
+use database::migrate::Roles;
 use servers::PostgresBinaries;
 use service::Env;
 use tokio_postgres::config::{Host, SslMode, TargetSessionAttrs};
@@ -11,7 +12,7 @@ use crate::{
     error::{Error, Result},
     service_name::ServiceName,
     session,
-    wire::Settings,
+    wire::{self, Settings},
 };
 
 /// Options of `psql`.
@@ -26,13 +27,14 @@ pub struct Options {
 }
 
 /// Runs the command by replacing this process with psql.
-pub fn run(folder: &DataFolder, options: Options) -> Result<()> {
+pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
     let settings = Settings::new(environment(folder)?)?;
     let (url, restrictions) = match options.service {
         None => (settings.owner_url()?.to_owned(), None),
         Some(service) => {
-            let login = settings.login(service)?;
-            (login.url, Some(format!("-c role={} -c search_path={}", login.role, login.schema)))
+            let login = wire::login(&settings, service).await?;
+            let role = Roles::of(&wire::connect(&login.url).await?).await?.name(&login.service);
+            (login.url, Some(format!("-c role={role} -c search_path={}", login.schema)))
         }
     };
     let config: tokio_postgres::Config =

@@ -140,6 +140,7 @@ pub fn ignored_variables(folder: &DataFolder) -> Vec<String> {
 fn is_decided_here(name: &str) -> bool {
     let own = ["DATABASE_URL", "AMQP_URL", "REDIS_URL", "HOST", "PORT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "DEMO"];
     own.contains(&name)
+        || name == "DATABASE_ROLE_PREFIX"
         || ServiceName::ALL.iter().any(|service| {
             name.strip_prefix(&service.as_str().to_uppercase())
                 .is_some_and(|rest| ["_DATABASE_URL", "_AMQP_URL", "_URL", "_PORT"].contains(&rest))

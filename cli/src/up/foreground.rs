@@ -2,6 +2,7 @@
 
 use std::{path::Path, sync::Arc, time::Duration};
 
+use messaging::{Declares, RabbitConfig};
 use servers::{FolderLock, Progress, Server, Started, watch};
 use service::Env;
 use tokio::{signal::unix::SignalKind, task::JoinHandle};
@@ -94,7 +95,7 @@ async fn open(
     audience: Audience,
     progress: &Progress,
 ) -> Result<()> {
-    let prepared = signals.stop.run_until_cancelled(prepare(plan, private, progress)).await;
+    let prepared = signals.stop.run_until_cancelled(Box::pin(prepare(plan, private, progress))).await;
     let Some(prepared) = prepared else {
         return Err(Error::failed(
             "the shop was stopped during startup",
@@ -174,6 +175,11 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
     if !applied.is_empty() {
         progress.step(format!("{} migrations applied", applied.len()));
     }
+    // Earlier releases record their use of the broker only in the data folder.
+    let was_on_rabbit = plan.folder.closed_shop()?.is_some_and(|shop| shop.transport == Transport::Rabbitmq);
+    if plan.shop.transport != Transport::Rabbitmq && (was_on_rabbit || wire::is_broker_used(&settings).await?) {
+        leave_rabbit(plan, &settings, progress).await?;
+    }
     if !plan.folder.is_without_demo() && wire::is_no_demo(&settings).await? {
         progress.step("found user accounts but no demo accounts: this shop stays without demo data");
         plan.folder.stay_without_demo()?;
@@ -191,6 +197,18 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
         ));
     }
     Ok((settings, Vec::new()))
+}
+
+/// Starts the shop's RabbitMQ one last time, to move its messages to PostgreSQL.
+async fn leave_rabbit(plan: &Plan, settings: &Settings, progress: &Progress) -> Result<()> {
+    progress.step("moving the messages from RabbitMQ to PostgreSQL");
+    let rabbit = plan.folder.rabbit();
+    rabbit.start(progress).await?;
+    let drained =
+        wire::drain_broker(settings, RabbitConfig { url: rabbit.url()?, declares: Declares::Everything }).await;
+    rabbit.stop(progress).await?;
+    drained?;
+    Ok(())
 }
 
 fn private_settings(plan: &Plan) -> Result<Settings> {

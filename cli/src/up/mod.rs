@@ -121,9 +121,6 @@ impl Options {
             cache: if self.redis { Cache::Redis } else { cache_before },
             started_at: Utc::now(),
         };
-        if !self.detached_child && shop.transport == Transport::Postgres && folder.rabbit().port().is_some() {
-            progress.step("this shop used RabbitMQ before: messages left in its queues are only delivered with --transport rabbitmq");
-        }
         if self.no_seed {
             folder.stay_without_demo()?;
         }

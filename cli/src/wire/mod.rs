@@ -2,11 +2,13 @@
 
 mod demo;
 mod imports;
+mod names;
 mod operators;
 mod revocations;
 mod schemas;
 mod serve;
 mod settings;
+mod switch;
 
 use database::migrate::MigrateError;
 use database::startup::StartupError;
@@ -15,10 +17,12 @@ use tokio_postgres::error::SqlState;
 
 pub use demo::{bulk_register, is_no_demo, lock_demo_logins, promote, renew_password, seed};
 pub use imports::{exporter, with_importer};
+pub use names::{login, names};
 pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use schemas::{check_schemas, connect, migrate_down, migrate_status, migrate_up};
 pub use serve::serve;
 pub use settings::{Messages, Settings};
+pub use switch::{drain_broker, forget_broker, is_broker_used, messages_in_postgres};
 pub use users::DemoLogin;
 
 use crate::service_name::ServiceName;
@@ -43,6 +47,22 @@ pub enum Error {
         "the databases are migrated, but declaring the broker's queues failed: {0}. Check that it is running and that the user in AMQP_URL may declare queues, then run migrate up again"
     )]
     Broker(messaging::TransportError),
+    /// The shop's roles or databases conflict with others on the server.
+    #[error("{0}")]
+    Names(String),
+    /// The message transport failed.
+    #[error("cannot reach the queues: {0}")]
+    Transport(#[from] messaging::TransportError),
+    /// The shop is configured for PostgreSQL's queues, but RabbitMQ may still hold its messages.
+    #[error(
+        "this shop last ran on RabbitMQ, which may still hold its messages, but AMQP_URL is not set\n  Set AMQP_URL again, or stop all services and run `prost broker drain` with it to switch to PostgreSQL. If the broker is lost, run `prost broker forget`"
+    )]
+    BrokerNotDrained,
+    /// The broker's messages could not be moved to PostgreSQL.
+    #[error(
+        "cannot drain the broker: {0}\n  No message is lost. Stop all services, check AMQP_URL, run `prost migrate up`, then try again"
+    )]
+    Drain(messaging::TransportError),
     /// A service failed its startup check.
     #[error("{service} cannot start: {error}")]
     Startup {

@@ -65,7 +65,7 @@ fn few() -> PoolLimits {
 /// Opens a database, checking only the tables that admin commands use: they must work when the service's own are
 /// broken.
 async fn open(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
-    let login = settings.login(service)?;
+    let login = super::login(settings, service).await?;
     let database = Database::connect(&login, &few())?;
     let nothing = Migrations::checked(service.as_str(), &login.schema, Vec::new())?;
     startup::check(&database, &nothing, operations::TABLES).await.map_err(|error| Error::Startup { service, error })?;

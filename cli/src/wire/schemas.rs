@@ -1,14 +1,14 @@
 //! Migrations and schema checks for all services, across their databases.
 
 use database::Database;
-use database::migrate::{self, DataLoss, Migrations, Step, Target};
+use database::migrate::{self, DataLoss, Migrations, Roles, Step, Target};
 use database::startup::{self, StartupError};
 use messaging::{Declares, Transport};
 use tokio_postgres::Client;
 use tokio_postgres::error::SqlState;
 
-use super::settings::{Messages, same_database, same_server, with_database_name};
-use super::{Error, Settings};
+use super::settings::{Messages, same_database, same_server, variable, with_database_name};
+use super::{Error, Settings, names};
 use crate::service_name::ServiceName;
 
 /// Result of checking a service's schema.
@@ -55,7 +55,14 @@ pub fn tables(service: ServiceName) -> &'static [&'static str] {
 /// Applies pending migrations for one service or all. Also enables the services' logins and declares the broker's
 /// queues.
 pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Step>, Error> {
-    let mut deploys = deploys(settings, service)?;
+    let naming = names::lock(settings).await?;
+    if service.is_none_or(|wanted| wanted == ServiceName::Analytics) {
+        names::claim_analytics(settings).await?;
+    }
+    if let Some(owner) = &naming {
+        names::claim_roles(settings, settings.owner_url()?, owner, &messaging::migrations()?).await?;
+    }
+    let mut deploys = deploys(settings, service).await?;
     // Migrating one service also migrates the queue schema, which this release of the service depends on.
     if let Some(one) = service.filter(|one| *one != ServiceName::Gateway)
         && matches!(settings.messages(one), Messages::Postgres)
@@ -66,8 +73,11 @@ pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Re
     let mut owners = Vec::new();
     for deploy in &deploys {
         ensure_database(settings, &deploy.url).await?;
-        owners.push(connect(&deploy.url).await?);
+        let owner = connect(&deploy.url).await?;
+        names::claim_roles(settings, &deploy.url, &owner, &deploy.migrations[0]).await?;
+        owners.push(owner);
     }
+    drop(naming);
     let both = || deploys.iter().zip(&owners);
     let targets: Vec<Target<'_>> =
         both().map(|(deploy, owner)| Target { owner, migrations: &deploy.migrations }).collect();
@@ -94,7 +104,7 @@ pub async fn migrate_down(
     data_loss: DataLoss,
 ) -> Result<Vec<Step>, Error> {
     let mut undone = Vec::new();
-    for deploy in deploys(settings, service)?.into_iter().rev() {
+    for deploy in deploys(settings, service).await?.into_iter().rev() {
         let owner = connect(&deploy.url).await?;
         for migrations in deploy.migrations.iter().rev() {
             let target = match target {
@@ -115,7 +125,7 @@ async fn newest_applied(owner: &Client, migrations: &Migrations) -> Result<i32, 
 /// Lists applied and pending migrations.
 pub async fn migrate_status(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
-    for deploy in deploys(settings, service)? {
+    for deploy in deploys(settings, service).await? {
         let owner = match connect(&deploy.url).await {
             Ok(owner) => Some(owner),
             // A status query must not create the database. A missing one has nothing applied.
@@ -136,7 +146,7 @@ pub async fn migrate_status(settings: &Settings, service: Option<ServiceName>) -
 pub async fn check_schemas(settings: &Settings) -> Result<Vec<SchemaCheck>, Error> {
     let mut checks = Vec::new();
     for service in Settings::with_database() {
-        let database = Database::connect(&settings.login(service)?, &settings.pool_limits(service)?)?;
+        let database = Database::connect(&names::login(settings, service).await?, &settings.pool_limits(service)?)?;
         let problem = check(&database, service).await.err().map(|error| error.to_string());
         database.close();
         checks.push(SchemaCheck { service, problem });
@@ -154,10 +164,10 @@ pub async fn check(database: &Database, service: ServiceName) -> Result<(), Erro
 }
 
 /// Groups the schemas by database. The owner's database also holds the queues.
-fn deploys(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Deploy>, Error> {
+async fn deploys(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Deploy>, Error> {
     let mut deploys: Vec<Deploy> = Vec::new();
     for name in Settings::with_database().filter(|name| service.is_none_or(|wanted| wanted == *name)) {
-        let url = migration_url(settings, name)?;
+        let url = migration_url(settings, name).await?;
         add(&mut deploys, Deploy { url, migrations: vec![migrations(name)?], queues: false });
     }
     if service.is_none_or(|wanted| wanted == ServiceName::Gateway) {
@@ -179,8 +189,8 @@ fn add(deploys: &mut Vec<Deploy>, more: Deploy) {
 }
 
 /// Returns the URL to migrate with: the owner's login on the owner's server, else the service's own.
-fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
-    let own = settings.database_url(service)?;
+async fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
+    let own = names::database_url(settings, service).await?;
     let Ok(owner) = settings.owner_url() else { return Ok(own) };
     if same_database(&own, owner) {
         return Ok(owner.to_owned());
@@ -198,19 +208,41 @@ async fn let_services_in(settings: &Settings, service: Option<ServiceName>) -> R
     for name in ServiceName::ALL.into_iter().filter(|name| service.is_none_or(|wanted| wanted == *name)) {
         let (Some(own), Ok(owner)) = (settings.own_database_url(name), settings.owner_url()) else { continue };
         let config: tokio_postgres::Config = own.parse().map_err(Error::Connect)?;
-        if config.get_user() != Some(migrate::role_of(name.as_str()).as_str()) || !same_server(&own, owner) {
+        let Some(user) = config.get_user().filter(|_| same_server(&own, owner)) else { continue };
+        let owner = connect(owner).await?;
+        let role = Roles::of(&owner).await?.name(name.as_str());
+        if user != role {
+            if user == Roles::Unrecorded.name(name.as_str()) {
+                return Err(Error::Names(format!(
+                    "the databases are migrated, but the role {user} is not this shop's. Use {role} in {}",
+                    variable(name, "DATABASE_URL")
+                )));
+            }
             continue;
         }
         match database::connect(&own).await {
             Ok(_) => {}
             Err(error) if is_refusal(&error) => {
-                let owner = connect(owner).await?;
-                migrate::enable_login(&owner, name.as_str(), config.get_password()).await?;
+                refuse_lockout(settings, &owner, &role).await?;
+                migrate::enable_login(&owner, &role, config.get_password()).await?;
             }
             Err(error) => return Err(Error::Connect(error)),
         }
     }
     Ok(())
+}
+
+/// Fails if another shop may be logging in with the role's current password.
+async fn refuse_lockout(settings: &Settings, owner: &Client, role: &str) -> Result<(), Error> {
+    let can_log_in = owner.query_opt("SELECT FROM pg_roles WHERE rolname = $1 AND rolcanlogin", &[&role]).await?;
+    let others = names::other_databases(settings, owner, &[role.to_owned()]).await?;
+    if can_log_in.is_none() || others.is_empty() {
+        return Ok(());
+    }
+    Err(Error::Names(format!(
+        "the databases are migrated, but the password of {role} was not changed, because these databases use the role too: {}. Use its current password, or change it for all of them with psql's \\password {role}",
+        others.join(", ")
+    )))
 }
 
 /// Whether the server rejected the user name or password.
@@ -231,7 +263,7 @@ async fn declare_on_broker(settings: &Settings) -> Result<(), Error> {
 }
 
 /// Creates the database if it does not exist, e.g. `analytics` next to `prost`.
-async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error> {
+pub async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error> {
     let missing = match database::connect(url).await {
         Ok(_) => return Ok(()),
         Err(error) => error,

@@ -25,7 +25,7 @@ use users_client::UsersApi;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::settings::Messages;
-use super::{Error, Settings, demo, revocations, schemas};
+use super::{Error, Settings, demo, revocations, schemas, switch};
 use crate::{open_files, service_name::ServiceName};
 
 /// Time that consumers and relays get to finish their current work after the HTTP servers have drained.
@@ -113,7 +113,7 @@ const DEPENDENCIES_FIRST: [ServiceName; 7] = [
 
 /// Opens a service's connection pool and checks its schema.
 pub async fn open_database(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
-    let database = Database::connect(&settings.login(service)?, &settings.pool_limits(service)?)?;
+    let database = Database::connect(&super::login(settings, service).await?, &settings.pool_limits(service)?)?;
     schemas::check(&database, service).await?;
     Ok(database)
 }
@@ -281,6 +281,9 @@ impl<'a> Process<'a> {
         }
         let database = open_database(self.settings, service).await?;
         let transport = self.transport(service, Some(&database))?;
+        if let Some(forwarder) = switch::prepare(self.settings, service, &database, &transport).await? {
+            self.tasks.spawn("forwarding to RabbitMQ", forwarder.run(self.tasks.token()));
+        }
         transport.enable_direct_enqueue(&database);
         let (routes, consumers) = self.build(service, database.clone(), &transport).await?;
         let operations = Operations::new(service.as_str(), database.clone(), transport.clone());

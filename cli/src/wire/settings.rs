@@ -61,6 +61,7 @@ impl Settings {
             settings.pool_limits(service)?;
         }
         settings.host();
+        settings.role_prefix()?;
         settings.is_demo()?;
         settings.collector()?;
         settings.mail()?;
@@ -128,7 +129,7 @@ impl Settings {
         self.keys()?;
         for service in services {
             if *service != ServiceName::Gateway {
-                self.login(*service)?;
+                self.database_url(*service)?;
             }
             if let Messages::Postgres = self.messages(*service) {
                 if let Some(other) = services.iter().find(|other| matches!(self.messages(**other), Messages::Rabbit(_)))
@@ -157,21 +158,24 @@ impl Settings {
         postgres_url(&self.env, &variable(service, "DATABASE_URL"))
     }
 
-    /// Returns the URL of a service's database. By default analytics has its own, on the owner's server.
+    /// Returns a service's own URL, else the owner's. [`login`](super::login) finds the database of analytics from it.
     pub fn database_url(&self, service: ServiceName) -> Result<String, Error> {
         if let Some(own) = self.own_database_url(service) {
             return Ok(own);
         }
-        let owner = self.owner_url_or(&format!("{OWNER_URL}, or {} alone", variable(service, "DATABASE_URL")))?;
-        Ok(match service {
-            ServiceName::Analytics => with_database_name(owner, "analytics"),
-            _ => owner.to_owned(),
-        })
+        Ok(self.owner_url_or(&format!("{OWNER_URL}, or {} alone", variable(service, "DATABASE_URL")))?.to_owned())
     }
 
-    /// A service's login, role and schema.
-    pub fn login(&self, service: ServiceName) -> Result<Login, Error> {
-        Ok(Login::of_service(&self.database_url(service)?, service.as_str(), schema(service)))
+    /// Returns the prefix that a new shop's database roles must get, if one is set.
+    pub fn role_prefix(&self) -> Result<Option<String>, Error> {
+        let Some(prefix) = self.env.get("DATABASE_ROLE_PREFIX") else { return Ok(None) };
+        let is_plain = prefix.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+        let starts_well = prefix.starts_with(|first: char| first.is_ascii_lowercase());
+        if is_plain && starts_well && prefix.len() <= 50 && prefix.split('_').next() != Some("pg") {
+            return Ok(Some(prefix));
+        }
+        let expected = "up to 50 lowercase letters, digits and underscores, starting with a letter and not with pg_";
+        Err(ConfigError::invalid("DATABASE_ROLE_PREFIX", prefix, expected).into())
     }
 
     /// Returns a service's login for the Postgres transport: its own if that is for the same database, else the
@@ -184,9 +188,10 @@ impl Settings {
 
     /// Whether a service's tables are in the database that holds the queues.
     pub fn shares_owner_database(&self, service: ServiceName) -> bool {
-        match (self.database_url(service), &self.owner_url) {
-            (Ok(url), Some(owner)) => same_database(&url, owner),
-            _ => false,
+        match (self.own_database_url(service), &self.owner_url) {
+            (Some(url), Some(owner)) => same_database(&url, owner),
+            (None, Some(_)) => service != ServiceName::Analytics,
+            (_, None) => false,
         }
     }
 

@@ -351,6 +351,10 @@ fn a_shop_over_rabbitmq_and_redis_opens_where_it_is_told() {
     shop.succeed(&["down"]);
     let stopped = shop.status();
     assert!(stopped["servers"].as_array().expect("servers").iter().all(|server| server["running"] == false));
+
+    // Going back to PostgreSQL drains the broker; the services would refuse to start otherwise.
+    shop.succeed(&["up", "--detach", "--port", &shop.port.to_string(), "--transport", "postgres"]);
+    assert_eq!(shop.status()["ready"], true);
 }
 
 #[test]

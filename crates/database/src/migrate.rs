@@ -8,7 +8,7 @@
 //! against data loss); see `docs/adr/0003-migrations.md`.
 
 mod deploy;
-mod logins;
+mod roles;
 
 use chrono::{DateTime, Utc};
 use include_dir::{Dir, include_dir};
@@ -16,7 +16,8 @@ use sha2::{Digest, Sha256};
 use tokio_postgres::Client;
 
 pub use self::deploy::{Target, up, up_everywhere};
-pub use self::logins::{enable_login, role_of};
+pub(crate) use self::roles::assume_role;
+pub use self::roles::{DEFAULT_PREFIX, Roles, claim_roles, enable_login, role_names};
 use crate::destructive;
 use crate::error::describe;
 
@@ -234,7 +235,7 @@ pub async fn down(
     data_loss: DataLoss,
 ) -> Result<Vec<Step>, MigrateError> {
     locked(owner, async {
-        prepare_schema(owner, migrations).await?;
+        prepare_schema(owner, migrations, &Roles::of(owner).await?).await?;
         let mut applied = applied(owner, &migrations.schema).await?;
         applied.sort_by_key(|row| std::cmp::Reverse(row.version));
         let mut plan = Vec::new();
@@ -344,8 +345,9 @@ async fn locked<T>(owner: &Client, work: impl Future<Output = Result<T, MigrateE
 }
 
 /// Creates the schema, its `schema_migrations` table and the service's role if they are missing.
-async fn prepare_schema(owner: &Client, migrations: &Migrations) -> Result<(), MigrateError> {
-    let (schema, role) = (&migrations.schema, role_of(&migrations.service));
+async fn prepare_schema(owner: &Client, migrations: &Migrations, roles: &Roles) -> Result<(), tokio_postgres::Error> {
+    let (schema, role) = (&migrations.schema, roles.name(&migrations.service));
+    let record = roles.record_in(schema);
     owner
         .batch_execute(&format!(
             "DO $$ BEGIN
@@ -363,16 +365,16 @@ async fn prepare_schema(owner: &Client, migrations: &Migrations) -> Result<(), M
                  checksum    text        NOT NULL,
                  applied_at  timestamptz NOT NULL DEFAULT now(),
                  duration_ms bigint      NOT NULL
-             )"
+             );
+             {record}"
         ))
-        .await?;
-    Ok(())
+        .await
 }
 
 async fn revert(owner: &Client, migrations: &Migrations, migration: &Migration) -> Result<(), tokio_postgres::Error> {
     let delete = format!("DELETE FROM {}.schema_migrations WHERE version = $1", migrations.schema);
     in_transaction(owner, &migrations.schema, async {
-        owner.batch_execute(&migration.down).await?;
+        owner.batch_execute(&Roles::of(owner).await?.substitute(&migration.down)).await?;
         owner.execute(&delete, &[&migration.version]).await?;
         Ok(())
     })

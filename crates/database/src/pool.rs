@@ -4,7 +4,9 @@ use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
 use deadpool::managed::QueueMode;
-use deadpool_postgres::{Manager, ManagerConfig, Object, Pool, RecyclingMethod, Runtime, Timeouts, WeakPool};
+use deadpool_postgres::{
+    Hook, HookError, Manager, ManagerConfig, Object, Pool, RecyclingMethod, Runtime, Timeouts, WeakPool,
+};
 use events::TraceParent;
 use tokio::sync::Notify;
 use tokio_postgres_rustls::MakeRustlsConnect;
@@ -12,6 +14,7 @@ use tracing::Instrument;
 
 use crate::connection::STATEMENT_TIMEOUT;
 use crate::handover::{self, Handover, HandoverReceiver};
+use crate::migrate::assume_role;
 use crate::tls::{self, ADDRESS_LIMIT};
 use crate::transaction::{Destination, Wake};
 use crate::{BoxFuture, Connection, Driver, Error, Transaction};
@@ -56,8 +59,8 @@ impl Default for PoolLimits {
 pub struct Login {
     /// `postgres://user:password@host:port/database`
     pub url: String,
-    /// The service's role; every connection runs under it.
-    pub role: String,
+    /// The service. Every connection runs under its role, whose name the database records.
+    pub service: String,
     /// The service's schema; every connection's `search_path`.
     pub schema: String,
     /// Shown in `pg_stat_activity`.
@@ -72,7 +75,7 @@ impl Login {
     pub fn of_service(url: &str, service: &str, schema: &str) -> Login {
         Login {
             url: url.to_owned(),
-            role: crate::migrate::role_of(service),
+            service: service.to_owned(),
             schema: schema.to_owned(),
             application_name: format!("prost-{service}"),
         }
@@ -82,10 +85,16 @@ impl Login {
     ///
     /// Errors: the same as for `connect`.
     pub async fn connect(&self) -> Result<(tokio_postgres::Client, Driver), tokio_postgres::Error> {
-        tls::open(&self.config()?).await
+        let (client, mut driver) = tls::open(&self.config()?).await?;
+        tokio::select! {
+            assumed = assume_role(&client, &self.service) => assumed?,
+            // The connection ends only with an error while the client exists.
+            ended = &mut driver => ended?,
+        }
+        Ok((client, driver))
     }
 
-    /// Builds the driver configuration with the role, schema and timeouts.
+    /// Builds the driver configuration with the schema and timeouts.
     ///
     /// Errors: the URL cannot be parsed.
     fn config(&self) -> Result<tokio_postgres::Config, tokio_postgres::Error> {
@@ -100,8 +109,7 @@ impl Login {
         // lease would expire. JIT is off because the planner settings of batches make even a one-row table look
         // expensive enough to compile the statement on every call.
         config.options(format!(
-            "-c role={} -c search_path={} -c statement_timeout={}s -c idle_in_transaction_session_timeout=20s -c jit=off",
-            self.role,
+            "-c search_path={} -c statement_timeout={}s -c idle_in_transaction_session_timeout=20s -c jit=off",
             self.schema,
             STATEMENT_TIMEOUT.as_secs()
         ));
@@ -140,6 +148,7 @@ impl Database {
             Manager::from_config(config, tls.clone(), ManagerConfig { recycling_method: RecyclingMethod::Fast });
         let pool = Pool::builder(manager)
             .max_size(limits.max)
+            .post_create(role_hook(login.service.clone()))
             // Reuse the most recent connection, whose statements are prepared and plans cached. With FIFO, each of the
             // 25 connections would keep replanning every statement.
             .queue_mode(QueueMode::Lifo)
@@ -328,6 +337,19 @@ impl Database {
     pub fn close(&self) {
         self.pool.close();
     }
+}
+
+/// Switches each new connection to the service's role. A connection on which that fails is closed.
+fn role_hook(service: String) -> Hook {
+    Hook::async_fn(move |client, _| {
+        let service = service.clone();
+        Box::pin(async move {
+            match tokio::time::timeout(STATEMENT_TIMEOUT, assume_role(client, &service)).await {
+                Ok(assumed) => assumed.map_err(|error| HookError::message(crate::error::describe(&error))),
+                Err(_) => Err(HookError::message("timed out while setting the role")),
+            }
+        })
+    })
 }
 
 /// Closes old and idle connections, keeps the warm minimum open, and updates the pool metrics. Ends when the last

@@ -49,7 +49,7 @@ fn messages_are_reached_with_a_services_own_login() {
     let login = |service| settings.messages_login(service).unwrap();
     assert_eq!(login(ServiceName::Orders).url, ORDERS.1);
     assert_eq!(login(ServiceName::Cart).url, OWNER.1, "its own leads elsewhere");
-    assert_eq!(login(ServiceName::Gateway).role, "prost_gateway");
+    assert_eq!(login(ServiceName::Gateway).service, "gateway");
     assert!(settings.shares_owner_database(ServiceName::Orders));
     assert!(!settings.shares_owner_database(ServiceName::Cart));
 }

@@ -86,7 +86,9 @@ impl Shop {
     pub async fn migrated(transport: Transport) -> Shop {
         let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);
         let shop = Shop::on_databases(database, analytics, transport, None, None).await;
-        shop.run(&["migrate", "up"]);
+        // The shops on the shared server use the same roles, so that tests can name them.
+        let output = shop.command(&["migrate", "up"]).env("DATABASE_ROLE_PREFIX", "prost").output().expect("run prost");
+        assert!(output.status.success(), "prost migrate up: {}", String::from_utf8_lossy(&output.stderr));
         shop
     }
 
@@ -261,6 +263,14 @@ impl Shop {
     /// Kills the service's process with SIGKILL.
     pub fn crash(&mut self, service: &str) {
         self.end(service, Signal::SIGKILL);
+    }
+
+    /// Sets or unsets a variable for the processes that start from now on.
+    pub fn change_setting(&mut self, variable: &str, value: Option<&str>) {
+        match value {
+            Some(value) => self.environment.insert(variable.to_owned(), value.to_owned()),
+            None => self.environment.remove(variable),
+        };
     }
 
     /// A variable of its environment.

@@ -6,7 +6,9 @@ use std::time::Instant;
 use chrono::Utc;
 use tokio_postgres::Client;
 
-use super::{MigrateError, Migration, Migrations, Step, in_transaction, locked, pending, prepare_schema, revert};
+use super::{
+    MigrateError, Migration, Migrations, Roles, Step, in_transaction, locked, pending, prepare_schema, revert,
+};
 use crate::BoxFuture;
 use crate::error::describe;
 
@@ -78,7 +80,7 @@ async fn deploy(
     let mut plan: Vec<(&Client, &Migrations, Vec<&Migration>)> = Vec::new();
     for target in targets {
         for migrations in target.migrations {
-            prepare_schema(target.owner, migrations).await?;
+            prepare_schema(target.owner, migrations, &Roles::of(target.owner).await?).await?;
             plan.push((target.owner, migrations, pending(target.owner, migrations).await?));
         }
     }
@@ -135,7 +137,7 @@ async fn grant(owner: &Client, migrations: &Migrations) -> Result<(), tokio_post
     if migrations.schema == "messaging" {
         return Ok(()); // its own migrations grant the functions, one by one
     }
-    let (schema, role) = (&migrations.schema, super::role_of(&migrations.service));
+    let (schema, role) = (&migrations.schema, Roles::of(owner).await?.name(&migrations.service));
     let trail = format!(
         "DO $$ DECLARE part regclass; BEGIN
              FOR part IN SELECT relid FROM pg_partition_tree(to_regclass('{schema}.events')) LOOP
@@ -163,7 +165,7 @@ async fn apply(owner: &Client, migrations: &Migrations, migration: &Migration) -
         migrations.schema
     );
     in_transaction(owner, &migrations.schema, async {
-        owner.batch_execute(&migration.up).await?;
+        owner.batch_execute(&Roles::of(owner).await?.substitute(&migration.up)).await?;
         let duration_ms = i64::try_from(started.elapsed().as_millis()).unwrap_or(i64::MAX);
         owner.execute(&insert, &[&migration.version, &migration.name, &migration.checksum, &duration_ms]).await?;
         Ok(duration_ms)

@@ -1,0 +1,255 @@
+//! Server-wide names of a shop: its roles and its analytics database. See `docs/adr/0020-a-login-per-service.md`.
+//!
+//! An analytics database names its shop in its comment. A dump does not include that comment, so a shop that is restored
+//! under another name does not write to the original's reports.
+
+use database::Login;
+use database::migrate::{self, DEFAULT_PREFIX, MigrateError, Migrations, Roles};
+use tokio_postgres::Client;
+use tokio_postgres::error::SqlState;
+
+use super::schemas::{connect, ensure_database};
+use super::settings::{same_server, schema, with_database_name};
+use super::{Error, Settings};
+use crate::service_name::ServiceName;
+
+/// Number of names to try for the roles and for the analytics database.
+const CANDIDATES: usize = 20;
+/// Maximum length of the part of a name that comes from the shop's database. PostgreSQL's names have 63 bytes.
+const STEM_LENGTH: usize = 30;
+
+/// Serialises the choice of names among concurrent deploys of one shop, until the connection closes.
+const LOCK: &str = "SELECT pg_advisory_lock(hashtext('prost.names'))";
+
+/// The existing roles among `$1`. `is_named` says whether one of the logins `$2` is the role or a member of it.
+const EXISTING_ROLES: &str = "SELECT r.rolname::text AS name, r.rolcanlogin AS can_log_in,
+            r.rolname = ANY ($2::text[]) OR EXISTS (
+                SELECT FROM pg_auth_members m JOIN pg_roles login ON login.oid = m.member
+                WHERE m.roleid = r.oid AND login.rolname = ANY ($2::text[]) AND login.rolname <> session_user) AS is_named
+     FROM pg_roles r WHERE r.rolname = ANY ($1::text[])";
+
+/// The databases other than `$2` in which one of the roles `$1` has privileges or objects.
+const OTHER_DATABASES: &str = "SELECT DISTINCT d.datname::text FROM pg_shdepend s
+     JOIN pg_database d ON d.oid = s.dbid JOIN pg_roles r ON r.oid = s.refobjid
+     WHERE s.refclassid = 'pg_authid'::regclass AND r.rolname = ANY ($1::text[])
+       AND d.datname <> ALL ($2::text[]) AND d.datname <> current_database() ORDER BY 1";
+
+/// The names that a shop uses on its server.
+pub struct Names {
+    /// Prefix of the roles.
+    pub role_prefix: String,
+    /// Name of the analytics database.
+    pub analytics: String,
+    /// Databases outside the shop in which its roles have privileges.
+    pub shared_with: Vec<String>,
+}
+
+/// Looks up the shop's names.
+pub async fn names(settings: &Settings) -> Result<Names, Error> {
+    let owner = connect(settings.owner_url()?).await?;
+    let role_prefix = Roles::of(&owner).await?.prefix().to_owned();
+    let shared_with = other_databases(settings, &owner, &migrate::role_names(&role_prefix)).await?;
+    let analytics = database_name(&database_url(settings, ServiceName::Analytics).await?)?;
+    Ok(Names { role_prefix, analytics, shared_with })
+}
+
+/// Returns a service's login and schema.
+pub async fn login(settings: &Settings, service: ServiceName) -> Result<Login, Error> {
+    Ok(Login::of_service(&database_url(settings, service).await?, service.as_str(), schema(service)))
+}
+
+/// Returns the URL of a service's database. Without a URL of its own, analytics has a database on the owner's server.
+pub async fn database_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
+    let url = settings.database_url(service)?;
+    if service != ServiceName::Analytics || settings.own_database_url(service).is_some() {
+        return Ok(url);
+    }
+    match connect(&url).await {
+        Ok(owner) => analytics_url(&owner, &url).await,
+        // The shop does not exist yet, so it has no reports either.
+        Err(Error::Connect(error)) if error.code() == Some(&SqlState::UNDEFINED_DATABASE) => {
+            Ok(with_database_name(&url, &format!("{}_analytics", stem(&database_name(&url)?))))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// Finds the shop's analytics database, or else a free name for it.
+async fn analytics_url(owner: &Client, owner_url: &str) -> Result<String, Error> {
+    let shop = database_name(owner_url)?;
+    let (mut existing, mut free) = (Vec::new(), None);
+    let sql = "SELECT datname::text, coalesce(shobj_description(oid, 'pg_database'), '') FROM pg_database";
+    let databases = owner.query(sql, &[]).await?;
+    for name in candidates("analytics", format!("{}_analytics", stem(&shop))) {
+        let url = with_database_name(owner_url, &name);
+        let actual = database_name(&url)?;
+        match databases.iter().find(|row| row.get::<_, &str>(0) == actual).map(|row| row.get::<_, &str>(1)) {
+            Some(comment) if comment.lines().any(|line| line == label(&shop)) => return Ok(url),
+            Some(comment) => existing.push((url, name, comment.contains(LABEL))),
+            None if name != "analytics" || shop == "prost" => free = free.or(Some(url)),
+            None => {}
+        }
+    }
+    // Without a label, it is from an earlier release or was restored by hand. Earlier releases share `analytics`.
+    let roles = Roles::of(owner).await?;
+    for (url, name, is_labelled) in existing {
+        let may_be_ours = match roles {
+            Roles::Absent => false,
+            Roles::Unrecorded => name == "analytics" || !is_labelled,
+            Roles::Recorded(_) => !is_labelled,
+        };
+        if may_be_ours && roles_in(&url).await? == roles {
+            return Ok(url);
+        }
+    }
+    free.ok_or_else(|| {
+        Error::Names("no name is free for the analytics database. Set ANALYTICS_DATABASE_URL".to_owned())
+    })
+}
+
+/// Returns the roles of a database that may be somebody else's, and closed to this login.
+async fn roles_in(url: &str) -> Result<Roles, Error> {
+    let closed = [SqlState::INSUFFICIENT_PRIVILEGE, SqlState::INVALID_AUTHORIZATION_SPECIFICATION];
+    match connect(url).await {
+        Ok(client) => Ok(Roles::of(&client).await?),
+        Err(Error::Connect(error)) if error.code().is_some_and(|code| closed.contains(code)) => Ok(Roles::Absent),
+        Err(error) => Err(error),
+    }
+}
+
+const LABEL: &str = "Reports of the Prost shop in database ";
+
+fn label(shop: &str) -> String {
+    format!("{LABEL}{shop}")
+}
+
+/// Creates the shop's database, and locks it against other deploys while the returned connection is open.
+pub async fn lock(settings: &Settings) -> Result<Option<Client>, Error> {
+    let Ok(url) = settings.owner_url() else { return Ok(None) };
+    ensure_database(settings, url).await?;
+    let owner = connect(url).await?;
+    owner.batch_execute(LOCK).await?;
+    Ok(Some(owner))
+}
+
+/// Creates and labels the analytics database, unless analytics has a URL of its own.
+pub async fn claim_analytics(settings: &Settings) -> Result<(), Error> {
+    if settings.own_database_url(ServiceName::Analytics).is_some() {
+        return Ok(());
+    }
+    let url = database_url(settings, ServiceName::Analytics).await?;
+    ensure_database(settings, &url).await?;
+    let analytics = connect(&url).await?;
+    let sql = "SELECT format('COMMENT ON DATABASE %I IS %L', datname, concat_ws(chr(10), comment, $1::text))
+               FROM pg_database, shobj_description(oid, 'pg_database') AS comment
+               WHERE datname = current_database() AND pg_has_role(datdba, 'USAGE')
+                 AND $1::text <> ALL (string_to_array(coalesce(comment, ''), chr(10)))";
+    if let Some(row) = analytics.query_opt(sql, &[&label(&database_name(settings.owner_url()?)?)]).await? {
+        analytics.batch_execute(row.get(0)).await?;
+    }
+    Ok(())
+}
+
+/// Gives the database at `url` its roles, if it has no tables yet. All of a shop's databases on the owner's server use
+/// the same roles, so call this for the owner's database first.
+pub async fn claim_roles(settings: &Settings, url: &str, client: &Client, first: &Migrations) -> Result<(), Error> {
+    let mut wanted = settings.role_prefix()?;
+    if let Ok(owner) = settings.owner_url()
+        && same_server(url, owner)
+    {
+        let of_shop = Roles::of(&connect(owner).await?).await?;
+        if let Some(set) = wanted.as_ref().filter(|set| of_shop != Roles::Absent && *set != of_shop.prefix()) {
+            return Err(Error::Names(format!(
+                "DATABASE_ROLE_PREFIX is `{set}`, but this shop's roles have the prefix `{}`. Unset it: only a new shop can choose",
+                of_shop.prefix()
+            )));
+        }
+        match of_shop {
+            Roles::Absent => {}
+            Roles::Unrecorded => return refuse_foreign(url, client, DEFAULT_PREFIX).await,
+            Roles::Recorded(prefix) => {
+                refuse_foreign(url, client, &prefix).await?;
+                wanted = Some(prefix);
+            }
+        }
+    }
+    if Roles::of(client).await? != Roles::Absent {
+        return Ok(());
+    }
+    let prefixes = match &wanted {
+        Some(prefix) => vec![prefix.clone()],
+        None => candidates(DEFAULT_PREFIX, format!("{DEFAULT_PREFIX}_{}", stem(&database_name(url)?))),
+    };
+    for prefix in prefixes {
+        let (missing, is_free) = survey(settings, client, &prefix).await?;
+        if wanted.is_some() {
+            return Ok(migrate::claim_roles(client, first, &prefix, &[]).await.map_err(MigrateError::from)?);
+        }
+        if !is_free {
+            continue;
+        }
+        match migrate::claim_roles(client, first, &prefix, &missing).await {
+            // Another shop has just taken this prefix.
+            Err(error) if matches!(error.code(), Some(&SqlState::DUPLICATE_OBJECT | &SqlState::UNIQUE_VIOLATION)) => {}
+            claimed => return Ok(claimed.map_err(MigrateError::from)?),
+        }
+    }
+    Err(Error::Names("no prefix is free for this shop's database roles. Set DATABASE_ROLE_PREFIX".to_owned()))
+}
+
+/// Fails if the database has tables for other roles than the shop's.
+async fn refuse_foreign(url: &str, client: &Client, prefix: &str) -> Result<(), Error> {
+    let found = Roles::of(client).await?;
+    if found == Roles::Absent || found.prefix() == prefix {
+        return Ok(());
+    }
+    Err(Error::Names(format!(
+        "the database `{}` belongs to another shop: its roles have the prefix `{}`, not `{prefix}`. Correct or unset the <SERVICE>_DATABASE_URL that names it",
+        database_name(url)?,
+        found.prefix()
+    )))
+}
+
+/// Returns the roles with this prefix that do not exist, and whether a new shop may take the prefix. It may use existing
+/// roles that no other database uses, if its settings name them or if they are the locked remains of a deleted shop.
+async fn survey(settings: &Settings, client: &Client, prefix: &str) -> Result<(Vec<String>, bool), Error> {
+    let mut roles = migrate::role_names(prefix);
+    let urls = ServiceName::ALL.into_iter().filter_map(|service| settings.own_database_url(service));
+    let logins: Vec<String> =
+        urls.filter_map(|url| Some(url.parse::<tokio_postgres::Config>().ok()?.get_user()?.to_owned())).collect();
+    let existing = client.query(EXISTING_ROLES, &[&roles, &logins]).await?;
+    let any = |column: &str| existing.iter().any(|row| row.get::<_, bool>(column));
+    let is_available = existing.is_empty() || any("is_named") || (existing.len() == roles.len() && !any("can_log_in"));
+    let is_free = is_available && other_databases(settings, client, &roles).await?.is_empty();
+    roles.retain(|role| existing.iter().all(|row| row.get::<_, &str>("name") != role.as_str()));
+    Ok((roles, is_free))
+}
+
+/// Returns the databases outside this shop in which one of these roles has privileges.
+pub async fn other_databases(settings: &Settings, client: &Client, roles: &[String]) -> Result<Vec<String>, Error> {
+    let mut own = Vec::new();
+    for service in ServiceName::ALL {
+        if settings.database_url(service).is_ok() {
+            own.push(database_name(&database_url(settings, service).await?)?);
+        }
+    }
+    Ok(client.query(OTHER_DATABASES, &[&roles, &own]).await?.iter().map(|row| row.get(0)).collect())
+}
+
+/// Returns the database that a URL leads to. PostgreSQL's default is the user's name.
+fn database_name(url: &str) -> Result<String, Error> {
+    let config: tokio_postgres::Config = url.parse().map_err(Error::Connect)?;
+    Ok(config.get_dbname().or(config.get_user()).unwrap_or_default().to_owned())
+}
+
+/// Reduces a database's name to characters that need no quoting.
+fn stem(database: &str) -> String {
+    let plain = |letter: char| if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '_' };
+    database.chars().map(plain).take(STEM_LENGTH).collect()
+}
+
+/// Returns `usual`, `own`, `own_2`, `own_3` and so on.
+fn candidates(usual: &str, own: String) -> Vec<String> {
+    let numbered: Vec<String> = (2..CANDIDATES).map(|number| format!("{own}_{number}")).collect();
+    [vec![usual.to_owned(), own], numbered].concat()
+}
