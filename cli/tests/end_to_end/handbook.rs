@@ -155,6 +155,27 @@ fn the_handbook_names_containers_that_there_are() {
     }
 }
 
+/// With an empty URL, PostgreSQL's tools would connect to the default database.
+#[test]
+fn no_database_tool_runs_without_its_variable() {
+    let tools = ["psql", "pg_dump", "pg_restore", "pg_basebackup"];
+    let lines = commands().into_iter().filter(|line| tools.iter().any(|tool| line.starts_with(&format!("{tool} "))));
+    let lines: Vec<&str> = lines.map(|line| line.trim_end_matches(" &&")).collect();
+    assert!(lines.len() >= 6, "{lines:?}");
+    let stand_ins = tools.map(|tool| format!("{tool}() {{ echo ran; }}; ")).concat();
+    for line in lines {
+        let runs = |variables: &[(&str, &str)]| {
+            let mut shell = Command::new("/bin/sh");
+            shell.args(["-c", &format!("{stand_ins}{line}")]).env_clear().envs(variables.iter().copied());
+            !shell.output().expect("run a shell").stdout.is_empty()
+        };
+        let both = [("DATABASE_URL", "one"), ("ANALYTICS_DATABASE_URL", "two")];
+        let needed = usize::from(line.contains("ANALYTICS_DATABASE_URL"));
+        assert!(runs(&both), "{line}");
+        assert!(!runs(&[]) && !runs(&[both[1 - needed]]) && !runs(&[both[1 - needed], (both[needed].0, "")]), "{line}");
+    }
+}
+
 #[tokio::test]
 async fn a_restored_backup_goes_on_where_it_was() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
