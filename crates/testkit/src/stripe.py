@@ -1,7 +1,7 @@
 """Runs localstripe, a Stripe that keeps books, on a loopback port of its own until stdin closes.
 
-Where localstripe departs from what Stripe documents and payments build on it, this completes it: idempotency keys, the
-parameters of confirm and cancel, the codes of errors, the names of two test cards. And it can be told to misbehave.
+It adds what payments relies on and localstripe lacks: Stripe's limits and error codes, idempotency keys, disputes and
+injected faults. `stripe.rs` lists the control routes.
 """
 
 import asyncio
@@ -10,10 +10,13 @@ import sys
 from aiohttp import web
 from localstripe import errors, resources
 from localstripe.errors import UserError
-from localstripe.resources import PaymentIntent, PaymentMethod
+from localstripe.resources import Event, PaymentIntent, PaymentMethod, Refund, StripeObject
+from localstripe.webhooks import schedule_webhook
 
 # It would write all that it knows to a file in /tmp that every test shares.
 resources.store.dump_to_disk = lambda: None
+
+# Test cards and errors
 
 CARDS = {
     "pm_card_chargeDeclined": "4000000000000341",
@@ -42,6 +45,26 @@ def to_response(error):
 UserError.to_response = to_response
 
 
+def stored(kind):
+    return [thing for thing in resources.store.values() if isinstance(thing, kind)]
+
+
+# Payment intents
+
+MINIMUM_AMOUNTS = {"eur": 50, "usd": 50, "chf": 50, "gbp": 30, "jpy": 50}
+MAXIMUM_AMOUNT = 99_999_999
+create_any_intent = PaymentIntent._api_create
+
+
+def create_intent(**data):
+    amount = resources.try_convert_to_int(data.get("amount"))
+    if isinstance(amount, int) and amount < MINIMUM_AMOUNTS.get(data.get("currency"), 1):
+        raise UserError(400, "The amount is below the minimum.", {"code": "amount_too_small", "param": "amount"})
+    if isinstance(amount, int) and amount > MAXIMUM_AMOUNT:
+        raise UserError(400, "The amount is above the maximum.", {"code": "amount_too_large", "param": "amount"})
+    return create_any_intent(**data)
+
+
 def unexpected_state(intent):
     message = "This PaymentIntent has a status of %s." % intent.status
     return UserError(400, message, {"code": "payment_intent_unexpected_state"})
@@ -68,24 +91,88 @@ def cancel(id, cancellation_reason=None):
     intent = PaymentIntent._api_retrieve(id)
     if intent.status in ("processing", "succeeded", "canceled"):
         raise unexpected_state(intent)
+    if cancellation_reason not in (None, "abandoned", "duplicate", "fraudulent", "requested_by_customer"):
+        raise UserError(400, "Invalid cancellation_reason.", {"param": "cancellation_reason"})
     intent._canceled, intent.next_action, intent.cancellation_reason = True, None, cancellation_reason
     return intent
 
 
+# Refunds and disputes
+
+WITHDRAWN = ("needs_response", "under_review", "lost")
+switches = set()  # "hold": new refunds stay pending; "forget": idempotency keys are not remembered
+
+
+class Dispute(StripeObject):
+    object = "dispute"
+    _id_prefix = "dp_"
+
+    def __init__(self, intent):
+        super().__init__()
+        self.payment_intent, self.charge = intent.id, intent.latest_charge.id
+        self.amount, self.currency, self.reason = intent.amount, intent.currency, "fraudulent"
+
+
+def disputes_of(payment_intent):
+    return [dispute for dispute in stored(Dispute) if payment_intent in (None, dispute.payment_intent)]
+
+
+def list_disputes(payment_intent=None, limit=None, starting_after=None):
+    page = resources.List("/v1/disputes", limit=limit, starting_after=starting_after)
+    page._list = disputes_of(payment_intent)
+    return page
+
+
+def create_refund(payment_intent=None, amount=None, **data):
+    if payment_intent is None:
+        raise UserError(400, "Missing payment_intent.", {"code": "parameter_missing", "param": "payment_intent"})
+    intent = PaymentIntent._api_retrieve(payment_intent)
+    if intent.status != "succeeded":
+        raise UserError(400, "This PaymentIntent has no successful charge to refund.", {"param": "payment_intent"})
+    if any(dispute.status in WITHDRAWN for dispute in disputes_of(intent.id)):
+        raise UserError(400, "The charge has been charged back.", {"code": "charge_disputed"})
+    earlier = [refund for refund in stored(Refund) if refund.payment_intent == intent.id]
+    left = intent.amount - sum(refund.amount for refund in earlier if refund.status != "failed")
+    if left == 0:
+        raise UserError(400, "The charge has already been refunded.", {"code": "charge_already_refunded"})
+    amount = left if amount is None else resources.try_convert_to_int(amount)
+    if isinstance(amount, int) and amount > left:
+        raise UserError(400, "The amount is greater than the unrefunded amount of the charge.", {"param": "amount"})
+    refund = Refund(payment_intent=intent.id, amount=amount, **data)
+    if "hold" in switches:
+        refund.status, refund.pending_reason = "pending", "insufficient_funds"
+    schedule_webhook(Event("refund.created", refund))
+    schedule_webhook(Event("charge.refunded", intent.latest_charge))
+    return refund
+
+
+def move_refunds(statuses, to, event):
+    for refund in stored(Refund):
+        if refund.status in statuses:
+            refund.status = to
+            schedule_webhook(Event(event, refund))
+
+
+# Routes
+
+PaymentIntent._api_create, Refund._api_create = staticmethod(create_intent), staticmethod(create_refund)
 OURS = {"/v1/payment_intents/{id}/confirm": confirm, "/v1/payment_intents/{id}/cancel": cancel}
 resources.extra_apis[:] = [(method, url, OURS.get(url, act)) for method, url, act in resources.extra_apis]
+resources.extra_apis.append(("GET", "/v1/disputes", list_disputes))
 
 from localstripe.server import app  # noqa: E402: it takes the routes as they are now
 
-answers = {}  # by idempotency key: what was asked, and the answer; None while it is worked on
-forgotten = []  # what is in here makes it forget every key at once, as Stripe does after a day
-faults = []  # what becomes of the next requests: (how method and path end, how)
+# Idempotency keys and faults
+
+answers = {}  # by idempotency key: the request, and its response; None while it runs
+faults = []  # the forms posted to /_config/faults, one for each request to spoil
+late = []  # requests that got a 500 and have yet to run
 
 
 @web.middleware
 async def keep_answers(request, handler):
     key = request.headers.get("Idempotency-Key")
-    if request.method != "POST" or key is None or forgotten:
+    if request.method != "POST" or key is None or "forget" in switches:
         return await handler(request)
     asked = (request.path, await request.read())
     if key in answers:
@@ -108,40 +195,80 @@ async def keep_answers(request, handler):
 @web.middleware
 async def misbehave(request, handler):
     asked = request.method + " " + request.path
-    how = next((fault for fault in faults if asked.endswith(fault[0])), None)
-    if how is None:
+    fault = next((fault for fault in faults if asked.endswith(fault["path"])), None)
+    if fault is None:
         return await handler(request)
-    faults.remove(how)
-    if how[1] != "refuse":
+    faults.remove(fault)
+    if fault["how"] == "reject":
+        return UserError(400, "Rejected by the test.", {"code": fault["code"]}).to_response()
+    if fault["how"] == "late":
+        await request.read()
+        await request.post()
+        late.append(lambda: handler(request))
+    if fault["how"] in ("lose", "fail"):
         response = await handler(request)
-    if how[1] == "lose":
+    if fault["how"] == "lose":
         request.transport.abort()
         return response
     return web.json_response({"error": {"type": "api_error"}}, status=500)
 
 
-async def add_fault(request):
-    data = await request.post()
-    faults.extend([(data["path"], data["how"])] * int(data.get("times", 1)))
-    return web.Response()
-
-
-async def forget(request):
-    forgotten.append("keys")
-    return web.Response()
-
-
-async def return_refunds(request):
-    for refund in [thing for thing in resources.store.values() if isinstance(thing, resources.Refund)]:
-        refund.status = "failed"
-    return web.Response()
-
-
-app.router.add_post("/_config/faults", add_fault)
-app.router.add_post("/_config/return_refunds", return_refunds)
-app.router.add_post("/_config/forget", forget)
-# A lost answer is kept, and so is a fault: the keys are outside.
+# A lost response is stored, and so is a fault: the keys are the outer layer.
 app.middlewares[:0] = [keep_answers, misbehave]
+
+# Control routes
+
+
+def control(act):
+    """Serves `act(form)` at /_config/ under its own name. It returns a Stripe object or nothing."""
+
+    async def handle(request):
+        result = await act(await request.post())
+        return web.json_response(result._export() if result else {})
+
+    app.router.add_post("/_config/" + act.__name__.removeprefix("control_"), handle)
+
+
+@control
+async def control_faults(form):
+    faults.extend([form] * int(form.get("times", 1)))
+
+
+@control
+async def control_complete(form):
+    while late:
+        await late.pop(0)()
+
+
+@control
+async def control_forget(form):
+    switches.add("forget")
+
+
+@control
+async def control_hold_refunds(form):
+    switches.add("hold")
+
+
+@control
+async def control_pay_refunds(form):
+    switches.discard("hold")
+    move_refunds(("pending",), "succeeded", "refund.updated")
+
+
+@control
+async def control_return_refunds(form):
+    move_refunds(("pending", "succeeded"), "failed", "refund.failed")
+
+
+@control
+async def control_disputes(form):
+    known = disputes_of(form["payment_intent"])
+    dispute = known[0] if known else Dispute(PaymentIntent._api_retrieve(form["payment_intent"]))
+    dispute.status = form["status"]
+    change = "closed" if dispute.status in ("won", "lost", "warning_closed") else "updated"
+    schedule_webhook(Event("charge.dispute." + (change if known else "created"), dispute))
+    return dispute
 
 
 async def main():
