@@ -28,6 +28,7 @@ mod scope;
 mod session;
 mod site;
 mod spans;
+mod stalled_refunds;
 mod subscription;
 #[cfg(test)]
 mod tests_support;
@@ -44,7 +45,7 @@ use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
 use orders_client::{OrderLinksApi, OrdersApi};
-use payments_client::PaymentsApi;
+use payments_client::{PaymentsApi, StalledRefundsApi};
 use products_client::imports::ImportsApi;
 use products_client::{GroupsApi, ProductsApi};
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
@@ -88,6 +89,8 @@ pub struct Clients {
     pub order_links: Arc<dyn OrderLinksApi>,
     /// Payments.
     pub payments: Arc<dyn PaymentsApi>,
+    /// Resolution of stalled refunds.
+    pub stalled_refunds: Arc<dyn StalledRefundsApi>,
     /// Reports.
     pub analytics: Arc<dyn AnalyticsApi>,
     /// The admin operations API of each service that has a database.

@@ -11,6 +11,7 @@ use crate::orders::{OrderLinkQueries, OrderMutations, OrderQueries};
 use crate::products::{GroupMutations, GroupQueries, ProductMutations, ProductQueries};
 use crate::reports::ReportQueries;
 use crate::session::SessionMutations;
+use crate::stalled_refunds::StalledRefundMutations;
 use crate::subscription::Subscriptions;
 use crate::users::{UserMutations, UserQueries};
 
@@ -44,6 +45,7 @@ pub struct Mutation(
     CartMutations,
     DestinationMutations,
     OrderMutations,
+    StalledRefundMutations,
     OperationMutations,
     DemoMutations,
 );

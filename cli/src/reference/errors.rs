@@ -79,6 +79,7 @@ const FAILURES: &[(&str, &str)] = &[
     ("ORDER_CALLED_OFF", "The order was cancelled before it was paid"),
     ("OUT_OF_STOCK", "A line has too little stock"),
     ("PAYMENT_DECLINED", "The bank declined the payment"),
+    ("PAYMENT_UNAVAILABLE", "The shop's Stripe account or keys cannot take payments; the card is not at fault"),
     ("PRICE_CHANGED", "A price is now higher than the one in the cart"),
     ("PRODUCT_UNAVAILABLE", "A product was deleted or is a draft"),
 ];

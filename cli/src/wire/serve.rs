@@ -13,7 +13,7 @@ use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
 use orders_client::{OrderLinksApi, OrdersApi};
 use payments::Providers;
-use payments_client::PaymentsApi;
+use payments_client::{PaymentsApi, StalledRefundsApi};
 use products_client::imports::ImportsApi;
 use products_client::{GroupsApi, ProductsApi};
 use service::health::{Check, Standard, standard_routes};
@@ -163,6 +163,7 @@ struct Clients {
     orders: Option<Arc<dyn OrdersApi>>,
     order_links: Option<Arc<dyn OrderLinksApi>>,
     payments: Option<Arc<dyn PaymentsApi>>,
+    stalled_refunds: Option<Arc<dyn StalledRefundsApi>>,
     analytics: Option<Arc<dyn AnalyticsApi>>,
     /// Operations API of every service that has a database.
     operations: Vec<gateway::Operated>,
@@ -193,6 +194,7 @@ impl Clients {
         }
         if let Some(url) = elsewhere(ServiceName::Payments)? {
             clients.payments = Some(Arc::new(payments_client::Http::new(&url)?));
+            clients.stalled_refunds = Some(Arc::new(payments_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Analytics)? {
             clients.analytics = Some(Arc::new(analytics_client::Http::new(&url)?));
@@ -219,6 +221,7 @@ impl Clients {
             orders: mounted(&self.orders),
             order_links: mounted(&self.order_links),
             payments: mounted(&self.payments),
+            stalled_refunds: mounted(&self.stalled_refunds),
             analytics: mounted(&self.analytics),
             operations: self.operations.clone(),
         }
@@ -370,6 +373,7 @@ impl<'a> Process<'a> {
                 let providers = self.providers(&database)?;
                 let payments = payments::Payments::new(database, providers, tunables.payments.clone());
                 self.clients.payments.get_or_insert_with(|| payments.clone());
+                self.clients.stalled_refunds.get_or_insert_with(|| payments.clone());
                 self.tasks.spawn("payments", payments::background(payments.clone(), token));
                 (payments::router(payments.clone()), payments::consumers(&payments))
             }

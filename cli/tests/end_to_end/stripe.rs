@@ -45,11 +45,21 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     let order = shopper.checkout(&cart, "pm_card_visa").await;
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     assert_eq!(held(&stripe).await, 2500);
+    // A part is refunded in Stripe's dashboard, and no webhook reports it.
+    let intents = http().get(format!("{}/v1/payment_intents", stripe.url())).bearer_auth(KEY);
+    let intents: Value = intents.send().await.expect("ask Stripe").json().await.expect("JSON");
+    let intent = intents["data"].as_array().expect("a list").iter().find(|intent| intent["status"] == "succeeded");
+    let refund = json!({"payment_intent": intent.expect("a paid intent")["id"], "amount": 500});
+    let refund = http().post(format!("{}/v1/refunds", stripe.url())).bearer_auth(KEY).json(&refund);
+    assert!(refund.send().await.expect("ask Stripe").status().is_success());
     let cancel = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { userErrors { code } } }";
     let answer = shopper.graphql(cancel, json!({"input": {"id": order}})).await;
     assert_eq!(answer["cancelOrder"]["userErrors"], json!([]));
     shopper.order_in(&order, &["CANCELLED"], SOON).await;
     assert_eq!(held(&stripe).await, 0);
+    let query = "query($id: ID!) { order(id: $id) { payments { status flags } } }";
+    let payments = json!([{"status": "REFUNDED", "flags": ["REFUNDED_AT_PROVIDER"]}]);
+    assert_eq!(shopper.graphql(query, json!({"id": order})).await["order"]["payments"], payments);
 
     // The gateway is the only door of most shops, to Stripe as well.
     let forged =

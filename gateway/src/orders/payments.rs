@@ -1,6 +1,6 @@
 //! GraphQL types for payments and refunds.
 
-use async_graphql::{Enum, ID, Object};
+use async_graphql::{Enum, ID, Object, SimpleObject};
 
 use crate::scalars::{DateTime, Money};
 
@@ -22,6 +22,61 @@ pub enum PaymentStatus {
     Refunded,
     /// Refunded in part.
     PartiallyRefunded,
+}
+
+/// A reason for staff to review a payment before its order ships.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::PaymentFlag")]
+pub enum PaymentFlag {
+    /// A dispute is undecided or lost.
+    Disputed,
+    /// Money was refunded at the provider, without a request from this shop.
+    RefundedAtProvider,
+    /// The outcome of a refund is still unknown after several attempts.
+    RefundStalled,
+}
+
+/// Where a refund started.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::RefundOrigin")]
+pub enum RefundOrigin {
+    /// Requested or recorded in this shop.
+    Shop,
+    /// Found at the provider, e.g. made in Stripe's dashboard.
+    Provider,
+    /// A chargeback: the customer's bank withdrew the money in a dispute.
+    Dispute,
+}
+
+/// The status of a dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::DisputeStatus")]
+pub enum DisputeStatus {
+    /// The bank asks for information. No money has been withdrawn.
+    Inquiry,
+    /// Ended without a chargeback.
+    Closed,
+    /// The money is withdrawn, and the bank has not decided yet.
+    Open,
+    /// The customer keeps the money.
+    Lost,
+    /// The money was returned to the shop.
+    Won,
+}
+
+/// A customer's dispute of a payment with their bank.
+#[derive(SimpleObject)]
+pub struct Dispute {
+    /// The provider's id for the dispute.
+    reference: String,
+    /// The disputed amount.
+    amount: Money,
+    /// The dispute's status.
+    status: DisputeStatus,
+    /// The provider's code for the customer's reason, e.g. product_not_received.
+    reason: String,
+    /// When the dispute was opened.
+    created_at: DateTime,
 }
 
 /// The payment of an order.
@@ -76,6 +131,23 @@ impl Payment {
         self.0.refunds.iter().map(Refund).collect()
     }
 
+    /// The payment's disputes, oldest first. Money that a dispute withdrew is also listed in `refunds`.
+    async fn disputes(&self) -> Vec<Dispute> {
+        let shown = |dispute: &payments_client::Dispute| Dispute {
+            reference: dispute.reference.clone(),
+            amount: Money(dispute.amount),
+            status: dispute.status.into(),
+            reason: dispute.reason.clone(),
+            created_at: DateTime(dispute.created_at),
+        };
+        self.0.disputes.iter().map(shown).collect()
+    }
+
+    /// Reasons to review the payment before shipping its order; usually empty. `shipOrder` does not check them.
+    async fn flags(&self) -> Vec<PaymentFlag> {
+        self.0.flags().into_iter().map(Into::into).collect()
+    }
+
     /// When the payment was requested.
     async fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
@@ -116,6 +188,16 @@ impl Refund<'_> {
     /// Whether an admin recorded this refund as made outside the shop. `takeBackRefund` can reverse such a refund.
     async fn returned_elsewhere(&self) -> bool {
         self.0.returned_elsewhere
+    }
+
+    /// Where the refund started.
+    async fn origin(&self) -> RefundOrigin {
+        self.0.origin.into()
+    }
+
+    /// Whether the refund's outcome is still unknown after several attempts. `resolveRefund` can resend or abandon it.
+    async fn stalled(&self) -> bool {
+        self.0.stalled
     }
 
     /// When the refund was requested.

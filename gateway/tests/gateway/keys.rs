@@ -15,10 +15,11 @@ use crate::support::{Running, post};
 const NOT_HANDED_ON: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
-const OF_REAL_SERVICES: [&str; 7] = [
+const OF_REAL_SERVICES: [&str; 8] = [
     "updateProductGroup",
     "updateProducts",
     "deleteProductGroup",
+    "resolveRefund",
     "createProductImport",
     "previewProductImport",
     "startProductImport",

@@ -18,6 +18,8 @@ impl Shop {
             status: RefundStatus::Pending,
             failure_reason: Some("the card was closed".into()),
             returned_elsewhere: false,
+            origin: payments_client::RefundOrigin::Shop,
+            stalled: false,
             created_at: time(),
             updated_at: time(),
         };
@@ -35,6 +37,7 @@ impl Shop {
             failure_reason: None,
             correlation_id: CorrelationId::new(),
             refunds: vec![refund],
+            disputes: Vec::new(),
             created_at: time(),
             updated_at: time(),
         }

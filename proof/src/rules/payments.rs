@@ -219,6 +219,8 @@ fn refund(row: &PaymentRow, order: u8, number: u8) -> Refund {
         asked_by: None,
         requested_by: None,
         attempts: 0,
+        origin: payments_client::RefundOrigin::Shop,
+        resends: 0,
     }
 }
 

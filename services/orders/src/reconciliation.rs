@@ -94,6 +94,7 @@ fn is_at_rest(payment: &Payment) -> bool {
     payment.updated_at < Utc::now() - TimeDelta::days(QUIET_DAYS.into())
         && !matches!(payment.status, PaymentStatus::Pending | PaymentStatus::Authorized)
         && payment.refunds.iter().all(is_over)
+        && !payment.disputes.iter().any(|dispute| dispute.status.is_undecided())
 }
 
 /// Reconciliation progress: one cursor per scan, and the mismatches found.

@@ -6,7 +6,10 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use events::{OrderId, PaymentId, RefundId};
-use payments_client::{CreateRefund, OfOrders, Payment, PaymentsApi, Refund, STRIPE_SIGNATURE, TakeBackRefund};
+use payments_client::{
+    CreateRefund, OfOrders, Payment, PaymentsApi, Refund, ResolveRefund, STRIPE_SIGNATURE, StalledRefundsApi,
+    TakeBackRefund,
+};
 use serde::Deserialize;
 use service::{Admin, ApiRouter, Binary, Caller, Error, ErrorBody, Json, Page, Path, Query, SignedIn};
 use utoipa::IntoParams;
@@ -23,6 +26,7 @@ pub fn router(service: Arc<Payments>) -> OpenApiRouter {
         .signed_in(routes!(payment))
         .admin(routes!(create_refund))
         .admin(routes!(take_back_refund))
+        .admin(routes!(resolve_refund))
         .public(routes!(stripe_webhook))
         .with_state(service)
 }
@@ -95,8 +99,22 @@ async fn take_back_refund(
     service.take_back_refund(&caller, payment_id, refund_id, request).await.map(Json)
 }
 
-/// Receive a signed Stripe webhook. Triggers an immediate status check of the payment or refund that the event names.
-/// Other events are accepted and ignored.
+/// Resend or abandon a stalled refund (admin). Check the provider's records first: it may still complete the refund.
+#[utoipa::path(post, path = "/payments/{id}/refunds/{refund_id}/resolve",
+    params(("id" = uuid::Uuid, Path,), ("refund_id" = uuid::Uuid, Path,)),
+    responses((status = 200, body = Refund),
+        (status = 409, body = ErrorBody, description = "The refund is not stalled")))]
+async fn resolve_refund(
+    State(service): State<Arc<Payments>>,
+    Admin(caller): Admin,
+    Path((payment_id, refund_id)): Path<(PaymentId, RefundId)>,
+    Json(request): Json<ResolveRefund>,
+) -> Result<Json<Refund>, Error> {
+    service.resolve_refund(&caller, payment_id, refund_id, request).await.map(Json)
+}
+
+/// Receive a signed Stripe webhook. Triggers an immediate check of the payment that the event names, including its
+/// refunds and disputes. Other events are accepted and ignored.
 #[utoipa::path(post, path = "/webhooks/stripe",
     params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),
     extensions(("x-carried-out-anew" = json!(true))),

@@ -19,6 +19,7 @@ pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &Canc
     }
     // Export the counter from the start, or the first failure would not register as an increase.
     refunds_failed().increment(0);
+    misconfigurations().increment(0);
     loop {
         if let Err(error) = count(database).await {
             tracing::debug!(%error, "failed to count open payments; retrying");
@@ -34,6 +35,11 @@ pub(crate) fn refunds_failed() -> metrics::Counter {
     metrics::counter!("refunds_failed_total")
 }
 
+/// Counter of requests that the provider rejected because of the shop's account or settings.
+pub(crate) fn misconfigurations() -> metrics::Counter {
+    metrics::counter!("payments_configuration_errors_total")
+}
+
 async fn log_unconfigured_providers(database: &Database, providers: &[&str]) -> Result<(), database::Error> {
     for (provider, open) in repository::out_of_reach(&database.read().await?, providers).await? {
         tracing::error!(provider, open, "charges or refunds are waiting for a provider that is not configured");
@@ -45,6 +51,8 @@ async fn count(database: &Database) -> Result<(), database::Error> {
     let db = database.read().await?;
     let open = repository::open(&db).await?;
     metrics::gauge!("refunds_oldest_open_age_seconds").set(repository::oldest_refund(&db).await?);
+    metrics::gauge!("refunds_stalled").set(repository::stalled_refunds(&db).await? as f64);
+    metrics::gauge!("disputes_open").set(repository::open_disputes(&db).await? as f64);
     metrics::gauge!("payments_open", "state" => "pending").set(open.pending as f64);
     metrics::gauge!("payments_open", "state" => "unknown").set(open.unknown as f64);
     metrics::gauge!("payments_oldest_open_age_seconds").set(open.oldest_age_s);

@@ -16,7 +16,7 @@ use service::{Caller, Error, Page, idempotency};
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, SERVICE, announce, stripe};
+use crate::{Payments, SERVICE, announce, checks, stripe};
 
 const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
@@ -47,7 +47,7 @@ impl PaymentsApi for Payments {
     async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error> {
         let admin = caller.admin()?.user_id;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
-        check(&request.reason)?;
+        check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
             SERVICE,
             "POST /payments/{id}/refunds",
@@ -87,7 +87,7 @@ impl PaymentsApi for Payments {
     ) -> Result<Refund, Error> {
         caller.admin()?;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
-        check(&request.reason)?;
+        check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
             SERVICE,
             "POST /payments/{id}/refunds/{refund_id}/take-back",
@@ -112,8 +112,18 @@ impl PaymentsApi for Payments {
         })?;
         let about = stripe::about(secret, signature, &event)
             .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))?;
-        if let (Some(payment), Some(refund), true) = (about.payment, about.refund, about.has_failed) {
-            self.database.write(move |tx| Box::pin(async move { reopen(tx, payment, refund).await })).await?;
+        if let Some(payment_id) = stripe::payment_to_check(&self.database, &about).await? {
+            let dispute = about.dispute.clone();
+            let scheduled = self.database.write(move |tx| {
+                Box::pin(async move {
+                    if repository::lock_payment(tx, payment_id).await?.is_none() {
+                        return Ok(());
+                    }
+                    checks::save_disputes(tx, payment_id, dispute.as_slice()).await?;
+                    checks::schedule(tx, &[payment_id]).await
+                })
+            });
+            scheduled.await?;
         }
         if stripe::make_due(&self.database, &about).await? {
             self.worker.nudge();
@@ -137,7 +147,7 @@ fn provider_missing(name: &str) -> Error {
     Error::conflict("payment_provider_missing", message)
 }
 
-fn check(reason: &str) -> Result<(), Error> {
+pub(crate) fn check_reason(reason: &str) -> Result<(), Error> {
     if reason.trim().is_empty() {
         return Err(Error::invalid("reason", "missing", "reason is required"));
     }
@@ -173,8 +183,9 @@ async fn record_manual_refund(
     refunds.retain(|refund| refund.status == RefundStatus::Pending && request.amount.is_none());
     if let (Some(provider), false) = (provider, refunds.is_empty()) {
         let name = provider.name();
-        let message =
-            format!("a refund is pending at the provider `{name}` and may still complete; wait for its result");
+        let message = format!(
+            "a refund is pending at the provider `{name}` and may still complete; wait for its result, or resolve it if it is stalled"
+        );
         return Err(Error::conflict("refund_pending", message));
     }
     for refund in &mut refunds {
@@ -195,18 +206,6 @@ async fn record_manual_refund(
     refunds.pop().ok_or_else(|| Error::internal("no manual refund was recorded"))
 }
 
-/// Handles a refund that failed after succeeding, e.g. because the bank returned it: sets it to pending for a new
-/// check.
-async fn reopen(tx: &Transaction, payment_id: PaymentId, refund_id: RefundId) -> Result<(), Error> {
-    let Some((mut payment, mut refund)) = lock(tx, payment_id, refund_id).await? else { return Ok(()) };
-    if model::reopen_refund(&mut payment, &mut refund).map_err(StoreError::from)? {
-        tracing::error!(order_id = %payment.order_id, correlation_id = %payment.correlation_id, %refund_id,
-            "the provider reports that a completed refund failed; the money was returned to the shop");
-        save_returned(tx, &payment, refund).await?;
-    }
-    Ok(())
-}
-
 /// Reverts a manual refund that was recorded by mistake.
 async fn take_back(
     tx: &Transaction,
@@ -214,11 +213,13 @@ async fn take_back(
     refund_id: RefundId,
     operator: &Operator,
 ) -> Result<(), Error> {
-    let found = lock(tx, payment_id, refund_id).await?;
-    let missing = || Error::not_found("refund_not_found", "refund not found for this payment");
-    let (mut payment, mut refund) = found.ok_or_else(missing)?;
+    let (mut payment, mut refund) = lock_refund(tx, payment_id, refund_id).await?;
     if model::take_back_booking(&mut payment, &mut refund).map_err(refused)? {
-        save_returned(tx, &payment, refund).await?;
+        outbox::record(tx, &[announce::refund_returned(&payment, &refund)]).await?;
+        repository::save_payments(tx, &[&payment]).await?;
+        repository::save_refunds(tx, &[refund]).await?;
+        // The record may have stood for a refund at the provider.
+        checks::schedule(tx, &[payment_id]).await?;
         let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
         audit::record(tx, operator, TAKE_BACK, &[subject], audit::Outcome::Done).await?;
     }
@@ -226,21 +227,15 @@ async fn take_back(
 }
 
 /// Locks a refund and its payment.
-async fn lock(
+pub(crate) async fn lock_refund(
     tx: &Transaction,
     payment_id: PaymentId,
     refund_id: RefundId,
-) -> Result<Option<(model::Payment, model::Refund)>, StoreError> {
-    let Some((_, payment)) = repository::lock_payment(tx, payment_id).await? else { return Ok(None) };
+) -> Result<(model::Payment, model::Refund), Error> {
+    let missing = || Error::not_found("refund_not_found", "refund not found for this payment");
+    let (_, payment) = repository::lock_payment(tx, payment_id).await?.ok_or_else(missing)?;
     let refunds = repository::lock_refunds(tx, payment_id).await?;
-    Ok(refunds.into_iter().find(|refund| refund.id == refund_id).map(|refund| (payment, refund)))
-}
-
-/// Saves a returned refund and publishes `RefundReturned`.
-async fn save_returned(tx: &Transaction, payment: &model::Payment, refund: model::Refund) -> Result<(), StoreError> {
-    outbox::record(tx, &[announce::refund_returned(payment, &refund)]).await?;
-    repository::save_payments(tx, &[payment]).await?;
-    repository::save_refunds(tx, &[refund]).await
+    Ok((payment, refunds.into_iter().find(|refund| refund.id == refund_id).ok_or_else(missing)?))
 }
 
 fn refused(refusal: RefundRefusal) -> Error {

@@ -6,6 +6,7 @@
 
 mod announce;
 mod api;
+mod checks;
 mod consumers;
 mod gauges;
 mod handlers;
@@ -15,6 +16,7 @@ pub mod model;
 mod provider;
 mod recorder;
 mod repository;
+mod stalled;
 mod stripe;
 mod test_provider;
 mod worker;
@@ -29,7 +31,10 @@ use tokio_util::sync::CancellationToken;
 
 pub use api::router;
 pub use consumers::consumers;
-pub use provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
+pub use provider::{
+    Activity, Charge, ChargeOutcome, PaymentProvider, ProviderRefund, Providers, Reversal, ReversalOutcome,
+    UnknownOutcome,
+};
 pub use stripe::{Stripe, StripeConfig, StripeMode};
 pub use test_provider::TestProvider;
 pub use worker::PaymentsConfig;
@@ -41,8 +46,16 @@ pub const SERVICE: &str = "payments";
 /// Database schema name.
 pub const SCHEMA: &str = "payments";
 /// Tables that the service requires, besides those common to every schema.
-pub const TABLES: &[&str] =
-    &["payments", "refunds", "stripe_intents", "test_provider_charges", "test_provider_refunds"];
+pub const TABLES: &[&str] = &[
+    "payments",
+    "refunds",
+    "disputes",
+    "payment_checks",
+    "stripe_intents",
+    "stripe_refund_keys",
+    "test_provider_charges",
+    "test_provider_refunds",
+];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
@@ -53,7 +66,7 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Returns every SQL statement with its name, for the test that prepares them.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [repository::ALL, repository::shown::ALL, gauges::ALL, stripe::ALL, test_provider::ALL].concat()
+    [repository::ALL, repository::shown::ALL, checks::ALL, gauges::ALL, stripe::ALL, test_provider::ALL].concat()
 }
 
 /// The payments service.
@@ -82,5 +95,10 @@ pub async fn background(service: Arc<Payments>, shutdown: CancellationToken) {
     };
     let providers = service.worker.providers.names();
     let count = gauges::run(&service.database, &providers, &shutdown);
-    tokio::join!(work, recorder::run(&service.worker, &mut answers, &finished), count);
+    tokio::join!(
+        work,
+        recorder::run(&service.worker, &mut answers, &finished),
+        checks::run(&service.worker, &shutdown),
+        count
+    );
 }

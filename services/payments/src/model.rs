@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use events::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
-use payments_client::{PaymentStatus, RefundStatus};
+use payments_client::{PaymentStatus, RefundOrigin, RefundStatus};
 
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 
@@ -91,7 +91,13 @@ pub struct Refund {
     /// The event with which the order's saga requested it.
     pub requested_by: Option<EventId>,
     pub attempts: u32,
+    pub origin: RefundOrigin,
+    /// How often an admin asked for a new idempotency key.
+    pub resends: u32,
 }
+
+/// Number of attempts without a definite response after which a refund is stalled.
+pub const STALLED_AFTER: u32 = 5;
 
 impl Refund {
     /// Creates a pending refund. The caller sets `asked_by` or `requested_by`.
@@ -107,7 +113,25 @@ impl Refund {
             asked_by: None,
             requested_by: None,
             attempts: 0,
+            origin: RefundOrigin::Shop,
+            resends: 0,
         }
+    }
+
+    /// Returns whether the shop is still requesting this refund from the provider.
+    pub fn is_in_progress(&self) -> bool {
+        self.status == RefundStatus::Pending && self.origin == RefundOrigin::Shop
+    }
+
+    /// Returns whether the provider has neither accepted nor refused this refund in [`STALLED_AFTER`] attempts.
+    pub fn is_stalled(&self) -> bool {
+        self.is_in_progress() && self.attempts >= STALLED_AFTER && (self.provider_ref.is_none() || self.is_booked())
+    }
+
+    /// Permits one new request to the provider. `attempts` stays above zero, because an earlier one may have arrived.
+    pub fn resend(&mut self) {
+        self.resends += 1;
+        self.attempts = 1;
     }
 
     /// Returns whether an admin recorded this as a manual refund, even if that was later reverted.
@@ -396,7 +420,7 @@ pub fn settle_refund(
     said: &Result<ReversalOutcome, UnknownOutcome>,
 ) -> Result<RefundVerdict, MoneyError> {
     use RefundStatus as S;
-    use ReversalOutcome::{Refused, Reversed};
+    use ReversalOutcome::{Accepted, Refused, Reversed};
     match (refund.status, said) {
         (S::Pending, Ok(Reversed { reference })) => {
             refund.status = S::Succeeded;
@@ -417,13 +441,20 @@ pub fn settle_refund(
             }
             Ok(RefundVerdict::Failed)
         }
+        (S::Pending, Ok(Accepted { reference, .. })) => {
+            refund.provider_ref = Some(reference.clone());
+            refund.attempts += 1;
+            Ok(RefundVerdict::AskAgain)
+        }
         (S::Pending, Err(UnknownOutcome(_))) => {
             refund.attempts += 1;
             Ok(RefundVerdict::AskAgain)
         }
-        (S::Succeeded, Ok(Reversed { .. }) | Err(UnknownOutcome(_)))
+        (S::Succeeded, Ok(Reversed { .. } | Accepted { .. }) | Err(UnknownOutcome(_)))
         | (S::Failed, Ok(Refused { .. }) | Err(UnknownOutcome(_))) => Ok(RefundVerdict::Keep),
-        (S::Succeeded, Ok(Refused { .. })) | (S::Failed, Ok(Reversed { .. })) => Ok(RefundVerdict::Contradiction),
+        (S::Succeeded, Ok(Refused { .. })) | (S::Failed, Ok(Reversed { .. } | Accepted { .. })) => {
+            Ok(RefundVerdict::Contradiction)
+        }
     }
 }
 

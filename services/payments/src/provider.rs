@@ -6,7 +6,9 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use events::{Money, OrderId, PaymentId, RefundId};
+use chrono::{DateTime, Utc};
+use events::{Currency, Money, OrderId, PaymentId, RefundId};
+use payments_client::{Dispute, RefundStatus};
 
 /// A charge request.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,6 +32,34 @@ pub struct Reversal {
     pub charge: PaymentId,
     /// Amount to refund.
     pub amount: Money,
+    /// How often an admin has resent the refund. Each time permits one new request for the same `key`.
+    pub resends: u32,
+}
+
+/// All refunds and disputes of a charge at the provider, wherever they started.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Activity {
+    /// The refunds, including failed ones.
+    pub refunds: Vec<ProviderRefund>,
+    /// The disputes, including closed ones.
+    pub disputes: Vec<Dispute>,
+}
+
+/// A refund in the provider's records.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ProviderRefund {
+    /// The provider's id for the refund.
+    pub reference: String,
+    /// The shop's id for the refund, if the shop requested it.
+    pub refund_id: Option<RefundId>,
+    /// Amount of the refund.
+    pub amount: Money,
+    /// Current status.
+    pub status: RefundStatus,
+    /// Why the refund failed.
+    pub failure_reason: Option<String>,
+    /// When the provider created the refund.
+    pub created_at: DateTime<Utc>,
 }
 
 /// Final result of a charge. Repeated calls return the same result.
@@ -51,13 +81,20 @@ pub enum ChargeOutcome {
     Voided,
 }
 
-/// Final result of a refund.
+/// Result of a refund.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReversalOutcome {
     /// Refunded, exactly once.
     Reversed {
         /// The provider's id for the refund.
         reference: String,
+    },
+    /// The provider has the refund, but has not paid it yet. It can still fail.
+    Accepted {
+        /// The provider's id for the refund.
+        reference: String,
+        /// Why the refund is waiting.
+        reason: String,
     },
     /// Rejected: nothing was refunded.
     Refused {
@@ -86,6 +123,11 @@ pub trait PaymentProvider: Send + Sync {
 
     /// Refunds an amount, or returns the earlier result for this key.
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome>;
+
+    /// Lists a charge's refunds and disputes. Returns `None` if the provider has no such records.
+    async fn activity(&self, _charge: PaymentId, _currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
+        Ok(None)
+    }
 }
 
 /// The configured payment providers. A payment stays with the provider named in its `provider` column, because a shop

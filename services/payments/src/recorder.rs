@@ -6,16 +6,17 @@ use std::time::{Duration, Instant};
 
 use database::{Transaction, outbox};
 use events::{Draft, PaymentId, RefundId};
+use payments_client::RefundStatus;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::announce;
 use crate::gauges::refunds_failed;
-use crate::model::{Payment, Refund, RefundPlan, RefundVerdict, Verdict, settle_refund};
+use crate::model::{Payment, Refund, RefundPlan, RefundVerdict, STALLED_AFTER, Verdict, settle_refund};
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
 use crate::worker::{ProviderResponse, Worker};
+use crate::{announce, checks};
 
 /// Maximum responses per transaction.
 const BATCH: usize = 200;
@@ -172,6 +173,9 @@ async fn record_refunds(tx: &Transaction, reversals: &Reversals, drafts: &mut Ve
                 tracing::error!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "the provider refused a refund");
                 tx.after_commit(|| refunds_failed().increment(1));
             }
+            RefundVerdict::AskAgain if refund.is_stalled() && refund.attempts == STALLED_AFTER => {
+                tracing::error!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "a refund is stalled: its outcome is still unknown");
+            }
             RefundVerdict::AskAgain => {
                 tracing::warn!(%order_id, %correlation_id, refund_id = %refund.id, ?said, "refund outcome unknown; retrying");
             }
@@ -185,7 +189,10 @@ async fn record_refunds(tx: &Transaction, reversals: &Reversals, drafts: &mut Ve
     let touched: Vec<&Payment> =
         payments.iter().filter(|payment| refunds.iter().any(|refund| refund.payment_id == payment.id)).collect();
     repository::save_payments(tx, &touched).await?;
-    repository::save_refunds(tx, &refunds).await
+    repository::save_refunds(tx, &refunds).await?;
+    // A finished refund can still be returned, and an earlier request for it can still complete.
+    let finished = refunds.iter().filter(|refund| refund.status != RefundStatus::Pending);
+    checks::schedule(tx, &finished.map(|refund| refund.payment_id).collect::<Vec<_>>()).await
 }
 
 fn trace(payment: &Payment, verdict: Verdict, said: &Result<ChargeOutcome, UnknownOutcome>) {

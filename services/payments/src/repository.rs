@@ -38,7 +38,8 @@ macro_rules! refund_columns {
         "refunds.id AS refund_id, refunds.payment_id, refunds.amount AS refund_amount,
          refunds.currency AS refund_currency, refunds.reason, refunds.status AS refund_status,
          refunds.provider_ref AS refund_provider_ref, refunds.failure_reason AS refund_failure_reason,
-         refunds.asked_by, refunds.requested_by AS refund_cause, refunds.attempts AS refund_attempts"
+         refunds.asked_by, refunds.requested_by AS refund_cause, refunds.attempts AS refund_attempts,
+         refunds.origin, refunds.resends"
     };
 }
 
@@ -96,10 +97,11 @@ database::statements! {
              AS new (id, status, captured, promised, refunded, provider_ref, failure_code, failure_reason, attempts,
              version, wait_s)
          WHERE payments.id = new.id";
-    INSERT_REFUNDS = "INSERT INTO refunds (id, payment_id, amount, currency, reason, status, asked_by, requested_by)
-         SELECT id, payment_id, amount, currency, reason, 'pending', asked_by, requested_by
-         FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::text[], $6::uuid[], $7::uuid[])
-             AS new (id, payment_id, amount, currency, reason, asked_by, requested_by)";
+    INSERT_REFUNDS = "INSERT INTO refunds (id, payment_id, amount, currency, reason, status, asked_by, requested_by,
+             origin)
+         SELECT id, payment_id, amount, currency, reason, 'pending', asked_by, requested_by, origin
+         FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::text[], $6::uuid[], $7::uuid[], $8::text[])
+             AS new (id, payment_id, amount, currency, reason, asked_by, requested_by, origin)";
     CLAIM_REFUNDS = concat!(
         "WITH due AS (
              SELECT refunds.id, payments.provider FROM refunds JOIN payments ON payments.id = refunds.payment_id
@@ -115,12 +117,14 @@ database::statements! {
         " FROM refunds JOIN unnest($1::uuid[], $2::uuid[]) AS held (id, lease)
             ON refunds.id = held.id AND refunds.lease = held.lease
           ORDER BY refunds.id FOR UPDATE OF refunds");
+    /// A refund that started at the provider is never due, so that no worker of any release sends it.
     SAVE_REFUNDS = "UPDATE refunds
          SET status = new.status, provider_ref = new.provider_ref, failure_reason = new.failure_reason,
-             attempts = new.attempts, lease = NULL, next_attempt_at = now() + new.wait_s * interval '1 second',
-             updated_at = now()
-         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[])
-             AS new (id, status, provider_ref, failure_reason, attempts, wait_s)
+             attempts = new.attempts, resends = new.resends, lease = NULL, updated_at = now(),
+             next_attempt_at = CASE WHEN origin = 'shop' THEN now() + new.wait_s * interval '1 second'
+                 ELSE 'infinity' END
+         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::int[])
+             AS new (id, status, provider_ref, failure_reason, attempts, wait_s, resends)
          WHERE refunds.id = new.id";
     /// All refunds of a payment, locked.
     LOCK_REFUNDS = concat!("SELECT ", refund_columns!(),
@@ -296,7 +300,8 @@ pub(crate) async fn insert_refunds(tx: &Transaction, refunds: &[Refund]) -> Resu
         .column(refunds, |refund| refund.amount.currency().code())
         .column(refunds, |refund| refund.reason.as_str())
         .column(refunds, |refund| refund.asked_by)
-        .column(refunds, |refund| refund.requested_by);
+        .column(refunds, |refund| refund.requested_by)
+        .column(refunds, |refund| refund.origin.as_str());
     tx.run(&command).await?;
     Ok(())
 }
@@ -340,7 +345,8 @@ pub(crate) async fn save_refunds(tx: &Transaction, refunds: &[Refund]) -> Result
         .column(refunds, |refund| refund.provider_ref.as_deref())
         .column(refunds, |refund| refund.failure_reason.as_deref())
         .column(refunds, |refund| count(refund.attempts))
-        .column(refunds, |refund| ask_again_after(refund.attempts).as_secs_f64());
+        .column(refunds, |refund| ask_again_after(refund.attempts).as_secs_f64())
+        .column(refunds, |refund| count(refund.resends));
     tx.run(&command).await?;
     Ok(())
 }
@@ -406,6 +412,8 @@ fn refund(row: &Row) -> Result<Refund, StoreError> {
         asked_by: row.get("asked_by"),
         requested_by: row.get("refund_cause"),
         attempts: row.get::<_, i32>("refund_attempts").unsigned_abs(),
+        origin: row.get::<_, &str>("origin").parse()?,
+        resends: row.get::<_, i32>("resends").unsigned_abs(),
     })
 }
 

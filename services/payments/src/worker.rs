@@ -15,6 +15,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
+use crate::checks;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
@@ -140,7 +141,7 @@ impl Worker {
                 ProviderResponse::Charge { payment: charge.key, lease, said }
             }
             Call::Refund(reversal) => {
-                let said = self.in_time(provider.refund(&reversal)).await;
+                let said = self.in_time(self.refund(provider, &reversal)).await;
                 ProviderResponse::Refund { refund: reversal.key, lease, said }
             }
         };
@@ -148,7 +149,22 @@ impl Worker {
         answered
     }
 
-    async fn in_time<T>(&self, call: impl Future<Output = Result<T, UnknownOutcome>>) -> Result<T, UnknownOutcome> {
+    /// Sends a refund. If a refund or chargeback at the provider explains a refusal, the check records it and replaces
+    /// this refund. That releases the lease, so the refusal itself is not recorded.
+    async fn refund(
+        &self,
+        provider: &Arc<dyn PaymentProvider>,
+        reversal: &Reversal,
+    ) -> Result<ReversalOutcome, UnknownOutcome> {
+        let outcome = provider.refund(reversal).await?;
+        if matches!(outcome, ReversalOutcome::Refused { .. }) {
+            checks::check(self, provider, reversal.charge, reversal.amount.currency()).await?;
+        }
+        Ok(outcome)
+    }
+
+    /// Limits a provider call to the configured timeout.
+    pub async fn in_time<T>(&self, call: impl Future<Output = Result<T, UnknownOutcome>>) -> Result<T, UnknownOutcome> {
         match tokio::time::timeout(self.config.call_timeout, call).await {
             Ok(said) => said,
             Err(_) => Err(UnknownOutcome(format!("no response within {:?}", self.config.call_timeout))),
@@ -226,5 +242,5 @@ fn call_of(payment: Payment) -> Option<Call> {
 }
 
 fn reversal_of(refund: Refund) -> Call {
-    Call::Refund(Reversal { key: refund.id, charge: refund.payment_id, amount: refund.amount })
+    Call::Refund(Reversal { key: refund.id, charge: refund.payment_id, amount: refund.amount, resends: refund.resends })
 }

@@ -53,6 +53,14 @@ const RULES: &[(&str, &str)] = &[
            AND (o.id IS NULL OR o.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))",
     ),
     (
+        "a payment's totals are those of its refunds",
+        "SELECT p.id::text FROM payments.payments p
+         LEFT JOIN (SELECT payment_id, sum(amount) FILTER (WHERE status <> 'failed') AS promised,
+                           sum(amount) FILTER (WHERE status = 'succeeded') AS refunded
+                    FROM payments.refunds GROUP BY payment_id) r ON r.payment_id = p.id
+         WHERE (p.promised, p.refunded) <> (coalesce(r.promised, 0), coalesce(r.refunded, 0))",
+    ),
+    (
         "a confirmed order has bought its stock",
         "SELECT o.id::text FROM orders.orders o
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')

@@ -42,6 +42,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "Cart",
     "CartItem",
     "Charges",
+    "Dispute",
     "LinkedOrder",
     "Order",
     "OrderConnection",
@@ -220,6 +221,8 @@ fn shopping() -> Vec<FieldRule> {
         json!({"first": 5, "status": "CONFIRMED", "from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"});
     let refund =
         json!({"paymentId": "$payment", "amount": {"amount": "1.00", "currencyCode": "EUR"}, "reason": "a scratch"});
+    let resolve =
+        json!({"paymentId": "$payment", "refundId": "$stalled", "resolution": "ABANDON", "reason": "not at Stripe"});
     let take_back = json!({"paymentId": "$payment", "refundId": "$booked", "reason": "the transfer was never made"});
     let checkout = json!({"cartId": "$cart", "paymentMethod": "pm_card_visa", "shippingAddress": address});
     let free = json!({"shipping": {"amount": "0.00", "currencyCode": "EUR"}, "taxPercent": "0", "taxIncluded": true});
@@ -252,6 +255,7 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.deliverOrder", ADMIN, json!({"id": "$shipped"})),
         change("Mutation.refundPayment", ADMIN, refund),
         change("Mutation.takeBackRefund", ADMIN, take_back),
+        change("Mutation.resolveRefund", ADMIN, resolve),
         field("Subscription.orderStatus", OWN_OR_ADMIN, json!({"orderId": "$order"})),
     ]
 }

@@ -301,6 +301,9 @@ fn payments() -> Vec<Rule> {
         post("payments", "/payments/{id}/refunds/{refund_id}/take-back", ADMIN)
             .at("/payments/$payment/refunds/$booked/take-back")
             .body(json!({"reason": "the transfer was never made"})),
+        post("payments", "/payments/{id}/refunds/{refund_id}/resolve", ADMIN)
+            .at("/payments/$payment/refunds/$stalled/resolve")
+            .body(json!({"resolution": "abandon", "reason": "not at Stripe"})),
         // Only Stripe's, which signs it as it is; and this shop has none.
         post("payments", "/webhooks/stripe", [Hidden; 4]).upload("application/json", b"{}"),
     ]

@@ -17,7 +17,7 @@ const UNDER_WAY: &str = "SELECT
   + (SELECT count(*) FROM messaging.delayed_messages)
   + (SELECT count(*) FROM catalog.imports WHERE status IN ('previewing', 'importing'))
   + (SELECT count(*) FROM payments.payments WHERE status IN ('pending', 'authorized'))
-  + (SELECT count(*) FROM payments.refunds WHERE status = 'pending')
+  + (SELECT count(*) FROM payments.refunds WHERE status = 'pending' AND next_attempt_at < now() + interval '1 hour')
   + (SELECT count(*) FROM (
          SELECT failed_at FROM catalog.outbox UNION ALL SELECT failed_at FROM cart.outbox
          UNION ALL SELECT failed_at FROM orders.outbox UNION ALL SELECT failed_at FROM payments.outbox) o

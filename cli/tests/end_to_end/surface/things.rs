@@ -98,6 +98,7 @@ impl<'a> Things<'a> {
             "order" | "payment" => return self.order().await,
             "link" => self.link().await,
             "booked" => self.booked().await,
+            "stalled" => self.stalled().await,
             "shipped" => return self.shipped().await,
             "stuck" => return self.stuck().await,
             _ => return,
@@ -211,6 +212,21 @@ impl<'a> Things<'a> {
                             "returned_elsewhere": true});
         let request = self.world.ask("payments", Method::POST, &uri).bearer_auth(&admin.token).json(&refund);
         id_of(&self.world.succeed(request).await.json)
+    }
+
+    /// A stalled refund of the payment, which is not retried during the test.
+    async fn stalled(&mut self) -> String {
+        if !self.made.contains_key("payment") {
+            self.order().await;
+        }
+        let (payment, id) = (&self.made["payment"], Uuid::now_v7());
+        let sql = format!(
+            "UPDATE payments.payments SET promised = promised + 1 WHERE id = '{payment}';
+             INSERT INTO payments.refunds (id, payment_id, amount, currency, reason, status, attempts, next_attempt_at)
+             VALUES ('{id}', '{payment}', 1, 'EUR', 'made by a test', 'pending', 10, now() + interval '1 day')"
+        );
+        self.world.database.batch_execute(&sql).await.expect("stall a refund");
+        id.to_string()
     }
 
     async fn shipped(&mut self) {

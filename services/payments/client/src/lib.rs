@@ -1,5 +1,8 @@
 //! Client library of the payments service: the [`PaymentsApi`] trait, its types and an HTTP client.
 
+mod activity;
+mod stalled;
+
 use std::fmt;
 use std::str::FromStr;
 
@@ -11,6 +14,9 @@ use events::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, ConfigError, Error, HttpClient, Page};
 use utoipa::{IntoParams, ToSchema};
+
+pub use activity::{Dispute, DisputeStatus, PaymentFlag, RefundOrigin};
+pub use stalled::{RefundResolution, ResolveRefund, StalledRefundsApi};
 
 /// Maximum number of orders whose payments one request may read.
 pub const MAX_ORDERS: usize = 100;
@@ -61,7 +67,7 @@ pub trait PaymentsApi: Send + Sync {
     ) -> Result<Refund, Error>;
 
     /// Handles a Stripe webhook, given its raw body and its [`STRIPE_SIGNATURE`] header. Triggers an immediate status
-    /// check of the payment or refund that the event names.
+    /// check of the payment that the event names, including its refunds and disputes.
     ///
     /// Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`.
     async fn hear_stripe(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
@@ -163,6 +169,9 @@ pub struct Payment {
     pub correlation_id: CorrelationId,
     /// The payment's refunds, including pending ones, oldest first.
     pub refunds: Vec<Refund>,
+    /// The payment's disputes, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub disputes: Vec<Dispute>,
     /// When the payment was requested.
     pub created_at: DateTime<Utc>,
     /// When the payment last changed.
@@ -222,6 +231,12 @@ pub struct Refund {
     /// reverted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub returned_elsewhere: bool,
+    /// Where the refund started.
+    #[serde(default)]
+    pub origin: RefundOrigin,
+    /// Whether the refund is pending and its outcome is still unknown after several attempts. An admin can resolve it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub stalled: bool,
     /// When the refund was requested.
     pub created_at: DateTime<Utc>,
     /// When the refund last changed.

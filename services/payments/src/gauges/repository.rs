@@ -2,12 +2,17 @@
 
 use database::{Connection, Error};
 
+use crate::model::{RETURNED_ELSEWHERE, STALLED_AFTER};
+
 database::statements! {
     OPEN = "SELECT count(*) FILTER (WHERE attempts = 0) AS pending, count(*) FILTER (WHERE attempts > 0) AS unknown,
             coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS oldest_age_s
         FROM payments WHERE status IN ('pending', 'authorized')";
     OLDEST_REFUND = "SELECT coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS age_s
         FROM refunds WHERE status = 'pending'";
+    STALLED_REFUNDS = "SELECT count(*) FROM refunds
+        WHERE status = 'pending' AND origin = 'shop' AND attempts >= $1::bigint AND coalesce(provider_ref, $2) = $2";
+    OPEN_DISPUTES = "SELECT count(*) FROM disputes WHERE status IN ('inquiry', 'open')";
     OUT_OF_REACH = "SELECT provider, count(*) FROM (
             SELECT provider FROM payments WHERE status IN ('pending', 'authorized')
             UNION ALL
@@ -35,6 +40,16 @@ pub(super) async fn open(db: &Connection) -> Result<Open, Error> {
 /// Returns the age of the oldest pending refund in seconds; 0 if there is none.
 pub(super) async fn oldest_refund(db: &Connection) -> Result<f64, Error> {
     Ok(db.query_one(OLDEST_REFUND, &[]).await?.get("age_s"))
+}
+
+/// Counts the refunds for which [`crate::model::Refund::is_stalled`] holds.
+pub(super) async fn stalled_refunds(db: &Connection) -> Result<i64, Error> {
+    Ok(db.query_one(STALLED_REFUNDS, &[&i64::from(STALLED_AFTER), &RETURNED_ELSEWHERE]).await?.get("count"))
+}
+
+/// Counts undecided disputes.
+pub(super) async fn open_disputes(db: &Connection) -> Result<i64, Error> {
+    Ok(db.query_one(OPEN_DISPUTES, &[]).await?.get("count"))
 }
 
 /// Counts open charges and refunds by provider, for providers not in `providers`.

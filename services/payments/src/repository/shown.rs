@@ -2,9 +2,10 @@
 
 use database::{Connection, Row};
 use events::{OrderId, PaymentId, RefundId, UserId};
-use payments_client::RefundStatus;
+use payments_client::{Dispute, RefundStatus};
 
 use super::{StoreError, payment, refund};
+use crate::checks::disputes_of;
 
 database::statements! {
     PAYMENTS_OF_ORDERS = concat!("SELECT ", payment_columns!(), ", provider, created_at, updated_at
@@ -41,11 +42,16 @@ async fn all(db: &Connection, rows: &[Row]) -> Result<Vec<payments_client::Payme
     let ids: Vec<PaymentId> = rows.iter().map(|row| row.get("id")).collect();
     let refunds = db.query(REFUNDS_OF_PAYMENTS, &[&ids]).await?;
     let refunds: Vec<payments_client::Refund> = refunds.iter().map(refund_of).collect::<Result<_, _>>()?;
-    rows.iter().filter_map(|row| one(row, &refunds).transpose()).collect()
+    let disputes = disputes_of(db, &ids).await?;
+    rows.iter().filter_map(|row| one(row, &refunds, &disputes).transpose()).collect()
 }
 
-/// A payment with its refunds among `refunds`; `None` if it is a tombstone.
-fn one(row: &Row, refunds: &[payments_client::Refund]) -> Result<Option<payments_client::Payment>, StoreError> {
+/// A payment with its own `refunds` and `disputes`; `None` if it is a tombstone.
+fn one(
+    row: &Row,
+    refunds: &[payments_client::Refund],
+    disputes: &[(PaymentId, Dispute)],
+) -> Result<Option<payments_client::Payment>, StoreError> {
     let payment = payment(row)?;
     let Some(bill) = payment.bill else { return Ok(None) };
     let (failure_code, failure_reason) = payment.failure.map(|failure| (failure.code, failure.reason)).unzip();
@@ -63,6 +69,7 @@ fn one(row: &Row, refunds: &[payments_client::Refund]) -> Result<Option<payments
         failure_reason,
         correlation_id: payment.correlation_id,
         refunds: refunds.iter().filter(|refund| refund.payment_id == payment.id).cloned().collect(),
+        disputes: disputes.iter().filter(|(id, _)| *id == payment.id).map(|(_, dispute)| dispute.clone()).collect(),
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     }))
@@ -76,6 +83,7 @@ pub(crate) async fn refund_by_id(db: &Connection, id: RefundId) -> Result<paymen
 fn refund_of(row: &Row) -> Result<payments_client::Refund, StoreError> {
     let refund = refund(row)?;
     let returned_elsewhere = refund.is_booked() && refund.status == RefundStatus::Succeeded;
+    let stalled = refund.is_stalled();
     Ok(payments_client::Refund {
         id: refund.id,
         payment_id: refund.payment_id,
@@ -84,6 +92,8 @@ fn refund_of(row: &Row) -> Result<payments_client::Refund, StoreError> {
         status: refund.status,
         failure_reason: refund.failure_reason,
         returned_elsewhere,
+        origin: refund.origin,
+        stalled,
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     })

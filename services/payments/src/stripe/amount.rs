@@ -1,6 +1,7 @@
-//! Conversion to Stripe amounts: integers in a unit that is not always the currency's minor unit.
+//! Conversion to and from Stripe amounts: integers in a unit that is not always the currency's minor unit.
 
-use events::Money;
+use events::{Currency, Money};
+use rust_decimal::Decimal;
 
 /// Zero-decimal currencies: 500 yen is 500.
 const WHOLE: [&str; 15] =
@@ -14,21 +15,29 @@ const UNCERTAIN: [&str; 1] = ["UGX"];
 /// Converts an amount to Stripe's units, or returns `None` if that cannot be done exactly. Currencies not listed above
 /// use hundredths, including the Icelandic króna, which has no minor unit.
 pub(super) fn of_stripe(money: Money) -> Option<i64> {
-    let code = money.currency().code();
-    if UNCERTAIN.contains(&code) {
-        return None;
-    }
-    let (digits, step) = match code {
-        code if WHOLE.contains(&code) => (0, 1),
-        code if THOUSANDTHS.contains(&code) => (3, 10),
-        _ => (2, 1),
-    };
+    let (digits, step) = unit(money.currency())?;
     let mut amount = money.decimal().normalize();
     if amount.scale() > digits {
         return None;
     }
     amount.rescale(digits);
     i64::try_from(amount.mantissa()).ok().filter(|units| units % step == 0)
+}
+
+/// Converts an amount in Stripe's units, or returns `None` if it is negative or the currency cannot express it.
+pub(super) fn from_stripe(units: i64, currency: Currency) -> Option<Money> {
+    let (digits, _) = unit(currency)?;
+    Money::from_decimal(Decimal::new(units, digits).normalize(), currency).ok().filter(|money| !money.is_negative())
+}
+
+/// Returns the decimal places of Stripe's unit, and the number that amounts must be a multiple of.
+fn unit(currency: Currency) -> Option<(u32, i64)> {
+    match currency.code() {
+        code if UNCERTAIN.contains(&code) => None,
+        code if WHOLE.contains(&code) => Some((0, 1)),
+        code if THOUSANDTHS.contains(&code) => Some((3, 10)),
+        _ => Some((2, 1)),
+    }
 }
 
 #[cfg(test)]
@@ -54,6 +63,8 @@ mod tests {
             ("999999999999.99", "EUR", 99_999_999_999_999),
         ] {
             assert_eq!(units(amount, currency), Some(expected), "{amount} {currency}");
+            let currency = currency.parse().unwrap();
+            assert_eq!(from_stripe(expected, currency), Money::parse(amount, currency).ok());
         }
     }
 

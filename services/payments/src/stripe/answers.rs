@@ -1,13 +1,31 @@
 //! Interpretation of Stripe responses. Pure functions that map a response to the next action.
 
+use chrono::DateTime;
+use events::Currency;
 use serde::Deserialize;
 
+use super::amount;
 use super::api::Fault;
-use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
+use crate::provider::{ChargeOutcome, ProviderRefund, ReversalOutcome, UnknownOutcome};
 
 /// Stripe cancellation reasons: the charge was declined, or the order no longer needs it.
 pub(super) const NOT_PAID: &str = "abandoned";
 pub(super) const NOT_WANTED: &str = "requested_by_customer";
+
+/// Error and decline codes that are caused by the shop's Stripe account or keys, whichever card is used.
+const SHOP_FAULTS: [&str; 11] = [
+    "account_invalid",
+    "api_key_expired",
+    "livemode_mismatch",
+    "not_allowed_on_standard_account",
+    "payment_method_unactivated",
+    "platform_account_required",
+    "platform_api_key_expired",
+    "secret_key_required",
+    "test_mode_live_card",
+    "testmode_charges_only",
+    "tls_version_unsupported",
+];
 
 /// A Stripe payment intent. It is charged at most once.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -76,15 +94,16 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
             "AMOUNT_TOO_LARGE",
             "The total is above the maximum for card payments. Please split your order.",
         )),
+        _ if is_shops_fault(fault) => Ok(unavailable()),
         // Nothing that the shopper can fix, e.g. a currency that the account does not accept.
         _ => Err(rejection(fault)),
     }
 }
 
-/// Interprets an error from confirming an intent. The payment method is the request's only variable, so an invalid
-/// request means an invalid payment method.
+/// Interprets an error from confirming an intent. The payment method is blamed only if the error names it.
 pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
     match (fault.status, fault.code.as_deref(), fault.param.as_deref()) {
+        _ if is_shops_fault(fault) => Ok(Next::Decline(unavailable())),
         (402, _, _) => Ok(Next::Decline(declined(fault))),
         // A concurrent request changed the intent; its status will show the outcome.
         (_, Some("payment_intent_unexpected_state"), _) => {
@@ -92,11 +111,33 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
         }
         // The API key belongs to another account.
         (_, Some("resource_missing"), Some("intent")) => Err(rejection(fault)),
-        _ => Ok(Next::Decline(decline(
+        (_, Some("amount_too_small" | "amount_too_large"), _) => not_made(fault).map(Next::Decline),
+        _ if names_payment_method(fault) => Ok(Next::Decline(decline(
             "INVALID_PAYMENT_METHOD",
             "This payment method cannot be used. Please choose another one, or enter your card again.",
         ))),
+        _ => Ok(Next::Decline(unavailable())),
     }
+}
+
+fn is_shops_fault(fault: &Fault) -> bool {
+    // A payment method made with the publishable key of the other mode is reported as missing, with this hint.
+    let is_of_other_mode = fault.message.as_ref().is_some_and(|text| text.contains("a similar object exists in"));
+    is_of_other_mode
+        || [&fault.code, &fault.decline_code].into_iter().flatten().any(|code| SHOP_FAULTS.contains(&code.as_str()))
+}
+
+fn names_payment_method(fault: &Fault) -> bool {
+    let mut texts = [&fault.code, &fault.param, &fault.message].into_iter().flatten();
+    texts.any(|text| text.contains("payment_method") || text.contains("PaymentMethod"))
+}
+
+/// Returns the failure for a payment that the shop's configuration prevents.
+pub(super) fn unavailable() -> ChargeOutcome {
+    decline(
+        "PAYMENT_UNAVAILABLE",
+        "This store cannot take payments at the moment. You have not been charged. Please try again later.",
+    )
 }
 
 /// Returns the decline for an amount that Stripe cannot represent in its currency.
@@ -113,6 +154,7 @@ fn authentication_required() -> ChargeOutcome {
 
 fn declined(fault: &Fault) -> ChargeOutcome {
     let reason = match fault.decline_code.as_deref().or(fault.code.as_deref()) {
+        _ if is_shops_fault(fault) => return unavailable(),
         Some("authentication_required") => return authentication_required(),
         Some("insufficient_funds" | "withdrawal_count_limit_exceeded" | "card_velocity_exceeded") => {
             "Your card has insufficient funds or has reached its limit. Please use another card or payment method."
@@ -134,7 +176,8 @@ fn decline(code: &str, reason: &str) -> ChargeOutcome {
     ChargeOutcome::Declined { code: code.to_owned(), reason: reason.to_owned() }
 }
 
-fn rejection(fault: &Fault) -> UnknownOutcome {
+/// Describes an error for the log.
+pub(super) fn rejection(fault: &Fault) -> UnknownOutcome {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     UnknownOutcome(format!(
         "Stripe rejected the request ({} {} {}): {}",
@@ -150,6 +193,9 @@ fn rejection(fault: &Fault) -> UnknownOutcome {
 pub(super) struct Refund {
     pub id: String,
     pub status: RefundStatus,
+    pub amount: i64,
+    #[serde(default)]
+    pub created: i64,
     #[serde(default)]
     pub metadata: Metadata,
     #[serde(default)]
@@ -178,28 +224,37 @@ pub(super) enum RefundStatus {
     Unknown,
 }
 
-/// A page of refunds, newest first.
-#[derive(Debug, Deserialize)]
-pub(super) struct Refunds {
-    pub data: Vec<Refund>,
-    #[serde(default)]
-    pub has_more: bool,
-}
-
 /// Interprets a refund's status. It is final only once the money is sent: a pending refund, e.g. one waiting for funds
 /// in the shop's account, can still fail.
-pub(super) fn reversal(refund: &Refund) -> Result<ReversalOutcome, UnknownOutcome> {
+pub(super) fn reversal(refund: &Refund) -> ReversalOutcome {
+    let reference = refund.id.clone();
+    let or_none = |reason: &Option<String>| reason.as_deref().unwrap_or("Stripe gave no reason").to_owned();
     match refund.status {
-        RefundStatus::Succeeded => Ok(ReversalOutcome::Reversed { reference: refund.id.clone() }),
-        RefundStatus::Failed | RefundStatus::Canceled => {
-            let reason = refund.failure_reason.as_deref().unwrap_or("Stripe gave no reason");
-            Ok(ReversalOutcome::Refused { reason: format!("the refund {} failed: {reason}", refund.id) })
-        }
+        RefundStatus::Succeeded => ReversalOutcome::Reversed { reference },
+        RefundStatus::Failed | RefundStatus::Canceled => ReversalOutcome::Refused {
+            reason: format!("the refund {reference} failed: {}", or_none(&refund.failure_reason)),
+        },
         RefundStatus::Pending | RefundStatus::RequiresAction | RefundStatus::Unknown => {
-            let reason = refund.pending_reason.as_deref().unwrap_or("Stripe gave no reason");
-            Err(UnknownOutcome(format!("the refund {} is still pending: {reason}", refund.id)))
+            ReversalOutcome::Accepted { reference, reason: or_none(&refund.pending_reason) }
         }
     }
+}
+
+/// Converts a listed refund of a payment in `currency`, or returns `None` if its amount or time is invalid.
+pub(super) fn listed(refund: &Refund, currency: Currency) -> Option<ProviderRefund> {
+    let (status, failure_reason) = match reversal(refund) {
+        ReversalOutcome::Reversed { .. } => (payments_client::RefundStatus::Succeeded, None),
+        ReversalOutcome::Accepted { .. } => (payments_client::RefundStatus::Pending, None),
+        ReversalOutcome::Refused { reason } => (payments_client::RefundStatus::Failed, Some(reason)),
+    };
+    Some(ProviderRefund {
+        reference: refund.id.clone(),
+        refund_id: refund.metadata.refund_id.as_ref().and_then(|id| id.parse().ok()),
+        amount: amount::from_stripe(refund.amount, currency)?,
+        status,
+        failure_reason,
+        created_at: DateTime::from_timestamp(refund.created, 0)?,
+    })
 }
 
 /// Interprets an error from creating a refund.
@@ -209,11 +264,7 @@ pub(super) fn not_refunded(fault: &Fault) -> ReversalOutcome {
             "this payment belongs to another Stripe account: refund it there, then record a manual refund here";
         return ReversalOutcome::Refused { reason: reason.to_owned() };
     }
-    match fault.code.as_deref() {
-        // Refunded manually in Stripe. The shopper has the full amount back, so this counts as success.
-        Some("charge_already_refunded") => ReversalOutcome::Reversed { reference: "refunded at Stripe".to_owned() },
-        _ => ReversalOutcome::Refused { reason: rejection(fault).0 },
-    }
+    ReversalOutcome::Refused { reason: rejection(fault).0 }
 }
 
 #[cfg(test)]

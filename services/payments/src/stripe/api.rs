@@ -8,6 +8,7 @@ use serde::de::DeserializeOwned;
 use service::{ConfigError, Token};
 
 use super::settings::StripeConfig;
+use crate::gauges::misconfigurations;
 use crate::provider::UnknownOutcome;
 
 /// Pinned API version, which overrides the account's default.
@@ -130,6 +131,7 @@ impl Answer {
             // Omit Stripe's message, which contains part of the API key.
             StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
                 tracing::error!(request_id, status = %self.status, "Stripe rejected the key in STRIPE_SECRET_KEY");
+                misconfigurations().increment(1);
                 Err(UnknownOutcome("Stripe rejected the key in STRIPE_SECRET_KEY".to_owned()))
             }
             status => {
@@ -137,6 +139,16 @@ impl Answer {
                 Err(UnknownOutcome(format!("Stripe returned {status} {code} for {request_id}")))
             }
         }
+    }
+
+    /// Like [`Answer::read`], but a permission that a restricted key lacks is a refusal.
+    pub fn read_if_permitted<T: DeserializeOwned>(&self) -> Result<Reply<T>, UnknownOutcome> {
+        if self.status != StatusCode::FORBIDDEN {
+            return self.read();
+        }
+        // Replaces Stripe's message, which contains part of the API key.
+        let message = Some("STRIPE_SECRET_KEY lacks a permission".to_owned());
+        Ok(Reply::Refused(Fault { message, ..self.fault() }))
     }
 
     fn fault(&self) -> Fault {

@@ -8,6 +8,8 @@
 mod amount;
 mod answers;
 mod api;
+mod disputes;
+mod refunds;
 mod repository;
 mod settings;
 mod webhook;
@@ -16,24 +18,25 @@ use std::time::{Duration, SystemTime};
 
 use async_trait::async_trait;
 use database::Database;
-use events::PaymentId;
+use events::{Currency, PaymentId};
 use service::ConfigError;
 
-use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
-use answers::{Intent, Next, Refund, Refunds};
+use crate::gauges::misconfigurations;
+use crate::provider::{Activity, Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
+use answers::{Intent, Next};
 use api::{Answer, Api, Fault, Fields, Reply};
 use repository::Entry;
 
-pub(crate) use repository::{ALL, make_due};
+pub(crate) use repository::{ALL, make_due, payment_to_check};
 pub use settings::{StripeConfig, StripeMode};
 pub(crate) use webhook::about;
 
 /// Name stored in the `provider` column.
-const NAME: &str = "stripe";
+pub(crate) const NAME: &str = "stripe";
 /// Older payments without an intent are never started. Their order has long expired, and a database restored from a
 /// backup may have lost an intent whose idempotency key has expired at Stripe.
 const BEGIN_WITHIN: Duration = Duration::from_secs(20 * 3600);
-/// Number of idempotency keys to try per operation, because Stripe replays a failed key's error.
+/// Number of idempotency keys to try per step of a charge, because Stripe replays a failed key's error.
 const KEYS: u32 = 3;
 
 /// Result of finding or creating a charge's intent, before any money moves.
@@ -96,7 +99,11 @@ impl Stripe {
         let form: Vec<(&str, &str)> = form.iter().map(|(name, value)| (*name, value.as_str())).collect();
         match self.post_with_retries("/v1/payment_intents", &format!("{}:make", charge.key), &form).await?.read()? {
             Reply::Object(intent) => Ok(Begun::Intent(intent)),
-            Reply::Refused(fault) => answers::not_made(&fault).map(Begun::Over).map_err(log_misconfiguration),
+            Reply::Refused(fault) => {
+                let outcome = answers::not_made(&fault).map_err(log_misconfiguration)?;
+                log_if_unavailable(&outcome, &fault);
+                Ok(Begun::Over(outcome))
+            }
         }
     }
 
@@ -119,7 +126,11 @@ impl Stripe {
             Reply::Object(intent) => Ok(answers::next(&intent)),
             Reply::Refused(fault) => {
                 tracing::debug!(payment_id = %charge.key, ?fault, "Stripe declined a payment");
-                answers::not_confirmed(&fault).map_err(log_misconfiguration)
+                let next = answers::not_confirmed(&fault).map_err(log_misconfiguration)?;
+                if let Next::Decline(outcome) = &next {
+                    log_if_unavailable(outcome, &fault);
+                }
+                Ok(next)
             }
         }
     }
@@ -152,39 +163,6 @@ impl Stripe {
         }
         Err(UnknownOutcome(format!("every attempt at {path} failed at Stripe")))
     }
-
-    /// Finds the Stripe refund that carries our id. Returns `Refused` if Stripe does not know the payment.
-    async fn find_refund(&self, intent: &str, reversal: &Reversal) -> Result<Reply<Option<Refund>>, UnknownOutcome> {
-        let wanted = reversal.key.to_string();
-        let mut last: Option<String> = None;
-        loop {
-            let mut query = vec![("payment_intent", intent), ("limit", "100")];
-            query.extend(last.as_deref().map(|last| ("starting_after", last)));
-            let page: Refunds = match self.api.get("/v1/refunds", &query).await?.read()? {
-                Reply::Object(page) => page,
-                Reply::Refused(fault) if fault.is_missing() => return Ok(Reply::Refused(fault)),
-                Reply::Refused(_) => {
-                    return Err(UnknownOutcome(format!("Stripe rejected the request to list the refunds of {intent}")));
-                }
-            };
-            last = page.data.last().map(|refund| refund.id.clone()).filter(|_| page.has_more);
-            let found = page.data.into_iter().find(|refund| refund.metadata.refund_id.as_ref() == Some(&wanted));
-            if found.is_some() || last.is_none() {
-                return Ok(Reply::Object(found));
-            }
-        }
-    }
-
-    /// Interprets a rejected refund. An unknown payment was either made with another account, which is final, or the
-    /// API key is wrong, which can be fixed. If the key cannot see the latest payment either, the result is
-    /// inconclusive.
-    async fn not_refunded(&self, fault: &Fault) -> Result<ReversalOutcome, UnknownOutcome> {
-        if fault.is_missing() {
-            let last = repository::last_paid(&self.database).await.map_err(storage_error)?;
-            self.look_at(&last).await?;
-        }
-        Ok(answers::not_refunded(fault))
-    }
 }
 
 #[async_trait]
@@ -204,6 +182,10 @@ impl PaymentProvider for Stripe {
         };
         match next {
             Next::Say(outcome) => Ok(outcome),
+            // After a crash, an intent cancelled as not paid would read as a declined card.
+            Next::Decline(outcome) if outcome == answers::unavailable() => {
+                self.cancel(&intent.id, answers::NOT_WANTED, outcome).await
+            }
             Next::Decline(outcome) => self.cancel(&intent.id, answers::NOT_PAID, outcome).await,
             Next::Wait(why) => Err(UnknownOutcome(why.to_owned())),
             Next::Confirm => Err(UnknownOutcome(format!("{} was confirmed, but its status did not change", intent.id))),
@@ -218,44 +200,25 @@ impl PaymentProvider for Stripe {
     }
 
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
-        let Some(Entry::Intent(intent)) =
-            repository::find(&self.database, reversal.charge).await.map_err(storage_error)?
-        else {
-            return Err(UnknownOutcome("no payment intent is recorded for this payment".to_owned()));
-        };
-        let Some(amount) = amount::of_stripe(reversal.amount).map(|amount| amount.to_string()) else {
-            return Ok(ReversalOutcome::Refused { reason: "Stripe cannot represent this amount exactly".to_owned() });
-        };
-        let (refund, payment) = (reversal.key.to_string(), reversal.charge.to_string());
-        let form = [
-            ("payment_intent", intent.as_str()),
-            ("amount", &amount),
-            ("metadata[refund_id]", &refund),
-            ("metadata[payment_id]", &payment),
-        ];
-        for attempt in 1..=KEYS {
-            // Check before each attempt: idempotency keys expire, and a request that failed may still have taken
-            // effect.
-            match self.find_refund(&intent, reversal).await? {
-                Reply::Object(Some(refund)) => return answers::reversal(&refund),
-                Reply::Object(None) => {}
-                Reply::Refused(fault) => return self.not_refunded(&fault).await,
-            }
-            let answer = self.api.post("/v1/refunds", Some(&format!("{refund}:{attempt}")), &form).await?;
-            if !answer.is_spent() {
-                return match answer.read()? {
-                    Reply::Object(refund) => answers::reversal(&refund),
-                    Reply::Refused(fault) => self.not_refunded(&fault).await,
-                };
-            }
-        }
-        Err(UnknownOutcome("every attempt at this refund failed at Stripe".to_owned()))
+        self.send_refund(reversal).await
+    }
+
+    async fn activity(&self, charge: PaymentId, currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
+        self.list_activity(charge, currency).await
+    }
+}
+
+/// Logs the cause of a payment that failed because of the shop's configuration.
+fn log_if_unavailable(outcome: &ChargeOutcome, fault: &Fault) {
+    if *outcome == answers::unavailable() {
+        log_misconfiguration(answers::rejection(fault));
     }
 }
 
 /// Logs an error that retries will not fix: the request or the configuration is wrong.
 fn log_misconfiguration(unanswered: UnknownOutcome) -> UnknownOutcome {
     tracing::error!(%unanswered, "Stripe rejected the request itself, not the card; check the configuration");
+    misconfigurations().increment(1);
     unanswered
 }
 

@@ -11,6 +11,11 @@ database::statements! {
     ENTER = "INSERT INTO stripe_intents AS known (payment_id, intent_id) VALUES ($1, $2)
          ON CONFLICT (payment_id) DO UPDATE SET intent_id = known.intent_id
          RETURNING intent_id";
+    PAYMENT_OF_INTENT = "SELECT payment_id FROM stripe_intents WHERE intent_id = $1";
+    /// Stripe remembers a key for at least 24 hours.
+    USE_REFUND_KEY = "INSERT INTO stripe_refund_keys AS known (key) VALUES ($1)
+         ON CONFLICT (key) DO UPDATE SET first_used_at = known.first_used_at
+         RETURNING first_used_at > now() - interval '23 hours' AS is_remembered";
     /// Scans payments one by one, newest first.
     LAST_PAID = "SELECT intent_id FROM stripe_intents
          WHERE (SELECT captured > 0 FROM payments WHERE id = payment_id) ORDER BY payment_id DESC LIMIT 1";
@@ -19,7 +24,7 @@ database::statements! {
          WHERE id = $1 AND provider = $2 AND status IN ('pending', 'authorized') AND lease IS NULL";
     REFUND_IS_DUE = "UPDATE refunds SET next_attempt_at = now() FROM payments
          WHERE refunds.id = $1 AND payments.id = refunds.payment_id AND payments.provider = $2
-           AND refunds.status = 'pending' AND refunds.lease IS NULL";
+           AND refunds.status = 'pending' AND refunds.origin = 'shop' AND refunds.lease IS NULL";
 }
 
 /// A payment's entry in `stripe_intents`.
@@ -53,9 +58,20 @@ pub(super) async fn enter(database: &Database, payment: PaymentId, entry: Entry)
     Ok(Entry::of(row.get("intent_id")))
 }
 
-/// Returns the intent of the most recent captured payment.
-pub(super) async fn last_paid(database: &Database) -> Result<String, Error> {
-    Ok(database.read().await?.query_one(LAST_PAID, &[]).await?.get("intent_id"))
+/// Records the first use of a refund's idempotency key. Returns `false` if Stripe may have forgotten the key since.
+pub(super) async fn use_refund_key(database: &Database, key: &str) -> Result<bool, Error> {
+    Ok(database.write_autocommit().await?.query_one(USE_REFUND_KEY, &[&key]).await?.get("is_remembered"))
+}
+
+/// Returns the intent of the most recent captured payment, if there is one.
+pub(super) async fn last_paid(database: &Database) -> Result<Option<String>, Error> {
+    Ok(database.read().await?.query_opt(LAST_PAID, &[]).await?.map(|row| row.get("intent_id")))
+}
+
+/// Returns the payment whose refunds or disputes the event is about, if it is one of this shop.
+pub(crate) async fn payment_to_check(database: &Database, about: &Subject) -> Result<Option<PaymentId>, Error> {
+    let Some(intent) = &about.reversed_intent else { return Ok(about.refund.and(about.payment)) };
+    Ok(database.read().await?.query_opt(PAYMENT_OF_INTENT, &[intent]).await?.map(|row| row.get("payment_id")))
 }
 
 /// Schedules an immediate check of the event's payment or refund, if it is open. Returns `false` if the event names

@@ -1,13 +1,16 @@
-//! Stripe webhook verification and parsing. An event only triggers an immediate status check, whose result is
-//! authoritative. A refund reported as failed after succeeding is pending until that check.
+//! Stripe webhook verification and parsing. An event triggers an immediate check, whose result is authoritative. Only a
+//! dispute is also stored as sent, so that its order is flagged even if the API key may not read disputes.
 
 use std::time::UNIX_EPOCH;
 
 use events::{PaymentId, RefundId};
 use hmac::{Hmac, KeyInit, Mac};
+use serde::Deserialize;
 use serde_json::Value;
 use service::Token;
 use sha2::Sha256;
+
+use super::disputes::Dispute;
 
 /// Maximum age of a signature in seconds, to prevent replay attacks.
 const TOLERANCE_S: u64 = 300;
@@ -23,13 +26,14 @@ pub(crate) enum Untrusted {
     Stale,
 }
 
-/// The payment and refund that an event refers to. Empty for events of other applications on the same account.
-#[derive(Debug, Default, PartialEq, Eq)]
+/// The payment and refund that an event refers to. Events of other applications on the account have no ids.
+#[derive(Debug, Default, PartialEq)]
 pub(crate) struct Subject {
     pub payment: Option<PaymentId>,
     pub refund: Option<RefundId>,
-    /// The refund failed or was cancelled, possibly after succeeding.
-    pub has_failed: bool,
+    /// The payment intent, if the event is about its refunds or disputes.
+    pub reversed_intent: Option<String>,
+    pub dispute: Option<payments_client::Dispute>,
 }
 
 /// Verifies an event's signature and age, and returns its subject.
@@ -58,9 +62,15 @@ fn subject(body: &[u8]) -> Subject {
     let Ok(event) = serde_json::from_slice::<Value>(body) else { return Subject::default() };
     let object = &event["data"]["object"];
     let ours = |name: &str| object["metadata"][name].as_str();
-    let refund = ours("refund_id").and_then(|id| id.parse().ok());
-    let has_failed = refund.is_some() && ["failed", "canceled"].iter().any(|status| object["status"] == *status);
-    Subject { payment: ours("payment_id").and_then(|id| id.parse().ok()), refund, has_failed }
+    let kind = event["type"].as_str().unwrap_or_default();
+    let is_dispute = kind.starts_with("charge.dispute.");
+    let is_reversal = is_dispute || kind.starts_with("refund.") || kind.starts_with("charge.refund");
+    Subject {
+        payment: ours("payment_id").and_then(|id| id.parse().ok()),
+        refund: ours("refund_id").and_then(|id| id.parse().ok()),
+        reversed_intent: object["payment_intent"].as_str().filter(|_| is_reversal).map(str::to_owned),
+        dispute: Dispute::deserialize(object).ok().filter(|_| is_dispute).and_then(Dispute::read),
+    }
 }
 
 #[cfg(test)]
@@ -132,9 +142,12 @@ mod tests {
         let of_refund = format!(
             r#"{{"data": {{"object": {{"status": "failed", "metadata": {{"payment_id": "{payment}", "refund_id": "{refund}"}}}}}}}}"#
         );
-        let failed = Subject { payment: Some(payment), refund: Some(refund), has_failed: true };
+        let failed = Subject { payment: Some(payment), refund: Some(refund), ..Subject::default() };
         assert_eq!(subject(of_refund.as_bytes()), failed);
-        assert!(!subject(of_refund.replace("failed", "succeeded").as_bytes()).has_failed);
+        for (kind, expected) in [("refund.updated", true), ("charge.refunded", true), ("charge.succeeded", false)] {
+            let event = format!(r#"{{"type": "{kind}", "data": {{"object": {{"payment_intent": "pi_1"}}}}}}"#);
+            assert_eq!(subject(event.as_bytes()).reversed_intent.is_some(), expected, "{kind}");
+        }
         for foreign in [
             r#"{"data": {"object": {"metadata": {"payment_id": "42"}}}}"#,
             r#"{"data": {"object": {"metadata": []}}}"#,

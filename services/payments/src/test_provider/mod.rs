@@ -171,7 +171,9 @@ impl PaymentProvider for TestProvider {
         if repository::refund(&self.database, reversal).await.map_err(unanswered)? {
             Ok(ReversalOutcome::Reversed { reference: format!("test_{}", reversal.key) })
         } else {
-            Ok(ReversalOutcome::Refused { reason: "the refund exceeds the remaining amount of the charge".to_owned() })
+            Ok(ReversalOutcome::Refused {
+                reason: "the refund exceeds the remaining amount of the charge, or reuses a key".to_owned(),
+            })
         }
     }
 }
@@ -197,7 +199,7 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
         for (key, askers) in waiting {
             let answer = answers
                 .remove(&key)
-                .unwrap_or_else(|| Err(UnknownOutcome("the charge is missing from the ledger".to_owned())));
+                .unwrap_or_else(|| Err(UnknownOutcome("this key was first used with other parameters".to_owned())));
             for asker in askers {
                 if asker.send(answer.clone()).is_err() {
                     tracing::debug!(%key, "the caller stopped waiting for this result and can retry");

@@ -10,6 +10,7 @@ use crate::provider::{Charge, Reversal};
 const CALLS_UNTIL_HEALTHY: i32 = 3;
 
 database::statements! {
+    /// Returns no row for a key that was first used with other parameters.
     CHARGE = "INSERT INTO test_provider_charges AS book (key, order_id, amount, currency, payment_method, status)
          SELECT key, order_id, amount, currency, payment_method, status
          FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::text[], $6::text[])
@@ -18,6 +19,8 @@ database::statements! {
          ON CONFLICT (key) DO UPDATE
          SET calls = book.calls + 1,
              status = CASE WHEN book.status = 'faulty' AND book.calls + 1 >= $7 THEN 'captured' ELSE book.status END
+         WHERE (book.amount, book.currency, book.payment_method)
+             = (excluded.amount, excluded.currency, excluded.payment_method)
          RETURNING key, status, payment_method, calls";
     VOID = "INSERT INTO test_provider_charges AS book (key, order_id, amount, currency, payment_method, status)
          VALUES ($1, $2, $3, $4, $5, 'voided')
@@ -28,11 +31,11 @@ database::statements! {
     /// Updates the charge's row, so that concurrent refunds see each other's amounts.
     REFUND = "WITH taken AS (
              UPDATE test_provider_charges SET refunded = refunded + $3
-             WHERE key = $2 AND status = 'captured' AND refunded + $3 <= amount
+             WHERE key = $2 AND status = 'captured' AND currency = $4 AND refunded + $3 <= amount
                AND NOT EXISTS (SELECT 1 FROM test_provider_refunds WHERE key = $1)
              RETURNING key)
          INSERT INTO test_provider_refunds (key, charge_key, amount) SELECT $1, key, $3 FROM taken";
-    FIND_REFUND = "SELECT 1 FROM test_provider_refunds WHERE key = $1";
+    FIND_REFUND = "SELECT 1 FROM test_provider_refunds WHERE key = $1 AND charge_key = $2 AND amount = $3";
 }
 
 /// Inserts charges, or counts another call for known keys. Keys must be distinct.
@@ -66,12 +69,14 @@ pub(super) enum VoidError {
     Unreadable,
 }
 
-/// Records a refund. Returns `false` if it exceeds the charge's remaining amount.
+/// Records a refund. Returns `false` if the charge has too little left in this currency, or if the key was first used
+/// with other parameters.
 pub(super) async fn refund(database: &Database, reversal: &Reversal) -> Result<bool, Error> {
     let db = database.write_autocommit().await?;
-    match db.execute(REFUND, &[&reversal.key, &reversal.charge, &reversal.amount.decimal()]).await {
+    let (amount, currency) = (reversal.amount.decimal(), reversal.amount.currency().code());
+    match db.execute(REFUND, &[&reversal.key, &reversal.charge, &amount, &currency]).await {
         Ok(entered) if entered > 0 => Ok(true),
-        Ok(_) => Ok(db.query_opt(FIND_REFUND, &[&reversal.key]).await?.is_some()),
+        Ok(_) => Ok(db.query_opt(FIND_REFUND, &[&reversal.key, &reversal.charge, &amount]).await?.is_some()),
         // A concurrent call with the same key recorded it.
         Err(error) if error.sql_state() == Some(&SqlState::UNIQUE_VIOLATION) => Ok(true),
         Err(error) => Err(error),

@@ -100,6 +100,23 @@ fn a_refused_confirmation_is_the_cards_the_methods_or_nobodys_fault() {
 }
 
 #[test]
+fn a_configuration_error_does_not_blame_the_card() {
+    for (status, error) in [
+        (400, r#""code": "testmode_charges_only""#),
+        (400, r#""code": "livemode_mismatch", "param": "payment_method""#),
+        (400, r#""code": "payment_method_unactivated""#),
+        (400, r#""code": "parameter_unknown", "param": "error_on_requires_action""#),
+        (400, r#""message": "Your account cannot currently make live charges.""#),
+        (400, r#""param": "payment_method", "message": "No such PaymentMethod; a similar object exists in test mode""#),
+        (402, r#""code": "card_declined", "decline_code": "test_mode_live_card""#),
+    ] {
+        let fault = fault(status, &format!(r#"{{"error": {{{error}}}}}"#));
+        assert_eq!(not_confirmed(&fault), Ok(Next::Decline(unavailable())), "{error}");
+    }
+    assert_eq!(not_made(&fault(400, r#"{"error": {"code": "testmode_charges_only"}}"#)), Ok(unavailable()));
+}
+
+#[test]
 fn sentences_for_the_shopper_keep_the_banks_secrets() {
     let sentence = |decline: &str| {
         let fault = Fault { decline_code: Some(decline.to_owned()), ..Fault::default() };
@@ -168,22 +185,23 @@ fn a_refund_is_over_once_the_money_is_on_its_way() {
         }
     };
     let reversed = ReversalOutcome::Reversed { reference: "re_1".to_owned() };
-    assert_eq!(said(r#""status": "succeeded""#), Ok(reversed));
+    assert_eq!(said(r#""status": "succeeded""#), reversed);
     for open in ["pending", "requires_action", "of_a_later_release"] {
-        assert!(said(&format!(r#""status": "{open}", "pending_reason": "insufficient_funds""#)).is_err(), "{open}");
+        let outcome = said(&format!(r#""status": "{open}", "pending_reason": "insufficient_funds""#));
+        assert!(matches!(outcome, ReversalOutcome::Accepted { .. }), "{open}");
     }
     for over in ["failed", "canceled"] {
-        let Ok(ReversalOutcome::Refused { .. }) = said(&format!(r#""status": "{over}""#)) else {
+        let ReversalOutcome::Refused { .. } = said(&format!(r#""status": "{over}""#)) else {
             panic!("{over} gives nothing back")
         };
     }
 }
 
 #[test]
-fn a_refused_refund_gives_nothing_back_unless_all_of_it_is_back() {
+fn a_refused_refund_gives_nothing_back() {
     let said = |status, body| not_refunded(&fault(status, body));
     let already = r#"{"error": {"type": "invalid_request_error", "code": "charge_already_refunded"}}"#;
-    assert!(matches!(said(400, already), ReversalOutcome::Reversed { .. }));
+    assert!(matches!(said(400, already), ReversalOutcome::Refused { .. }));
     let too_much = r#"{"error": {"type": "invalid_request_error", "param": "amount",
         "message": "Refund amount (€20.00) is greater than unrefunded amount on charge (€10.00)"}}"#;
     assert!(matches!(said(400, too_much), ReversalOutcome::Refused { .. }));

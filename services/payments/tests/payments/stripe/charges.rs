@@ -57,13 +57,29 @@ async fn what_stripe_declines_fails_with_a_sentence_and_can_never_be_charged_lat
 }
 
 #[tokio::test]
+async fn a_configuration_error_fails_the_payment_without_blaming_the_card() {
+    let stripe = StripeShop::open().await;
+    for (path, code) in [("POST /v1/payment_intents", "testmode_charges_only"), ("/confirm", "livemode_mismatch")] {
+        post(&stripe.peer, "/_config/faults", &[("path", path), ("how", "reject"), ("code", code)]).await;
+        let order = Order::new("pm_card_visa", "5.00");
+        stripe.shop.request(&order).await;
+        let told = stripe.shop.hear(&order, "PaymentFailed", 1).await;
+        assert_eq!(told["code"], "PAYMENT_UNAVAILABLE");
+        assert!(!told["reason"].as_str().unwrap().contains("card"), "{told}");
+        assert!(stripe.intents(&order).await.iter().all(|intent| intent["status"] == "canceled"));
+    }
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
 async fn whatever_answer_of_stripe_is_lost_there_is_one_charge() {
     let stripe = StripeShop::open().await;
     for path in ["POST /v1/payment_intents", "/confirm"] {
         // Carried out or not, told or not; and each fault is remembered for its key.
-        for (how, times) in [("lose", 1), ("fail", 1), ("refuse", 2)] {
+        for (how, times) in [("lose", 1), ("fail", 1), ("refuse", 2), ("late", 1)] {
             stripe.spoil(path, how, times).await;
             let order = stripe.paid("7.50").await;
+            post(&stripe.peer, "/_config/complete", &[]).await;
             let intents = stripe.intents(&order).await;
             let succeeded = intents.iter().filter(|intent| intent["status"] == "succeeded").count();
             assert_eq!((succeeded, stripe.net(&order).await), (1, 750), "{how} {path}: {intents:?}");

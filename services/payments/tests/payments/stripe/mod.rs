@@ -1,7 +1,10 @@
 //! Stripe provider tests against a stateful fake Stripe server.
 
 mod charges;
+mod dashboard;
+mod double;
 mod refunds;
+mod stalled;
 mod switched;
 mod webhooks;
 
@@ -9,9 +12,10 @@ use std::sync::Arc;
 
 use database::Database;
 use payments::{PaymentsConfig, Providers, Stripe, StripeConfig};
+use payments_client::Payment;
 use serde_json::Value;
 use service::Env;
-use testkit::{StripePeer, TestDatabase};
+use testkit::{StripePeer, TestDatabase, eventually};
 
 use crate::support::{Order, SOON, Shop, attentive, migrations};
 
@@ -55,6 +59,15 @@ impl StripeShop {
         order
     }
 
+    /// Waits until the order's payment satisfies `is_wanted`, and returns it.
+    async fn until(&self, order: &Order, is_wanted: impl Fn(&Payment) -> bool) -> Payment {
+        eventually(SOON, || async {
+            let payment = self.shop.shown(order).await;
+            if is_wanted(&payment) { Ok(payment) } else { Err(format!("{payment:?}")) }
+        })
+        .await
+    }
+
     /// Spoils the next requests that end so; see [`StripePeer`].
     async fn spoil(&self, path: &str, how: &str, times: u32) {
         post(&self.peer, "/_config/faults", &[("path", path), ("how", how), ("times", &times.to_string())]).await;
@@ -74,7 +87,11 @@ impl StripeShop {
             let id = intent["id"].as_str().unwrap();
             let refunds = list(&self.peer, &format!("/v1/refunds?limit=1000&payment_intent={id}")).await;
             net += intent["amount"].as_i64().unwrap();
-            net -= refunds.iter().map(|refund| refund["amount"].as_i64().unwrap()).sum::<i64>();
+            net -= refunds
+                .iter()
+                .filter(|refund| refund["status"] != "failed")
+                .map(|refund| refund["amount"].as_i64().unwrap())
+                .sum::<i64>();
         }
         net
     }

@@ -23,7 +23,7 @@ async fn an_admin_gives_back_parts_through_stripe_and_the_order_the_rest() {
 #[tokio::test]
 async fn whatever_answer_about_a_refund_is_lost_there_is_one_refund() {
     let stripe = StripeShop::open().await;
-    for (how, times) in [("lose", 1), ("fail", 1), ("refuse", 2)] {
+    for (how, times) in [("lose", 1), ("fail", 1)] {
         let order = stripe.paid("10.00").await;
         stripe.spoil("POST /v1/refunds", how, times).await;
         stripe.shop.request_refund(&order).await;

@@ -15,7 +15,7 @@ use super::{StripeShop, WEBHOOK_SECRET, post, reqwest_client};
 use crate::support::{Order, SOON, Shop, admin};
 
 /// The service's own address for webhooks, until the token is cancelled.
-async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
+pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
     let (router, _) = payments::router(shop.service.clone()).split_for_parts();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/webhooks/stripe", listener.local_addr().unwrap());
@@ -52,7 +52,7 @@ async fn a_webhook_ends_a_payment_that_was_still_processed() {
     stripe.shop.close().await;
 }
 
-async fn send(url: &str, event: &Value, secret: &str, signed_ago: Duration) -> (StatusCode, Value) {
+pub(super) async fn send(url: &str, event: &Value, secret: &str, signed_ago: Duration) -> (StatusCode, Value) {
     let (body, at) = (event.to_string(), (UNIX_EPOCH.elapsed().unwrap() - signed_ago).as_secs());
     let mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes()).unwrap();
     let signature = hex::encode(mac.chain_update(format!("{at}.{body}")).finalize().into_bytes());

@@ -1,0 +1,127 @@
+//! Refunds and disputes that start at the payment provider, and the flags that they put on a payment.
+
+use std::str::FromStr;
+
+use chrono::{DateTime, Utc};
+use events::Money;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Payment, RefundStatus, UnknownStatus};
+
+/// Where a refund started.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RefundOrigin {
+    /// Requested or recorded in this shop.
+    #[default]
+    Shop,
+    /// Found at the provider, e.g. made in Stripe's dashboard.
+    Provider,
+    /// A chargeback: the customer's bank withdrew the money in a dispute.
+    Dispute,
+}
+
+impl RefundOrigin {
+    /// Returns the name used in the database and in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            RefundOrigin::Shop => "shop",
+            RefundOrigin::Provider => "provider",
+            RefundOrigin::Dispute => "dispute",
+        }
+    }
+}
+
+impl FromStr for RefundOrigin {
+    type Err = UnknownStatus;
+    fn from_str(text: &str) -> Result<Self, UnknownStatus> {
+        let all = [RefundOrigin::Shop, RefundOrigin::Provider, RefundOrigin::Dispute];
+        all.into_iter().find(|origin| origin.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+    }
+}
+
+/// Status of a dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DisputeStatus {
+    /// The bank asks for information. No money has been withdrawn.
+    Inquiry,
+    /// Ended without a chargeback.
+    Closed,
+    /// The money is withdrawn, and the bank has not decided yet.
+    Open,
+    /// The customer keeps the money.
+    Lost,
+    /// The money was returned to the shop.
+    Won,
+}
+
+impl DisputeStatus {
+    /// Every status, in the order in which a dispute can pass through them.
+    pub const ALL: [DisputeStatus; 5] =
+        [DisputeStatus::Inquiry, DisputeStatus::Closed, DisputeStatus::Open, DisputeStatus::Lost, DisputeStatus::Won];
+
+    /// Returns the name used in the database and in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            DisputeStatus::Inquiry => "inquiry",
+            DisputeStatus::Closed => "closed",
+            DisputeStatus::Open => "open",
+            DisputeStatus::Lost => "lost",
+            DisputeStatus::Won => "won",
+        }
+    }
+
+    /// Returns whether the bank has yet to decide.
+    pub fn is_undecided(self) -> bool {
+        matches!(self, DisputeStatus::Inquiry | DisputeStatus::Open)
+    }
+}
+
+impl FromStr for DisputeStatus {
+    type Err = UnknownStatus;
+    fn from_str(text: &str) -> Result<Self, UnknownStatus> {
+        Self::ALL.into_iter().find(|status| status.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+    }
+}
+
+/// A customer's dispute of a payment with their bank.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct Dispute {
+    /// The provider's id for the dispute.
+    pub reference: String,
+    /// Disputed amount.
+    pub amount: Money,
+    /// Current status.
+    pub status: DisputeStatus,
+    /// The provider's code for the customer's reason, e.g. `product_not_received`.
+    pub reason: String,
+    /// When the dispute was opened.
+    pub created_at: DateTime<Utc>,
+}
+
+/// A reason for staff to review a payment before its order ships.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PaymentFlag {
+    /// A dispute is undecided or lost.
+    Disputed,
+    /// Money was refunded at the provider, without a request from this shop.
+    RefundedAtProvider,
+    /// The outcome of a refund is still unknown after several attempts.
+    RefundStalled,
+}
+
+impl Payment {
+    /// Returns the reasons to review this payment; usually none.
+    pub fn flags(&self) -> Vec<PaymentFlag> {
+        let stands = |dispute: &Dispute| dispute.status.is_undecided() || dispute.status == DisputeStatus::Lost;
+        let refunds = || self.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+        let flags = [
+            (PaymentFlag::Disputed, self.disputes.iter().any(stands)),
+            (PaymentFlag::RefundedAtProvider, refunds().any(|refund| refund.origin == RefundOrigin::Provider)),
+            (PaymentFlag::RefundStalled, refunds().any(|refund| refund.stalled)),
+        ];
+        flags.into_iter().filter_map(|(flag, applies)| applies.then_some(flag)).collect()
+    }
+}

@@ -1,0 +1,61 @@
+//! Stalled refunds: those whose outcome is still unknown after several attempts, and which an admin can resolve.
+
+use async_trait::async_trait;
+use events::{PaymentId, RefundId};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{Http, Refund};
+
+/// Operations on stalled refunds. Implemented by the payments service and by [`Http`].
+#[async_trait]
+pub trait StalledRefundsApi: Send + Sync {
+    /// Resends or abandons a stalled refund. If the provider completes the earlier request after all, that is recorded
+    /// as a further refund.
+    ///
+    /// Errors: 401; 403 without the admin role; 404 `refund_not_found`; 409 `refund_not_stalled`; 422 for an invalid
+    /// reason.
+    async fn resolve_refund(
+        &self,
+        caller: &Caller,
+        payment_id: PaymentId,
+        refund_id: RefundId,
+        request: ResolveRefund,
+    ) -> Result<Refund, Error>;
+}
+
+/// What to do with a stalled refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RefundResolution {
+    /// Send it to the provider again, as a new request.
+    Resend,
+    /// Mark it as failed, so that its amount can be refunded another way.
+    Abandon,
+}
+
+/// Body of `POST /payments/{id}/refunds/{refund_id}/resolve`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ResolveRefund {
+    /// What to do with the refund.
+    pub resolution: RefundResolution,
+    /// Reason for the audit log, 1 to 500 characters.
+    #[schema(example = "Stripe confirmed that it has no such refund", min_length = 1, max_length = 500)]
+    pub reason: String,
+}
+
+#[async_trait]
+impl StalledRefundsApi for Http {
+    async fn resolve_refund(
+        &self,
+        caller: &Caller,
+        payment_id: PaymentId,
+        refund_id: RefundId,
+        request: ResolveRefund,
+    ) -> Result<Refund, Error> {
+        let path = format!("/payments/{payment_id}/refunds/{refund_id}/resolve");
+        self.0.post(caller, &path).json(&request).send().await
+    }
+}

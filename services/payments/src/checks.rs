@@ -1,0 +1,107 @@
+//! Payment checks: read a payment's refunds and disputes from the provider, and record what is missing here.
+//!
+//! A webhook or a finished refund schedules a check, which then repeats at growing intervals for a month. Recording is
+//! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 36.
+
+mod model;
+mod repository;
+
+use std::sync::Arc;
+
+use database::{Transaction, outbox};
+use events::{Currency, PaymentId};
+use tokio_util::sync::CancellationToken;
+
+pub(crate) use repository::{ALL, disputes_of, save_disputes, schedule};
+
+use crate::gauges::refunds_failed;
+use crate::provider::{Activity, PaymentProvider, UnknownOutcome};
+use crate::recorder::begin_refund;
+use crate::repository::{StoreError, insert_refunds, lock_payment, lock_refunds, save_payments, save_refunds};
+use crate::stripe;
+use crate::worker::Worker;
+use model::Books;
+
+/// Whether a check left a refund or dispute whose result is still to come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Checked {
+    Open,
+    AtRest,
+}
+
+/// Runs due checks until `shutdown`, one at a time to stay far below the provider's rate limit.
+pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
+    let Some(provider) = worker.providers.named(stripe::NAME) else { return };
+    let checks = async {
+        loop {
+            if let Err(error) = run_due(worker, provider).await {
+                tracing::warn!(%error, "failed to poll for due payment checks");
+            }
+            tokio::time::sleep(worker.config.sweep).await;
+        }
+    };
+    shutdown.run_until_cancelled(checks).await;
+}
+
+async fn run_due(worker: &Worker, provider: &Arc<dyn PaymentProvider>) -> Result<(), StoreError> {
+    while let Some((payment_id, currency)) = repository::claim(&worker.database).await? {
+        match worker.in_time(check(worker, provider, payment_id, currency)).await {
+            Ok(Checked::AtRest) => repository::end_if_old(&worker.database, payment_id).await?,
+            Ok(Checked::Open) => {}
+            Err(error) => {
+                tracing::warn!(%payment_id, %error, "failed to check a payment at the provider; retrying");
+                repository::retry_soon(&worker.database, payment_id).await?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Checks one payment now.
+pub(crate) async fn check(
+    worker: &Worker,
+    provider: &Arc<dyn PaymentProvider>,
+    payment_id: PaymentId,
+    currency: Currency,
+) -> Result<Checked, UnknownOutcome> {
+    let Some(activity) = provider.activity(payment_id, currency).await? else { return Ok(Checked::AtRest) };
+    let recorded = worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity).await }));
+    recorded.await.map_err(|error| UnknownOutcome(format!("cannot record the provider's refunds: {error}")))
+}
+
+async fn record(tx: &Transaction, payment_id: PaymentId, activity: Activity) -> Result<Checked, StoreError> {
+    let Some((_, payment)) = lock_payment(tx, payment_id).await? else { return Ok(Checked::AtRest) };
+    save_disputes(tx, payment_id, &activity.disputes).await?;
+    if !payment.is_settled() {
+        return Ok(Checked::Open);
+    }
+    let before = lock_refunds(tx, payment_id).await?;
+    let disputes: Vec<_> = disputes_of(tx, &[payment_id]).await?.into_iter().map(|(_, dispute)| dispute).collect();
+    let mut books = Books::new(payment, before.clone());
+    books.reconcile(&activity.refunds, &disputes)?;
+    if books.owes_the_rest() {
+        begin_refund(&mut books.payment, &mut books.refunds, &mut books.events)?;
+    }
+    let (order_id, correlation_id) = (books.payment.order_id, books.payment.correlation_id);
+    for reference in &books.excess {
+        tracing::error!(%order_id, %correlation_id, reference,
+            "a refund at the provider exceeds what is left of the payment; the customer may have been repaid twice");
+    }
+    for refund_id in &books.failed {
+        tracing::error!(%order_id, %correlation_id, %refund_id, "the provider refused a refund, or the bank returned it");
+        tx.after_commit(|| refunds_failed().increment(1));
+    }
+    // Saving a refund releases its lease, so save only those that changed.
+    let changed: Vec<_> = books.refunds.iter().filter(|refund| !before.contains(refund)).cloned().collect();
+    if !changed.is_empty() {
+        tracing::info!(%order_id, %correlation_id, refunds = changed.len(), "recorded changes made at the provider");
+        save_payments(tx, &[&books.payment]).await?;
+        insert_refunds(tx, &books.refunds[before.len()..]).await?;
+        save_refunds(tx, &changed).await?;
+        outbox::record(tx, &books.events).await?;
+        // The check may have followed a refusal rather than a schedule.
+        schedule(tx, &[payment_id]).await?;
+    }
+    let is_open = books.has_pending_refund() || disputes.iter().any(|dispute| dispute.status.is_undecided());
+    Ok(if is_open { Checked::Open } else { Checked::AtRest })
+}

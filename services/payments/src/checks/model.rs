@@ -1,0 +1,180 @@
+//! Reconciliation of a payment's refunds with the provider's refunds and disputes. No I/O.
+
+use events::{Draft, Money, MoneyError, RefundId};
+use payments_client::{Dispute, DisputeStatus, RefundOrigin, RefundStatus};
+
+use crate::announce;
+use crate::model::{Payment, Refund, reopen_refund, settle_refund};
+use crate::provider::{ProviderRefund, ReversalOutcome};
+
+/// Earlier releases stored this reference if Stripe replied that a payment was already fully refunded.
+const ALREADY_REFUNDED: &str = "refunded at Stripe";
+
+/// A settled payment with all its refunds, and the effects of reconciling them.
+pub(super) struct Books {
+    pub payment: Payment,
+    /// New refunds are appended.
+    pub refunds: Vec<Refund>,
+    pub events: Vec<Draft>,
+    /// Refunds that failed, so that a customer is still waiting for money.
+    pub failed: Vec<RefundId>,
+    /// References of refunds at the provider that exceed what is left of the payment.
+    pub excess: Vec<String>,
+    /// Whether an amount became refundable that a new refund could succeed in returning.
+    has_released: bool,
+}
+
+/// A refund or chargeback at the provider.
+type Entry = (RefundOrigin, ProviderRefund);
+
+impl Books {
+    pub fn new(payment: Payment, refunds: Vec<Refund>) -> Books {
+        Books { payment, refunds, events: Vec::new(), failed: Vec::new(), excess: Vec::new(), has_released: false }
+    }
+
+    /// Applies the provider's complete list of refunds, and the known disputes. Applying a list again changes
+    /// nothing, and an older list moves no recorded refund backwards.
+    pub fn reconcile(&mut self, refunds: &[ProviderRefund], disputes: &[Dispute]) -> Result<(), MoneyError> {
+        let Some(captured) = self.payment.bill.as_ref().map(|bill| bill.captured) else { return Ok(()) };
+        let refunds = refunds.iter().map(|refund| (RefundOrigin::Provider, refund.clone()));
+        let mut entries: Vec<Entry> = refunds.chain(disputes.iter().filter_map(chargeback)).collect();
+        entries.retain(|(_, entry)| entry.amount.currency() == captured.currency());
+        entries.sort_by_key(|(origin, entry)| {
+            (*origin == RefundOrigin::Dispute, entry.created_at, entry.reference.clone())
+        });
+        for (_, entry) in &entries {
+            self.follow(entry)?;
+        }
+        self.supersede(&entries, captured)?;
+        self.add_missing(&entries)
+    }
+
+    /// Returns whether the order asked for a full refund, of which a part must be requested again.
+    pub fn owes_the_rest(&self) -> bool {
+        self.has_released && self.payment.refund_request.is_some() && !self.payment.is_all_promised()
+    }
+
+    pub fn has_pending_refund(&self) -> bool {
+        self.refunds.iter().any(|refund| refund.status == RefundStatus::Pending)
+    }
+
+    /// Moves the refunds recorded for an entry to its status. The worker settles the shop's own pending refunds.
+    fn follow(&mut self, entry: &ProviderRefund) -> Result<(), MoneyError> {
+        use RefundStatus::{Failed, Pending, Succeeded};
+        for refund in self.refunds.iter_mut().filter(|refund| records(refund, entry) && !refund.is_in_progress()) {
+            match (refund.status, entry.status) {
+                (Pending, Succeeded) => {
+                    let reversed = ReversalOutcome::Reversed { reference: entry.reference.clone() };
+                    settle_refund(&mut self.payment, refund, &Ok(reversed))?;
+                    self.events.push(announce::refunded(&self.payment, refund));
+                }
+                (Pending | Succeeded, Failed) => {
+                    if reopen_refund(&mut self.payment, refund)? {
+                        self.events.push(announce::refund_returned(&self.payment, refund));
+                    }
+                    let reason = entry.failure_reason.clone().unwrap_or_default();
+                    settle_refund(&mut self.payment, refund, &Ok(ReversalOutcome::Refused { reason }))?;
+                    match refund.origin {
+                        RefundOrigin::Dispute => self.has_released = true,
+                        RefundOrigin::Shop | RefundOrigin::Provider => self.failed.push(refund.id),
+                    }
+                }
+                (Pending, Pending) | (Succeeded, Pending | Succeeded) | (Failed, _) => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Fails the shop's pending refunds that the provider does not have and has too little money left for.
+    fn supersede(&mut self, entries: &[Entry], captured: Money) -> Result<(), MoneyError> {
+        let standing = entries.iter().filter(|(_, entry)| entry.status != RefundStatus::Failed);
+        let left = captured.minus(Money::sum(captured.currency(), standing.map(|(_, entry)| entry.amount))?)?;
+        for refund in self.refunds.iter_mut().filter(|refund| is_unlisted(refund, entries)) {
+            if refund.amount.minor() > left.minor() {
+                let reason = "too little is left after a refund or chargeback at the provider".to_owned();
+                settle_refund(&mut self.payment, refund, &Ok(ReversalOutcome::Refused { reason }))?;
+                self.has_released = true;
+                if self.payment.refund_request.is_none() && left.minor() > 0 {
+                    self.failed.push(refund.id);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Records the entries that no refund accounts for, up to the amount that is left of the payment.
+    fn add_missing(&mut self, entries: &[Entry]) -> Result<(), MoneyError> {
+        let mut manual: Vec<(RefundId, i64)> =
+            self.refunds.iter().filter(|refund| is_manual(refund)).map(|it| (it.id, it.amount.minor())).collect();
+        for (origin, entry) in entries.iter().filter(|(_, entry)| entry.status != RefundStatus::Failed) {
+            let is_own = |refund: &Refund| refund.is_in_progress() && entry.refund_id == Some(refund.id);
+            let has_failed = |refund: &Refund| records(refund, entry) && refund.status == RefundStatus::Failed;
+            let recorded = self.refunds.iter().filter(|refund| records(refund, entry));
+            let missing = entry.amount.minor() - recorded.map(|refund| refund.amount.minor()).sum::<i64>();
+            if missing <= 0 || self.refunds.iter().any(|refund| is_own(refund) || has_failed(refund)) {
+                continue;
+            }
+            if let Some((_, unmatched)) = manual.iter_mut().find(|(id, left)| *left >= missing && may_mean(*id, entry))
+            {
+                *unmatched -= missing;
+                continue;
+            }
+            let Some(bill) = &mut self.payment.bill else { continue };
+            let room = bill.captured.minus(bill.promised)?.minor();
+            if missing > room {
+                // The provider will refuse one of the shop's pending refunds, which makes room.
+                if self.refunds.iter().any(|refund| is_unlisted(refund, entries)) {
+                    continue;
+                }
+                // A bank may dispute the whole charge even after a partial refund.
+                if *origin == RefundOrigin::Provider {
+                    self.excess.push(entry.reference.clone());
+                }
+            }
+            if room > 0 {
+                let amount = Money::from_minor(missing.min(room), entry.amount.currency())?;
+                bill.promised = bill.promised.plus(amount)?;
+                let reason = if *origin == RefundOrigin::Dispute { "Chargeback" } else { "Refunded at the provider" };
+                let refund = Refund::new(self.payment.id, amount, reason.to_owned());
+                self.refunds.push(Refund { origin: *origin, provider_ref: Some(entry.reference.clone()), ..refund });
+                self.follow(entry)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns the movement of money in a dispute, if there was one.
+fn chargeback(dispute: &Dispute) -> Option<Entry> {
+    let (status, failure_reason) = match dispute.status {
+        DisputeStatus::Inquiry | DisputeStatus::Closed => return None,
+        DisputeStatus::Open | DisputeStatus::Lost => (RefundStatus::Succeeded, None),
+        DisputeStatus::Won => (RefundStatus::Failed, Some("the dispute was won".to_owned())),
+    };
+    let Dispute { reference, amount, created_at, .. } = dispute.clone();
+    let entry = ProviderRefund { reference, refund_id: None, amount, status, failure_reason, created_at };
+    Some((RefundOrigin::Dispute, entry))
+}
+
+fn records(refund: &Refund, entry: &ProviderRefund) -> bool {
+    refund.provider_ref.as_ref() == Some(&entry.reference)
+}
+
+/// Returns whether the shop is requesting this refund and the provider does not have it.
+fn is_unlisted(refund: &Refund, entries: &[Entry]) -> bool {
+    refund.is_in_progress() && entries.iter().all(|(_, entry)| entry.refund_id != Some(refund.id))
+}
+
+fn is_manual(refund: &Refund) -> bool {
+    refund.status == RefundStatus::Succeeded
+        && (refund.is_booked() || refund.provider_ref.as_deref() == Some(ALREADY_REFUNDED))
+}
+
+/// Returns whether a manual refund can be an admin's record of this entry, which it can only be if it was made later.
+fn may_mean(manual: RefundId, entry: &ProviderRefund) -> bool {
+    let recorded_at_s = manual.uuid().get_timestamp().map_or(0, |at| at.to_unix().0);
+    entry.refund_id == Some(manual) || entry.created_at.timestamp().unsigned_abs() <= recorded_at_s
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,129 @@
+use chrono::{DateTime, TimeDelta, Utc};
+use events::{CorrelationId, Currency, OrderId, PaymentId, UserId};
+use payments_client::PaymentStatus;
+use proptest::prelude::*;
+
+use super::*;
+use crate::model::{Bill, RETURNED_ELSEWHERE};
+use RefundStatus::{Failed, Pending, Succeeded};
+
+fn euro(minor: i64) -> Money {
+    Money::from_minor(minor, Currency::EUR).unwrap()
+}
+
+/// A captured payment of 50.00.
+fn paid() -> Books {
+    let (all, none) = (euro(5000), euro(0));
+    let payment = Payment {
+        id: PaymentId::new(),
+        order_id: OrderId::new(),
+        user_id: UserId::new(),
+        status: PaymentStatus::Captured,
+        bill: Some(Bill { amount: all, method: String::new(), captured: all, promised: none, refunded: none }),
+        provider_ref: None,
+        failure: None,
+        correlation_id: CorrelationId::new(),
+        requested_by: None,
+        refund_request: None,
+        attempts: 0,
+        version: 1,
+        is_overdue: false,
+    };
+    Books::new(payment, Vec::new())
+}
+
+/// Adds a refund of the shop, which has succeeded if it has a reference.
+fn request(books: &mut Books, minor: i64, reference: Option<&str>) -> RefundId {
+    let amount = books.payment.refund_some(Some(euro(minor))).unwrap();
+    let mut refund = Refund::new(books.payment.id, amount, "goodwill".to_owned());
+    if let Some(reference) = reference.map(str::to_owned) {
+        settle_refund(&mut books.payment, &mut refund, &Ok(ReversalOutcome::Reversed { reference })).unwrap();
+    }
+    let id = refund.id;
+    books.refunds.push(refund);
+    id
+}
+
+fn listed(reference: &str, minor: i64, status: RefundStatus) -> ProviderRefund {
+    let (reference, created_at) = (reference.to_owned(), DateTime::UNIX_EPOCH);
+    ProviderRefund { reference, refund_id: None, amount: euro(minor), status, failure_reason: None, created_at }
+}
+
+fn promised_and_refunded(books: &Books) -> (i64, i64) {
+    let bill = books.payment.bill.as_ref().unwrap();
+    (bill.promised.minor(), bill.refunded.minor())
+}
+
+#[test]
+fn a_refund_that_the_provider_paid_twice_is_recorded_twice() {
+    let mut books = paid();
+    let refund_id = Some(request(&mut books, 1000, Some("re_1")));
+    let both = ["re_1", "re_2"].map(|reference| ProviderRefund { refund_id, ..listed(reference, 1000, Succeeded) });
+    books.reconcile(&both, &[]).unwrap();
+    assert_eq!((promised_and_refunded(&books), books.events.len()), ((2000, 2000), 1));
+}
+
+#[test]
+fn a_pending_refund_of_the_shop_is_left_to_the_worker() {
+    let mut books = paid();
+    let refund_id = Some(request(&mut books, 5000, None));
+    books.reconcile(&[ProviderRefund { refund_id, ..listed("re_1", 5000, Succeeded) }], &[]).unwrap();
+    assert_eq!((promised_and_refunded(&books), books.refunds.len()), ((5000, 0), 1));
+}
+
+#[test]
+fn a_manual_record_stands_for_earlier_refunds_only() {
+    let mut books = paid();
+    request(&mut books, 1000, Some(RETURNED_ELSEWHERE));
+    let later = ProviderRefund { created_at: Utc::now() + TimeDelta::hours(1), ..listed("re_3", 300, Succeeded) };
+    books.reconcile(&[later, listed("re_1", 400, Succeeded), listed("re_2", 200, Succeeded)], &[]).unwrap();
+    assert_eq!(promised_and_refunded(&books), (1300, 1300));
+}
+
+#[test]
+fn a_refund_beyond_the_payment_is_reported() {
+    let mut books = paid();
+    request(&mut books, 2000, Some(RETURNED_ELSEWHERE));
+    books.reconcile(&[listed("re_1", 5000, Succeeded)], &[]).unwrap();
+    assert_eq!((promised_and_refunded(&books), books.excess), ((5000, 5000), vec!["re_1".to_owned()]));
+}
+
+#[test]
+fn a_chargeback_takes_what_is_left_until_the_dispute_is_won() {
+    use DisputeStatus::{Inquiry, Lost, Open, Won};
+    let mut books = paid();
+    for (status, expected) in [(Inquiry, 500), (Open, 5000), (Lost, 5000), (Won, 500)] {
+        let (reference, reason) = ("dp_1".to_owned(), "fraudulent".to_owned());
+        let dispute = Dispute { reference, amount: euro(5000), status, reason, created_at: Utc::now() };
+        books.reconcile(&[listed("re_1", 500, Succeeded)], &[dispute]).unwrap();
+        assert_eq!(promised_and_refunded(&books), (expected, expected), "{status:?}");
+    }
+    assert!(books.failed.is_empty() && books.excess.is_empty());
+}
+
+proptest! {
+    /// Each refund passes through `STAGES` up to its last stage; a list may show any earlier one, or omit the refund.
+    #[test]
+    fn stale_and_repeated_lists_end_in_the_providers_totals(
+        refunds in prop::collection::vec((1..1000i64, 0..3usize), 1..5),
+        stale in prop::collection::vec(prop::collection::vec(0..4usize, 5), 0..6),
+        newest_at in 0..6usize,
+    ) {
+        const STAGES: [RefundStatus; 3] = [Pending, Succeeded, Failed];
+        let mut lags = stale;
+        lags.insert(newest_at.min(lags.len()), vec![0; 5]);
+        let mut books = paid();
+        for lag in lags {
+            let list = refunds.iter().zip(lag).enumerate().filter_map(|(number, ((minor, last), lag))| {
+                Some(listed(&format!("re_{number}"), *minor, STAGES[last.checked_sub(lag)?]))
+            });
+            books.reconcile(&list.collect::<Vec<_>>(), &[]).unwrap();
+        }
+        let total = |stage| refunds.iter().filter(|(_, last)| *last == stage).map(|(minor, _)| minor).sum::<i64>();
+        // A refund first seen as failed has no record, so a stale list can add it until the next check.
+        let newest = refunds.iter().enumerate().filter(|(_, (_, last))| *last == 2);
+        let failed: Vec<_> = newest.map(|(number, (minor, _))| listed(&format!("re_{number}"), *minor, Failed)).collect();
+        books.reconcile(&failed, &[]).unwrap();
+        prop_assert_eq!(promised_and_refunded(&books), (total(0) + total(1), total(1)));
+    }
+}

@@ -1,0 +1,97 @@
+//! SQL for payment checks and disputes.
+
+use database::{Command, Connection, Database, Row, Transaction};
+use events::{Currency, Money, PaymentId};
+use payments_client::{Dispute, DisputeStatus};
+
+use crate::repository::StoreError;
+
+database::statements! {
+    /// Only Stripe has refunds and disputes that the shop did not start.
+    SCHEDULE = "INSERT INTO payment_checks (payment_id)
+         SELECT payment_id FROM stripe_intents WHERE payment_id = ANY($1) AND intent_id IS NOT NULL
+         ON CONFLICT (payment_id) DO UPDATE SET rounds = 0, due_at = now()";
+    /// Schedules the next round before this one reads, so a webhook that arrives meanwhile is not lost. The interval
+    /// is 4 s, 16 s, 64 s and so on, up to a day.
+    CLAIM = "UPDATE payment_checks
+         SET rounds = rounds + 1, due_at = now() + least(4 ^ least(rounds + 1, 9), 86400) * interval '1 second'
+         WHERE payment_id = (SELECT payment_id FROM payment_checks WHERE due_at <= now()
+                             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+         RETURNING payment_id, (SELECT currency FROM payments WHERE id = payment_id) AS currency";
+    RETRY_SOON = "UPDATE payment_checks
+         SET rounds = least(rounds, 4), due_at = least(due_at, now() + interval '5 minutes') WHERE payment_id = $1";
+    /// 38 rounds take 30 days, the time within which a bank can return a refund.
+    END_IF_OLD = "DELETE FROM payment_checks WHERE payment_id = $1 AND rounds > 38";
+    /// Reports arrive in any order, so a status only moves forward in the list `$8`.
+    SAVE_DISPUTE = "INSERT INTO disputes AS known (payment_id, reference, amount, currency, status, reason, created_at)
+         VALUES ($1, $2, $3, $4, $5, $6, $7)
+         ON CONFLICT (payment_id, reference) DO UPDATE SET status = excluded.status, amount = excluded.amount
+         WHERE array_position($8::text[], excluded.status) > array_position($8::text[], known.status)";
+    DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at
+         FROM disputes WHERE payment_id = ANY($1) ORDER BY created_at, reference";
+}
+
+/// Schedules an immediate check of these payments, which must be locked.
+pub(crate) async fn schedule(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
+    if !payments.is_empty() {
+        tx.execute(SCHEDULE, &[&payments]).await?;
+    }
+    Ok(())
+}
+
+/// Takes the check that has been due longest.
+pub(super) async fn claim(database: &Database) -> Result<Option<(PaymentId, Currency)>, StoreError> {
+    let Some(row) = database.write_autocommit().await?.query_opt(CLAIM, &[]).await? else { return Ok(None) };
+    Ok(Some((row.get("payment_id"), row.get::<_, &str>("currency").parse()?)))
+}
+
+/// Repeats a failed check within five minutes.
+pub(super) async fn retry_soon(database: &Database, payment: PaymentId) -> Result<(), StoreError> {
+    database.write_autocommit().await?.execute(RETRY_SOON, &[&payment]).await?;
+    Ok(())
+}
+
+/// Stops checking a payment after its last round.
+pub(super) async fn end_if_old(database: &Database, payment: PaymentId) -> Result<(), StoreError> {
+    database.write_autocommit().await?.execute(END_IF_OLD, &[&payment]).await?;
+    Ok(())
+}
+
+/// Stores the disputes of a locked payment, unless a later status is already known.
+pub(crate) async fn save_disputes(
+    tx: &Transaction,
+    payment: PaymentId,
+    disputes: &[Dispute],
+) -> Result<(), StoreError> {
+    for dispute in disputes {
+        let command = Command::new(SAVE_DISPUTE)
+            .with(payment)
+            .with(dispute.reference.as_str())
+            .with(dispute.amount.decimal())
+            .with(dispute.amount.currency().code())
+            .with(dispute.status.as_str())
+            .with(dispute.reason.as_str())
+            .with(dispute.created_at)
+            .with(DisputeStatus::ALL.map(DisputeStatus::as_str).to_vec());
+        tx.run(&command).await?;
+    }
+    Ok(())
+}
+
+/// Loads the disputes of these payments, oldest first.
+pub(crate) async fn disputes_of(
+    db: &Connection,
+    payments: &[PaymentId],
+) -> Result<Vec<(PaymentId, Dispute)>, StoreError> {
+    db.query(DISPUTES, &[&payments]).await?.iter().map(|row| Ok((row.get("payment_id"), dispute(row)?))).collect()
+}
+
+fn dispute(row: &Row) -> Result<Dispute, StoreError> {
+    Ok(Dispute {
+        reference: row.get("reference"),
+        amount: Money::from_decimal(row.get("amount"), row.get::<_, &str>("currency").parse()?)?,
+        status: row.get::<_, &str>("status").parse()?,
+        reason: row.get("reason"),
+        created_at: row.get("created_at"),
+    })
+}

@@ -1,0 +1,71 @@
+//! Implementation of [`StalledRefundsApi`]: an admin's way out of a refund whose outcome stays unknown.
+
+use std::slice;
+
+use async_trait::async_trait;
+use axum::http::StatusCode;
+use database::audit::{self, Action, Operator, Subject};
+use events::{PaymentId, RefundId};
+use payments_client::{Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
+use service::{Caller, Error, idempotency};
+
+use crate::handlers::{check_reason, lock_refund};
+use crate::provider::ReversalOutcome;
+use crate::repository::{self, StoreError, shown};
+use crate::{Payments, SERVICE, checks, model};
+
+const RESEND: Action = Action::named("payment.resend_refund");
+const ABANDON: Action = Action::named("payment.abandon_refund");
+
+#[async_trait]
+impl StalledRefundsApi for Payments {
+    async fn resolve_refund(
+        &self,
+        caller: &Caller,
+        payment_id: PaymentId,
+        refund_id: RefundId,
+        request: ResolveRefund,
+    ) -> Result<Refund, Error> {
+        caller.admin()?;
+        let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
+        check_reason(&request.reason)?;
+        let operation = idempotency::Operation::new(
+            SERVICE,
+            "POST /payments/{id}/refunds/{refund_id}/resolve",
+            StatusCode::OK,
+            caller,
+            None,
+            &(payment_id, refund_id, &request),
+        )?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let (mut payment, mut refund) = lock_refund(tx, payment_id, refund_id).await?;
+                if !refund.is_stalled() {
+                    return Err(Error::conflict(
+                        "refund_not_stalled",
+                        "this refund is not stalled: it has a result, or is still in progress",
+                    ));
+                }
+                let action = match request.resolution {
+                    RefundResolution::Resend => {
+                        refund.resend();
+                        RESEND
+                    }
+                    RefundResolution::Abandon => {
+                        let reason = "abandoned by an admin: the provider never confirmed it".to_owned();
+                        model::settle_refund(&mut payment, &mut refund, &Ok(ReversalOutcome::Refused { reason }))
+                            .map_err(StoreError::from)?;
+                        ABANDON
+                    }
+                };
+                repository::save_payments(tx, &[&payment]).await?;
+                repository::save_refunds(tx, slice::from_ref(&refund)).await?;
+                checks::schedule(tx, &[payment_id]).await?;
+                let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
+                audit::record(tx, &operator, action, &[subject], audit::Outcome::Done).await?;
+                Ok(shown::refund_by_id(tx, refund_id).await?)
+            })
+        })
+        .await
+    }
+}

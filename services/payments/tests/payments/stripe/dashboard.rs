@@ -1,0 +1,122 @@
+//! Refunds made in Stripe's dashboard, and disputes.
+
+use std::time::Duration;
+
+use payments_client::{DisputeStatus, PaymentFlag, PaymentStatus, RefundOrigin, RefundStatus};
+use serde_json::{Value, json};
+use tokio_util::sync::CancellationToken;
+
+use super::webhooks::{address, send};
+use super::{StripeShop, WEBHOOK_SECRET, post};
+use crate::support::{Order, euro};
+
+impl StripeShop {
+    /// Creates a refund or dispute of the order's payment at Stripe, and returns it.
+    async fn at_stripe(&self, order: &Order, path: &str, field: (&str, &str)) -> Value {
+        let intent = self.intents(order).await.remove(0);
+        let form = [("payment_intent", intent["id"].as_str().unwrap()), field];
+        serde_json::from_slice(&post(&self.peer, path, &form).await).unwrap()
+    }
+
+    async fn refund_in_dashboard(&self, order: &Order, cents: &str) -> Value {
+        self.at_stripe(order, "/v1/refunds", ("amount", cents)).await
+    }
+
+    async fn dispute(&self, order: &Order, status: &str) -> Value {
+        self.at_stripe(order, "/_config/disputes", ("status", status)).await
+    }
+
+    async fn cancel(&self, order: &Order) {
+        self.shop.request_refund(order).await;
+        self.until(order, |payment| payment.status == PaymentStatus::Refunded).await;
+        let told = self.shop.told(order).await;
+        assert!(told.iter().any(|(_, event)| event["payload"]["complete"] == true), "{told:?}");
+    }
+}
+
+async fn deliver(url: &str, kind: &str, object: &Value) {
+    let event = json!({"type": kind, "data": {"object": object}});
+    assert_eq!(send(url, &event, WEBHOOK_SECRET, Duration::ZERO).await.0.as_u16(), 200, "{event}");
+}
+
+#[tokio::test]
+async fn a_dashboard_refund_is_recorded_once_whichever_webhooks_arrive() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    let url = address(&stripe.shop, &shutdown).await;
+    deliver(&url, "refund.created", &json!({"id": "re_1", "payment_intent": "pi_of_another_shop"})).await;
+    for kind in ["refund.created", "refund.updated", "charge.refunded"] {
+        let order = stripe.paid("50.00").await;
+        let refund = stripe.refund_in_dashboard(&order, "500").await;
+        deliver(&url, kind, &json!({"payment_intent": refund["payment_intent"]})).await;
+        let told = stripe.shop.hear(&order, "PaymentRefunded", 1).await;
+        assert_eq!((&told["amount"]["amount"], &told["complete"]), (&"5.00".into(), &false.into()));
+        assert_eq!(stripe.shop.shown(&order).await.flags(), [PaymentFlag::RefundedAtProvider]);
+        deliver(&url, "refund.created", &refund).await;
+
+        stripe.cancel(&order).await;
+        let refunds = stripe.shop.shown(&order).await.refunds;
+        assert_eq!(refunds.iter().map(|refund| refund.amount).collect::<Vec<_>>(), [euro("5.00"), euro("45.00")]);
+        assert_eq!(stripe.net(&order).await, 0);
+    }
+
+    post(&stripe.peer, "/_config/hold_refunds", &[]).await;
+    let order = stripe.paid("50.00").await;
+    let refund = stripe.refund_in_dashboard(&order, "500").await;
+    deliver(&url, "refund.created", &refund).await;
+    let payment = stripe.until(&order, |payment| !payment.refunds.is_empty()).await;
+    assert_eq!((payment.refunds[0].status, payment.refunded), (RefundStatus::Pending, euro("0.00")));
+    post(&stripe.peer, "/_config/return_refunds", &[]).await;
+    deliver(&url, "refund.failed", &refund).await;
+    stripe.until(&order, |payment| payment.flags().is_empty()).await;
+    assert_eq!(stripe.net(&order).await, 5000, "the shop never sent it");
+    shutdown.cancel();
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn a_cancellation_refunds_only_what_is_left_even_without_webhooks() {
+    let stripe = StripeShop::open().await;
+    for (cents, expected) in [("500", vec![euro("5.00"), euro("45.00")]), ("5000", vec![euro("50.00")])] {
+        let order = stripe.paid("50.00").await;
+        stripe.refund_in_dashboard(&order, cents).await;
+        stripe.cancel(&order).await;
+        let refunds = stripe.shop.shown(&order).await.refunds;
+        let paid = refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
+        assert_eq!(paid.map(|refund| refund.amount).collect::<Vec<_>>(), expected);
+        assert_eq!(stripe.net(&order).await, 0);
+    }
+
+    let order = stripe.paid("50.00").await;
+    stripe.dispute(&order, "needs_response").await;
+    stripe.cancel(&order).await;
+    assert_eq!(stripe.net(&order).await, 5000, "the chargeback repaid the customer");
+    stripe.dispute(&order, "won").await;
+    stripe.shop.owner.batch_execute("UPDATE payments.payment_checks SET due_at = now()").await.unwrap();
+    stripe.shop.hear(&order, "PaymentRefunded", 2).await;
+    assert_eq!(stripe.net(&order).await, 0, "the cancelled order is refunded after all");
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn a_dispute_flags_the_payment_and_follows_the_money_in_any_order_of_webhooks() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    let url = address(&stripe.shop, &shutdown).await;
+    let order = stripe.paid("50.00").await;
+    deliver(&url, "charge.dispute.created", &stripe.dispute(&order, "warning_needs_response").await).await;
+    let payment = stripe.shop.shown(&order).await;
+    assert_eq!((payment.flags(), payment.refunded), (vec![PaymentFlag::Disputed], euro("0.00")));
+
+    let open = stripe.dispute(&order, "needs_response").await;
+    deliver(&url, "charge.dispute.updated", &open).await;
+    assert_eq!(stripe.shop.hear(&order, "PaymentRefunded", 1).await["amount"]["amount"], "50.00");
+    assert_eq!(stripe.shop.shown(&order).await.refunds[0].origin, RefundOrigin::Dispute);
+
+    deliver(&url, "charge.dispute.closed", &stripe.dispute(&order, "won").await).await;
+    deliver(&url, "charge.dispute.funds_withdrawn", &open).await;
+    assert_eq!(stripe.shop.hear(&order, "RefundReturned", 1).await["amount"]["amount"], "50.00");
+    let payment = stripe.shop.shown(&order).await;
+    assert_eq!((payment.status, payment.flags()), (PaymentStatus::Captured, vec![]));
+    assert_eq!(payment.disputes.iter().map(|dispute| dispute.status).collect::<Vec<_>>(), [DisputeStatus::Won]);
+    shutdown.cancel();
+    stripe.shop.close().await;
+}
