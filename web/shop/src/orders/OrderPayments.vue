@@ -6,6 +6,10 @@ import type { OrderProgress } from './progress'
 /** How it was paid, and what came back; null where nobody can tell at this moment. */
 defineProps<{ payments: OrderProgress['payments'] }>()
 const { money, date } = useFormat()
+
+/** Once everything is refunded, failed attempts no longer concern the shopper. */
+const refundsOf = ({ status, refunds }: NonNullable<OrderProgress['payments']>[number]) =>
+  refunds.filter((refund) => status !== 'REFUNDED' || refund.status !== 'FAILED')
 </script>
 
 <template>
@@ -15,7 +19,7 @@ const { money, date } = useFormat()
       <p>{{ isPaymentMethod(payment.method) ? $t(`checkout.methods.${payment.method}.name`) : payment.method }}</p>
       <p class="text-muted">{{ $t(`orders.payment.${payment.status}`, { amount: money(payment.amount) }) }}</p>
       <ul v-if="payment.refunds.length > 0" class="mt-2 space-y-1">
-        <li v-for="refund in payment.refunds" :key="refund.id" class="flex gap-2">
+        <li v-for="refund in refundsOf(payment)" :key="refund.id" class="flex gap-2">
           <UIcon name="i-lucide-undo-2" class="mt-1 size-4 shrink-0 text-muted" />
           <span>
             {{ $t(`orders.refund.${refund.status}`, { amount: money(refund.amount), date: date(refund.createdAt) }) }}

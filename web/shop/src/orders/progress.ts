@@ -111,6 +111,7 @@ export type Outcome =
   | 'delivered'
   | 'undoing'
   | 'declined'
+  | 'paymentUnavailable'
   | 'outOfStock'
   | 'priceChanged'
   | 'unavailable'
@@ -121,6 +122,7 @@ export type Outcome =
 const FAILURES: Record<string, Outcome> = {
   PAYMENT_DECLINED: 'declined',
   AUTHENTICATION_REQUIRED: 'declined',
+  PAYMENT_UNAVAILABLE: 'paymentUnavailable',
   OUT_OF_STOCK: 'outOfStock',
   PRICE_CHANGED: 'priceChanged',
   PRODUCT_UNAVAILABLE: 'unavailable',

@@ -3,8 +3,9 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionDialog from '../parts/ActionDialog.vue'
+import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
-import { isShippable } from './outcomes'
+import { flagsOf, isShippable } from './outcomes'
 import { parseTracking } from './tracking'
 import { useOrderActs } from './useOrderActs'
 import type { Act } from './useOrderActs'
@@ -12,7 +13,7 @@ import type { ConsoleOrder, ConsoleSaga } from './useOrders'
 
 /** What can be done with an order as it stands; each act says first what it will do. */
 const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
-const emit = defineEmits<{ done: [] }>()
+const emit = defineEmits<{ opened: []; done: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const { acts, pending, userErrors, fault } = useOrderActs()
@@ -44,11 +45,16 @@ const tracking = computed(() => parseTracking(typed.value))
 const isIncomplete = computed(
   () => (asked.value === 'ship' && tracking.value === undefined) || (asked.value === 'track' && !tracking.value),
 )
+const shipsAnyway = ref(false)
+const needsConsent = computed(() => asked.value === 'ship' && flagsOf(props.order).length > 0)
 
 function ask(act: Act) {
   const { carrier = '', number = '', url } = props.order.tracking ?? {}
   typed.value = { carrier, number, url: url ?? '' }
+  shipsAnyway.value = false
   asked.value = act
+  // A dispute or refund may have arrived since the last poll.
+  emit('opened')
 }
 
 async function confirm(act: Act) {
@@ -78,7 +84,7 @@ async function confirm(act: Act) {
     :text="$t(`consoleOrders.acts.${asked}.text`)"
     :confirm="$t(`consoleOrders.acts.${asked}.action`)"
     :destructive="LOOKS[asked].destructive"
-    :disabled="isIncomplete"
+    :disabled="isIncomplete || (needsConsent && !shipsAnyway)"
     :pending="pending"
     :errors="userErrors"
     :fault="fault"
@@ -88,6 +94,10 @@ async function confirm(act: Act) {
     <UFormField v-if="asked === 'cancel'" :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
+    <template v-if="needsConsent">
+      <PaymentFlags :order="order" />
+      <UCheckbox v-model="shipsAnyway" :label="$t('consoleOrders.flags.shipAnyway')" />
+    </template>
     <TrackingInputs v-if="asked === 'ship' || asked === 'track'" v-model="typed" :required="asked === 'track'" />
   </ActionDialog>
 </template>

@@ -6,7 +6,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import { useFilters } from '../parts/useFilters'
 import { filterOf } from './orderFilter'
 import OrderTable from './OrderTable.vue'
-import { isShippable } from './outcomes'
+import { isShippableInBulk } from './outcomes'
 import ShipmentsDialog from './ShipmentsDialog.vue'
 import { useOrders } from './useOrders'
 import type { Shipment } from './useShipments'
@@ -23,7 +23,7 @@ const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({
   ...filterOf(filters.value),
 }))
 
-const shippable = computed(() => orders.value.filter(isShippable))
+const shippable = computed(() => orders.value.filter(isShippableInBulk))
 const chosen = ref<readonly string[]>([])
 /** What has been shipped meanwhile, or is not shown any more, is not meant any more. */
 const due = computed(() => shippable.value.filter(({ id }) => chosen.value.includes(id)))

@@ -15,6 +15,7 @@ import OrderFacts from './OrderFacts.vue'
 import OrderItems from './OrderItems.vue'
 import OrderPayments from './OrderPayments.vue'
 import OrderStatusTag from './OrderStatusTag.vue'
+import PaymentFlags from './PaymentFlags.vue'
 import SagaGantt from './SagaGantt.vue'
 import { isSold } from './outcomes'
 import { useOrder } from './useOrders'
@@ -78,7 +79,7 @@ const took = computed(() => {
     >
       {{ $t('consoleOrders.slip.title') }}
     </UButton>
-    <OrderActions v-if="order" :order="order" :saga="saga ?? null" @done="retry" />
+    <OrderActions v-if="order" :order="order" :saga="saga ?? null" @opened="retry" @done="retry" />
   </PageHead>
 
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
@@ -89,6 +90,7 @@ const took = computed(() => {
   <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleOrders.unknown') }}</p>
 
   <div v-else class="space-y-10">
+    <PaymentFlags :order="order" />
     <section>
       <SectionHead :title="$t('consoleOrders.gantt.title')">
         <p v-if="took !== null" class="text-sm text-muted">

@@ -36,6 +36,8 @@ const paid = (refunded: string): ConsolePayment => ({
   amount: euros('10.00'),
   captured: euros('10.00'),
   refunded: euros(refunded),
+  flags: [],
+  disputes: [],
   refunds: [],
 })
 
@@ -45,6 +47,8 @@ const refund = (told: Partial<ConsoleRefund>): ConsoleRefund => ({
   reason: 'By bank transfer',
   failureReason: null,
   returnedElsewhere: false,
+  origin: 'SHOP',
+  stalled: false,
   createdAt: '2026-03-02T09:30:00Z',
   amount: euros('10.00'),
   ...told,
@@ -119,6 +123,17 @@ describe('a refund in the list', () => {
   it('says why nothing was given back', () => {
     const page = withRefund({ status: 'FAILED', failureReason: 'The card was closed' })
     expect(page.text()).toContain('The card was closed')
+  })
+
+  it('can be resent once it is stalled', async () => {
+    executeMutation.mockReset().mockResolvedValue({ data: { resolveRefund: { payment: {}, userErrors: [] } } })
+    const page = withRefund({ status: 'PENDING', stalled: true })
+    await page.get('button').trigger('click')
+    await page.get('form input').setValue('Not at Stripe')
+    await page.get('form').trigger('submit')
+    await flushPromises()
+    const input = { paymentId: 'a-payment', refundId: 'a-refund', resolution: 'RESEND', reason: 'Not at Stripe' }
+    expect(executeMutation.mock.calls).toEqual([[{ input: { ...input, idempotencyKey: expect.any(String) } }]])
   })
 
   it('is taken back if it was booked, and only then', async () => {

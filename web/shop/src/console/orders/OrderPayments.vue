@@ -12,6 +12,7 @@ import TimeText from '../parts/TimeText.vue'
 import { RefundPaymentMutation } from './documents'
 import { lookOfPayment } from './outcomes'
 import RefundDialog from './RefundDialog.vue'
+import ResolveRefundDialog from './ResolveRefundDialog.vue'
 import TakeBackDialog from './TakeBackDialog.vue'
 import { useFailures } from './useFailures'
 import type { ConsolePayment, ConsoleRefund, RefundInput } from './useOrders'
@@ -26,6 +27,8 @@ const { nameOf, detailOf } = useFailures()
 const refunding = shallowRef<ConsolePayment | null>(null)
 /** A booking that may have been a mistake. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
+const RESOLUTIONS = ['RESEND', 'ABANDON'] as const
+const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: 'RESEND' | 'ABANDON' } | null>(null)
 const isRefundable = ({ captured, refunded }: ConsolePayment) => !isZero(remaining(captured.amount, refunded.amount))
 
 /** Outlives the dialog: a refund whose answer was lost keeps its key, and is not paid twice when it is asked for again. */
@@ -83,6 +86,12 @@ async function giveBack(input: RefundInput) {
           {{ nameOf(payment.failureCode) }}
           <span v-if="detailOf(payment)" lang="en">· {{ detailOf(payment) }}</span>
         </p>
+        <p v-for="dispute in payment.disputes" :key="dispute.reference" class="mt-2 flex flex-wrap gap-x-4 text-muted">
+          <span class="font-medium text-highlighted">{{ $t(`consoleOrders.dispute.${dispute.status}`) }}</span>
+          <MoneyText :value="dispute.amount" />
+          <code class="text-[0.8125rem]">{{ dispute.reason }} · {{ dispute.reference }}</code>
+          <TimeText :at="dispute.createdAt" class="ml-auto" />
+        </p>
         <ul v-if="payment.refunds.length > 0" class="mt-2 space-y-1 border-l-2 border-default pl-4">
           <li v-for="refund in payment.refunds" :key="refund.id" class="flex flex-wrap gap-x-4 text-muted">
             <span>−<MoneyText :value="refund.amount" /></span>
@@ -90,7 +99,17 @@ async function giveBack(input: RefundInput) {
               {{ $t(`consoleOrders.refund.status.${refund.status}`) }}
               <span v-if="refund.failureReason" lang="en">· {{ refund.failureReason }}</span>
             </span>
-            <span>{{ refund.reason }}</span>
+            <span>{{ refund.origin === 'SHOP' ? refund.reason : $t(`consoleOrders.refund.origin.${refund.origin}`) }}</span>
+            <UButton
+              v-for="resolution in refund.stalled ? RESOLUTIONS : []"
+              :key="resolution"
+              class="p-0"
+              variant="link"
+              size="sm"
+              @click="resolving = { paymentId: payment.id, refund, resolution }"
+            >
+              {{ $t(`consoleOrders.refund.resolve.${resolution}.action`) }}
+            </UButton>
             <UButton
               v-if="refund.returnedElsewhere"
               class="p-0"
@@ -116,5 +135,6 @@ async function giveBack(input: RefundInput) {
       @close="refunding = null"
     />
     <TakeBackDialog v-if="takingBack" v-bind="takingBack" @tried="emit('tried')" @close="takingBack = null" />
+    <ResolveRefundDialog v-if="resolving" v-bind="resolving" @tried="emit('tried')" @close="resolving = null" />
   </section>
 </template>

@@ -9,7 +9,7 @@ import DataTable from '../parts/DataTable.vue'
 import TimeText from '../parts/TimeText.vue'
 import type { OrderRowFields } from './documents'
 import OrderStatusTag from './OrderStatusTag.vue'
-import { isShippable } from './outcomes'
+import { flagsOf, isShippableInBulk } from './outcomes'
 import { useFailures } from './useFailures'
 
 type OrderRow = ResultOf<typeof OrderRowFields>
@@ -21,7 +21,7 @@ const { t } = useI18n()
 const { nameOf } = useFailures()
 const catalogLanguage = useCatalogLanguage()
 
-const shippable = computed(() => (chosen.value ? props.orders.filter(isShippable).map(({ id }) => id) : []))
+const shippable = computed(() => (chosen.value ? props.orders.filter(isShippableInBulk).map(({ id }) => id) : []))
 const isAllChosen = computed(() => shippable.value.every((id) => chosen.value?.includes(id)))
 const isSomeChosen = computed(() => shippable.value.some((id) => chosen.value?.includes(id)))
 
@@ -65,7 +65,7 @@ function summary({ items }: OrderRow) {
     </template>
     <template #select="{ row }">
       <UCheckbox
-        v-if="isShippable(row)"
+        v-if="isShippableInBulk(row)"
         class="relative z-10"
         :model-value="chosen?.includes(row.id)"
         :aria-label="$t('consoleOrders.shipments.selectOne', { id: row.number })"
@@ -84,6 +84,9 @@ function summary({ items }: OrderRow) {
     <template #status="{ row }">
       <OrderStatusTag :status="row.status" />
       <p v-if="row.failureCode" class="mt-0.5 text-xs whitespace-nowrap text-muted">{{ nameOf(row.failureCode) }}</p>
+      <p v-for="flag in flagsOf(row)" :key="flag" class="mt-0.5 text-xs font-medium whitespace-nowrap text-error">
+        {{ $t(`consoleOrders.flags.${flag}.name`) }}
+      </p>
     </template>
     <template #items="{ row }">
       <span class="block max-w-[28rem] truncate text-toned">

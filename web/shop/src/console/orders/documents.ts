@@ -35,6 +35,10 @@ export const OrdersQuery = graphql(
         edges {
           node {
             ...OrderRowFields
+            payments {
+              id
+              flags
+            }
           }
         }
         pageInfo {
@@ -206,8 +210,21 @@ export const PaymentFields = graphql(`
       amount
       currencyCode
     }
+    flags
+    disputes {
+      reference
+      status
+      reason
+      createdAt
+      amount {
+        amount
+        currencyCode
+      }
+    }
     refunds {
       id
+      origin
+      stalled
       status
       reason
       failureReason
@@ -352,6 +369,24 @@ export const RefundPaymentMutation = graphql(
   `
     mutation RefundPayment($input: RefundPaymentInput!) {
       refundPayment(input: $input) {
+        payment {
+          ...PaymentFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [PaymentFields],
+)
+
+export const ResolveRefundMutation = graphql(
+  `
+    mutation ResolveRefund($input: ResolveRefundInput!) {
+      resolveRefund(input: $input) {
         payment {
           ...PaymentFields
         }

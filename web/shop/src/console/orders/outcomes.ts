@@ -56,6 +56,18 @@ export const isAtRest = (status: string) => AT_REST.has(status)
 /** Paid, and to be packed. */
 export const isShippable = ({ status }: { status: string }) => status === 'CONFIRMED'
 
+/** An order with its payments' flags, where the query asks for them. */
+export interface Flagged {
+  id: string
+  payments?: readonly { flags: readonly string[] }[] | null
+}
+
+/** The reasons to review an order's payment before shipping it. */
+export const flagsOf = ({ payments }: Flagged) => payments?.flatMap(({ flags }) => flags) ?? []
+
+/** A flagged order is shipped from its own page, which asks first. */
+export const isShippableInBulk = (order: Flagged & { status: string }) => isShippable(order) && flagsOf(order).length === 0
+
 /** Paid, and to be packed, or on its way. */
 export const isSold = (status: string) => ['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(status)
 

@@ -6,7 +6,7 @@ interface Failure {
 }
 
 /** Their reasons say no more than their names: the others name products, or are unknown here. */
-const SAID_BY_NAME = ['PAYMENT_DECLINED', 'EXPIRED', 'ORDER_CALLED_OFF', 'INVALID_PAYMENT_METHOD']
+const SAID_BY_NAME = ['PAYMENT_DECLINED', 'EXPIRED', 'ORDER_CALLED_OFF', 'INVALID_PAYMENT_METHOD', 'PAYMENT_UNAVAILABLE']
 
 /** Why an order or a payment failed: by the name of its code, and in the service's own words (English) where they say more. */
 export function useFailures() {

@@ -23,6 +23,7 @@ export function useOrders(variables: MaybeRefOrGetter<VariablesOf<typeof OrdersQ
   const { data, error, fetching, refresh } = usePolledQuery(
     { query: OrdersQuery, variables: computed(() => toValue(variables)) },
     LIST_EVERY_MS,
+    'payments',
   )
   return {
     orders: computed(() => data.value?.orders.edges.map((edge) => edge.node) ?? []),

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { flagsOf } from './outcomes'
+import type { Flagged } from './outcomes'
+
+/** The reasons to review an order's payment before shipping, each with what to do. Renders nothing without any. */
+const props = defineProps<{ order: Flagged }>()
+const flags = computed(() => flagsOf(props.order))
+</script>
+
+<template>
+  <ul v-if="flags.length > 0" role="alert" class="space-y-2 rounded border border-warning p-3 text-sm">
+    <li v-for="flag in flags" :key="flag" class="flex gap-2">
+      <UIcon name="i-lucide-triangle-alert" class="mt-0.5 size-4 shrink-0 text-warning" />
+      <p>
+        <strong class="block font-medium text-highlighted">{{ $t(`consoleOrders.flags.${flag}.name`) }}</strong>
+        {{ $t(`consoleOrders.flags.${flag}.text`) }}
+      </p>
+    </li>
+  </ul>
+</template>

@@ -1,0 +1,49 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useAction } from '@/graphql/useAction'
+import { useFormat } from '@/ui/useFormat'
+import ActionDialog from '../parts/ActionDialog.vue'
+import { ResolveRefundMutation } from './documents'
+import type { ConsoleRefund } from './useOrders'
+
+/** Resends or abandons a stalled refund, after warning that the provider may still complete it. */
+const props = defineProps<{ paymentId: string; refund: ConsoleRefund; resolution: 'RESEND' | 'ABANDON' }>()
+const emit = defineEmits<{ tried: []; close: [] }>()
+const { t } = useI18n()
+const { money } = useFormat()
+const toast = useToast()
+const { run, pending, userErrors, fault } = useAction(ResolveRefundMutation)
+const reason = ref('')
+
+async function resolve() {
+  const { paymentId, refund, resolution } = props
+  const isDone = await run({ paymentId, refundId: refund.id, resolution, reason: reason.value.trim() })
+  // It may have taken effect even without a response.
+  emit('tried')
+  if (!isDone) return
+  toast.add({ title: t(`consoleOrders.refund.resolve.${resolution}.done`), icon: 'i-lucide-check' })
+  emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    :title="$t(`consoleOrders.refund.resolve.${resolution}.title`)"
+    :text="$t(`consoleOrders.refund.resolve.${resolution}.text`, { amount: money(refund.amount) })"
+    :confirm="$t(`consoleOrders.refund.resolve.${resolution}.action`)"
+    :disabled="reason.trim() === ''"
+    destructive
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="emit('close')"
+    @confirm="resolve"
+  >
+    <UFormField :label="$t('consoleOrders.reason')" required>
+      <UInput v-model="reason" maxlength="500" class="w-full" />
+    </UFormField>
+  </ActionDialog>
+</template>
