@@ -4,9 +4,12 @@
 //! fragment counts at every spread but is measured only once, because fragments that each spread the next one twice
 //! expand to more fields than a server could visit. Accepted documents are cached by their text.
 
+mod arguments;
 mod conflicts;
 mod executed;
+mod syntax;
 mod uses;
+mod worst_case;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -18,13 +21,18 @@ use async_graphql::parser::types::{
 use async_graphql::{Name, Pos, Positioned, ServerError, Variables};
 use moka::future::Cache;
 
-pub use executed::executed;
+pub use arguments::check_arguments;
+pub use executed::{executed, selected};
 pub use uses::check_variables;
+pub use worst_case::is_small;
 
-type Fragments = HashMap<Name, Positioned<FragmentDefinition>>;
+/// A document's fragments by name.
+pub type Fragments = HashMap<Name, Positioned<FragmentDefinition>>;
 
 /// Maximum nesting of brackets of any kind, because the parser is recursive.
 const MAX_NESTING: usize = 64;
+/// Maximum nesting of fields and fragments together. async-graphql has the same limit.
+const MAX_LEVELS: usize = 32;
 /// Maximum length of a name or number. Validation repeats an operation's or field's name for each variable or argument.
 const MAX_WORD_BYTES: usize = 200;
 /// Maximum number of fields after expanding fragments.
@@ -87,7 +95,8 @@ impl Documents {
 
     fn parse_anew(&self, text: &str) -> Result<ExecutableDocument, ServerError> {
         check_tokens(text, self.limits.max_tokens)?;
-        let document = parse_query(text).map_err(|error| coded(ServerError::from(error), "GRAPHQL_PARSE_FAILED"))?;
+        let document = parse_query(syntax::normalised(text))
+            .map_err(|error| coded(ServerError::from(error), "GRAPHQL_PARSE_FAILED"))?;
         Expansion::new(&document).check(&document, &self.limits)?;
         Ok(document)
     }
@@ -138,86 +147,53 @@ fn document_error(code: &str, message: String, pos: Option<Pos>) -> ServerError 
 
 /// Checks the token and nesting limits without parsing.
 fn check_tokens(text: &str, max_tokens: usize) -> Result<(), ServerError> {
-    let bytes = text.as_bytes();
-    let (mut at, mut tokens, mut nesting) = (0, 0, 0_usize);
-    while at < bytes.len() {
-        let start = at;
-        at += match bytes[at] {
-            b' ' | b'\t' | b'\r' | b'\n' | b',' => {
-                at += 1;
-                continue;
-            }
-            b'#' => {
-                at += run(&bytes[at..], |byte| byte != b'\n' && byte != b'\r');
-                continue;
-            }
-            b'"' => string_length(&bytes[at..]),
-            byte if is_word(byte) => run(&bytes[at..], is_word),
-            b'.' => run(&bytes[at..], |byte| byte == b'.').min(3),
-            _ => 1,
-        };
-        tokens += 1;
-        match bytes[start] {
+    let mut nesting = 0_usize;
+    for (index, token) in syntax::tokens(text).enumerate() {
+        let first = text.as_bytes()[token.start];
+        match first {
             b'{' | b'(' | b'[' => nesting += 1,
             b'}' | b')' | b']' => nesting = nesting.saturating_sub(1),
             _ => {}
         }
-        if tokens > max_tokens {
-            let message = format!("the document has more than {max_tokens} tokens");
+        if index >= max_tokens {
+            let message = format!(
+                "the document has more than {max_tokens} tokens (GRAPHQL_MAX_TOKENS). Pass long inputs as variables, \
+                 or split the operation"
+            );
             return Err(document_error("TOKEN_LIMIT_EXCEEDED", message, None));
         }
-        if is_word(bytes[start]) && at - start > MAX_WORD_BYTES {
-            let message = format!("a name is longer than {MAX_WORD_BYTES} bytes");
+        if syntax::is_word(first) && token.len() > MAX_WORD_BYTES {
+            let message = format!("a name is longer than {MAX_WORD_BYTES} bytes. Use a shorter one");
             return Err(document_error("TOKEN_LIMIT_EXCEEDED", message, None));
         }
         if nesting > MAX_NESTING {
-            let message = format!("brackets are nested deeper than {MAX_NESTING}");
+            let message = format!("brackets are nested deeper than {MAX_NESTING}. Nest fewer fields and values");
             return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, None));
         }
     }
     Ok(())
 }
 
-fn is_word(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-' || byte >= 0x80
-}
-
-fn run(bytes: &[u8], is_in: impl Fn(u8) -> bool) -> usize {
-    bytes.iter().position(|byte| !is_in(*byte)).unwrap_or(bytes.len())
-}
-
-/// Returns the length of the string literal at the start of `bytes`, or of all of `bytes` if it is unterminated.
-fn string_length(bytes: &[u8]) -> usize {
-    let (open, escape): (&[u8], &[u8]) = match bytes.starts_with(b"\"\"\"") {
-        true => (b"\"\"\"", b"\\\"\"\""),
-        false => (b"\"", b"\\"),
-    };
-    let mut at = open.len();
-    while at < bytes.len() {
-        if bytes[at..].starts_with(escape) {
-            at += escape.len().max(2);
-        } else if bytes[at..].starts_with(open) {
-            return at + open.len();
-        } else {
-            at += 1;
-        }
-    }
-    bytes.len()
-}
-
 /// The size of a selection after expanding fragments.
 #[derive(Clone, Copy, Default)]
 struct Size {
     depth: usize,
+    /// The nesting of selections, including those of fragments.
+    levels: usize,
     aliases: usize,
     fields: usize,
     introspection_lists: usize,
 }
 
 impl Size {
+    fn in_fragment(self) -> Size {
+        Size { levels: self.levels + 1, ..self }
+    }
+
     fn beside(self, other: Size) -> Size {
         Size {
             depth: self.depth.max(other.depth),
+            levels: self.levels.max(other.levels),
             aliases: self.aliases.saturating_add(other.aliases),
             fields: self.fields.saturating_add(other.fields),
             introspection_lists: self.introspection_lists.max(other.introspection_lists),
@@ -241,7 +217,11 @@ impl<'a> Expansion<'a> {
         for (_, operation) in document.operations.iter() {
             let size = self.measure(&operation.node.selection_set.node)?;
             if size.depth > limits.max_depth {
-                let message = format!("the operation is {} levels deep; the limit is {}", size.depth, limits.max_depth);
+                let message = format!(
+                    "the operation is {} levels deep; the limit is {} (GRAPHQL_MAX_DEPTH). Ask for the deeper fields \
+                     in a second operation",
+                    size.depth, limits.max_depth
+                );
                 return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, Some(operation.pos)));
             }
             whole = whole.beside(size);
@@ -253,16 +233,33 @@ impl<'a> Expansion<'a> {
             return Err(document_error("GRAPHQL_VALIDATION_FAILED", message, Some(fragment.pos)));
         }
         if whole.introspection_lists > MAX_INTROSPECTION_LISTS {
-            let message = "introspection lists (such as fields) are nested more than 2 levels deep".to_owned();
+            let message = format!(
+                "introspection lists (such as fields) are nested {} levels deep; the limit is \
+                 {MAX_INTROSPECTION_LISTS}. Ask for each type by its name",
+                whole.introspection_lists
+            );
             return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, None));
         }
         if whole.aliases > limits.max_aliases {
-            let message = format!("the document has {} aliases; the limit is {}", whole.aliases, limits.max_aliases);
+            let message = format!(
+                "the document has {} aliases; the limit is {} (GRAPHQL_MAX_ALIASES). Split it into several requests",
+                whole.aliases, limits.max_aliases
+            );
             return Err(document_error("ALIAS_LIMIT_EXCEEDED", message, None));
         }
         if whole.fields > MAX_FIELDS {
-            let message = format!("the document expands to more than {MAX_FIELDS} fields");
+            let message = format!(
+                "the document expands to {} fields; the limit is {MAX_FIELDS}. Spread fewer or smaller fragments",
+                whole.fields
+            );
             return Err(document_error("COMPLEXITY_LIMIT_EXCEEDED", message, None));
+        }
+        if whole.levels > MAX_LEVELS {
+            let message = format!(
+                "fields and fragments are nested {} levels deep; the limit is {MAX_LEVELS}. Nest fewer fragments",
+                whole.levels
+            );
+            return Err(document_error("DEPTH_LIMIT_EXCEEDED", message, None));
         }
         let mut operations = document.operations.iter();
         operations
@@ -279,20 +276,23 @@ impl<'a> Expansion<'a> {
                     let is_list = INTROSPECTION_LISTS.contains(&name);
                     Size {
                         depth: if name.starts_with("__") { 0 } else { children.depth + 1 },
+                        levels: children.levels + usize::from(!field.node.selection_set.node.items.is_empty()),
                         aliases: children.aliases.saturating_add(field.node.alias.is_some().into()),
                         fields: children.fields.saturating_add(1),
                         introspection_lists: children.introspection_lists + usize::from(is_list),
                     }
                 }
-                Selection::InlineFragment(fragment) => self.measure(&fragment.node.selection_set.node)?,
-                Selection::FragmentSpread(spread) => self.fragment(&spread.node.fragment_name.node, spread.pos)?,
+                Selection::InlineFragment(fragment) => self.measure(&fragment.node.selection_set.node)?.in_fragment(),
+                Selection::FragmentSpread(spread) => {
+                    self.fragment(&spread.node.fragment_name.node, spread.pos)?.in_fragment()
+                }
             };
             sum = sum.beside(size);
         }
         Ok(sum)
     }
 
-    /// Returns a fragment's size. An unknown fragment has size zero: validation reports it with a better message.
+    /// Returns a fragment's size. An unknown fragment counts as a field: validation reports it with a better message.
     fn fragment(&mut self, name: &'a Name, pos: Pos) -> Result<Size, ServerError> {
         match self.measured.get(name.as_str()) {
             Some(Some(size)) => return Ok(*size),
@@ -302,7 +302,7 @@ impl<'a> Expansion<'a> {
             }
             None => {}
         }
-        let Some(fragment) = self.fragments.get(name) else { return Ok(Size::default()) };
+        let Some(fragment) = self.fragments.get(name) else { return Ok(Size { fields: 1, ..Size::default() }) };
         self.measured.insert(name.as_str(), None);
         let size = self.measure(&fragment.node.selection_set.node)?;
         self.measured.insert(name.as_str(), Some(size));
@@ -390,6 +390,7 @@ mod tests {
         for n in 0..100 {
             bomb += &format!(" fragment f{n} on Query {{...f{} ...f{}}}", n + 1, n + 1);
         }
+        assert_eq!(refused(&bomb).as_deref(), Some("COMPLEXITY_LIMIT_EXCEEDED"), "the last one is unknown");
         bomb += " fragment f100 on Query {a}";
         assert_eq!(refused(&bomb).as_deref(), Some("COMPLEXITY_LIMIT_EXCEEDED"));
         let cycle = "{...a} fragment a on Query {...b} fragment b on Query {...a}";

@@ -5,9 +5,13 @@
 //! top-level error with `extensions.code`: `UNAUTHENTICATED`, `FORBIDDEN`, `RATE_LIMITED`, `REQUEST_IN_FLIGHT`,
 //! `UNAVAILABLE`, `INTERNAL`.
 
+use std::sync::Arc;
+
 use async_graphql::{Context, ErrorExtensionValues, SimpleObject};
 use axum::http::StatusCode;
 use service::{Error, FieldError, Found};
+
+use crate::execution::Meter;
 
 /// Why a mutation was rejected, for display to the user or in a form.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
@@ -103,11 +107,13 @@ pub fn found<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
 
 /// Adds a top-level error for the current field to the response, without failing the field.
 pub fn add_field_error(ctx: &Context<'_>, error: Error) {
+    if let Some(meter) = ctx.data_opt::<Arc<Meter>>() {
+        meter.hold(error.message.len());
+    }
     ctx.add_error(ctx.set_error_path(fault(error).into_server_error(ctx.item.pos)));
 }
 
-/// Turns an error into `None` and adds it to the response, for fields that another service resolves. If the resolver
-/// returned the error instead, the field would be omitted and not null.
+/// Turns an error into `None` and adds it to the response, for fields that another service resolves.
 pub fn or_null<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
     asked.map_err(|error| add_field_error(ctx, error)).ok()
 }

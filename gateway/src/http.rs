@@ -4,13 +4,12 @@
 //! `application/json`, it gets 200 with `errors`. A malformed request gets 400 with both. Only `application/json`
 //! bodies are accepted, because a cross-site form cannot send them.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Instant;
 
 use async_graphql::parser::types::OperationType;
-use async_graphql::{Request, Response, ServerError, Value, Variables};
-use axum::body::Body;
+use async_graphql::{Response, ServerError, Value, Variables};
+use axum::body::{Body, Bytes};
 use axum::extract::{FromRequest, FromRequestParts, State};
 use axum::http::header::{
     ACCEPT, ALLOW, AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE, HeaderValue, SET_COOKIE, UPGRADE, VARY, WWW_AUTHENTICATE,
@@ -18,14 +17,15 @@ use axum::http::header::{
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Redirect};
-use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use service::{Caller, Error, HoldsToken};
 use traces::Span;
 
-use crate::document::{asks_only_for, check_variables, coded, executed, operation, with_defaults};
+use crate::document::{asks_only_for, check_arguments, check_variables, coded, operation, with_defaults};
+use crate::execution::{Executable, Outcome, Reservation};
 use crate::loaders::Loaders;
+use crate::persisted::PersistedQuery;
 use crate::response_cache::{self, CacheKey};
 use crate::scope::Scope;
 use crate::session::{SESSION_FIELDS, Session};
@@ -105,9 +105,17 @@ pub struct Parameters {
     operation_name: Option<String>,
     #[serde(default)]
     variables: Variables,
-    /// Allowed by the specification and ignored, but must be an object.
-    #[serde(rename = "extensions")]
-    _extensions: Option<HashMap<String, IgnoredAny>>,
+    extensions: Option<Extensions>,
+}
+
+/// A request's `extensions`. Unknown ones are allowed by the specification, and ignored.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Extensions {
+    persisted_query: Option<PersistedQuery>,
+    /// Without a flattened field, serde would also accept an array.
+    #[serde(flatten)]
+    _others: serde::de::IgnoredAny,
 }
 
 impl Parameters {
@@ -136,12 +144,13 @@ impl QueryString {
     fn parameters(self) -> Result<Parameters, serde_json::Error> {
         let given = |text: Option<String>| text.filter(|text| !text.is_empty());
         let variables = given(self.variables).map(|text| serde_json::from_str(&text)).transpose()?;
-        let extensions = given(self.extensions).map(|text| serde_json::from_str(&text)).transpose()?;
+        let extensions: Option<Option<Extensions>> =
+            given(self.extensions).map(|text| serde_json::from_str(&text)).transpose()?;
         Ok(Parameters {
             query: self.query,
             operation_name: self.operation_name,
             variables: variables.unwrap_or_default(),
-            _extensions: extensions,
+            extensions: extensions.flatten(),
         })
     }
 }
@@ -195,12 +204,14 @@ pub enum Refused {
     Document(ServerError),
     /// This transport does not allow this operation type.
     WrongTransport(ServerError),
+    /// The request has only a hash, and must be repeated with its document.
+    NotPersisted(ServerError),
 }
 
 /// An operation within its limits, ready to be executed.
 pub struct Prepared {
-    /// The request to execute.
-    pub request: Request,
+    /// The operation to execute.
+    pub executable: Executable,
     /// The operation's type; `None` if the request selects no operation of its document.
     pub kind: Option<OperationType>,
     /// Whether the response depends only on the catalogue.
@@ -232,7 +243,11 @@ impl Gateway {
         session: Arc<Session>,
         transport: RequestTransport,
     ) -> Result<Prepared, Refused> {
-        let Some(text) = parameters.query.filter(|text| !text.trim().is_empty()) else {
+        let mut text = parameters.query.filter(|text| !text.trim().is_empty());
+        if let Some(query) = parameters.extensions.and_then(|extensions| extensions.persisted_query) {
+            text = Some(self.persisted.resolve(&query, text).await?);
+        }
+        let Some(text) = text else {
             let error = ServerError::new("`query` is missing: it must contain the GraphQL document", None);
             return Err(Refused::Malformed(coded(error, "BAD_REQUEST")));
         };
@@ -252,6 +267,15 @@ impl Gateway {
         let kind = operation.map(|operation| operation.ty);
         let is_catalogue_query = operation.is_some_and(response_cache::is_catalogue_query);
         let is_session_mutation = operation.is_some_and(|operation| asks_only_for(operation, &SESSION_FIELDS));
+        let mut variables = parameters.variables;
+        if let Some(operation) = operation {
+            variables = with_defaults(variables, operation);
+        }
+        check_variables(&document, &variables).map_err(Refused::Document)?;
+        if let Some(operation) = operation {
+            check_arguments(operation, &document.fragments, &variables).map_err(Refused::Document)?;
+        }
+        let meter = self.executor.meter(&document, operation, &variables);
         let span = operation.map_or_else(Span::none, spans::begin);
         let scope = Scope {
             caller,
@@ -260,31 +284,30 @@ impl Gateway {
             keys: self.config.keys.clone(),
             demo: self.config.demo.clone(),
             live: self.live.clone(),
-            loaders: Loaders::new(self.clients.clone()),
+            loaders: Loaders::new(self.clients.clone(), meter.clone()),
         };
-        let mut request = Request::new(text).data(Arc::new(scope));
-        request.operation_name = parameters.operation_name;
-        request.variables = match operation {
-            Some(operation) => with_defaults(parameters.variables, operation),
-            None => parameters.variables,
-        };
-        check_variables(&document, &request.variables).map_err(Refused::Document)?;
-        request.set_parsed_query(executed(&document, request.operation_name.as_deref(), &request.variables));
-        Ok(Prepared { request, kind, is_catalogue_query, is_session_mutation, span })
+        let (name, has_directives) = (parameters.operation_name, text.contains('@'));
+        let executable = Executable { document, name, variables, has_directives, scope: Arc::new(scope), meter };
+        Ok(Prepared { executable, kind, is_catalogue_query, is_session_mutation, span })
     }
 
     async fn respond(&self, parameters: Parameters, context: RequestContext<'_>) -> axum::response::Response {
         let RequestContext { caller, invalid_token, session, transport, media_type, cache_key } = context;
         let prepared = self.prepare(parameters, caller, session.clone(), transport).await;
-        if let Some(error) = invalid_token
-            && !prepared.as_ref().is_ok_and(|prepared| prepared.is_session_mutation)
-        {
+        // An unknown hash may be that of a session mutation.
+        let may_ignore_token = match &prepared {
+            Ok(prepared) => prepared.is_session_mutation,
+            Err(refused) => matches!(refused, Refused::NotPersisted(_)),
+        };
+        if let Some(error) = invalid_token.filter(|_| !may_ignore_token) {
             return unauthenticated(error, media_type);
         }
         let prepared = match prepared {
             Ok(prepared) => prepared,
             Err(Refused::Malformed(error)) => return refuse(error, StatusCode::BAD_REQUEST, media_type),
             Err(Refused::Document(error)) => return refuse(error, media_type.refusal(), media_type),
+            // Some clients stop using persisted queries after a 400.
+            Err(Refused::NotPersisted(error)) => return refuse(error, StatusCode::OK, media_type),
             Err(Refused::WrongTransport(error)) if transport == RequestTransport::Get => {
                 let mut response = refuse(error, StatusCode::METHOD_NOT_ALLOWED, media_type);
                 response.headers_mut().insert(ALLOW, HeaderValue::from_static("POST"));
@@ -293,7 +316,8 @@ impl Gateway {
             Err(Refused::WrongTransport(error)) => return refuse(error, media_type.refusal(), media_type),
         };
         let started = Instant::now();
-        let response = with_codes(prepared.span.around(self.schema.execute(prepared.request)).await);
+        let Outcome { response, reservation, .. } =
+            prepared.span.around(self.executor.execute(prepared.executable)).await;
         spans::end(prepared.span, &response);
         record(prepared.kind, &response.errors, started);
         let status = if is_request_error(&response) { media_type.refusal() } else { StatusCode::OK };
@@ -304,6 +328,8 @@ impl Gateway {
         if let Some(cache_key) = cache_key.filter(|_| prepared.is_catalogue_query && response.errors.is_empty()) {
             self.response_cache.insert(cache_key, &json).await;
         }
+        drop(response);
+        let json = Bytes::from_owner(Unsent { _reservation: reservation.shrunk_to(json.capacity()), json });
         let mut answer = json_response(json, status, media_type);
         if let Some(cookie) = session.cookie() {
             answer.headers_mut().append(SET_COOKIE, cookie);
@@ -312,6 +338,18 @@ impl Gateway {
             answer.extensions_mut().insert(HoldsToken);
         }
         answer
+    }
+}
+
+/// A response body, which counts against the memory budget until the client has read it.
+struct Unsent {
+    json: String,
+    _reservation: Reservation,
+}
+
+impl AsRef<[u8]> for Unsent {
+    fn as_ref(&self) -> &[u8] {
+        self.json.as_bytes()
     }
 }
 
@@ -476,7 +514,9 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
             };
             gateway.respond(parameters, context).await
         }
-        Err(error) => bad_request(format!("`variables` and `extensions` must be JSON objects: {error}"), media_type),
+        Err(error) => {
+            bad_request(format!("`variables` or `extensions` is not a valid JSON object: {error}"), media_type)
+        }
     }
 }
 

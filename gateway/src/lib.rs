@@ -10,6 +10,7 @@ mod demo;
 mod destinations;
 mod document;
 mod errors;
+mod execution;
 mod graphiql;
 mod http;
 mod imports;
@@ -18,6 +19,7 @@ mod loaders;
 mod openapi;
 mod operations;
 mod orders;
+mod persisted;
 mod pictures;
 mod products;
 mod reports;
@@ -53,6 +55,7 @@ use users_client::UsersApi;
 
 pub use demo::{Demo, DemoLogin, SendPoison, poison_over};
 pub use document::DocumentLimits;
+pub use execution::ResponseLimits;
 pub use live::{TapSource, tap_source};
 pub use openapi::openapi;
 pub use operations::Operated;
@@ -60,9 +63,10 @@ pub use schema::sdl;
 pub use websocket::WebSocketLimits;
 
 use document::Documents;
+use execution::Executor;
 use live::LiveOrders;
+use persisted::PersistedQueries;
 use response_cache::ResponseCache;
-use schema::Schema;
 
 /// The service's name in logs, metrics and configuration.
 pub const SERVICE: &str = "gateway";
@@ -106,9 +110,11 @@ pub struct GatewayConfig {
     pub allowed_origins: Vec<HeaderValue>,
     /// Limits on GraphQL documents.
     pub document: DocumentLimits,
-    /// Maximum complexity of an operation. Each field costs 1, multiplied by `first` in a connection and by the typical
-    /// length in other lists.
+    /// Maximum estimated cost of an operation, checked before it runs. Each field costs 1, multiplied by `first` in a
+    /// connection and by the typical length in other lists.
     pub max_complexity: usize,
+    /// Limits on a response, checked while it is built.
+    pub response: ResponseLimits,
     /// Limits on WebSockets.
     pub websocket: WebSocketLimits,
     /// The demo features; `None` unless the shop has demo data.
@@ -127,6 +133,7 @@ impl GatewayConfig {
             allowed_origins: Vec::new(),
             document: DocumentLimits::default(),
             max_complexity: MAX_COMPLEXITY,
+            response: ResponseLimits::default(),
             websocket: WebSocketLimits::default(),
             demo: None,
             response_cache_max_age: response_cache::MAX_AGE,
@@ -139,8 +146,9 @@ impl GatewayConfig {
 pub struct Gateway {
     clients: Arc<Clients>,
     config: GatewayConfig,
-    schema: Schema,
+    executor: Executor,
     documents: Documents,
+    persisted: PersistedQueries,
     response_cache: ResponseCache,
     live: LiveOrders,
     places: ConcurrencyLimiter,
@@ -153,7 +161,8 @@ impl Gateway {
     pub fn new(clients: Clients, tap: TapSource, config: GatewayConfig, shutdown: Shutdown) -> Arc<Gateway> {
         Arc::new(Gateway {
             clients: Arc::new(clients),
-            schema: schema::build(config.max_complexity),
+            executor: Executor::new(&config),
+            persisted: PersistedQueries::default(),
             documents: Documents::new(config.document.clone()),
             response_cache: ResponseCache::new(config.response_cache_max_age),
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),

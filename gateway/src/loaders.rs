@@ -22,6 +22,7 @@ use service::{Caller, Error};
 
 use crate::Clients;
 use crate::connections::{Connection, PageArguments};
+use crate::execution::Meter;
 use crate::orders::Order;
 use crate::products::{Category, Product, ProductGroup, StockChange};
 
@@ -140,6 +141,7 @@ impl Future for Turn {
 pub struct Loaders {
     clients: Arc<Clients>,
     batches: Mutex<Arc<Batches>>,
+    meter: Option<Arc<Meter>>,
 }
 
 #[derive(Default)]
@@ -164,9 +166,21 @@ struct Batches {
 }
 
 impl Loaders {
-    /// Creates empty loaders.
-    pub fn new(clients: Arc<Clients>) -> Self {
-        Self { clients, batches: Mutex::default() }
+    /// Creates empty loaders. The products that they load count towards `meter`.
+    pub fn new(clients: Arc<Clients>, meter: Option<Arc<Meter>>) -> Self {
+        Self { clients, batches: Mutex::default(), meter }
+    }
+
+    /// Returns a function that converts a loaded product and counts it, since it stays in memory whatever is selected.
+    fn counted(&self) -> impl Fn(products_client::Product) -> Product + Send + Sync + use<> {
+        let meter = self.meter.clone();
+        move |product| {
+            if let Some(meter) = &meter {
+                let texts = product.description.iter().chain(&product.images).chain(&product.tags);
+                meter.hold(texts.map(String::len).sum());
+            }
+            Product::from(product)
+        }
     }
 
     /// Clears all cached results, which a mutation may have made stale.
@@ -181,9 +195,10 @@ impl Loaders {
     /// Loads a product; `None` if it is no longer in the catalogue.
     pub async fn product(&self, caller: &Caller, id: ProductId) -> Result<Option<Product>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let counted = self.counted();
         let fetch = async move |ids: Vec<ProductId>| {
             let found = products.products_by_ids(&caller, &ids).await?;
-            Ok(found.into_iter().map(|product| (product.id, Product::from(product))).collect())
+            Ok(found.into_iter().map(|product| (product.id, counted(product))).collect())
         };
         self.batches().products.load(id, fetch).await
     }
@@ -201,10 +216,14 @@ impl Loaders {
     /// Loads the variants of a group. Groups are read one after another, since each may be large.
     pub async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
         let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let (counted, meter) = (self.counted(), self.meter.clone());
         let fetch = async move |ids: Vec<ProductGroupId>| {
             let mut found = HashMap::new();
             for id in ids {
-                found.insert(id, groups.variants(&caller, id).await?.into_iter().map(Product::from).collect());
+                if meter.as_ref().is_some_and(|meter| meter.is_stopped()) {
+                    break;
+                }
+                found.insert(id, groups.variants(&caller, id).await?.into_iter().map(&counted).collect());
             }
             Ok(found)
         };
@@ -260,10 +279,11 @@ impl Loaders {
         page: PageArguments,
     ) -> Result<Connection<Product>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let counted = self.counted();
         let fetch = async move |keys| {
             let ask = async |page: PageArguments, ids: Vec<CategoryId>| {
                 let found = products.products_by_categories(&caller, &ids, &page.query()).await?;
-                let connection = |products| page.connection(products, Product::from);
+                let connection = |products| page.connection(products, &counted);
                 Ok(found.into_iter().map(|one| (one.category_id, connection(one.products))).collect())
             };
             grouped(keys, ask).await
@@ -300,10 +320,11 @@ impl Loaders {
     /// Loads up to `first` related products.
     pub async fn related(&self, caller: &Caller, id: ProductId, first: Option<i64>) -> Result<Vec<Product>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let counted = self.counted();
         let fetch = async move |keys| {
             let ask = async |limit: Option<i64>, ids: Vec<ProductId>| {
                 let found = products.related_products(&caller, &RelatedQuery { ids, limit }).await?;
-                let related = |products: Vec<_>| products.into_iter().map(Product::from).collect();
+                let related = |products: Vec<_>| products.into_iter().map(&counted).collect();
                 Ok(found.into_iter().map(|one| (one.product_id, related(one.products))).collect())
             };
             grouped(keys, ask).await

@@ -1,6 +1,10 @@
 //! The GraphQL schema, merged from the queries and mutations of each domain.
 
-use async_graphql::MergedObject;
+use std::sync::LazyLock;
+
+use async_graphql::parser::types::OperationType;
+use async_graphql::registry::{MetaField, Registry};
+use async_graphql::{MergedObject, OutputType, SchemaBuilder, SubscriptionType};
 
 use crate::cart::{CartMutations, CartQueries};
 use crate::demo::{DemoMutations, DemoQueries};
@@ -53,15 +57,35 @@ pub struct Mutation(
 /// The gateway's schema.
 pub type Schema = async_graphql::Schema<Query, Mutation, Subscriptions>;
 
-/// Builds the schema. It rejects operations whose complexity exceeds `max_complexity`.
-pub fn build(max_complexity: usize) -> Schema {
-    Schema::build(Query::default(), Mutation::default(), Subscriptions)
-        .limit_complexity(max_complexity)
-        .disable_suggestions()
-        .finish()
+/// The schema's types, without those of introspection. A [`Schema`] keeps its own registry private.
+pub static TYPES: LazyLock<Registry> = LazyLock::new(|| {
+    let mut registry = Registry::default();
+    <Query as OutputType>::create_type_info(&mut registry);
+    <Mutation as OutputType>::create_type_info(&mut registry);
+    <Subscriptions as SubscriptionType>::create_type_info(&mut registry);
+    registry
+});
+
+/// Returns the name of an operation's root type.
+pub fn root_type(kind: OperationType) -> &'static str {
+    match kind {
+        OperationType::Query => "Query",
+        OperationType::Mutation => "Mutation",
+        OperationType::Subscription => "Subscription",
+    }
+}
+
+/// Returns the declaration of an object type's field.
+pub fn field_of(parent: &str, name: &str) -> Option<&'static MetaField> {
+    TYPES.types.get(parent)?.field_by_name(name)
+}
+
+/// Starts to build the schema, without limits.
+pub fn builder() -> SchemaBuilder<Query, Mutation, Subscriptions> {
+    Schema::build(Query::default(), Mutation::default(), Subscriptions).disable_suggestions()
 }
 
 /// Returns the schema as SDL, as committed in `schema.graphql`.
 pub fn sdl() -> String {
-    build(usize::MAX).sdl()
+    builder().finish().sdl()
 }

@@ -8,7 +8,7 @@ use std::future::pending;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use async_graphql::{Pos, Response, ServerError, Value};
+use async_graphql::{Pos, ServerError};
 use axum::extract::FromRequestParts;
 use axum::extract::ws::{CloseFrame, Message, WebSocket, WebSocketUpgrade};
 use axum::http::header::{HeaderValue, ORIGIN};
@@ -27,7 +27,8 @@ use tracing::Instrument;
 use crate::Gateway;
 use crate::document::coded;
 use crate::errors::fault;
-use crate::http::{Parameters, Refused, RequestTransport, is_request_error, record, to_json, with_codes};
+use crate::execution::Outcome;
+use crate::http::{Parameters, Refused, RequestTransport, record, to_json};
 use crate::session::is_own_origin;
 
 const PROTOCOL: &str = "graphql-transport-ws";
@@ -36,6 +37,8 @@ const PROTOCOL: &str = "graphql-transport-ws";
 const READ_BUFFER_BYTES: usize = 4096;
 /// The connection is closed if the client does not accept a message within this time.
 const SEND_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long the closing handshake may take.
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Interval between pings. The connection is closed after two unanswered pings.
 const PING_INTERVAL: Duration = Duration::from_secs(30);
 
@@ -187,7 +190,7 @@ const MAX_MESSAGES_PER_FLUSH: usize = 8;
 
 /// An item of an operation's output stream.
 enum Output {
-    Result(Box<Response>),
+    Result(Box<Outcome>),
     End,
 }
 
@@ -208,14 +211,20 @@ impl Connection {
     }
 
     async fn run(mut self, mut socket: WebSocket) {
-        let close = match self.serve(&mut socket).await {
-            Ok(()) => return,
-            Err(close) => close,
-        };
-        tracing::debug!(code = close.0, reason = close.1, "closing a WebSocket");
-        let frame = Message::Close(Some(CloseFrame { code: close.0, reason: close.1.into() }));
-        if let Ok(Err(error)) = timeout(SEND_TIMEOUT, socket.send(frame)).await {
-            tracing::debug!(%error, "the WebSocket was already closed");
+        let served = self.serve(&mut socket).await;
+        drop(self);
+        if let Err(close) = served {
+            tracing::debug!(code = close.0, reason = close.1, "closing a WebSocket");
+            let frame = Message::Close(Some(CloseFrame { code: close.0, reason: close.1.into() }));
+            if in_time(socket.send(frame)).await.is_err() {
+                return;
+            }
+        }
+        // Reading sends the reply to the client's close frame, or receives its reply to ours. Dropping a socket with
+        // unread data would reset the connection, and the client could lose the close code.
+        let handshake = async { while let Some(Ok(_)) = socket.recv().await {} };
+        if timeout(CLOSE_TIMEOUT, handshake).await.is_err() {
+            tracing::debug!("the client did not complete the closing handshake");
         }
     }
 
@@ -341,16 +350,18 @@ impl Connection {
             }
         };
         match self.gateway.prepare(parameters, self.caller.clone(), Arc::default(), RequestTransport::WebSocket).await {
-            Err(Refused::Malformed(error) | Refused::Document(error) | Refused::WrongTransport(error)) => {
-                send_message(socket, &Outgoing::Error { id: &id, payload: &[error] }).await
-            }
+            Err(
+                Refused::Malformed(error)
+                | Refused::Document(error)
+                | Refused::WrongTransport(error)
+                | Refused::NotPersisted(error),
+            ) => send_message(socket, &Outgoing::Error { id: &id, payload: &[error] }).await,
             Ok(prepared) => {
                 let cancelled = CancellationToken::new();
                 let (kind, started) = (prepared.kind, Instant::now());
-                let results = self.gateway.schema.execute_stream(prepared.request).map(move |response| {
-                    let response = with_codes(response);
-                    record(kind, &response.errors, started);
-                    Output::Result(Box::new(response))
+                let results = self.gateway.executor.execute_stream(prepared.executable).map(move |outcome| {
+                    record(kind, &outcome.response.errors, started);
+                    Output::Result(Box::new(outcome))
                 });
                 let outputs = results.chain(stream::once(async { Output::End }));
                 let of_id = id.clone();
@@ -368,15 +379,14 @@ impl Connection {
         if self.gateway.shutdown.is_draining() {
             return Err(Close::GOING_AWAY);
         }
-        let response = match output {
-            Output::Result(response) => response,
+        let Outcome { response, is_failure, reservation: _reservation } = match output {
+            Output::Result(outcome) => *outcome,
             Output::End => {
                 self.operations.remove(id);
                 return send_message(socket, &Outgoing::Complete { id }).await;
             }
         };
-        let could_not_begin = is_request_error(&response) || (response.is_err() && response.data == Value::Null);
-        if could_not_begin {
+        if is_failure {
             if let Some(operation) = self.operations.remove(id) {
                 operation.cancel();
             }

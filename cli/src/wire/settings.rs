@@ -327,6 +327,7 @@ impl Settings {
             allowed_origins: self.app(ServiceName::Gateway)?.cors_allowed_origins,
             document: limits.document.clone(),
             max_complexity: limits.max_complexity,
+            response: limits.response,
             websocket: limits.websocket.clone(),
             ..gateway::GatewayConfig::new(self.keys()?)
         })

@@ -17,6 +17,7 @@ use async_graphql_value::Value as Argument;
 
 use super::uses::Uses;
 use super::{Fragments, operation};
+use crate::schema::root_type;
 
 /// Returns the rewritten document for one operation. `variables` must include the default values.
 pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &Variables) -> ExecutableDocument {
@@ -47,7 +48,7 @@ pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &V
     executed
 }
 
-/// Returns the optional variables that have neither a value nor a default. Required ones are left to validation.
+/// Returns the optional variables that have neither a value nor a default. Required ones are checked earlier.
 fn unsent(operation: &OperationDefinition, variables: &Variables) -> HashSet<Name> {
     let definitions = operation.variable_definitions.iter().map(|definition| &definition.node);
     let unsent = definitions.filter(|definition| {
@@ -123,12 +124,7 @@ struct Root<'a> {
 
 impl<'a> Root<'a> {
     fn new(kind: OperationType, fragments: &'a mut Fragments, variables: &'a Variables) -> Self {
-        let type_name = match kind {
-            OperationType::Query => "Query",
-            OperationType::Mutation => "Mutation",
-            OperationType::Subscription => "Subscription",
-        };
-        Self { type_name, fragments, variables, places: HashMap::new(), items: Vec::new() }
+        Self { type_name: root_type(kind), fragments, variables, places: HashMap::new(), items: Vec::new() }
     }
 
     /// Adds fields, including those of fragments. The emptied fragments stay, so that validation sees their directives
@@ -181,14 +177,42 @@ impl<'a> Root<'a> {
     }
 }
 
+/// Returns the fields of a selection and of its fragments, which must have no cycles. With `variables`, skipped fields
+/// are left out. The schema has no interfaces or unions, so every fragment of a valid document applies.
+pub fn selected<'a>(
+    selection: &'a SelectionSet,
+    fragments: &'a Fragments,
+    variables: Option<&Variables>,
+) -> Vec<&'a Field> {
+    let mut fields = Vec::with_capacity(selection.items.len());
+    for item in &selection.items {
+        if variables.is_some_and(|variables| !is_executed(item.node.directives(), variables)) {
+            continue;
+        }
+        let inner = match &item.node {
+            Selection::Field(field) => {
+                fields.push(&field.node);
+                continue;
+            }
+            Selection::InlineFragment(fragment) => &fragment.node.selection_set,
+            Selection::FragmentSpread(spread) => match fragments.get(&spread.node.fragment_name.node) {
+                Some(fragment) => &fragment.node.selection_set,
+                None => continue,
+            },
+        };
+        fields.extend(selected(&inner.node, fragments, variables));
+    }
+    fields
+}
+
 /// Whether `@include` and `@skip` allow a selection. As in async-graphql, any value but `true` counts as false.
 /// Validation rejects other directives.
 fn is_executed(directives: &[Positioned<Directive>], variables: &Variables) -> bool {
     directives.iter().all(|directive| {
-        let condition = directive.node.get_argument("if").map(|condition| condition.node.clone());
-        let value =
-            condition.map(|condition| condition.into_const_with(|name| variables.get(&name).cloned().ok_or(())));
-        let is_true = value == Some(Ok(Value::Boolean(true)));
+        let is_true = match directive.node.get_argument("if").map(|condition| &condition.node) {
+            Some(Argument::Variable(name)) => variables.get(name) == Some(&Value::Boolean(true)),
+            condition => condition == Some(&Argument::Boolean(true)),
+        };
         match directive.node.name.node.as_str() {
             "include" => is_true,
             "skip" => !is_true,

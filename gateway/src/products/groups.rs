@@ -94,7 +94,7 @@ impl ProductGroup {
         Ok(i32::try_from(self.0.version)?)
     }
 
-    /// All variants, oldest first; up to 2,048. The query's cost counts them as 150, so ask for one group at a time.
+    /// All variants, oldest first; up to 2,048. Each one counts towards the query's cost, so ask for one group at a time.
     #[graphql(complexity = "child_complexity.saturating_mul(150).saturating_add(1)")]
     async fn variants(&self, ctx: &Context<'_>) -> Result<Vec<Product>> {
         let scope = Scope::of(ctx);

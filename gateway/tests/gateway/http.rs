@@ -77,6 +77,7 @@ async fn what_is_no_graphql_request_is_400_under_both_media_types() {
         json!({"query": "{ __typename }", "variables": [1]}),
         json!({"query": "{ __typename }", "operationName": 1}),
         json!({"query": "{ __typename }", "extensions": "x"}),
+        json!({"query": "{ __typename }", "extensions": [null]}),
         json!([{"query": "{ __typename }"}]),
         json!(["{ __typename }"]),
         json!("{ __typename }"),
@@ -156,7 +157,12 @@ async fn a_bad_token_is_the_whole_requests_fault() {
 
 async fn refusal(running: &Running, query: &str) -> Option<Value> {
     let (status, _, answer) = send(running, post(json!({"query": query}), HONEST, None)).await;
-    (status == 400).then(|| answer["errors"][0]["message"].clone())
+    let (error, details) = (&answer["errors"][0], &answer["errors"][0]["extensions"]);
+    (status == 400).then(|| {
+        let figures = format!("cost is {}; the limit is 20000 (GRAPHQL_MAX_COMPLEXITY). Ask for", details["cost"]);
+        assert!(error["message"].as_str().unwrap().contains(&figures), "{error}");
+        details["code"].clone()
+    })
 }
 
 #[tokio::test]
@@ -185,16 +191,17 @@ async fn complexity_admits_what_a_page_needs_and_no_more() {
     for query in admitted {
         assert_eq!(refusal(&running, &query).await, None, "{query}");
     }
+    let too_complex = Some(json!("COMPLEXITY_LIMIT_EXCEEDED"));
     let squared = connection("products", &format!("category {{ {} }}", connection("products", "id name")));
-    assert_eq!(refusal(&running, &format!("{{ {squared} }}")).await, Some(json!("Query is too complex.")));
+    assert_eq!(refusal(&running, &format!("{{ {squared} }}")).await, too_complex);
     // Lists without `first` multiply as well: the facets of a category's products are all categories again.
     let node = |node: &str| format!("products(first: 1) {{ facets {{ categories {{ category {{ {node} }} }} }} }}");
     let cubed = format!("{{ categories {{ {} }} }}", node(&node(&connection("products", "id name description"))));
-    assert_eq!(refusal(&running, &cubed).await, Some(json!("Query is too complex.")));
+    assert_eq!(refusal(&running, &cubed).await, too_complex);
     // An order has several items, and a request has room for one export.
     let orders = connection("orders", &order);
     for twice in [format!("{{ {orders} more: {orders} }}"), "{ exportMyData more: exportMyData }".to_owned()] {
-        assert_eq!(refusal(&running, &twice).await, Some(json!("Query is too complex.")), "{twice}");
+        assert_eq!(refusal(&running, &twice).await, too_complex, "{twice}");
     }
     let negative = squared.replace("first: 100", "first: -2147483648");
     assert_eq!(refusal(&running, &format!("{{ {negative} }}")).await, None);

@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
 mod catalogue;
+mod cost;
 mod demo;
 mod destinations;
 mod executed;
@@ -20,5 +21,6 @@ mod shop_catalogue;
 mod shop_operations;
 mod shop_payments;
 mod shop_reports;
+mod specification;
 mod support;
 mod websocket;

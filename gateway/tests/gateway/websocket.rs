@@ -137,6 +137,42 @@ async fn every_state_of_an_order_arrives_and_the_stream_ends() {
 }
 
 #[tokio::test]
+async fn a_close_frame_is_answered() {
+    use tokio_tungstenite::tungstenite::protocol::CloseFrame;
+
+    let running = Running::new();
+    for code in [1000, 4000] {
+        let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
+        client.0.close(Some(CloseFrame { code: code.into(), reason: "done".into() })).await.unwrap();
+        assert_eq!(client.close_code().await, code);
+    }
+}
+
+#[tokio::test]
+async fn each_event_is_metered_and_has_its_nulls_propagated() {
+    let mut running = Running::with(|config| config.response.max_cost = 300);
+    let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
+    let id = running.shop.order.lock().unwrap().id;
+    let subscription = |selection: &str| format!("subscription {{ orderStatus(orderId: \"{id}\") {{ {selection} }} }}");
+    client.subscribe("1", &subscription("status timeline { event } items { product { name } }")).await;
+    assert_eq!(client.status().await, "PENDING");
+    assert_eq!(tap(&mut running).await, TapIs::Open);
+    // Together, these events cost more than the limit.
+    for _ in 0..10 {
+        tell(&running, &[CartValidated]);
+        assert_eq!(client.status().await, "CART_VALIDATED");
+    }
+    running.shop.refuse("timelines", service::Error::unavailable("it restarts"));
+    tell(&running, &[InventoryReserved]);
+    let failed = client.hear().await;
+    assert_eq!((&failed["type"], failed["payload"].get("data")), (&json!("next"), Some(&Value::Null)), "{failed}");
+
+    client.subscribe("2", &subscription("items { product { related { related { id } } } }")).await;
+    let refused = client.hear().await;
+    assert_eq!(refused["payload"][0]["extensions"]["code"], "COMPLEXITY_LIMIT_EXCEEDED", "{refused}");
+}
+
+#[tokio::test]
 async fn what_a_gap_swallowed_is_read() {
     let mut running = Running::new();
     let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;

@@ -59,6 +59,8 @@ pub struct Graphql {
     pub document: DocumentLimits,
     /// Maximum complexity of an operation.
     pub max_complexity: usize,
+    /// Limits on a response's cost and size.
+    pub response: gateway::ResponseLimits,
     /// WebSocket limits.
     pub websocket: WebSocketLimits,
 }
@@ -196,6 +198,7 @@ fn retention(env: &Env) -> Result<Retention, ConfigError> {
 
 fn graphql(env: &Env) -> Result<Graphql, ConfigError> {
     let (document, websocket) = (DocumentLimits::default(), WebSocketLimits::default());
+    let response = gateway::ResponseLimits::default();
     Ok(Graphql {
         document: DocumentLimits {
             max_depth: whole(env, "GRAPHQL_MAX_DEPTH", document.max_depth, 1)?,
@@ -203,6 +206,10 @@ fn graphql(env: &Env) -> Result<Graphql, ConfigError> {
             max_tokens: whole(env, "GRAPHQL_MAX_TOKENS", document.max_tokens, 1)?,
         },
         max_complexity: whole(env, "GRAPHQL_MAX_COMPLEXITY", gateway::MAX_COMPLEXITY, 1)?,
+        response: gateway::ResponseLimits {
+            max_cost: whole(env, "GRAPHQL_MAX_COST", response.max_cost, 1)?,
+            max_bytes: whole(env, "GRAPHQL_MAX_RESPONSE_BYTES", response.max_bytes, 1024)?,
+        },
         websocket: WebSocketLimits {
             max_connections: whole(env, "WEBSOCKET_MAX_CONNECTIONS", websocket.max_connections, 1)?,
             max_operations: whole(env, "WEBSOCKET_MAX_OPERATIONS", websocket.max_operations, 1)?,

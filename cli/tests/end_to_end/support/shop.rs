@@ -273,6 +273,14 @@ impl Shop {
         };
     }
 
+    /// The most memory that the service's process has had resident, in bytes. Linux only.
+    pub fn peak_memory(&self, service: &str) -> u64 {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.processes[service].id()));
+        let status = status.expect("the status of the process");
+        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
+        peak.expect("a peak").trim().parse::<u64>().expect("a number") * 1024
+    }
+
     /// A variable of its environment.
     pub fn setting(&self, variable: &str) -> &str {
         &self.environment[variable]

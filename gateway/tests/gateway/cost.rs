@@ -1,0 +1,68 @@
+//! Tests of the limits that apply while a response is built.
+
+use serde_json::{Value, json};
+use service::Role;
+
+use crate::support::Running;
+
+/// Gives the fake shop's three orders this many lines each.
+fn set_lines(running: &Running, lines: usize) {
+    let mut order = running.shop.order.lock().unwrap();
+    order.items = order.items.iter().cycle().take(lines).cloned().collect();
+}
+
+fn assert_refused(answer: &Value, limit: u64) {
+    let error = &answer["errors"][0];
+    assert_eq!(error["extensions"]["code"], "COMPLEXITY_LIMIT_EXCEEDED", "{answer}");
+    let cost = error["extensions"]["cost"].as_u64().unwrap();
+    assert!(cost > limit && error["extensions"]["limit"] == limit && answer["data"].is_null(), "{answer}");
+    let message = error["message"].as_str().unwrap();
+    assert!(message.contains(&cost.to_string()) && message.contains(&limit.to_string()), "{message}");
+}
+
+#[tokio::test]
+async fn the_cost_follows_the_real_length_of_lists() {
+    let running = Running::with(|config| config.response.max_cost = 2_000);
+    let token = running.shop.token(Role::User);
+    let query = "{ orders { edges { node { ...f } } } } fragment f on Order { items { a: quantity b: __typename } }";
+    set_lines(&running, 100);
+    assert_eq!(running.post(query, Some(&token)).await["errors"], Value::Null);
+    set_lines(&running, 300);
+    assert_refused(&running.post(query, Some(&token)).await, 2_000);
+    assert_refused(&running.post("{ __schema { types { fields { name type { name } } } } }", None).await, 2_000);
+}
+
+#[tokio::test]
+async fn long_texts_and_keys_count_towards_the_size() {
+    let running = Running::with(|config| config.response.max_bytes = 10_000);
+    let token = running.shop.token(Role::User);
+    let query = |selection: &str| format!("{{ orders {{ edges {{ node {{ items {{ {selection} }} }} }} }} }}");
+    set_lines(&running, 20);
+    assert_eq!(running.post(&query("name"), Some(&token)).await["errors"], Value::Null);
+    assert_refused(&running.post(&query(&format!("{}: __typename", "a".repeat(200))), Some(&token)).await, 10_000);
+    running.shop.order.lock().unwrap().items[0].name = "a".repeat(5_000);
+    assert_refused(&running.post(&query("name"), Some(&token)).await, 10_000);
+}
+
+#[tokio::test]
+async fn a_mutation_whose_result_is_refused_says_that_it_ran() {
+    let running = Running::with(|config| config.response.max_cost = 500);
+    let add = format!("addToCart(input: {{productId: \"{}\"}})", running.shop.products[0].id);
+    let large = "cart { items { product { related { related { related { id } } } } } }";
+    let answer = running.post(&format!("mutation {{ a: {add} {{ {large} }} b: {add} {{ __typename }} }}"), None).await;
+    assert_refused(&answer, 500);
+    assert_eq!(answer["errors"][0]["path"], json!(["a"]));
+    assert!(answer["errors"][0]["message"].as_str().unwrap().contains("including a were executed"), "{answer}");
+    assert_eq!(running.shop.take_calls().iter().filter(|call| **call == "add_item").count(), 1);
+}
+
+#[tokio::test]
+async fn as_many_lines_as_a_hundred_full_orders_have_fit_with_their_products() {
+    let running = Running::new();
+    set_lines(&running, 3_334);
+    let query = "{ orders(first: 100) { edges { node { id items { quantity unitPrice { amount currencyCode }
+        product { id name sku price { amount currencyCode } category { name } } } } } } }";
+    let answer = running.post(query, Some(&running.shop.token(Role::User))).await;
+    assert_eq!(answer["errors"], Value::Null);
+    assert_eq!(answer["data"]["orders"]["edges"][2]["node"]["items"][3_333]["product"]["name"], "Product 3");
+}
