@@ -73,6 +73,25 @@ groups:
         annotations:
           summary: "A refund failed: the customer has not been repaid"
           action: "The order is in the log (ERROR, `refused a refund`); repay the customer another way, then record that refund"
+      - alert: ProstRefundStalled
+        expr: max(refunds_stalled) > 0
+        for: 15m
+        labels: {severity: warn}
+        annotations:
+          summary: "The provider has not confirmed {{ $value }} refunds"
+          action: "The orders are in the log (ERROR, `a refund is stalled`); check the provider's dashboard, then resend or abandon each in the console"
+      - alert: ProstDisputeOpen
+        expr: max(disputes_open) > 0
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $value }} payments are disputed"
+          action: "Respond in Stripe's dashboard before the deadline; the console flags the orders"
+      - alert: ProstPaymentsMisconfigured
+        expr: increase(payments_configuration_errors_total[15m]) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Stripe rejects the shop's account or keys"
+          action: "The payments log has the cause (ERROR, `Stripe rejected`)"
       - alert: ProstRefundOpen
         expr: max(refunds_oldest_open_age_seconds) > 86400
         for: 5m
