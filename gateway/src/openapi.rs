@@ -5,7 +5,10 @@ use utoipa::openapi::OpenApi;
 /// Returns the description of the gateway's own routes. The routes that all services share are added where they are
 /// mounted.
 pub fn openapi() -> OpenApi {
-    serde_json::from_str(include_str!("../openapi.json")).expect("openapi.json is valid, as a test checks")
+    let mut openapi =
+        serde_json::from_str(include_str!("../openapi.json")).expect("openapi.json is valid, as a test checks");
+    service::add_gateway_errors(&mut openapi);
+    openapi
 }
 
 #[cfg(test)]

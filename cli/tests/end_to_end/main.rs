@@ -27,6 +27,7 @@ mod lifecycle;
 mod logins;
 mod messages;
 mod metrics;
+mod openapi;
 mod operations;
 mod order_links;
 mod order_search;

@@ -5,7 +5,7 @@ mod commands;
 mod data;
 mod events;
 mod graphql;
-mod json_schema;
+pub mod json_schema;
 mod openapi;
 mod settings;
 mod snapshot;

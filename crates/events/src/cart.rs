@@ -45,33 +45,33 @@ pub struct OrderLine {
 pub struct Address {
     /// Full name of the recipient.
     #[garde(custom(filled), custom(no_link), length(chars, max = 200))]
-    #[schema(examples("Ada Lovelace"))]
+    #[schema(examples("Ada Lovelace"), min_length = 1, max_length = 200)]
     pub full_name: String,
     /// Street and house number.
     #[garde(custom(filled), custom(no_link), length(chars, max = 200))]
-    #[schema(examples("12 St James's Square"))]
+    #[schema(examples("12 St James's Square"), min_length = 1, max_length = 200)]
     pub line1: String,
     /// Second address line, e.g. apartment, floor or company.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(no_link), length(chars, max = 200)))]
-    #[schema(examples("Second floor"))]
+    #[schema(examples("Second floor"), max_length = 200)]
     pub line2: Option<String>,
     /// City or town.
     #[garde(custom(filled), custom(no_link), length(chars, max = 100))]
-    #[schema(examples("London"))]
+    #[schema(examples("London"), min_length = 1, max_length = 100)]
     pub city: String,
     /// Postal code.
     #[garde(custom(filled), length(chars, max = 20))]
-    #[schema(examples("SW1Y 4JH"))]
+    #[schema(examples("SW1Y 4JH"), max_length = 20)]
     pub postal_code: String,
     /// Two-letter country code (ISO 3166-1 alpha-2).
     #[garde(custom(two_letters))]
-    #[schema(examples("GB"))]
+    #[schema(examples("GB"), pattern = "^[A-Za-z]{2}$")]
     pub country_code: String,
     /// Recipient's phone number, for the carrier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 40)))]
-    #[schema(examples("+44 20 7946 0000"))]
+    #[schema(examples("+44 20 7946 0000"), max_length = 40)]
     pub phone: Option<String>,
 }
 

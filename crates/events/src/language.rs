@@ -51,10 +51,14 @@ impl Language {
     }
 }
 
+/// The tag length that RFC 5646 requires implementations to support.
+const MAX_TAG_BYTES: usize = 35;
+
 impl utoipa::PartialSchema for Language {
     fn schema() -> RefOr<Schema> {
         let description = "A language tag, e.g. `de` or `de-AT`. Unsupported languages fall back to English.";
-        ObjectBuilder::new().schema_type(Type::String).description(Some(description)).examples(["de"]).into()
+        let tag = ObjectBuilder::new().schema_type(Type::String).max_length(Some(MAX_TAG_BYTES));
+        tag.description(Some(description)).examples(["de"]).into()
     }
 }
 
@@ -68,9 +72,7 @@ impl TryFrom<String> for Language {
     type Error = &'static str;
 
     fn try_from(tag: String) -> Result<Language, &'static str> {
-        /// The tag length that RFC 5646 requires implementations to support.
-        const LONGEST: usize = 35;
-        if tag.len() > LONGEST {
+        if tag.len() > MAX_TAG_BYTES {
             return Err("a language tag, such as de-AT, has at most 35 characters");
         }
         Ok(Language::spoken(&tag).unwrap_or_default())

@@ -174,16 +174,16 @@ event!(ReopenRequested, Orders, "order.reopen_requested", "order", order_id);
 pub struct Tracking {
     /// Name of the carrier.
     #[garde(custom(filled), length(chars, max = 100))]
-    #[schema(examples("DHL"))]
+    #[schema(examples("DHL"), min_length = 1, max_length = 100)]
     pub carrier: String,
     /// The carrier's tracking number.
     #[garde(custom(filled), length(chars, max = 100))]
-    #[schema(examples("00340434161094042557"))]
+    #[schema(examples("00340434161094042557"), min_length = 1, max_length = 100)]
     pub number: String,
     /// HTTPS URL of the carrier's tracking page for the shipment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(https_url), length(chars, max = 500)))]
-    #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"))]
+    #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"), max_length = 500)]
     pub url: Option<String>,
 }
 

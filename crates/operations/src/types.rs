@@ -100,6 +100,7 @@ pub struct Selection {
     pub queue: Option<String>,
     /// Dead letter ids or event ids; at most 500.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500)]
     pub ids: Option<Vec<Uuid>>,
     /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
@@ -122,6 +123,7 @@ pub struct DiscardDeadLetters {
     pub queue: Option<String>,
     /// Dead letter ids or event ids; at most 500.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500)]
     pub ids: Option<Vec<Uuid>>,
     /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
@@ -133,6 +135,7 @@ pub struct DiscardDeadLetters {
     #[serde(default)]
     pub dry_run: bool,
     /// Reason for the audit log; 1 to 500 characters.
+    #[schema(min_length = 1, max_length = 500)]
     pub reason: String,
 }
 
@@ -149,6 +152,7 @@ impl DiscardDeadLetters {
 #[serde(deny_unknown_fields)]
 pub struct DiscardEvent {
     /// Reason for the audit log; 1 to 500 characters.
+    #[schema(min_length = 1, max_length = 500)]
     pub reason: String,
 }
 

@@ -4,12 +4,14 @@
 use utoipa::openapi::path::{HttpMethod, OperationBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
-use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, PathItem, RefOr, ResponseBuilder, Schema};
+use utoipa::openapi::{
+    Content, InfoBuilder, LicenseBuilder, OpenApi, PathItem, RefOr, Response, ResponseBuilder, Schema,
+};
 use utoipa::{PartialSchema, ToSchema};
 
 use crate::error::ErrorBody;
 use crate::idempotency;
-use crate::router::operations;
+use crate::router::{JSON, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
 exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
@@ -68,24 +70,30 @@ fn group(openapi: &mut OpenApi, service: &str) {
 
 /// Describes the routes that [`crate::health::standard_routes`] mounts.
 fn common_operations() -> Vec<(&'static str, OperationBuilder)> {
-    let operation = |summary: &str, ok: &str| {
-        OperationBuilder::new().tag(PROCESS).summary(Some(summary)).response("200", response(ok))
+    let operation = |summary: &str, ok: Response| {
+        let open = OperationBuilder::new().securities(Some([]));
+        open.tag(PROCESS).summary(Some(summary)).response("200", ok)
     };
-    let unwell = response("The service is shutting down, or a dependency is down");
-    let not_ready = response("The service is shutting down, or an essential dependency is down");
+    let unwell = response(JSON, "The service is shutting down, or a dependency is down");
+    let not_ready = response(JSON, "The service is shutting down, or an essential dependency is down");
     vec![
         (
             "/health",
-            operation("Health of the service and its dependencies", "All dependencies are up").response("503", unwell),
+            operation("Health of the service and its dependencies", response(JSON, "All dependencies are up"))
+                .response("503", unwell),
         ),
-        ("/readyz", operation("Readiness probe", "The service is ready for requests").response("503", not_ready)),
-        ("/livez", operation("Liveness probe", "The process is running")),
-        ("/metrics", operation("Prometheus metrics", "Metrics in the Prometheus text format")),
+        (
+            "/readyz",
+            operation("Readiness probe", response(JSON, "The service is ready for requests"))
+                .response("503", not_ready),
+        ),
+        ("/livez", operation("Liveness probe", response(JSON, "The process is running"))),
+        ("/metrics", operation("Prometheus metrics", response("text/plain", "Metrics in the Prometheus text format"))),
     ]
 }
 
-fn response(description: &str) -> utoipa::openapi::Response {
-    ResponseBuilder::new().description(description).build()
+fn response(content_type: &str, description: &str) -> Response {
+    ResponseBuilder::new().description(description).content(content_type, Content::default()).build()
 }
 
 #[cfg(test)]

@@ -4,6 +4,8 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use utoipa::openapi::{ObjectBuilder, RefOr, Schema, Type};
+use utoipa::{PartialSchema, ToSchema};
 
 /// Query string of a batch read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,6 +14,28 @@ pub struct IdsQuery<T: Display + FromStr> {
     #[serde(with = "crate::ids")]
     pub ids: Vec<T>,
 }
+
+/// Defines the OpenAPI schema of an id list, for `#[param(value_type = …, inline)]`. The handler enforces the limit.
+macro_rules! id_list {
+    ($name:ident, $max:literal) => {
+        #[doc = concat!("OpenAPI schema of up to ", $max, " comma-separated ids.")]
+        pub struct $name;
+
+        impl ToSchema for $name {}
+
+        impl PartialSchema for $name {
+            fn schema() -> RefOr<Schema> {
+                let id = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
+                let pattern = format!("^({id}(,{id}){{0,{}}})?$", $max - 1);
+                ObjectBuilder::new().schema_type(Type::String).pattern(Some(pattern)).into()
+            }
+        }
+    };
+}
+
+id_list!(UpTo100, 100);
+id_list!(UpTo200, 200);
+id_list!(UpTo1000, 1000);
 
 /// Serialises ids as a comma-separated string.
 pub fn serialize<T: Display, S: Serializer>(ids: &[T], serializer: S) -> Result<S::Ok, S::Error> {

@@ -45,6 +45,6 @@ pub use pagination::{Page, PageQuery};
 pub use proxies::{FORWARDED_HOST, TrustedProxies};
 pub use rate_limit::AddressLimit;
 pub use revocations::{MAX_REVOCATIONS, REVOCATION_LIFETIME, Revocation, Revocations};
-pub use router::ApiRouter;
+pub use router::{ApiRouter, add_gateway_errors};
 pub use shutdown::Shutdown;
 pub use signed_address::AddressSigner;

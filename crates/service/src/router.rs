@@ -27,14 +27,16 @@ use axum::middleware::from_fn_with_state;
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Operation, ParameterIn, PathItem};
 use utoipa::openapi::security::SecurityRequirement;
-use utoipa::openapi::{Content, Ref, RefOr, ResponseBuilder};
+use utoipa::openapi::{
+    Content, KnownFormat, ObjectBuilder, OpenApi, Ref, RefOr, ResponseBuilder, Schema, SchemaFormat, Type,
+};
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
 
 use crate::description::{BEARER, error_schemas};
 use crate::error::ErrorBody;
 use crate::{idempotency, preconditions};
 
-const JSON: &str = "application/json";
+pub(crate) const JSON: &str = "application/json";
 
 /// Builder of a service's REST API. Each method takes the result of `utoipa_axum::routes!`. Operations that share a
 /// path but differ in access are added by separate calls.
@@ -81,16 +83,35 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         let mut checking = Vec::new();
         for (method, operation) in paths.paths.values_mut().flat_map(operations) {
             checking.extend(preconditions::checks_if_match(operation).then(|| method.clone()));
-            operation.security = Some(access.security());
-            name_responses(operation);
-            for (status, causes) in standard_errors(access, &method, operation) {
-                add_error(operation, status, &causes);
-            }
+            describe(access, &method, operation);
         }
         schemas.extend(error_schemas());
         let handlers =
             handlers.route_layer(from_fn_with_state(Arc::<[Method]>::from(checking), preconditions::refuse_unchecked));
         Self(self.0.routes((schemas, paths, handlers)))
+    }
+}
+
+/// Adds the standard error responses to the gateway's handwritten document, in which each operation's `security` gives
+/// its access. Only the gateway limits the rate of requests.
+pub fn add_gateway_errors(openapi: &mut OpenApi) {
+    for (method, operation) in openapi.paths.paths.values_mut().flat_map(operations) {
+        let access = match operation.security.as_deref().unwrap_or_default() {
+            [] => Access::Anonymous,
+            [_] => Access::SignedIn,
+            _ => Access::Public,
+        };
+        describe(access, &method, operation);
+        add_error(operation, StatusCode::TOO_MANY_REQUESTS, &["the address has sent too many requests"]);
+    }
+}
+
+fn describe(access: Access, method: &Method, operation: &mut Operation) {
+    operation.security = Some(access.security());
+    name_responses(operation);
+    describe_files(operation);
+    for (status, causes) in standard_errors(access, method, operation) {
+        add_error(operation, status, &causes);
     }
 }
 
@@ -192,6 +213,26 @@ fn name_responses(operation: &mut Operation) {
     }
 }
 
+/// Describes `Vec<u8>` bodies as binary. utoipa describes them as lists of numbers, whatever their content type.
+fn describe_files(operation: &mut Operation) {
+    let request = operation.request_body.iter_mut().filter_map(inline).flat_map(|body| &mut body.content);
+    let responses = operation.responses.responses.values_mut().filter_map(inline);
+    for (content_type, content) in request.chain(responses.flat_map(|response| &mut response.content)) {
+        let Some(content) = inline(content).filter(|_| content_type != JSON) else { continue };
+        if matches!(content.schema, Some(RefOr::T(Schema::Array(_)))) {
+            let binary = SchemaFormat::KnownFormat(KnownFormat::Binary);
+            content.schema = Some(ObjectBuilder::new().schema_type(Type::String).format(Some(binary)).into());
+        }
+    }
+}
+
+fn inline<T>(item: &mut RefOr<T>) -> Option<&mut T> {
+    match item {
+        RefOr::T(item) => Some(item),
+        RefOr::Ref(_) => None,
+    }
+}
+
 /// Adds an error response. If the operation lists this status itself, appends the causes to its description.
 fn add_error(operation: &mut Operation, status: StatusCode, causes: &[&str]) {
     let causes = causes.join(", or if ");
@@ -289,6 +330,13 @@ mod tests {
             "The name is taken. Also returned if a request with the same idempotency key is still in progress."
         );
         assert_eq!(responses["403"]["content"], responses["409"]["content"]);
+    }
+
+    #[test]
+    fn a_file_is_described_as_binary() {
+        let document = document(ApiRouter::default().admin(routes!(upload)));
+        let content = &document["paths"]["/images/{name}"]["put"]["requestBody"]["content"];
+        assert_eq!(content["image/*"]["schema"], json!({"type": "string", "format": "binary"}));
     }
 
     #[test]

@@ -194,7 +194,7 @@ async fn list_destinations(State(carts): Service, caller: Caller) -> Result<Json
 
 /// Sets the rates of a country, or of the rest of the world (`*`), for carts in the currency of `shipping` (admin).
 #[utoipa::path(put, path = "/destinations/{country_code}", tag = "destinations", request_body = Rate,
-    params(("country_code" = String, Path)),
+    params(("country_code" = String, Path, pattern = "^([A-Za-z]{2}|[*])$")),
     responses((status = 200, body = Destination)))]
 async fn set_destination(
     State(carts): Service,
@@ -207,7 +207,7 @@ async fn set_destination(
 
 /// Removes a shipping zone (admin).
 #[utoipa::path(delete, path = "/destinations/{country_code}", tag = "destinations",
-    params(("country_code" = String, Path), InCurrency),
+    params(("country_code" = String, Path, pattern = "^([A-Za-z]{2}|[*])$"), InCurrency),
     responses((status = 204)))]
 async fn remove_destination(
     State(carts): Service,

@@ -17,6 +17,7 @@ use products_client::{
     UploadedPicture, is_upload_name,
 };
 use serde::Serialize;
+use service::ids::{UpTo100, UpTo1000};
 use service::{Admin, ApiRouter, Caller, Error, ErrorBody, IdsQuery, Json, Page, PageQuery, Path, Query};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -90,8 +91,9 @@ async fn suggestions(
 
 /// Returns related products for each given product: others of its category, those in stock first.
 #[utoipa::path(get, path = "/products/related", tag = "products",
-    params(("ids" = String, Query, description = "Comma-separated ids"),
-        ("limit" = Option<i64>, Query, description = "Maximum per product, 1 to 24. Defaults to 4.")),
+    params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"),
+        ("limit" = Option<i64>, Query, minimum = 1, maximum = 24,
+            description = "Maximum per product, 1 to 24. Defaults to 4.")),
     responses((status = 200, body = Vec<RelatedProducts>)))]
 async fn related_products(
     State(service): Service,
@@ -103,7 +105,7 @@ async fn related_products(
 
 /// Returns several products by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/products/batch", tag = "products",
-    params(("ids" = String, Query, description = "Comma-separated ids")),
+    params(("ids" = inline(UpTo1000), Query, description = "Comma-separated ids, at most 1000")),
     responses((status = 200, body = Vec<Product>)))]
 async fn products_by_ids(
     State(service): Service,
@@ -228,7 +230,7 @@ async fn stock_history(
 
 /// Returns one page of stock history for each of several products (admin).
 #[utoipa::path(get, path = "/products/stock", tag = "stock",
-    params(("ids" = String, Query, description = "Comma-separated ids"), PageQuery),
+    params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"), PageQuery),
     responses((status = 200, body = Vec<StockHistory>)))]
 async fn stock_histories(
     State(service): Service,
@@ -263,7 +265,7 @@ async fn get_category(
 
 /// Returns several categories by id, omitting those that do not exist.
 #[utoipa::path(get, path = "/categories/batch", tag = "categories",
-    params(("ids" = String, Query, description = "Comma-separated ids")),
+    params(("ids" = inline(UpTo1000), Query, description = "Comma-separated ids, at most 1000")),
     responses((status = 200, body = Vec<Category>)))]
 async fn categories_by_ids(
     State(service): Service,
@@ -275,7 +277,7 @@ async fn categories_by_ids(
 
 /// Returns one page of products for each of several categories, sorted by name.
 #[utoipa::path(get, path = "/categories/products", tag = "categories",
-    params(("ids" = String, Query, description = "Comma-separated category ids"), PageQuery),
+    params(("ids" = inline(UpTo100), Query, description = "Comma-separated category ids, at most 100"), PageQuery),
     responses((status = 200, body = Vec<CategoryProducts>)))]
 async fn products_by_categories(
     State(service): Service,
@@ -288,7 +290,7 @@ async fn products_by_categories(
 
 /// Returns the product facets of each of several categories.
 #[utoipa::path(get, path = "/categories/facets", tag = "categories",
-    params(("ids" = String, Query, description = "Comma-separated category ids")),
+    params(("ids" = inline(UpTo100), Query, description = "Comma-separated category ids, at most 100")),
     responses((status = 200, body = Vec<CategoryFacets>)))]
 async fn facets_by_categories(
     State(service): Service,

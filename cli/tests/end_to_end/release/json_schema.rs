@@ -64,7 +64,8 @@ impl Comparison<'_> {
         }
         let (required, change) = match self.direction {
             Direction::Input => {
-                breaks.extend(stricter_keywords(old, new).map(|keyword| format!("{path} has a stricter {keyword}")));
+                let stricter = stricter_keywords(old, new);
+                breaks.extend(stricter.map(|keyword| format!("{path} has a stricter {keyword} {}", new[keyword])));
                 (only_in(new, old, "required"), "is newly required")
             }
             Direction::Output => (only_in(old, new, "required"), "may now be missing"),
@@ -194,7 +195,7 @@ fn changes_are_judged_by_the_direction_of_the_data() {
         (r#"["id"]"#, "[]", &[], &["$.id may now be missing"]),
         (r#"["string", "null"]"#, r#""string""#, &["$.note can no longer be null"], &[]),
         (r#""integer""#, r#"["integer", "null"]"#, &[], &["$.id can now be null"]),
-        ("9", "8", &["$.note has a stricter maxLength"], &[]),
+        ("9", "8", &["$.note has a stricter maxLength 8"], &[]),
     ] {
         check(from, to, Direction::Input, input);
         check(from, to, Direction::Output, output);

@@ -94,6 +94,8 @@ fn response_breaks(output: &Comparison<'_>, operation: &str, old: &Value, new: &
 
 fn content_breaks(comparison: &Comparison<'_>, path: &str, old: &Value, new: &Value) -> Vec<String> {
     let compare = |(media_type, old): (&String, &Value)| match new["content"].get(media_type) {
+        // A schema does not constrain a file. Release 47371e2 describes some files as lists of numbers.
+        Some(new) if new["schema"]["format"] == "binary" => Vec::new(),
         Some(new) => comparison.breaks(path, &old["schema"], &new["schema"]),
         None => vec![format!("{path} can no longer be {media_type}")],
     };

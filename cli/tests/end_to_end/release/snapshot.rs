@@ -33,9 +33,18 @@ impl Snapshot {
         paths.map(|path| path.file_stem().expect("a file name").to_string_lossy().into_owned()).collect()
     }
 
-    /// Fails with the list of breaking changes, unless it is empty.
+    /// Fails with the list of breaking changes, unless it is empty. Stating a bound that the release enforced is no
+    /// such change.
     #[track_caller]
     pub fn assert_compatible(&self, breaks: &[String]) {
+        let unstated = fs::read_to_string(self.0.join("unstated-bounds.txt")).unwrap_or_default();
+        let was_enforced = |change: &str| {
+            change.split_once(" has a stricter ").is_some_and(|(path, bound)| {
+                let line = format!("{} {bound}", path.rsplit([' ', '.']).next().unwrap_or_default());
+                unstated.lines().any(|known| known == line)
+            })
+        };
+        let breaks: Vec<&str> = breaks.iter().map(String::as_str).filter(|change| !was_enforced(change)).collect();
         let release = self.0.file_name().expect("a folder name").to_string_lossy();
         assert!(breaks.is_empty(), "breaking changes since release {release}:\n  {}", breaks.join("\n  "));
     }

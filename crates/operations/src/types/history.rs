@@ -58,7 +58,7 @@ pub struct RecordedEvent {
 pub struct DeliveryFilter {
     /// Comma-separated event ids; at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub event_ids: Vec<Uuid>,
 }
 

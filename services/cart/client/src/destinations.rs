@@ -171,7 +171,7 @@ pub struct DestinationList {
 #[into_params(parameter_in = Query)]
 pub struct InCurrency {
     /// ISO 4217 code.
-    #[param(value_type = String, example = "EUR")]
+    #[param(value_type = String, example = "EUR", pattern = "^[A-Z]{3}$")]
     pub currency: Currency,
 }
 
@@ -180,7 +180,7 @@ pub struct InCurrency {
 #[into_params(parameter_in = Query)]
 pub struct SendTo {
     /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
-    #[param(value_type = String)]
+    #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
     pub country_code: Region,
 }
 
@@ -189,11 +189,11 @@ pub struct SendTo {
 #[into_params(parameter_in = Query)]
 pub struct ListQuotes {
     /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
-    #[param(value_type = String)]
+    #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
     pub country_code: Region,
     /// Comma-separated cart ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub ids: Vec<CartId>,
 }
 

@@ -185,7 +185,7 @@ pub struct WhoseCart {
 pub struct ListCarts {
     /// Comma-separated cart ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub ids: Vec<CartId>,
 }
 
@@ -195,7 +195,7 @@ pub struct ListCarts {
 pub struct ListActiveCarts {
     /// Comma-separated user ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub user_ids: Vec<UserId>,
 }
 

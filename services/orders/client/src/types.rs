@@ -17,7 +17,7 @@ pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
     /// Payment method, e.g. `pm_card_visa`.
-    #[schema(example = "pm_card_visa")]
+    #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
     /// Shipping address.
     pub shipping_address: Address,
@@ -36,6 +36,7 @@ pub struct PlaceOrder {
 pub struct CancelOrder {
     /// Reason for the cancellation, at most 500 characters.
     #[serde(default)]
+    #[schema(max_length = 500)]
     pub reason: Option<String>,
 }
 
@@ -102,7 +103,7 @@ pub struct OrderFilter {
 pub struct ListOfUsers {
     /// Comma-separated user ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub user_ids: Vec<UserId>,
 }
 
@@ -237,7 +238,7 @@ pub struct TimelineEntry {
 pub struct ListTimelines {
     /// Comma-separated order ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub ids: Vec<OrderId>,
 }
 

@@ -251,7 +251,7 @@ pub struct CreateRefund {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
     /// Reason for the refund, 1 to 500 characters.
-    #[schema(example = "damaged in transit")]
+    #[schema(example = "damaged in transit", min_length = 1, max_length = 500)]
     pub reason: String,
     /// Records a manual refund that was already made, e.g. in the provider's dashboard or by bank transfer, without
     /// calling the provider. Rejected while a refund is pending at the provider, which could still complete it.
@@ -268,7 +268,7 @@ pub struct CreateRefund {
 #[serde(deny_unknown_fields)]
 pub struct TakeBackRefund {
     /// Reason for reverting the refund, 1 to 500 characters.
-    #[schema(example = "the transfer was never made")]
+    #[schema(example = "the transfer was never made", min_length = 1, max_length = 500)]
     pub reason: String,
 }
 
@@ -278,7 +278,7 @@ pub struct TakeBackRefund {
 pub struct OfOrders {
     /// Comma-separated order ids, at most 100.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo100, inline)]
     pub ids: Vec<OrderId>,
 }
 

@@ -37,7 +37,7 @@ pub struct CreateProduct {
     /// Units on hand.
     #[serde(default)]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
+    #[schema(minimum = 0, maximum = 1000000000)]
     pub stock_quantity: i32,
     /// Its category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -51,7 +51,7 @@ pub struct CreateProduct {
     /// Further images, in gallery order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = MAX_IMAGES), inner(custom(is_picture_url)))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, max_length = 2048)]
     pub images: Vec<String>,
     /// The supplier's id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -100,7 +100,7 @@ pub struct CreateProduct {
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first. Use this or `category_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -185,7 +185,7 @@ pub struct UpdateProduct {
     /// The complete new list of further images, in gallery order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, max_length = 2048)]
     pub images: Option<Vec<String>>,
     /// The supplier's id.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
@@ -195,7 +195,7 @@ pub struct UpdateProduct {
     /// The new available stock; reserved units are not affected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
+    #[schema(minimum = 0, maximum = 1000000000)]
     pub stock_quantity: Option<i32>,
     /// The stock that the caller read. If it has changed since, the update fails with 409 `stock_changed`, whichever
     /// fields it changes.
@@ -243,7 +243,7 @@ pub struct UpdateProduct {
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first. Use this or `category_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]

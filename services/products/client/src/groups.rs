@@ -126,7 +126,7 @@ pub struct UpdateGroup {
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -136,7 +136,7 @@ pub struct UpdateGroup {
     /// The gallery. A variant keeps an image of its own unless that is removed from the gallery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
-    #[schema(max_items = 250)]
+    #[schema(max_items = 250, max_length = 2048)]
     pub images: Option<Vec<String>>,
     /// Shoppers cannot list, find or buy a draft.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -158,12 +158,14 @@ pub struct UpdateGroup {
 #[serde(deny_unknown_fields)]
 pub struct OptionChange {
     /// Its name from now on.
+    #[schema(min_length = 1, max_length = 255)]
     pub name: String,
     /// Its name so far, if it is renamed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous_name: Option<String>,
     /// For a new option: the value of the existing variants.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_length = 1, max_length = 255)]
     pub value: Option<String>,
 }
 
@@ -191,6 +193,7 @@ pub struct BulkUpdate {
     /// A decimal number from -100 to 1000: `-10` lowers prices by 10 %. Results are rounded half up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
+    #[schema(pattern = r"^[+-]?[0-9]*\.?[0-9]*$")]
     pub price_change_percent: Option<String>,
     /// A category to add.
     #[serde(default, skip_serializing_if = "Option::is_none")]

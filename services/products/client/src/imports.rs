@@ -144,6 +144,7 @@ pub struct CreateImport {
     pub file_name: String,
     /// The file's size; 200 MB at most.
     #[garde(skip)]
+    #[schema(maximum = 209715200)]
     pub size_bytes: u64,
 }
 
@@ -154,7 +155,7 @@ pub struct ImportOptions {
     /// Currency of prices for which the file names none. By default new variants get the shop's currency, and
     /// existing ones keep theirs.
     #[garde(skip)]
-    #[schema(value_type = Option<String>, example = "EUR")]
+    #[schema(value_type = Option<String>, example = "EUR", pattern = "^[A-Z]{3}$")]
     pub currency: Option<Currency>,
     /// Headings that are read as other headings.
     #[garde(length(max = 1000), dive)]
@@ -181,9 +182,11 @@ pub struct ImportOptions {
 pub struct HeadingMapping {
     /// The heading in the file.
     #[garde(length(chars, max = 1000))]
+    #[schema(max_length = 1000)]
     pub from: String,
     /// A standard heading; empty ignores the column.
     #[garde(length(chars, max = 1000))]
+    #[schema(max_length = 1000)]
     pub to: String,
 }
 

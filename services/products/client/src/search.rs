@@ -14,24 +14,27 @@ pub struct ProductFilter {
     /// Only products in this category or its subcategories.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<CategoryId>,
-    /// Only products in any of these categories or their subcategories: ids, separated by commas.
+    /// Only products in any of these categories or their subcategories: up to 100 ids, separated by commas.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "service::ids::optional")]
-    #[param(value_type = Option<String>)]
+    #[param(value_type = Option<service::ids::UpTo100>, inline)]
     pub categories: Option<Vec<CategoryId>>,
     /// Search text, matched against name, SKU and description. The last word may be incomplete. Supports "quoted
     /// phrases", `or` and `-excluded` words. If there are almost no exact matches, similar words match too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 200)]
     pub q: Option<String>,
     /// Minimum price, inclusive, e.g. `9.50`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(pattern = r"^-?[0-9]*\.?[0-9]*$", min_length = 1, max_length = 24)]
     pub min_price: Option<String>,
     /// Maximum price, inclusive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(pattern = r"^-?[0-9]*\.?[0-9]*$", min_length = 1, max_length = 24)]
     pub max_price: Option<String>,
     /// Currency of the price filters. Defaults to the shop's currency. A price filter excludes products in other
     /// currencies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(value_type = Option<String>)]
+    #[param(value_type = Option<String>, pattern = "^[A-Z]{3}$")]
     pub currency: Option<Currency>,
     /// `true`: only products in stock; `false`: only sold-out products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,16 +52,16 @@ pub struct ProductFilter {
     /// `true`: only drafts (admin); `false`: only published products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<bool>,
-    /// Only products of any of these brands, as a JSON array: `["Acme"]`.
+    /// Only products of any of these brands, as a JSON array of up to 100: `["Acme"]`.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
     #[param(value_type = Option<String>)]
     pub brands: Option<Vec<String>>,
-    /// Only products with any of these tags, as a JSON array.
+    /// Only products with any of these tags, as a JSON array of up to 100.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
     #[param(value_type = Option<String>)]
     pub tags: Option<Vec<String>>,
-    /// Only variants that have, for each option named here, one of its values, as a JSON array:
-    /// `[{"name":"Size","value":"M"}]`.
+    /// Only variants that have, for each option named here, one of its values, as a JSON array of up to 100 values
+    /// and 10 names: `[{"name":"Size","value":"M"}]`.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
     #[param(value_type = Option<String>)]
     pub options: Option<Vec<ProductOption>>,
@@ -132,6 +135,7 @@ pub enum ProductSort {
 #[into_params(parameter_in = Query)]
 pub struct SuggestionQuery {
     /// The text typed so far. The last word may be incomplete.
+    #[param(max_length = 200)]
     pub q: String,
     /// Maximum number of suggestions, 1 to 20. Defaults to 8.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -254,11 +254,12 @@ pub struct StockAdjustment {
     /// New available quantity, e.g. after a stock-take.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
+    #[schema(minimum = 0, maximum = 1000000000)]
     pub set: Option<i32>,
     /// Units to add, or to remove if negative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
+    #[schema(minimum = -1000000000, maximum = 1000000000)]
     pub adjust: Option<i32>,
     /// Stock that the caller last read. If it has changed, the adjustment is rejected, so that a count cannot restore
     /// sold units.

@@ -66,7 +66,7 @@ pub enum StockPolicy {
 pub struct NetContent {
     /// A decimal number from 0.001 to 1,000,000.
     #[serde(with = "decimal_text")]
-    #[schema(value_type = String, example = "750")]
+    #[schema(value_type = String, example = "750", pattern = r"^[0-9]*\.?[0-9]*$")]
     pub amount: Decimal,
     /// The unit of the amount.
     pub unit: ContentUnit,

@@ -8,6 +8,7 @@ use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, PastPrice, Product, ProductFilter, ProductGroup,
     SlugQuery, UpdateGroup,
 };
+use service::ids::UpTo100;
 use service::{Admin, ApiRouter, Caller, Error, ErrorBody, IdsQuery, Json, Path, Query};
 use utoipa_axum::routes;
 
@@ -31,7 +32,7 @@ pub fn router() -> ApiRouter<Arc<Products>> {
 
 /// Several product groups by id. Those without a variant that the caller can see are left out.
 #[utoipa::path(get, path = "/product-groups/batch", tag = "product groups",
-    params(("ids" = String, Query, description = "Up to 100 ids, separated by commas")),
+    params(("ids" = inline(UpTo100), Query, description = "Up to 100 ids, separated by commas")),
     responses((status = 200, body = Vec<ProductGroup>)))]
 async fn groups_by_ids(
     State(service): Service,
@@ -124,7 +125,7 @@ async fn attribute_facets(
 
 /// The last 100 prices of each product, newest first (admin).
 #[utoipa::path(get, path = "/products/prices", tag = "products",
-    params(("ids" = String, Query, description = "Up to 100 ids, separated by commas")),
+    params(("ids" = inline(UpTo100), Query, description = "Up to 100 ids, separated by commas")),
     responses((status = 200, body = Vec<PastPrice>)))]
 async fn past_prices(
     State(service): Service,

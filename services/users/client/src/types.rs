@@ -40,12 +40,13 @@ impl fmt::Debug for Secret {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Register {
     /// Email address. Must be unique, ignoring case.
-    #[schema(example = "ada@example.com")]
+    #[schema(example = "ada@example.com", max_length = 254)]
     pub email: String,
     /// Username of 1 to 64 characters. Must be unique.
-    #[schema(example = "ada")]
+    #[schema(example = "ada", min_length = 1, max_length = 64)]
     pub username: String,
     /// Password of at least 8 characters and at most 72 bytes.
+    #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub password: Secret,
 }
 
@@ -53,7 +54,7 @@ pub struct Register {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Guest {
     /// Contact email address. Does not have to be unique.
-    #[schema(example = "ada@example.com")]
+    #[schema(example = "ada@example.com", max_length = 254)]
     pub email: String,
 }
 
@@ -61,9 +62,10 @@ pub struct Guest {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct KeepAccount {
     /// Username of 1 to 64 characters. Must be unique.
-    #[schema(example = "ada")]
+    #[schema(example = "ada", min_length = 1, max_length = 64)]
     pub username: String,
     /// Password of at least 8 characters and at most 72 bytes.
+    #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub password: Secret,
 }
 
@@ -71,6 +73,7 @@ pub struct KeepAccount {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Login {
     /// Email address, case-insensitive.
+    #[schema(max_length = 254)]
     pub email: String,
     /// The password.
     pub password: Secret,
@@ -98,6 +101,7 @@ pub struct ChangePassword {
     /// The current password.
     pub current_password: Secret,
     /// New password of at least 8 characters and at most 72 bytes.
+    #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub new_password: Secret,
     /// Language of the notification email.
     #[serde(default)]
@@ -115,6 +119,7 @@ pub struct ResetOffer {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ForgottenPassword {
     /// Email address, case-insensitive.
+    #[schema(max_length = 254)]
     pub email: String,
     /// Language of the password reset email.
     #[serde(default)]
@@ -127,6 +132,7 @@ pub struct ResetPassword {
     /// Token from the link in the password reset email.
     pub token: Secret,
     /// New password of at least 8 characters and at most 72 bytes.
+    #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub new_password: Secret,
     /// Language of the notification email.
     #[serde(default)]
@@ -154,6 +160,7 @@ pub struct SetRole {
 pub struct UserFilter {
     /// Prefix of the email address or username, case-insensitive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 254)]
     pub q: Option<String>,
     /// Only accounts with this role.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -165,9 +172,11 @@ pub struct UserFilter {
 pub struct UpdateProfile {
     /// New email address. Changing it resets `email_verified`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 254)]
     pub email: Option<String>,
     /// A new username.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_length = 1, max_length = 64)]
     pub username: Option<String>,
 }
 
@@ -175,9 +184,9 @@ pub struct UpdateProfile {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct ByIds {
-    /// Comma-separated user ids.
+    /// Comma-separated user ids, at most 200.
     #[serde(with = "service::ids")]
-    #[param(value_type = String)]
+    #[param(value_type = service::ids::UpTo200, inline)]
     pub ids: Vec<UserId>,
 }
 
