@@ -23,6 +23,7 @@ fi
 scratch=$(mktemp -d)
 chmod 755 "$scratch" # PostgreSQL runs as another user if this is root
 cd "$scratch"
+printf '[auth]\nauto-signup = false\n' >schemathesis.toml # or the anonymous caller would register
 # Without the caller's settings, the shop knows no mail server, payment provider or collector.
 prost() { env -i PATH="$PATH" HOME="$HOME" "$binary" --data-dir "$scratch/shop" "$@"; }
 trap 'prost reset --yes && rm -rf "$scratch"' EXIT

@@ -57,7 +57,8 @@ pub fn router(service: Arc<Products>) -> OpenApiRouter {
 
 /// Lists the products that match a filter, with pagination.
 #[utoipa::path(get, path = "/products", tag = "products", params(ProductFilter, PageQuery),
-    responses((status = 200, body = Page<Product>)))]
+    responses((status = 200, body = Page<Product>),
+        (status = 403, body = ErrorBody, description = "Only admins may ask for drafts")))]
 async fn list_products(
     State(service): Service,
     caller: Caller,
@@ -69,7 +70,8 @@ async fn list_products(
 
 /// Returns the facets of the products that match a filter: total count, categories, availability and price range.
 #[utoipa::path(get, path = "/products/facets", tag = "products", params(ProductFilter),
-    responses((status = 200, body = ProductFacets)))]
+    responses((status = 200, body = ProductFacets),
+        (status = 403, body = ErrorBody, description = "Only admins may ask for drafts")))]
 async fn facets(
     State(service): Service,
     caller: Caller,

@@ -133,7 +133,9 @@ impl<'a> Trial<'a> {
         if operation["security"] != security {
             self.wrong.push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
         }
-        let is_for_admins = self.rule.access.contains(&Outcome::Forbidden);
+        let mut parameters = operation["parameters"].as_array().into_iter().flatten();
+        let lists_drafts = parameters.any(|parameter| parameter["name"] == "include_drafts");
+        let is_for_admins = self.rule.access.contains(&Outcome::Forbidden) || lists_drafts;
         if operation["responses"]["403"].is_object() != is_for_admins {
             self.wrong.push(format!("{service} {method} {path}: 403 should be documented: {is_for_admins}"));
         }

@@ -114,7 +114,8 @@ async fn update_in_bulk(
 
 /// Brands, tags and options of the products that pass a filter, with counts.
 #[utoipa::path(get, path = "/products/attributes", tag = "products", params(ProductFilter),
-    responses((status = 200, body = AttributeFacets)))]
+    responses((status = 200, body = AttributeFacets),
+        (status = 403, body = ErrorBody, description = "Only admins may ask for drafts")))]
 async fn attribute_facets(
     State(service): Service,
     caller: Caller,
