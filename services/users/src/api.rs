@@ -78,7 +78,8 @@ async fn continue_as_guest(
 
 /// Converts a guest to an account with the same orders and email address.
 #[utoipa::path(post, path = "/keep-account", tag = "users", request_body = KeepAccount,
-    responses((status = 200, body = LoginAnswer), (status = 409, body = ErrorBody)))]
+    responses((status = 200, body = LoginAnswer), (status = 409, body = ErrorBody),
+        (status = 404, body = ErrorBody, description = "The account was just closed")))]
 async fn keep_account(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -129,7 +130,8 @@ async fn logout(
 
 /// Changes the password and ends all sessions.
 #[utoipa::path(post, path = "/password", tag = "users", request_body = ChangePassword,
-    responses((status = 204), (status = 429, body = ErrorBody)))]
+    responses((status = 204), (status = 429, body = ErrorBody),
+        (status = 404, body = ErrorBody, description = "The account was just closed")))]
 async fn change_password(
     State(service): Service,
     SignedIn(caller): SignedIn,
@@ -229,7 +231,8 @@ async fn set_role(
 
 /// Closes the caller's own account. Requires the password unless the caller is a guest.
 #[utoipa::path(post, path = "/close-account", tag = "users", request_body = CloseAccount,
-    responses((status = 204), (status = 409, body = ErrorBody), (status = 429, body = ErrorBody)))]
+    responses((status = 204), (status = 409, body = ErrorBody), (status = 429, body = ErrorBody),
+        (status = 404, body = ErrorBody, description = "The account was just closed")))]
 async fn close_account(
     State(service): Service,
     SignedIn(caller): SignedIn,
