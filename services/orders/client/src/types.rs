@@ -87,7 +87,7 @@ pub struct OrderFilter {
     /// Only orders to this recipient (admin). Each word must start a word of the name in the shipping address, ignoring
     /// case and accents. At most 254 bytes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(example = "Ines Probst")]
+    #[param(example = "Ines Probst", max_length = 254)]
     pub recipient: Option<String>,
     /// Only orders placed at or after this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
