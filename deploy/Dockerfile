@@ -20,6 +20,7 @@ COPY services services
 COPY gateway gateway
 COPY cli cli
 COPY proof proof
+COPY fuzz/checks fuzz/checks
 COPY docs/asyncapi.json docs/
 COPY --from=web /src/web/dist web/dist
 RUN --mount=type=cache,target=/usr/local/cargo/registry \

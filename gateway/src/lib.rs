@@ -54,7 +54,7 @@ use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
 use users_client::UsersApi;
 
 pub use demo::{Demo, DemoLogin, SendPoison, poison_over};
-pub use document::DocumentLimits;
+pub use document::{DocumentLimits, Documents};
 pub use execution::ResponseLimits;
 pub use live::{TapSource, tap_source};
 pub use openapi::openapi;
@@ -62,7 +62,6 @@ pub use operations::Operated;
 pub use schema::sdl;
 pub use websocket::WebSocketLimits;
 
-use document::Documents;
 use execution::Executor;
 use live::LiveOrders;
 use persisted::PersistedQueries;

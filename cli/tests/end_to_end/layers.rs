@@ -39,6 +39,10 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
             ],
         ),
         (
+            "fuzz-checks".into(),
+            [vec!["events", "service", "gateway", "payments", "catalogue-files"], clients.clone()].concat(),
+        ),
+        (
             "gateway".into(),
             [vec!["events", "traces", "asyncapi", "messaging", "service", "operations"], clients.clone()].concat(),
         ),

@@ -35,7 +35,7 @@ pub use provider::{
     Activity, Charge, ChargeOutcome, PaymentProvider, ProviderRefund, Providers, Reversal, ReversalOutcome,
     UnknownOutcome,
 };
-pub use stripe::{Stripe, StripeConfig, StripeMode};
+pub use stripe::{Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
 pub use test_provider::TestProvider;
 pub use worker::PaymentsConfig;
 

@@ -30,6 +30,7 @@ use repository::Entry;
 pub(crate) use repository::{ALL, make_due, payment_to_check};
 pub use settings::{StripeConfig, StripeMode};
 pub(crate) use webhook::about;
+pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 /// Name stored in the `provider` column.
 pub(crate) const NAME: &str = "stripe";

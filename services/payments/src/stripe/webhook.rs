@@ -17,11 +17,14 @@ const TOLERANCE_S: u64 = 300;
 
 /// Why a webhook failed verification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum Untrusted {
+pub enum Untrusted {
+    /// The header has no timestamp.
     #[error("the Stripe-Signature header is missing or malformed")]
     Unsigned,
+    /// No signature in the header is right.
     #[error("the signature does not match the body and STRIPE_WEBHOOK_SECRET")]
     Forged,
+    /// The signature is right, but too old or from the future.
     #[error("the signature's timestamp is more than five minutes off; check the system clock")]
     Stale,
 }
@@ -44,7 +47,7 @@ pub(crate) fn about(secret: &Token, signature: &str, event: &[u8]) -> Result<Sub
 
 /// Verifies `header`: `t=SECONDS,v1=HEX`, with one signature per secret during a rotation. The signed data is the
 /// timestamp, a full stop and the raw body.
-fn verify(secret: &Token, header: &str, body: &[u8], now_s: u64) -> Result<(), Untrusted> {
+pub fn verify(secret: &Token, header: &str, body: &[u8], now_s: u64) -> Result<(), Untrusted> {
     let parts = || header.split(',').filter_map(|part| part.trim().split_once('='));
     let signed_at = parts().find(|(name, _)| *name == "t").map(|(_, value)| value).ok_or(Untrusted::Unsigned)?;
     let signed_at_s: u64 = signed_at.parse().map_err(|_| Untrusted::Unsigned)?;
