@@ -134,8 +134,8 @@ impl<'a> Trial<'a> {
             self.wrong.push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
         }
         let mut parameters = operation["parameters"].as_array().into_iter().flatten();
-        let lists_drafts = parameters.any(|parameter| parameter["name"] == "include_drafts");
-        let is_for_admins = self.rule.access.contains(&Outcome::Forbidden) || lists_drafts;
+        let has_admin_filter = parameters.any(|one| one["name"] == "include_drafts" || one["name"] == "recipient");
+        let is_for_admins = self.rule.access.contains(&Outcome::Forbidden) || has_admin_filter;
         if operation["responses"]["403"].is_object() != is_for_admins {
             self.wrong.push(format!("{service} {method} {path}: 403 should be documented: {is_for_admins}"));
         }
