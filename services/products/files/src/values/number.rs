@@ -76,6 +76,17 @@ enum Notation {
     Ambiguous(DecimalSeparator),
 }
 
+/// Returns the ASCII form of a full-width character, a space or a minus sign. Unicode's compatibility form would also
+/// turn raised and circled digits into plain ones, and so 12⁹⁹ into 1299.
+fn plain(sign: char) -> char {
+    match sign {
+        '！'..='～' => char::from_u32(u32::from(sign) - 0xFEE0).unwrap_or(sign),
+        '−' => '-',
+        _ if !sign.is_ascii() && sign.is_whitespace() => ' ',
+        _ => sign,
+    }
+}
+
 struct Parts {
     is_negative: bool,
     /// With separators.
@@ -86,9 +97,7 @@ struct Parts {
 
 impl Parts {
     fn new(text: &str) -> Option<Parts> {
-        // The compatibility form has ASCII digits and plain spaces.
-        let text: Cow<'_, str> =
-            if text.is_ascii() { text.into() } else { text.nfkc().collect::<String>().replace('−', "-").into() };
+        let text: Cow<'_, str> = if text.is_ascii() { text.into() } else { text.chars().map(plain).collect() };
         let first = text.find(|c: char| c.is_ascii_digit())?;
         let is_leading_separator =
             text[..first].strip_suffix(['.', ',']).is_some_and(|before| !before.ends_with(char::is_alphabetic));
@@ -103,7 +112,7 @@ impl Parts {
             // 12,- is a whole amount.
             suffix = suffix.trim_start_matches(['-', '–']);
         }
-        let label = prefix.replacen(['-', '+'], "", 1) + suffix;
+        let label: String = (prefix.replacen(['-', '+'], "", 1) + suffix).nfkc().collect();
         Some(Parts {
             is_negative: prefix.contains('-'),
             digits: digits.trim_end().to_owned(),
@@ -144,10 +153,10 @@ impl Parts {
         if !is_grouped_properly || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
             return None;
         }
-        let plain = format!("0{}.{fraction}0", groups.concat());
+        let decimal = format!("0{}.{fraction}0", groups.concat());
         let value = match self.exponent {
-            Some(exponent) => Decimal::from_scientific(&format!("{plain}e{exponent}")).ok()?,
-            None => plain.parse().ok()?,
+            Some(exponent) => Decimal::from_scientific(&format!("{decimal}e{exponent}")).ok()?,
+            None => decimal.parse().ok()?,
         };
         Some(if self.is_negative { -value } else { value }.round_dp(DECIMAL_PLACES).normalize())
     }

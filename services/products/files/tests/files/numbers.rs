@@ -49,6 +49,13 @@ fn anything_else_refuses_the_row() {
 }
 
 #[test]
+fn raised_and_circled_digits_are_not_read_as_plain_ones() {
+    for price in ["12⁹⁹", "12.50¹", "①", "1₂", "1ᵉ2"] {
+        assert_eq!(issues(&read(file(&[price])), Refused), [(2, IssueCode::InvalidValue)], "{price}");
+    }
+}
+
+#[test]
 fn the_column_or_an_option_decides_an_ambiguous_number() {
     assert_eq!(amounts(&["1.250", "4,50"], &options())[0], "1250.00");
     assert_eq!(amounts(&["1.250", "4.50"], &options())[0], "1.25");
