@@ -286,6 +286,10 @@ impl Connection {
     }
 
     async fn handle_message(&mut self, socket: &mut WebSocket, text: &str) -> Result<(), Close> {
+        // serde would also read an array as a message.
+        if !text.trim_start().starts_with('{') {
+            return Err(Close::NOT_A_MESSAGE);
+        }
         match serde_json::from_str(text).map_err(|_| Close::NOT_A_MESSAGE)? {
             Incoming::ConnectionInit { payload } => {
                 if self.is_initialised {

@@ -36,8 +36,8 @@ pub fn check(input: &[u8]) {
         // The reference parser is recursive.
         if text.matches(['{', '(', '[']).count() <= 64
             && let Ok(reference) = parse_query(text)
+            && let Some(broken) = broken_limits(&reference)
         {
-            let broken = broken_limits(&reference);
             match &parsed {
                 Ok(document) => assert_eq!((definitions(document), broken), (definitions(&reference), BTreeSet::new())),
                 Err(error) => assert!(broken.contains(code_of(error).as_str()), "{error:?}, but {broken:?}"),
@@ -86,6 +86,7 @@ struct Expansion<'a> {
     broken: BTreeSet<&'static str>,
     aliases: usize,
     fields: usize,
+    repeats_argument: bool,
 }
 
 impl<'a> Expansion<'a> {
@@ -97,6 +98,8 @@ impl<'a> Expansion<'a> {
                 Selection::Field(Positioned { node: field, .. }) => {
                     self.fields += 1;
                     self.aliases += usize::from(field.alias.is_some());
+                    let names: HashSet<_> = field.arguments.iter().map(|(name, _)| &name.node).collect();
+                    self.repeats_argument |= names.len() < field.arguments.len();
                     let children = self.expand(&field.selection_set.node, document, level + 1);
                     vec![Node { field, directives: Vec::new(), children }]
                 }
@@ -130,8 +133,9 @@ impl<'a> Expansion<'a> {
     }
 }
 
-/// Returns the error codes of all limits that a document breaks.
-fn broken_limits(document: &ExecutableDocument) -> BTreeSet<&'static str> {
+/// Returns the error codes of all limits that a document breaks; `None` if it repeats an argument, which either this
+/// stage or validation may refuse.
+fn broken_limits(document: &ExecutableDocument) -> Option<BTreeSet<&'static str>> {
     let mut expansion = Expansion::default();
     for (_, operation) in document.operations.iter() {
         let nodes = expansion.expand(&operation.node.selection_set.node, document, 0);
@@ -143,7 +147,7 @@ fn broken_limits(document: &ExecutableDocument) -> BTreeSet<&'static str> {
     expansion.refuse_if(has_unused, "GRAPHQL_VALIDATION_FAILED");
     expansion.refuse_if(expansion.aliases > LIMITS.max_aliases, "ALIAS_LIMIT_EXCEEDED");
     expansion.refuse_if(expansion.fields > 5_000, "COMPLEXITY_LIMIT_EXCEEDED");
-    expansion.broken
+    (!expansion.repeats_argument).then_some(expansion.broken)
 }
 
 fn depth(nodes: &[Node<'_>]) -> usize {
