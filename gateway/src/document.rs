@@ -7,6 +7,7 @@
 mod arguments;
 mod conflicts;
 mod executed;
+mod requested;
 mod syntax;
 mod uses;
 mod worst_case;
@@ -23,6 +24,7 @@ use moka::future::Cache;
 
 pub use arguments::check_arguments;
 pub use executed::{executed, selected};
+pub use requested::{ItemCosts, item_costs};
 pub use uses::check_variables;
 pub use worst_case::is_small;
 

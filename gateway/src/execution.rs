@@ -13,7 +13,7 @@ use futures_util::stream::{self, BoxStream};
 
 pub use meter::{Meter, Reservation, ResponseLimits};
 
-use crate::document::{executed, is_small, operation};
+use crate::document::{executed, is_small, item_costs, operation};
 use crate::http::with_codes;
 use crate::schema::{self, Schema};
 use crate::scope::Scope;
@@ -80,7 +80,10 @@ impl Executor {
         variables: &Variables,
     ) -> Option<Arc<Meter>> {
         let is_small = operation.is_some_and(|operation| is_small(operation, &document.fragments, variables));
-        (self.meters_all || !is_small).then(|| Arc::new(Meter::new(self.budget.clone())))
+        (self.meters_all || !is_small).then(|| {
+            let item_costs = operation.map(|operation| item_costs(operation, &document.fragments, variables));
+            Arc::new(Meter::new(self.budget.clone(), item_costs.unwrap_or_default()))
+        })
     }
 
     /// Executes a query or mutation. A query that finds the memory budget in use waits, and then starts again.

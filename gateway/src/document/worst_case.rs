@@ -47,7 +47,7 @@ impl WorstCase<'_> {
     }
 
     fn field(&self, field: &Field, declared: &MetaField, parent: &str, page: Option<usize>) -> Option<usize> {
-        let first = self.first(field, declared);
+        let first = first(field, declared, self.variables);
         let children = self.size(&field.selection_set.node, MetaTypeName::concrete_typename(&declared.ty), first)?;
         if !declared.ty.starts_with('[') {
             return Some(1 + children);
@@ -62,26 +62,26 @@ impl WorstCase<'_> {
         };
         Some(1 + length * (ITEM + children))
     }
+}
 
-    /// Returns the value of the argument `first`, if it is a valid page size.
-    fn first(&self, field: &Field, declared: &MetaField) -> Option<usize> {
-        let default = &declared.args.get("first")?.default_value;
-        let given = match field.get_argument("first").map(|first| &first.node) {
-            Some(Argument::Number(number)) => Some(number),
-            Some(Argument::Variable(name)) => match self.variables.get(name) {
-                Some(Value::Number(number)) => Some(number),
-                Some(_) => return None,
-                None => None,
-            },
+/// Returns the value of the argument `first`, if it is a valid page size.
+pub fn first(field: &Field, declared: &MetaField, variables: &Variables) -> Option<usize> {
+    let default = &declared.args.get("first")?.default_value;
+    let given = match field.get_argument("first").map(|first| &first.node) {
+        Some(Argument::Number(number)) => Some(number),
+        Some(Argument::Variable(name)) => match variables.get(name) {
+            Some(Value::Number(number)) => Some(number),
             Some(_) => return None,
             None => None,
-        };
-        let first: u16 = match given {
-            Some(number) => number.as_u64()?.try_into().ok()?,
-            None => default.as_ref()?.parse().ok()?,
-        };
-        (first <= MAX_LIMIT).then_some(usize::from(first.max(1)))
-    }
+        },
+        Some(_) => return None,
+        None => None,
+    };
+    let first: u16 = match given {
+        Some(number) => number.as_u64()?.try_into().ok()?,
+        None => default.as_ref()?.parse().ok()?,
+    };
+    (first <= MAX_LIMIT).then_some(usize::from(first.max(1)))
 }
 
 #[cfg(test)]

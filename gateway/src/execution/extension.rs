@@ -9,7 +9,7 @@ use async_graphql::async_trait::async_trait;
 use async_graphql::extensions::{
     Extension, ExtensionContext, ExtensionFactory, NextExecute, NextResolve, NextValidation, ResolveInfo,
 };
-use async_graphql::{Response, ServerError, ServerResult, ValidationResult, Value};
+use async_graphql::{QueryPathSegment, Response, ServerError, ServerResult, ValidationResult, Value};
 
 use super::meter::{Meter, with_cost};
 use crate::document::coded;
@@ -68,6 +68,9 @@ impl Extension for Metering {
         let is_mutation = info.parent_type == "Mutation";
         if is_mutation && !meter.start_mutation(info.alias.unwrap_or(info.name)) {
             return Ok(None);
+        }
+        if matches!(info.path_node.segment, QueryPathSegment::Index(_)) {
+            meter.start_item(info.field.name.pos);
         }
         let type_name = info.return_type.trim_end_matches('!');
         meter.charge(1 + PENDING_COST, 0, 0);

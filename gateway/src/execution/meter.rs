@@ -2,6 +2,7 @@
 //!
 //! One unit of cost stands for about 256 bytes of memory.
 
+use std::collections::HashMap;
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,10 +10,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::Poll;
 use std::time::Duration;
 
-use async_graphql::{PathSegment, ServerError};
+use async_graphql::{PathSegment, Pos, ServerError};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use crate::document::coded;
+use crate::document::{ItemCosts, coded};
 
 const UNIT_BYTES: usize = 256;
 /// Units that a response may use without a reservation, so that large responses never delay ordinary ones.
@@ -99,6 +100,7 @@ enum Stop {
 /// The meter of one operation.
 pub struct Meter {
     budget: MemoryBudget,
+    item_costs: ItemCosts,
     /// Whether `state` has a stop. Read at every poll of every field.
     is_stopped: AtomicBool,
     state: Mutex<State>,
@@ -108,6 +110,8 @@ pub struct Meter {
 struct State {
     cost: usize,
     bytes: usize,
+    /// For each list in `item_costs`, the requested cost of its items so far.
+    requested: HashMap<Pos, usize>,
     reservation: Reservation,
     stop: Option<Stop>,
     /// The number of results being built. A subscription with several root fields can build several at once.
@@ -119,8 +123,8 @@ struct State {
 
 impl Meter {
     /// Creates a meter at zero.
-    pub fn new(budget: MemoryBudget) -> Self {
-        Self { budget, is_stopped: AtomicBool::new(false), state: Mutex::default() }
+    pub fn new(budget: MemoryBudget, item_costs: ItemCosts) -> Self {
+        Self { budget, item_costs, is_stopped: AtomicBool::new(false), state: Mutex::default() }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -135,6 +139,19 @@ impl Meter {
     /// Counts an object that is held in memory beside the result, with `bytes` of text.
     pub fn hold(&self, bytes: usize) {
         self.charge(OBJECT_COST + bytes / UNIT_BYTES, 0, 0);
+    }
+
+    /// Counts an item of the list at `list`, and stops if the items together ask for more than the limit.
+    pub(super) fn start_item(&self, list: Pos) {
+        let Some(item_cost) = self.item_costs.get(&list) else { return };
+        let mut state = self.state();
+        let requested = state.requested.get(&list).map_or(*item_cost, |sum| sum.saturating_add(*item_cost));
+        state.requested.insert(list, requested);
+        if state.stop.is_none() && requested > self.budget.limits.max_cost {
+            state.cost = requested;
+            state.stop = Some(Stop::Cost);
+            self.is_stopped.store(true, Ordering::Relaxed);
+        }
     }
 
     /// Adds `cost` and `bytes`, and takes back `refund` of an earlier cost.
@@ -248,7 +265,7 @@ mod tests {
     #[tokio::test]
     async fn large_responses_take_turns_and_small_ones_never_wait() {
         let budget = MemoryBudget::new(ResponseLimits { max_cost: 100_000, max_bytes: 0 });
-        let [first, second, small] = [(); 3].map(|()| Meter::new(budget.clone()));
+        let [first, second, small] = [(); 3].map(|()| Meter::new(budget.clone(), ItemCosts::new()));
         first.charge(100_000, 0, 0);
         second.charge(100_000, 0, 0);
         assert_eq!((first.is_stopped(), second.is_stopped()), (false, true));

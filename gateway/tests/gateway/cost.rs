@@ -33,6 +33,23 @@ async fn the_cost_follows_the_real_length_of_lists() {
 }
 
 #[tokio::test]
+async fn nested_lists_are_refused_as_soon_as_the_outer_length_is_known() {
+    // The estimate alone would refuse this query, because it assumes five lines per order.
+    let running = Running::with(|config| config.max_complexity = 100_000);
+    let id = running.shop.order.lock().unwrap().id;
+    let query = format!(
+        "{{ order(id: \"{id}\") {{ items {{ product {{ related(first: 10) {{ related(first: 10) {{ related(first: 10) {{
+        related(first: 6) {{ id name description }} }} }} }} }} }} }} }}"
+    );
+    let token = running.shop.token(Role::User);
+    set_lines(&running, 79);
+    assert_refused(&running.post(&query, Some(&token)).await, 500_000);
+    assert_eq!(running.shop.take_calls(), ["order"]);
+    set_lines(&running, 1);
+    assert_eq!(running.post(&query, Some(&token)).await["errors"], Value::Null);
+}
+
+#[tokio::test]
 async fn long_texts_and_keys_count_towards_the_size() {
     let running = Running::with(|config| config.response.max_bytes = 10_000);
     let token = running.shop.token(Role::User);

@@ -158,9 +158,9 @@ async fn each_event_is_metered_and_has_its_nulls_propagated() {
     assert_eq!(client.status().await, "PENDING");
     assert_eq!(tap(&mut running).await, TapIs::Open);
     // Together, these events cost more than the limit.
-    for _ in 0..10 {
-        tell(&running, &[CartValidated]);
-        assert_eq!(client.status().await, "CART_VALIDATED");
+    for (status, name) in [(InventoryReserved, "INVENTORY_RESERVED"), (CartValidated, "CART_VALIDATED")].repeat(5) {
+        tell(&running, &[status]);
+        assert_eq!(client.status().await, name);
     }
     running.shop.refuse("timelines", service::Error::unavailable("it restarts"));
     tell(&running, &[InventoryReserved]);

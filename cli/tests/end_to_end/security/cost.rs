@@ -34,7 +34,7 @@ async fn nested_lists_in_a_full_cart_are_refused_within_512_mb() {
     let wide = "related(first: 24) { related(first: 24) { a: description b: description c: description } }";
     let ordinary = "related(first: 24) { id name description price { amount currencyCode } category { name } }";
 
-    let mut results = join_all([deep, wide, deep, deep, ordinary].map(of_products)).await;
+    let mut results = join_all([deep, wide, wide, wide, ordinary].map(of_products)).await;
     let data = results.pop().expect("a result").expect("an ordinary query succeeds beside the others");
     assert_eq!(data["cart"]["items"][99]["product"]["related"].as_array().map(Vec::len), Some(24));
     for result in results {
