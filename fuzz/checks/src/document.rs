@@ -31,7 +31,7 @@ pub fn check(input: &[u8]) {
         let parsed = DOCUMENTS.parse(text).await;
         let code = parsed.as_ref().err().map(code_of);
         if code.as_deref() == Some("TOKEN_LIMIT_EXCEEDED") {
-            return assert!(text.chars().filter(|sign| !sign.is_ascii_whitespace()).count() > LIMITS.max_tokens);
+            return assert!(text.chars().filter(|sign| !" \t\r\n,".contains(*sign)).count() > LIMITS.max_tokens);
         }
         // The reference parser is recursive.
         if text.matches(['{', '(', '[']).count() <= 64
