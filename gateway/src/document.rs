@@ -22,7 +22,7 @@ use async_graphql::parser::types::{
 use async_graphql::{Name, Pos, Positioned, ServerError, Variables};
 use moka::future::Cache;
 
-pub use arguments::check_arguments;
+pub use arguments::{check_arguments, check_defaults};
 pub use executed::{executed, selected};
 pub use requested::{ItemCosts, item_costs};
 pub use uses::check_variables;

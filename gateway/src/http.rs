@@ -22,7 +22,9 @@ use serde_json::value::RawValue;
 use service::{Caller, Error, HoldsToken};
 use traces::Span;
 
-use crate::document::{asks_only_for, check_arguments, check_variables, coded, operation, with_defaults};
+use crate::document::{
+    asks_only_for, check_arguments, check_defaults, check_variables, coded, operation, with_defaults,
+};
 use crate::execution::{Executable, Outcome, Reservation};
 use crate::loaders::Loaders;
 use crate::persisted::PersistedQuery;
@@ -271,6 +273,7 @@ impl Gateway {
         if let Some(operation) = operation {
             variables = with_defaults(variables, operation);
         }
+        check_defaults(&document).map_err(Refused::Document)?;
         check_variables(&document, &variables).map_err(Refused::Document)?;
         if let Some(operation) = operation {
             check_arguments(operation, &document.fragments, &variables).map_err(Refused::Document)?;

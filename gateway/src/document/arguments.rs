@@ -6,7 +6,7 @@
 
 use std::collections::HashSet;
 
-use async_graphql::parser::types::{OperationDefinition, SelectionSet};
+use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, SelectionSet};
 use async_graphql::registry::{MetaType, MetaTypeName};
 use async_graphql::{Pos, ScalarType, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
@@ -18,6 +18,19 @@ use crate::schema::{TYPES, field_of, root_type};
 
 /// The `Int` inputs that take any size, so that the service can name its own limit.
 const SIZES: [&str; 1] = ["sizeBytes"];
+
+/// Rejects a default value for a list of an unknown type, on which async-graphql's validation panics.
+pub fn check_defaults(document: &ExecutableDocument) -> Result<(), ServerError> {
+    let definitions = document.operations.iter().flat_map(|(_, operation)| &operation.node.variable_definitions);
+    for definition in definitions.filter(|definition| definition.node.default_value.is_some()) {
+        let of_type = definition.node.var_type.node.to_string();
+        if is_list(&of_type) && TYPES.concrete_type_by_name(&of_type).is_none() {
+            let message = format!("the variable ${} has the unknown type {of_type}", definition.node.name.node);
+            return Err(document_error("GRAPHQL_VALIDATION_FAILED", message, Some(definition.pos)));
+        }
+    }
+    Ok(())
+}
 
 /// Rejects an operation with a missing required variable or an invalid value. `variables` must include the defaults.
 pub fn check_arguments(

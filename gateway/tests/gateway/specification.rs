@@ -63,6 +63,21 @@ async fn an_object_whose_fields_are_all_skipped_is_empty() {
 }
 
 #[tokio::test]
+async fn a_default_value_of_an_unknown_type_is_a_validation_error() {
+    let running = Running::new();
+    for query in [
+        "query A($v: [Nope] = [1]) { __typename }",
+        "query A($v: [[Nope!]!]! = 1) { __typename }",
+        "query A($v: Nope = 1) { __typename }",
+        "query A { __typename } query B($v: [Nope] = [1]) { __typename }",
+    ] {
+        let (status, answer) = ask(&running, json!({"query": query, "operationName": "A"}), None).await;
+        let code = &answer["errors"][0]["extensions"]["code"];
+        assert_eq!((status, code), (400, &json!("GRAPHQL_VALIDATION_FAILED")), "{query}: {answer}");
+    }
+}
+
+#[tokio::test]
 async fn no_mutation_runs_if_a_variable_is_missing_or_invalid() {
     let running = Running::new();
     let id = running.shop.products[0].id;
