@@ -11,6 +11,8 @@ pub const SCHEMAS: &str = "#/components/schemas/";
 
 /// The timestamp of every example. It matches the time in the example `event_id`.
 const TIME: &str = "2025-09-15T03:15:15.847Z";
+/// The pattern of an address's `country_code`.
+const COUNTRY_PATTERN: &str = "^[A-Za-z]{2}$";
 
 /// The schema of a type.
 pub fn of(schema: RefOr<Schema>) -> Value {
@@ -21,6 +23,8 @@ pub fn of(schema: RefOr<Schema>) -> Value {
 fn common(schema: Value) -> Value {
     let Value::Object(words) = schema else { return schema };
     let mut common: Map<String, Value> = words.into_iter().map(|(word, value)| common_word(word, value)).collect();
+    // These bounds apply to requests, which share some types with events. A consumer reads any text.
+    common.retain(|word, value| !(word.ends_with("Length") || (word == "pattern" && *value == COUNTRY_PATTERN)));
     // Beside a reference draft 7 reads nothing.
     if common.len() > 1
         && let Some(reference) = common.remove("$ref")
