@@ -9,9 +9,9 @@ use service::{Error, MAX_REVOCATIONS, Revocation};
 database::statements! {
     /// Revokes an account's tokens.
     REVOKE = "UPDATE users SET tokens_revoked_at = clock_timestamp() WHERE id = $1";
-    /// Revokes an account's tokens, unless it has this email address.
+    /// Revokes an account's tokens, unless it has this email address or is a guest, who cannot log in again.
     REVOKE_UNLESS_EMAIL = "UPDATE users SET tokens_revoked_at = clock_timestamp()
-        WHERE id = $1 AND lower(email) <> lower($2)";
+        WHERE id = $1 AND NOT is_guest AND lower(email) <> lower($2)";
     /// Revokes the tokens of an account if this is a used refresh token of one of its active sessions.
     REVOKE_IF_REUSED = "UPDATE users SET tokens_revoked_at = clock_timestamp() WHERE id =
         (SELECT user_id FROM refresh_tokens WHERE token_hash = $1 AND used_at IS NOT NULL AND revoked_at IS NULL)";

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use service::{Claims, Role};
 use users::UsersConfig;
-use users_client::{Logout, Refresh, SetRole, UpdateProfile, UsersApi};
+use users_client::{Guest, Logout, Refresh, SetRole, UpdateProfile, UsersApi};
 
 use crate::support::{PASSWORD, World, anonymous, change, config, login};
 
@@ -66,6 +66,11 @@ async fn changes_that_take_no_authority_revoke_nothing() {
     world.users.update_profile(&admin, id, email("ADA@example.com")).await.unwrap();
     world.users.update_profile(&own, id, email("countess@example.com")).await.unwrap();
     assert!(world.accepts(&ada.token).await);
+
+    let mistyped = Guest { email: "mria@example.com".to_owned() };
+    let guest = world.users.continue_as_guest(&anonymous(), mistyped).await.unwrap();
+    world.users.update_profile(&admin, guest.user.id, email("mira@example.com")).await.unwrap();
+    assert!(world.accepts(&guest.token).await, "a guest cannot log in again");
 }
 
 #[tokio::test]
