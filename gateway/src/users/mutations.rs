@@ -339,10 +339,10 @@ impl UserMutations {
             let language = scope.language(input.language)?.unwrap_or_default();
             let change = ChangePassword { current_password, new_password: new.clone(), language };
             // The email address in the token may be out of date. Read it first, because the change revokes the token.
-            let email = scope.clients.users.profile(&caller, own).await?.email;
+            let without_key = caller.with_idempotency_key(None);
+            let email = scope.clients.users.profile(&without_key, own).await?.email;
             scope.clients.users.change_password(&caller, change).await?;
-            let caller = caller.with_idempotency_key(None);
-            scope.clients.users.login(&caller, Login { email, password: new }).await
+            scope.clients.users.login(&without_key, Login { email, password: new }).await
         };
         let answer = match settle(change.await)? {
             (Some(answer), _) => answer,
