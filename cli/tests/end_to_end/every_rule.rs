@@ -69,6 +69,7 @@ const BREAKS: &[(&str, &str)] = &[
         "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
         r#"UPDATE cart.saga_states SET payload = jsonb_set(payload, '{total,amount}', '"0.00"')"#,
     ),
+    ("a payment's totals are those of its refunds", "DELETE FROM payments.refunds"),
     (
         "a confirmed order has bought its stock",
         "UPDATE catalog.inventory_reservations SET status = 'held' WHERE status = 'committed'",

@@ -105,7 +105,7 @@ async fn an_order_is_followed_through_all_services() {
     whatever_is_in_hand_finds_it(&shop, &admin, &order, &saga).await;
 }
 
-/// As the shop's pages call an order.
+/// Returns the short number, which earlier releases showed.
 fn number_of(order: &str) -> String {
     order[28..].to_uppercase()
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use service::Role;
-use testkit::StripePeer;
+use testkit::{MailServer, StripePeer};
 
 use crate::support::{Shop, client::http};
 use crate::surface::Log;
@@ -28,7 +28,11 @@ async fn held(stripe: &StripePeer) -> i64 {
 #[tokio::test]
 async fn an_order_is_paid_and_refunded_through_stripe() {
     let (stripe, (log, file)) = (StripePeer::start().await, Log::new());
+    let mut mail = MailServer::start().await;
     let settings = [
+        ("SMTP_URL", mail.url()),
+        ("MAIL_FROM", "Teahouse <orders@shop.test>"),
+        ("SHOP_URL", "https://shop.test"),
         ("STRIPE_SECRET_KEY", KEY),
         ("STRIPE_WEBHOOK_SECRET", WEBHOOK_SECRET),
         ("STRIPE_API_BASE", stripe.url()),
@@ -36,8 +40,24 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     ];
     let shop = Shop::with_settings(&settings, Some(file)).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Ethiopia Guji", "12.50", 10).await;
-    let shopper = shop.client().signed_in(Role::User);
+    let register = "mutation { registerUser(input: {email: \"ada@reader.test\", username: \"ada\",
+        password: \"a long enough password\"}) { token } }";
+    let token = shop.client().graphql(register, json!({})).await["registerUser"]["token"].clone();
+    let shopper = shop.client().with_token(token.as_str().expect("a token"));
     let cart = shopper.cart_with(&product, 2).await;
+
+    // An error of the shop's account is logged for the operator, and the email does not blame the card.
+    let fault = http()
+        .post(format!("{}/_config/faults", stripe.url()))
+        .bearer_auth(KEY)
+        .header("Content-Type", "application/x-www-form-urlencoded")
+        .body("path=/confirm&how=reject&code=testmode_charges_only");
+    assert!(fault.send().await.expect("ask Stripe").status().is_success());
+    let refused = shopper.checkout(&cart, "pm_card_visa").await;
+    assert_eq!(shopper.order_in(&refused, &["COMPENSATED"], SOON).await["failureCode"], "PAYMENT_UNAVAILABLE");
+    let text = mail.next_email().await.text;
+    assert!(text.contains("The problem is on our side") && !text.contains("different card"), "{text}");
+
     let declined = shopper.checkout(&cart, "pm_card_chargeDeclined").await;
     assert_eq!(shopper.order_in(&declined, &["COMPENSATED"], SOON).await["failureCode"], "PAYMENT_DECLINED");
     assert_eq!(held(&stripe).await, 0);
@@ -77,5 +97,7 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
 
     let log = log.read();
     assert!(log.contains("payments go to Stripe in test mode"), "{log}");
+    let is_alert = |line: &str| line.contains(" ERROR ") && line.contains("testmode_charges_only");
+    assert!(log.lines().any(is_alert), "no ERROR names the cause of PAYMENT_UNAVAILABLE");
     assert!(!log.contains(&KEY[8..]) && !log.contains(WEBHOOK_SECRET), "the log keeps both secrets");
 }
