@@ -11,7 +11,7 @@ const opens = (link, heading) => async (page) => {
 const opensOrder = (path = '/console/orders') => ({
   path,
   prepare: async (page) => {
-    await opens(/^[0-9A-F]{8}$/, /^Order [0-9A-F]{8}$/)(page)
+    await opens(/^P-\d+$/, /^Order P-\d+$/)(page)
     await page.getByRole('option').first().waitFor()
   },
 })

@@ -48,13 +48,13 @@ export async function anyProduct(page) {
   return products.edges.map(({ node }) => node).find(({ stockQuantity }) => stockQuantity > 5)
 }
 
-/** Puts one of a product into a cart: a guest's, kept in the browser, or that of a token's owner. */
-export async function fillCart(page, { product, token = null } = {}) {
+/** Puts a product into a cart: a guest's, kept in the browser, or that of a token's owner. */
+export async function fillCart(page, { product, quantity = 1, token = null } = {}) {
   const { id } = product ?? (await anyProduct(page))
   const { addToCart } = await ask(
     page,
     'mutation ($input: AddToCartInput!) { addToCart(input: $input) { cart { id } } }',
-    { input: { productId: id, quantity: 1 } },
+    { input: { productId: id, quantity } },
     token,
   )
   if (!token) await page.evaluate((cart) => localStorage.setItem('prost.cart', cart), addToCart.cart.id)

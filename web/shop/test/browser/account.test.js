@@ -65,6 +65,23 @@ test('what a guest chose joins what waits in the account, at the login', async (
   await leave()
 })
 
+test('guest items that do not fit into the account’s cart are listed until they are removed', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await page.goto('/')
+  const product = await anyProduct(page)
+  await fillCart(page, { product })
+  await fillCart(page, { product, quantity: 999, token: await becomeCustomer(page) })
+  await page.goto('/cart')
+  const notice = page.getByRole('status').filter({ hasText: 'Some items could not be added to your cart' })
+  await notice.getByText('The maximum quantity is 999 per item.').waitFor()
+  await notice.getByText(`1 × ${product.name}`).waitFor()
+  await notice.getByRole('button', { name: 'Remove these items' }).click()
+  await notice.waitFor({ state: 'detached' })
+  assert.equal(await page.getByRole('spinbutton', { name: `Quantity of ${product.name}` }).inputValue(), '999')
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
 test('a reload keeps the login, and no token lies in storage', async () => {
   const { page, leave } = await visitor(shop)
   await newCustomer(page)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { caller, numberOf, placeOrder, visitConsole } from './operator.js'
+import { caller, dispute, numberOf, placeOrder, visitConsole } from './operator.js'
 import { openShop } from './shop.js'
 
 let shop, customer
@@ -78,6 +78,26 @@ test('those that are packed are shipped together, and one is tracked by who orde
     await page.goto(`/orders/${id}`)
     const link = page.getByRole('link', { name: '0034', exact: true })
     assert.equal(await link.getAttribute('href'), 'https://example.com/0034')
+  })
+})
+
+test('a disputed order is flagged, and shipped only after a confirmation', async () => {
+  const id = await placeOrder(customer)
+  await dispute(shop, id)
+  await visitConsole(shop, `/console/orders?q=${id}`, async (page) => {
+    const table = page.getByRole('table')
+    await table.getByText('Payment disputed').waitFor()
+    assert.equal(await table.getByRole('checkbox').count(), 0)
+    await table.getByTitle(id).click()
+    await page.getByRole('alert').getByText('Payment disputed').waitFor()
+    await page.getByRole('main').getByRole('button', { name: 'Mark as shipped', exact: true }).click()
+    const dialog = page.getByRole('dialog')
+    const confirm = dialog.getByRole('button', { name: 'Mark as shipped', exact: true })
+    await dialog.getByText('Payment disputed').waitFor()
+    assert.ok(await confirm.isDisabled())
+    await dialog.getByRole('checkbox', { name: 'Ship this order anyway' }).click()
+    await confirm.click()
+    await page.getByText('Order marked as shipped').first().waitFor()
   })
 })
 

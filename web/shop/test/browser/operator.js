@@ -101,6 +101,15 @@ export const stick = (shop, order) =>
      UPDATE orders.orders SET status = 'FAILED' WHERE id = '${order}'`,
   )
 
+/** Records an inquiry from the bank about an order's payment, as Stripe's webhook does. */
+export const dispute = (shop, order) =>
+  sql(
+    shop,
+    `INSERT INTO payments.disputes (payment_id, reference, amount, currency, status, reason, created_at)
+       SELECT id, 'dp_1', captured, currency, 'inquiry', 'fraudulent', now()
+       FROM payments.payments WHERE order_id = '${order}'`,
+  )
+
 /** Copies an order so many times, each of them stuck; `unstickAll` takes them away again. */
 export const stickMany = (shop, order, count) =>
   sql(
