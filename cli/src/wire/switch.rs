@@ -1,16 +1,20 @@
 //! Wiring for a change of transport: forwarding to RabbitMQ, draining it, and finding stranded messages.
 
-use database::{Database, PoolLimits};
+use database::{Database, Login, PoolLimits};
 use messaging::switch::{self, Forwarder};
 use messaging::{Transport, TransportError, Wakes};
 
-use super::{Error, Messages, Settings, connect};
+use super::{Error, Messages, Settings, connect, login};
 use crate::service_name::ServiceName;
+
+/// Creates a pool of one connection, which is opened when it is needed.
+fn open_one(login: &Login) -> Result<Database, Error> {
+    Ok(Database::connect(login, &PoolLimits { max: 1, warm: 0, ..PoolLimits::default() })?)
+}
 
 /// Opens one connection to PostgreSQL's queues, as a service.
 fn open_queues(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
-    let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
-    Ok(Database::connect(&settings.messages_login(service)?, &limits)?)
+    open_one(&settings.messages_login(service)?)
 }
 
 /// Prepares a service for its transport. On RabbitMQ, returns the task that forwards its messages from PostgreSQL.
@@ -31,7 +35,9 @@ pub async fn prepare(
         }
         Messages::Postgres => Ok(None),
         Messages::Rabbit(_) => {
-            let broker = transport.clone().locking_in(tables);
+            // The forwarder reads `queues` while it holds the lock, and that pool may have only one connection.
+            let for_lock = open_one(&login(settings, service).await?)?;
+            let broker = transport.clone().locking_in(&for_lock);
             match Forwarder::open(service.as_str(), queues, &broker).await {
                 // On RabbitMQ, a service with its own database does not depend on the owner's.
                 Err(error) if is_elsewhere => {
