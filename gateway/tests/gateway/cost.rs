@@ -33,7 +33,7 @@ async fn the_cost_follows_the_real_length_of_lists() {
 }
 
 #[tokio::test]
-async fn nested_lists_are_refused_as_soon_as_the_outer_length_is_known() {
+async fn nested_lists_are_refused_by_what_they_ask_for() {
     // The estimate alone would refuse this query, because it assumes five lines per order.
     let running = Running::with(|config| config.max_complexity = 100_000);
     let id = running.shop.order.lock().unwrap().id;
@@ -42,9 +42,9 @@ async fn nested_lists_are_refused_as_soon_as_the_outer_length_is_known() {
         related(first: 6) {{ id name description }} }} }} }} }} }} }} }}"
     );
     let token = running.shop.token(Role::User);
+    // The fake shop has few related products, so the response itself would stay far below the limit.
     set_lines(&running, 79);
     assert_refused(&running.post(&query, Some(&token)).await, 500_000);
-    assert_eq!(running.shop.take_calls(), ["order"]);
     set_lines(&running, 1);
     assert_eq!(running.post(&query, Some(&token)).await["errors"], Value::Null);
 }
