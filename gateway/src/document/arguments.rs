@@ -2,7 +2,8 @@
 //! mutations have run.
 //!
 //! A value is checked against the argument that receives it, and not against the variable's declared type. So a loosely
-//! typed document, such as one that passes a `String` variable as an `ID`, is accepted.
+//! typed document, such as one that passes a `String` variable as an `ID` or a null `ID!` as an optional argument, is
+//! accepted.
 
 use std::collections::HashSet;
 
@@ -40,10 +41,10 @@ pub fn check_arguments(
 ) -> Result<(), ServerError> {
     for definition in &operation.variable_definitions {
         let (name, of_type) = (&definition.node.name.node, &definition.node.var_type.node);
-        let is_missing = !of_type.nullable && matches!(variables.get(name), None | Some(Value::Null));
+        let is_missing = !of_type.nullable && !variables.contains_key(name);
         // Validation reports an unused variable.
         if is_missing && Uses::of(operation, fragments).variables.contains_key(name) {
-            let message = format!("the variable ${name} of type {of_type} is required, but is missing or null");
+            let message = format!("the variable ${name} of type {of_type} is required, but is missing");
             return Err(document_error("BAD_USER_INPUT", message, Some(definition.pos)));
         }
     }

@@ -101,6 +101,11 @@ async fn no_mutation_runs_if_a_variable_is_missing_or_invalid() {
         let (status, answer) = ask(&running, json!({"query": query, "variables": variables}), None).await;
         assert_eq!((status, running.shop.take_calls()), (400, vec![]), "{second} with {variables}: {answer}");
     }
+    // Null is judged by the argument that receives it, and `cartId` is optional.
+    let query =
+        format!("mutation($v: ID!) {{ addToCart(input: {{cartId: $v, productId: \"{id}\"}}) {{ __typename }} }}");
+    let (status, answer) = ask(&running, json!({"query": query, "variables": {"v": null}}), None).await;
+    assert_eq!((status, running.shop.take_calls()), (200, vec!["add_item"]), "{answer}");
 }
 
 #[tokio::test]
