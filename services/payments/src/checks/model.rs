@@ -114,9 +114,7 @@ impl Books {
             if missing <= 0 || self.refunds.iter().any(|refund| is_own(refund) || has_failed(refund)) {
                 continue;
             }
-            if let Some((_, unmatched)) = manual.iter_mut().find(|(id, left)| *left >= missing && may_mean(*id, entry))
-            {
-                *unmatched -= missing;
+            if match_manual(&mut manual, entry, missing) {
                 continue;
             }
             let Some(bill) = &mut self.payment.bill else { continue };
@@ -168,6 +166,22 @@ fn is_unlisted(refund: &Refund, entries: &[Entry]) -> bool {
 fn is_manual(refund: &Refund) -> bool {
     refund.status == RefundStatus::Succeeded
         && (refund.is_booked() || refund.provider_ref.as_deref() == Some(ALREADY_REFUNDED))
+}
+
+/// Takes `missing` from the unmatched amounts of the manual refunds that can stand for an entry, if together they cover
+/// it.
+fn match_manual(manual: &mut [(RefundId, i64)], entry: &ProviderRefund, mut missing: i64) -> bool {
+    let candidates: Vec<&mut i64> =
+        manual.iter_mut().filter(|(id, _)| may_mean(*id, entry)).map(|(_, unmatched)| unmatched).collect();
+    if candidates.iter().map(|unmatched| **unmatched).sum::<i64>() < missing {
+        return false;
+    }
+    for unmatched in candidates {
+        let taken = missing.min(*unmatched);
+        *unmatched -= taken;
+        missing -= taken;
+    }
+    true
 }
 
 /// Returns whether a manual refund can be an admin's record of this entry, which it can only be if it was made later.

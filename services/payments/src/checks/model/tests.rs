@@ -81,6 +81,15 @@ fn a_manual_record_stands_for_earlier_refunds_only() {
 }
 
 #[test]
+fn several_manual_records_can_stand_for_one_refund() {
+    let mut books = paid();
+    request(&mut books, 500, Some(RETURNED_ELSEWHERE));
+    request(&mut books, 500, Some(RETURNED_ELSEWHERE));
+    books.reconcile(&[listed("re_1", 1000, Succeeded)], &[]).unwrap();
+    assert_eq!(promised_and_refunded(&books), (1000, 1000));
+}
+
+#[test]
 fn a_refund_beyond_the_payment_is_reported() {
     let mut books = paid();
     request(&mut books, 2000, Some(RETURNED_ELSEWHERE));
