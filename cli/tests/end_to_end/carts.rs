@@ -1,4 +1,4 @@
-//! What a caller has seen is what counts: preconditions, prices that change in a cart, and carts that are merged.
+//! Tests of preconditions, price changes in a cart, and cart merging.
 
 use std::time::Duration;
 
