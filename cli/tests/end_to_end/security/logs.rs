@@ -135,6 +135,7 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     secrets.keep_tokens(&answer.json["data"]["loginUser"]);
     let cookie = answer.header("set-cookie").split(';').next().and_then(|cookie| cookie.split_once('='));
     secrets.0.extend(cookie.map(|(_, token)| ("the token of a cookie", token.to_owned())));
+    let token = answer.json["data"]["loginUser"]["token"].as_str().expect("a token");
     world.succeed(world.ask("users", Method::POST, "/logout").bearer_auth(token)).await;
 }
 
