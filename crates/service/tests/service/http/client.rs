@@ -93,6 +93,6 @@ async fn an_unreachable_service_is_503() {
 fn a_wrong_url_names_its_variable() {
     for url in ["things", "ftp://things", "http://", "http://things?x=1"] {
         let error = HttpClient::new("things", url).unwrap_err().to_string();
-        assert!(error.starts_with("THINGS_URL="), "{error}");
+        assert!(error.starts_with("THINGS_URL") && error.contains("expected a URL"), "{error}");
     }
 }
