@@ -29,7 +29,7 @@ async fn five_relays_stalled_beyond_their_leases(kind: Kind) {
     for _ in 0..5 {
         let proxy = shop.proxy().await;
         let (products, sending) = shop.through(&proxy, "products");
-        sending.check().await.expect("connect");
+        eventually(LIMIT, || async { sending.check().await.map_err(|error| error.to_string()) }).await;
         proxy.stall();
         // The lease of the one before is over, and it does not know.
         end_leases(&shop).await;
