@@ -484,6 +484,8 @@ describe('customers', () => {
 })
 
 test('whatever an operator has an id of is found in one place', async () => {
+  // The role changes above revoked the customer's token.
+  customer = await caller(shop, 'demo@prost.example', 'demo-password')
   const id = await placeOrder(customer, 'pm_card_chargeDeclined')
   await withConsole('/console', async (page) => {
     await page.keyboard.press('/')
