@@ -12,8 +12,9 @@ use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
 use service::{Caller, Error};
 
 pub use destinations::{
-    CartQuote, Destination, DestinationList, InCurrency, ListQuotes, Percent, Quote, QuoteList, Rate, Region, SendTo,
+    CartQuote, Destination, DestinationList, InCurrency, ListQuotes, Quote, QuoteList, Rate, Region, SendTo,
 };
+pub use events::Percent;
 pub use http::Http;
 pub use pricing::with_lower_prices;
 pub use types::{
