@@ -13,6 +13,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     let mut rules: Vec<(String, Vec<&str>)> = vec![
         ("addresses".into(), vec![]),
         ("events".into(), vec![]),
+        ("pricing".into(), vec!["events"]),
         ("asyncapi".into(), vec![]),
         ("traces".into(), vec!["events"]),
         ("database".into(), vec!["events", "traces"]),
@@ -93,6 +94,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     let reads_settings =
         |name: &str| SERVICES.contains(&name) || ["mail", "gateway", "cli", "fuzz-checks"].contains(&name);
     rules.iter_mut().filter(|(name, _)| reads_settings(name)).for_each(|(_, may)| may.push("shop-settings"));
+    let computes_prices = |name: &str| ["cart", "orders", "proof", "cli", "fuzz-checks"].contains(&name);
+    rules.iter_mut().filter(|(name, _)| computes_prices(name)).for_each(|(_, may)| may.push("pricing"));
     rules.into_iter().map(|(name, may)| (name, may.into_iter().map(str::to_owned).collect())).collect()
 }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
-use crate::{CartId, CorrelationId, Currency, Language, Money, OrderId, ProductId, UserId};
+use crate::{CartId, CorrelationId, Currency, Language, Money, OrderId, PriceBreakdown, ProductId, UserId};
 
 /// A product was added to a cart, or more units of it were added.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -37,8 +37,11 @@ pub struct OrderLine {
     pub sku: Option<String>,
     /// Number of units ordered.
     pub quantity: u32,
-    /// Price of one unit, as shown to the shopper.
+    /// Price of one unit, as shown to the shopper, before discounts.
     pub unit_price: Money,
+    /// The line's share of all discounts; absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub discount: Option<Money>,
 }
 
 /// A postal address.
@@ -204,14 +207,18 @@ pub struct CartCheckoutInitiated {
     pub user_id: UserId,
     /// Line items being ordered. Never empty.
     pub lines: Vec<OrderLine>,
-    /// The most that the shopper pays: the sum of the line items, shipping and added tax.
+    /// The most that the shopper pays: the line items after discounts, shipping and added tax.
     pub total: Money,
     /// Shipping and tax amounts; absent if the shop has configured neither.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub charges: Option<Charges>,
-    /// The tax rate behind `charges`; absent if the shop has no shipping zones.
+    /// The shipping zone's own tax rate, which `breakdown` overrides; absent if the shop has no shipping zones.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax_rate: Option<TaxRate>,
+    /// Discounts, shipping method and tax per line. Absent if the order has no discount, no tax class, no shipping method
+    /// and no rate other than `tax_rate`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub breakdown: Option<Box<PriceBreakdown>>,
     /// Payment method to charge: `hosted`, `bank_transfer`, `none`, or a card token such as `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,

@@ -77,3 +77,18 @@ id!(/// Id of a payment. An order has at most one.
     PaymentId, now_v7, "01994b5e-9c5a-7e93-84fd-52b6c0e9d71f");
 id!(/// Id of a refund.
     RefundId, now_v7, "01994b71-28d4-7b6f-a5c3-e94d0718f2ba");
+id!(/// Id of a discount. Time-ordered, so discounts of one priority apply in the order of their creation.
+    DiscountId, now_v7, "01994a01-52c7-7d08-8e34-6b1f0a9c7d25");
+id!(/// Id of a shipping method.
+    ShippingMethodId, now_v7, "01994a01-7e19-7a53-b0c6-94d2e5f8a31b");
+id!(/// Id of a tax rate.
+    TaxRateId, now_v7, "01994a01-9b40-7f6e-a71d-08c35e2b94f7");
+id!(/// Id of an order's line item.
+    OrderItemId, new_v4, "5b0e7c43-91da-5f26-8a47-d3c1906e2f58");
+
+impl OrderItemId {
+    /// Returns the id of a product's line in an order. An order has one line per product, so the id needs no storage.
+    pub fn of(order: OrderId, product: ProductId) -> OrderItemId {
+        OrderItemId(Uuid::new_v5(&order.0, product.0.as_bytes()))
+    }
+}

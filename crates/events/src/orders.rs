@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::cart::filled;
 use crate::envelope::event;
-use crate::{CartId, Language, Money, OrderId, OrderLine, OrderStatus, UserId};
+use crate::{CartId, DiscountSaving, Language, Money, OrderId, OrderLine, OrderStatus, UserId};
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -82,6 +82,9 @@ pub struct OrderConfirmed {
     pub lines: Vec<OrderLine>,
     /// Total paid.
     pub total: Money,
+    /// The order's discounts; absent if it has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub discounts: Vec<DiscountSaving>,
 }
 event!(OrderConfirmed, Orders, "order.confirmed", "order", order_id);
 
@@ -138,6 +141,15 @@ pub struct OrderCancelled {
     pub reason: Option<String>,
 }
 event!(OrderCancelled, Orders, "order.cancelled", "order", order_id);
+
+/// Asks the cart service to give back the discount uses of a cancelled order. Published with `OrderCancelled`, and only
+/// if the order has a discount.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct DiscountReleaseRequested {
+    /// Id of the order.
+    pub order_id: OrderId,
+}
+event!(DiscountReleaseRequested, Orders, "order.discount_release_requested", "order", order_id);
 
 /// Asks the payments service to refund everything captured for an order, and to capture nothing more for it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]

@@ -1,0 +1,252 @@
+//! The price breakdown of a cart or order: discounts, shipping and tax, per line. The `pricing` crate computes it.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Charges, DiscountId, Money, Percent, ShippingMethodId};
+
+/// The tax class of a product that names none.
+pub const STANDARD_TAX_CLASS: &str = "standard";
+
+/// The tax class that is untaxed wherever it has no rate of its own.
+pub const ZERO_TAX_CLASS: &str = "zero-rate";
+
+/// Maximum length of a tax class, in characters.
+pub const MAX_TAX_CLASS_CHARS: usize = 100;
+
+/// Returns the form in which tax classes are compared: `Reduced rate` is `reduced-rate`, and a blank is `standard`.
+pub fn tax_class_key(class: &str) -> String {
+    let key = class.split_whitespace().collect::<Vec<_>>().join("-").to_lowercase();
+    if key.is_empty() { STANDARD_TAX_CLASS.to_owned() } else { key }
+}
+
+/// A VAT category of EN 16931. Only `standard` has a rate above zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum TaxCategory {
+    /// Taxed at a standard or reduced rate (S).
+    Standard,
+    /// Taxed at 0 % (Z).
+    Zero,
+    /// Exempt from tax (E).
+    Exempt,
+    /// Exported without tax (G).
+    Export,
+}
+
+impl TaxCategory {
+    /// Returns the category of a rate that names none.
+    pub fn of(percent: Percent) -> TaxCategory {
+        if percent == Percent::ZERO { TaxCategory::Zero } else { TaxCategory::Standard }
+    }
+
+    /// Returns the category's code in EN 16931.
+    pub fn code(self) -> &'static str {
+        match self {
+            TaxCategory::Standard => "S",
+            TaxCategory::Zero => "Z",
+            TaxCategory::Exempt => "E",
+            TaxCategory::Export => "G",
+        }
+    }
+
+    /// Finds the category with this code.
+    pub fn from_code(code: &str) -> Option<TaxCategory> {
+        let all = [TaxCategory::Standard, TaxCategory::Zero, TaxCategory::Exempt, TaxCategory::Export];
+        all.into_iter().find(|category| category.code() == code)
+    }
+}
+
+/// A tax rate as it was applied.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppliedRate {
+    /// The rate in percent.
+    pub percent: Percent,
+    /// The VAT category.
+    pub category: TaxCategory,
+    /// Name of the tax; absent if the shop gave none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("VAT"))]
+    pub name: Option<String>,
+    /// Legal reason for an exemption.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("Small business"))]
+    pub exemption_reason: Option<String>,
+}
+
+impl AppliedRate {
+    /// Returns a rate without a name or an exemption.
+    pub fn plain(percent: Percent) -> AppliedRate {
+        AppliedRate { percent, category: TaxCategory::of(percent), name: None, exemption_reason: None }
+    }
+}
+
+/// The tax on all goods and shipping with one category and rate.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TaxLine {
+    /// The rate.
+    pub rate: AppliedRate,
+    /// The taxed amount, without tax.
+    pub net: Money,
+    /// The tax.
+    pub amount: Money,
+}
+
+/// The price of one line item after discounts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PricedLine {
+    /// The line's share of all product and order discounts.
+    pub discount: Money,
+    /// Amount paid for the line, including tax.
+    pub gross: Money,
+    /// The tax in `gross`.
+    pub tax: Money,
+    /// The line's tax rate; absent if the shop has no shipping zones, or the rate was not recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rate: Option<AppliedRate>,
+    /// The tax rate of the line's share of shipping; absent if it is `rate`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_rate: Option<AppliedRate>,
+    /// The product's tax class; absent for the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("reduced-rate"))]
+    pub tax_class: Option<String>,
+    /// True if the product is not shipped. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_no_shipping: bool,
+}
+
+/// A shipping method as the shopper saw it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ChosenShipping {
+    /// Id of the method.
+    pub id: ShippingMethodId,
+    /// Name of the method; absent for a zone's default method that has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("Express"))]
+    pub name: Option<String>,
+    /// True if the shopper collects the order. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("Order by noon for dispatch on the same day."))]
+    pub description: Option<String>,
+    /// Shortest estimated delivery time, in business days.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples(1))]
+    pub min_days: Option<u16>,
+    /// Longest estimated delivery time, in business days.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples(2))]
+    pub max_days: Option<u16>,
+}
+
+/// The share of shipping that one tax line covers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingPart {
+    /// The tax rate; absent if the lines have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rate: Option<AppliedRate>,
+    /// Amount paid, including tax.
+    pub gross: Money,
+    /// The tax in `gross`.
+    pub tax: Money,
+}
+
+/// The amount that a discount reduces.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DiscountTarget {
+    /// The eligible line items. These discounts apply first.
+    Product,
+    /// The eligible line items, after product discounts.
+    Order,
+    /// The shipping cost.
+    Shipping,
+}
+
+/// The size of a discount.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DiscountValue {
+    /// A percentage of the eligible amount.
+    Percent(Percent),
+    /// A fixed amount, once per order, and at most the eligible amount.
+    Amount(Money),
+}
+
+/// A discount that lowered the price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppliedDiscount {
+    /// Id of the discount.
+    pub id: DiscountId,
+    /// Name shown to the shopper; absent if the shop gave none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("Summer sale"))]
+    pub name: Option<String>,
+    /// The code that the shopper entered; absent for an automatic discount.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("SUMMER10"))]
+    pub code: Option<String>,
+    /// The amount that it reduces.
+    pub target: DiscountTarget,
+    /// The percentage, for a percentage discount.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub percent: Option<Percent>,
+    /// The amount saved.
+    pub amount: Money,
+    /// Positions of the eligible line items, from 0. Absent if all are eligible.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(examples(json!([0])))]
+    pub lines: Vec<u32>,
+}
+
+/// The complete price of a cart or order. Amounts include tax if `tax_included` is true.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PriceBreakdown {
+    /// True if prices include tax, false if it is added.
+    pub tax_included: bool,
+    /// One entry per line item, in the same order.
+    pub lines: Vec<PricedLine>,
+    /// The discounts, in the order in which they were applied.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub discounts: Vec<AppliedDiscount>,
+    /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_method: Option<ChosenShipping>,
+    /// The shipping cost, split by tax rate. Absent if shipping is free.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub shipping_parts: Vec<ShippingPart>,
+    /// The tax per category and rate, highest rate first. Absent if the lines have no rate.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tax_lines: Vec<TaxLine>,
+    /// Sum of the line items before discounts.
+    pub items_total: Money,
+    /// Sum of the product and order discounts.
+    pub discount_total: Money,
+    /// Sum of the line items after discounts.
+    pub subtotal: Money,
+    /// Sum of the shipping discounts.
+    pub shipping_discount: Money,
+    /// Shipping after discounts, and tax.
+    pub charges: Charges,
+    /// Amount to pay: subtotal, shipping and added tax.
+    pub total: Money,
+}
+
+impl PriceBreakdown {
+    /// Returns whether any line item is shipped.
+    pub fn requires_shipping(&self) -> bool {
+        self.lines.iter().any(|line| !line.needs_no_shipping)
+    }
+}
+
+/// The amount that one discount saved on an order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DiscountSaving {
+    /// Id of the discount.
+    pub discount_id: DiscountId,
+    /// The amount saved.
+    pub amount: Money,
+}

@@ -1,0 +1,118 @@
+//! The breakdown in a checkout's snapshot: storing it, reading it, and lowering it if a price has fallen.
+
+use events::{
+    AppliedRate, CartCheckoutInitiated, DiscountTarget, DiscountValue, Money, MoneyError, OrderLine, Percent,
+    PriceBreakdown, PricedLine, ProductPrice,
+};
+
+use crate::arithmetic::share;
+use crate::discounts::Reductions;
+use crate::{Line, tax};
+
+/// Writes a breakdown into a checkout, whose `lines` and `tax_rate` are set. Its `charges` are replaced unless they are
+/// `None`, which marks a shop without shipping zones.
+///
+/// The breakdown is left out if [`breakdown_of`] can derive it from the other fields. So a shop without discounts, tax
+/// classes and shipping methods publishes nothing that an older process would drop.
+pub fn attach(checkout: &mut CartCheckoutInitiated, breakdown: PriceBreakdown) -> Result<(), MoneyError> {
+    checkout.total = breakdown.total;
+    checkout.charges = checkout.charges.and(Some(breakdown.charges));
+    for (line, priced) in checkout.lines.iter_mut().zip(&breakdown.lines) {
+        line.discount = Some(priced.discount).filter(|discount| !discount.is_zero());
+    }
+    let is_plain = breakdown.discounts.is_empty() && derive(checkout)? == breakdown;
+    checkout.breakdown = (!is_plain).then(|| Box::new(breakdown));
+    Ok(())
+}
+
+/// Returns the breakdown of any checkout. If it has none, its tax is allocated to its lines and shipping.
+pub fn breakdown_of(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, MoneyError> {
+    checkout.breakdown.as_deref().cloned().map_or_else(|| derive(checkout), Ok)
+}
+
+/// Builds the breakdown of a checkout with one tax rate and no discounts. The stated tax is kept.
+fn derive(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, MoneyError> {
+    let due = checkout.due();
+    let rate = checkout.tax_rate.and_then(|rate| Percent::from_thousandths(rate.thousandths)).map(AppliedRate::plain);
+    let lines: Vec<Line> = checkout.lines.iter().map(|line| Line { rate: rate.clone(), ..untaxed(line) }).collect();
+    let amounts =
+        Reductions { shipping: due.shipping_total.minor(), ..Reductions::new(checkout.total.currency(), &lines)? };
+    let tax_included = checkout.tax_rate.map_or(!due.included_tax.is_zero(), |rate| rate.included);
+    tax::finish_with(&lines, amounts, tax_included, |_, _| due.tax_total.minor() + due.included_tax.minor())
+}
+
+fn untaxed(line: &OrderLine) -> Line {
+    Line {
+        product_id: line.product_id,
+        group_id: None,
+        category_ids: Vec::new(),
+        unit_price: line.unit_price,
+        quantity: line.quantity,
+        weight_grams: 0,
+        requires_shipping: true,
+        tax_class: None,
+        rate: None,
+        shipping_rate: None,
+    }
+}
+
+/// Returns the checkout with those of `prices` that are lower than its own.
+///
+/// Discounts, tax rates and the shipping cost stay as agreed, even if the cart now misses a minimum. The total never
+/// rises: if it would, because more of the shipping is now taxed, the checkout is returned unchanged.
+pub fn with_lower_prices(
+    agreed: &CartCheckoutInitiated,
+    prices: &[ProductPrice],
+) -> Result<CartCheckoutInitiated, MoneyError> {
+    let mut lowered = agreed.clone();
+    for line in &mut lowered.lines {
+        let current = prices.iter().find(|price| price.product_id == line.product_id).map(|price| price.unit_price);
+        let is_lower = |price: &Money| {
+            price.currency() == agreed.total.currency() && (0..line.unit_price.minor()).contains(&price.minor())
+        };
+        line.unit_price = current.filter(is_lower).unwrap_or(line.unit_price);
+    }
+    if lowered.lines == agreed.lines {
+        return Ok(lowered);
+    }
+    let breakdown = on_agreed_terms(&lowered.lines, breakdown_of(agreed)?)?;
+    if breakdown.total.minor() > agreed.total.minor() {
+        return Ok(agreed.clone());
+    }
+    attach(&mut lowered, breakdown)?;
+    Ok(lowered)
+}
+
+/// Prices `lines` with the discounts, rates and shipping of an earlier breakdown.
+fn on_agreed_terms(lines: &[OrderLine], agreed: PriceBreakdown) -> Result<PriceBreakdown, MoneyError> {
+    let taxed = |(line, priced): (&OrderLine, PricedLine)| Line {
+        requires_shipping: !priced.needs_no_shipping,
+        tax_class: priced.tax_class,
+        rate: priced.rate,
+        shipping_rate: priced.shipping_rate,
+        ..untaxed(line)
+    };
+    let lines: Vec<Line> = lines.iter().zip(agreed.lines).map(taxed).collect();
+    let (currency, due) = (agreed.total.currency(), agreed.charges);
+    let mut amounts = Reductions { shipping: due.shipping_total.minor(), ..Reductions::new(currency, &lines)? };
+    for mut discount in agreed.discounts {
+        if discount.target != DiscountTarget::Shipping {
+            let is_eligible = |at: &usize| {
+                discount.lines.is_empty() || u32::try_from(*at).is_ok_and(|at| discount.lines.contains(&at))
+            };
+            let eligible: Vec<usize> = (0..lines.len()).filter(is_eligible).collect();
+            let value = discount.percent.map_or(DiscountValue::Amount(discount.amount), DiscountValue::Percent);
+            discount.amount = Money::from_minor(amounts.reduce(discount.target, value, &eligible), currency)?;
+        }
+        amounts.applied.push(discount);
+    }
+    let breakdown = if agreed.tax_lines.is_empty() {
+        // No rate was recorded, so any tax falls in proportion.
+        let before = (agreed.subtotal.minor() + due.shipping_total.minor()).max(1);
+        let tax = due.tax_total.minor() + due.included_tax.minor();
+        tax::finish_with(&lines, amounts, agreed.tax_included, |base, _| share(tax, base.min(before), before))?
+    } else {
+        tax::finish(&lines, amounts, agreed.tax_included)?
+    };
+    Ok(PriceBreakdown { shipping_method: agreed.shipping_method, ..breakdown })
+}

@@ -1,0 +1,182 @@
+//! Discounts: their conditions, and their allocation to lines.
+
+use std::collections::HashSet;
+
+use events::{
+    AppliedDiscount, CategoryId, Currency, DiscountId, DiscountTarget, DiscountValue, Money, MoneyError,
+    ProductGroupId, ProductId,
+};
+
+use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
+use crate::{Line, ShippingMethod};
+
+/// A discount with the conditions that depend on the cart. The caller checks dates and usage limits.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Discount {
+    /// Discount id.
+    pub id: DiscountId,
+    /// Name shown to the shopper.
+    pub name: Option<String>,
+    /// The code on the cart; `None` for an automatic discount.
+    pub code: Option<String>,
+    /// The amount that it reduces.
+    pub target: DiscountTarget,
+    /// Its size.
+    pub value: DiscountValue,
+    /// Among discounts with one target, lower numbers apply first.
+    pub priority: i32,
+    /// Whether it may apply together with other discounts.
+    pub combinable: bool,
+    /// The eligible products; `None` for all.
+    pub selection: Option<Selection>,
+    /// Minimum sum of the eligible lines: before discounts for a product discount, after product discounts for an order
+    /// discount, and after both for a shipping discount.
+    pub min_subtotal: Option<Money>,
+    /// Minimum number of eligible units.
+    pub min_quantity: Option<u32>,
+}
+
+/// A set of products. A line is in it if any of its ids is.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Selection {
+    /// Single products or variants.
+    pub product_ids: HashSet<ProductId>,
+    /// Products with all their variants.
+    pub group_ids: HashSet<ProductGroupId>,
+    /// Categories. The caller adds their subcategories.
+    pub category_ids: HashSet<CategoryId>,
+}
+
+impl Selection {
+    fn contains(&self, line: &Line) -> bool {
+        self.product_ids.contains(&line.product_id)
+            || line.group_id.is_some_and(|id| self.group_ids.contains(&id))
+            || line.category_ids.iter().any(|id| self.category_ids.contains(id))
+    }
+}
+
+/// The reason why a discount was not applied.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Skipped {
+    /// Its amount or minimum is in another currency than the cart.
+    OtherCurrency,
+    /// The cart has none of its products.
+    NoEligibleProducts,
+    /// The eligible lines add up to less than this minimum.
+    BelowSubtotal(Money),
+    /// The cart has fewer eligible units than this minimum.
+    BelowQuantity(u32),
+    /// It cannot be combined with another discount that saves at least as much.
+    NotCombinable,
+    /// Its conditions hold, but it would save nothing, for example because shipping is free.
+    NothingToSave,
+}
+
+impl Discount {
+    /// Checks the conditions against the lines' `amounts`, and returns the positions of the eligible lines.
+    fn eligible(&self, currency: Currency, lines: &[Line], amounts: &[i64]) -> Result<Vec<usize>, Skipped> {
+        let fixed = match self.value {
+            DiscountValue::Amount(amount) => Some(amount),
+            DiscountValue::Percent(_) => None,
+        };
+        if fixed.iter().chain(&self.min_subtotal).any(|amount| amount.currency() != currency) {
+            return Err(Skipped::OtherCurrency);
+        }
+        let is_eligible = |at: &usize| self.selection.as_ref().is_none_or(|selection| selection.contains(&lines[*at]));
+        let eligible: Vec<usize> = (0..lines.len()).filter(is_eligible).collect();
+        if eligible.is_empty() && self.selection.is_some() {
+            return Err(Skipped::NoEligibleProducts);
+        }
+        let sum: i64 = eligible.iter().map(|at| amounts[*at]).sum();
+        let units: u64 = eligible.iter().map(|at| u64::from(lines[*at].quantity)).sum();
+        match (self.min_subtotal, self.min_quantity) {
+            (Some(minimum), _) if sum < minimum.minor() => Err(Skipped::BelowSubtotal(minimum)),
+            (_, Some(minimum)) if units < u64::from(minimum) => Err(Skipped::BelowQuantity(minimum)),
+            _ => Ok(eligible),
+        }
+    }
+}
+
+/// The amounts of a cart while discounts are applied to it, in minor units.
+pub(crate) struct Reductions {
+    pub currency: Currency,
+    /// Each line before discounts.
+    pub original: Vec<i64>,
+    /// Each line after the discounts so far.
+    pub left: Vec<i64>,
+    /// Shipping after the discounts so far.
+    pub shipping: i64,
+    pub applied: Vec<AppliedDiscount>,
+}
+
+impl Reductions {
+    pub fn new(currency: Currency, lines: &[Line]) -> Result<Reductions, MoneyError> {
+        let amounts = lines.iter().map(|line| line.unit_price.times(line.quantity)).collect::<Result<Vec<_>, _>>()?;
+        // Once the sum is known to be in range, no later sum can overflow.
+        Money::sum(currency, amounts.iter().copied())?;
+        let original: Vec<i64> = amounts.into_iter().map(Money::minor).collect();
+        Ok(Reductions { currency, left: original.clone(), original, shipping: 0, applied: Vec::new() })
+    }
+
+    /// Applies `discounts` in the given order within each target, prices shipping, and returns the skipped discounts.
+    pub fn apply_all(
+        &mut self,
+        discounts: &[&Discount],
+        lines: &[Line],
+        method: Option<&ShippingMethod>,
+    ) -> Result<Vec<(DiscountId, Skipped)>, MoneyError> {
+        let mut skipped = Vec::new();
+        for target in [DiscountTarget::Product, DiscountTarget::Order, DiscountTarget::Shipping] {
+            let before = self.left.clone();
+            if target == DiscountTarget::Shipping {
+                self.shipping = method.map_or(0, |method| method.cost(before.iter().sum()));
+            }
+            for discount in discounts.iter().filter(|discount| discount.target == target) {
+                match discount.eligible(self.currency, lines, &before) {
+                    Ok(eligible) => match self.reduce(target, discount.value, &eligible) {
+                        0 => skipped.push((discount.id, Skipped::NothingToSave)),
+                        saved => self.record(discount, saved, &eligible)?,
+                    },
+                    Err(reason) => skipped.push((discount.id, reason)),
+                }
+            }
+        }
+        Ok(skipped)
+    }
+
+    /// Takes one discount off shipping or off the `eligible` lines, and returns the amount saved.
+    pub fn reduce(&mut self, target: DiscountTarget, value: DiscountValue, eligible: &[usize]) -> i64 {
+        let saving = |base: i64| match value {
+            DiscountValue::Percent(percent) => share(base, percent.thousandths().into(), HUNDRED_PERCENT),
+            DiscountValue::Amount(amount) => amount.minor().clamp(0, base),
+        };
+        if target == DiscountTarget::Shipping {
+            let saved = saving(self.shipping);
+            self.shipping -= saved;
+            return saved;
+        }
+        let weights: Vec<i64> = eligible.iter().map(|at| self.left[*at]).collect();
+        let saved = saving(weights.iter().sum());
+        for (at, part) in eligible.iter().zip(allocate(saved, &weights)) {
+            self.left[*at] -= part;
+        }
+        saved
+    }
+
+    fn record(&mut self, discount: &Discount, saved: i64, eligible: &[usize]) -> Result<(), MoneyError> {
+        let some = if eligible.len() == self.left.len() { &[] } else { eligible };
+        self.applied.push(AppliedDiscount {
+            id: discount.id,
+            name: discount.name.clone(),
+            code: discount.code.clone(),
+            target: discount.target,
+            percent: match discount.value {
+                DiscountValue::Percent(percent) => Some(percent),
+                DiscountValue::Amount(_) => None,
+            },
+            amount: Money::from_minor(saved, self.currency)?,
+            lines: some.iter().filter_map(|at| u32::try_from(*at).ok()).collect(),
+        });
+        Ok(())
+    }
+}

@@ -1,0 +1,114 @@
+//! Pricing: one pure function, [`price`], from cart lines to a price breakdown. Quotes and checkouts both call it.
+//!
+//! All arithmetic is in integer minor units. Every amount is rounded once and then allocated to its parts, so the parts
+//! always add up. `docs/pricing.md` has the rules.
+
+mod arithmetic;
+mod checkout;
+mod discounts;
+mod shipping;
+mod tax;
+
+use std::borrow::Cow;
+
+use events::{
+    AppliedRate, CategoryId, Currency, DiscountId, Money, MoneyError, PriceBreakdown, ProductGroupId, ProductId,
+};
+
+pub use checkout::{attach, breakdown_of, with_lower_prices};
+pub use discounts::{Discount, Selection, Skipped};
+pub use shipping::{ShippingMethod, ShippingTax, Unavailable};
+
+use discounts::Reductions;
+
+/// A cart line, with everything that affects its price.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Line {
+    /// The product.
+    pub product_id: ProductId,
+    /// The product's group, if it is a variant.
+    pub group_id: Option<ProductGroupId>,
+    /// All categories that the product is listed in.
+    pub category_ids: Vec<CategoryId>,
+    /// Price of one unit.
+    pub unit_price: Money,
+    /// Number of units.
+    pub quantity: u32,
+    /// Weight of one unit; 0 if unknown.
+    pub weight_grams: u32,
+    /// Whether the product is shipped.
+    pub requires_shipping: bool,
+    /// The product's tax class; `None` for the standard class.
+    pub tax_class: Option<String>,
+    /// The tax rate at the shipping address; `None` if the shop has no zones or the address is not known yet.
+    pub rate: Option<AppliedRate>,
+    /// The tax rate of the line's share of shipping, if it is not `rate`.
+    pub shipping_rate: Option<AppliedRate>,
+}
+
+/// The input of [`price`].
+#[derive(Debug, Clone, Copy)]
+pub struct Basket<'a> {
+    /// The currency of all lines and of the shipping method.
+    pub currency: Currency,
+    /// The lines, in the cart's order.
+    pub lines: &'a [Line],
+    /// The discounts that are valid now and have uses left, in any order, each at most once.
+    pub discounts: &'a [&'a Discount],
+    /// The shipping method; `None` if shipping costs nothing or the address is not known yet.
+    pub shipping: Option<&'a ShippingMethod>,
+    /// Whether prices include tax.
+    pub tax_included: bool,
+    /// How shipping is taxed.
+    pub shipping_tax: ShippingTax,
+}
+
+/// The result of [`price`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Priced {
+    /// The price.
+    pub breakdown: PriceBreakdown,
+    /// Each discount that is not in the breakdown, with the reason.
+    pub skipped: Vec<(DiscountId, Skipped)>,
+    /// Set if the cart is outside the limits of the shipping method. Such a cart must not be checked out.
+    pub unavailable: Option<Unavailable>,
+}
+
+/// Prices a basket, in time proportional to lines times discounts.
+///
+/// All combinable discounts apply together, unless one that is not combinable gives a lower total alone.
+///
+/// Errors: if an amount exceeds the range of `Money`, or is in another currency.
+pub fn price(basket: &Basket<'_>) -> Result<Priced, MoneyError> {
+    let method = basket.shipping.filter(|_| basket.lines.iter().any(|line| line.requires_shipping));
+    let lines = shipping::with_shipping_rates(basket.lines, basket.shipping_tax);
+    let mut sorted = basket.discounts.to_vec();
+    sorted.sort_by_key(|discount| (discount.target, discount.priority, discount.id));
+    let (combinable, exclusive): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|discount| discount.combinable);
+
+    let price_with = |discounts: &[&Discount]| {
+        let mut reductions = Reductions::new(basket.currency, &lines)?;
+        let skipped = reductions.apply_all(discounts, &lines, method)?;
+        Ok::<_, MoneyError>((tax::finish(&lines, reductions, basket.tax_included)?, skipped))
+    };
+    let (mut breakdown, mut skipped) = price_with(&combinable)?;
+    for discount in exclusive {
+        let (alone, unmet) = price_with(&[discount])?;
+        if !unmet.is_empty() {
+            skipped.extend(unmet);
+            continue;
+        }
+        let is_better = alone.total.minor() < breakdown.total.minor();
+        let loser = if is_better { std::mem::replace(&mut breakdown, alone) } else { alone };
+        skipped.extend(loser.discounts.iter().map(|discount| (discount.id, Skipped::NotCombinable)));
+    }
+    breakdown.shipping_method = method.and_then(|method| method.details.clone());
+    let unavailable = method.and_then(|method| method.check(basket.lines, breakdown.subtotal).err());
+    Ok(Priced { breakdown, skipped, unavailable })
+}
+
+/// Lines that are copied only if they have to be changed.
+type Lines<'a> = Cow<'a, [Line]>;
+
+#[cfg(test)]
+mod tests;

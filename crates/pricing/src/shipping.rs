@@ -1,0 +1,95 @@
+//! Shipping methods: their price, their limits and their tax rate.
+
+use events::{AppliedRate, ChosenShipping, Money, Percent};
+
+use crate::{Line, Lines};
+
+/// A shipping method. All limits are inclusive, and all amounts are in the cart's currency.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShippingMethod {
+    /// The details that the order stores; `None` for a zone's default method that has none.
+    pub details: Option<ChosenShipping>,
+    /// The price.
+    pub price: Money,
+    /// Subtotal after discounts from which shipping is free.
+    pub free_from: Option<Money>,
+    /// Minimum weight of the shipped lines.
+    pub min_weight_grams: Option<u32>,
+    /// Maximum weight of the shipped lines.
+    pub max_weight_grams: Option<u32>,
+    /// Minimum subtotal after discounts.
+    pub min_subtotal: Option<Money>,
+    /// Maximum subtotal after discounts.
+    pub max_subtotal: Option<Money>,
+}
+
+/// The limit of a shipping method that a cart violates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unavailable {
+    /// The cart weighs less than this many grams.
+    BelowWeight(u32),
+    /// The cart weighs more than this many grams.
+    AboveWeight(u32),
+    /// The subtotal is less than this.
+    BelowSubtotal(Money),
+    /// The subtotal is more than this.
+    AboveSubtotal(Money),
+}
+
+/// How a shipping zone taxes shipping.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum ShippingTax {
+    /// Shipping is split among the goods' tax rates, by their net amounts.
+    #[default]
+    Proportional,
+    /// All shipping has the highest rate in the cart.
+    HighestRate,
+    /// Shipping is not taxed.
+    Untaxed,
+}
+
+impl ShippingMethod {
+    /// Returns a method without details or limits.
+    pub fn flat(price: Money, free_from: Option<Money>) -> ShippingMethod {
+        ShippingMethod {
+            details: None,
+            price,
+            free_from,
+            min_weight_grams: None,
+            max_weight_grams: None,
+            min_subtotal: None,
+            max_subtotal: None,
+        }
+    }
+
+    /// Returns the cost before shipping discounts, in minor units.
+    pub(crate) fn cost(&self, subtotal: i64) -> i64 {
+        if self.free_from.is_some_and(|limit| subtotal >= limit.minor()) { 0 } else { self.price.minor() }
+    }
+
+    pub(crate) fn check(&self, lines: &[Line], subtotal: Money) -> Result<(), Unavailable> {
+        let shipped = lines.iter().filter(|line| line.requires_shipping);
+        let grams: u128 = shipped.map(|line| u128::from(line.weight_grams) * u128::from(line.quantity)).sum();
+        let violations = [
+            self.min_weight_grams.filter(|limit| grams < u128::from(*limit)).map(Unavailable::BelowWeight),
+            self.max_weight_grams.filter(|limit| grams > u128::from(*limit)).map(Unavailable::AboveWeight),
+            self.min_subtotal.filter(|limit| subtotal.minor() < limit.minor()).map(Unavailable::BelowSubtotal),
+            self.max_subtotal.filter(|limit| subtotal.minor() > limit.minor()).map(Unavailable::AboveSubtotal),
+        ];
+        violations.into_iter().flatten().next().map_or(Ok(()), Err)
+    }
+}
+
+/// Gives every taxed line the shipping rate that the zone's rule demands.
+pub(crate) fn with_shipping_rates(lines: &[Line], rule: ShippingTax) -> Lines<'_> {
+    let rate = match rule {
+        ShippingTax::Proportional => return lines.into(),
+        ShippingTax::HighestRate => {
+            let rates = lines.iter().filter_map(|line| line.shipping_rate.as_ref().or(line.rate.as_ref()));
+            rates.max_by_key(|rate| rate.percent).cloned()
+        }
+        ShippingTax::Untaxed => Some(AppliedRate::plain(Percent::ZERO)),
+    };
+    let shipping_rate = |line: &Line| rate.clone().filter(|rate| line.rate.as_ref().is_some_and(|own| own != rate));
+    lines.iter().map(|line| Line { shipping_rate: shipping_rate(line), ..line.clone() }).collect()
+}
