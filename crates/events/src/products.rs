@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::envelope::event;
-use crate::{CartId, CategoryId, Money, OrderId, ProductId, ReservationId};
+use crate::{CartId, CategoryId, Money, OrderId, ProductGroupId, ProductId, ReservationId};
 
 /// A product was added to the catalogue. Published instead of version 1 if `PRODUCTS_EVENT_VERSION` is 2.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -32,6 +32,23 @@ pub struct ProductCreated {
     /// Id of the supplier in the shop's own records, if the product has one.
     #[schema(examples("0199a1f0-5c3e-7b42-8d17-3e9f6a2c4b10"))]
     pub supplier_id: Option<Uuid>,
+    /// Id of the group that the product shares with its other variants. If absent, the publisher sent none of the
+    /// categories, weight, tax class and shipping fields below.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group_id: Option<ProductGroupId>,
+    /// Ids of the product's categories besides `category_id`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_category_ids: Vec<CategoryId>,
+    /// Tax class of the product. Absent for the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("reduced-rate"))]
+    pub tax_class: Option<String>,
+    /// Shipping weight of one unit in grams. Absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight_grams: Option<u32>,
+    /// True if the product is not shipped, such as a download. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_no_shipping: bool,
 }
 event!(ProductCreated as ProductCreated, "2", Products, "product.created", "product", product_id);
 
@@ -58,6 +75,23 @@ pub struct ProductUpdated {
     /// True if the product is a draft, which cannot be bought. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub draft: bool,
+    /// Id of the group that the product shares with its other variants. If absent, the publisher sent none of the
+    /// categories, weight, tax class and shipping fields below.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group_id: Option<ProductGroupId>,
+    /// Ids of the product's categories besides `category_id`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_category_ids: Vec<CategoryId>,
+    /// Tax class of the product. Absent for the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("reduced-rate"))]
+    pub tax_class: Option<String>,
+    /// Shipping weight of one unit in grams. Absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight_grams: Option<u32>,
+    /// True if the product is not shipped, such as a download. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_no_shipping: bool,
 }
 event!(ProductUpdated, Products, "product.updated", "product", product_id);
 

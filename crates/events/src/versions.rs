@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::topology::{EventKind, EventVisitor, kind};
-use crate::{CategoryId, Event, Money, ProductCreated, ProductId};
+use crate::{CategoryId, Event, Money, ProductCreated, ProductGroupId, ProductId};
 
 /// Registers older versions as `Old => Newest`, where `Newest: From<Old>`.
 macro_rules! upgrades {
@@ -58,20 +58,62 @@ pub struct ProductCreatedV1 {
     /// True if the product is a draft, which cannot be bought. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub draft: bool,
+    /// Id of the group that the product shares with its other variants. If absent, the publisher sent none of the
+    /// categories, weight, tax class and shipping fields below.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group_id: Option<ProductGroupId>,
+    /// Ids of the product's categories besides `category_id`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_category_ids: Vec<CategoryId>,
+    /// Tax class of the product. Absent for the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("reduced-rate"))]
+    pub tax_class: Option<String>,
+    /// Shipping weight of one unit in grams. Absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight_grams: Option<u32>,
+    /// True if the product is not shipped, such as a download. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_no_shipping: bool,
 }
 event!(ProductCreatedV1 as ProductCreated, "1", Products, "product.created", "product", product_id);
 
 impl From<ProductCreatedV1> for ProductCreated {
     fn from(old: ProductCreatedV1) -> ProductCreated {
-        let ProductCreatedV1 { product_id, sku, name, price, category_id, image_url, draft } = old;
-        ProductCreated { product_id, sku, name, price, category_id, image_url, draft, supplier_id: None }
+        ProductCreated {
+            product_id: old.product_id,
+            sku: old.sku,
+            name: old.name,
+            price: old.price,
+            category_id: old.category_id,
+            image_url: old.image_url,
+            draft: old.draft,
+            group_id: old.group_id,
+            other_category_ids: old.other_category_ids,
+            tax_class: old.tax_class,
+            weight_grams: old.weight_grams,
+            needs_no_shipping: old.needs_no_shipping,
+            supplier_id: None,
+        }
     }
 }
 
 impl From<ProductCreated> for ProductCreatedV1 {
     fn from(newest: ProductCreated) -> ProductCreatedV1 {
-        let ProductCreated { product_id, sku, name, price, category_id, image_url, draft, supplier_id: _ } = newest;
-        ProductCreatedV1 { product_id, sku, name, price, category_id, image_url, draft }
+        ProductCreatedV1 {
+            product_id: newest.product_id,
+            sku: newest.sku,
+            name: newest.name,
+            price: newest.price,
+            category_id: newest.category_id,
+            image_url: newest.image_url,
+            draft: newest.draft,
+            group_id: newest.group_id,
+            other_category_ids: newest.other_category_ids,
+            tax_class: newest.tax_class,
+            weight_grams: newest.weight_grams,
+            needs_no_shipping: newest.needs_no_shipping,
+        }
     }
 }
 
@@ -90,6 +132,11 @@ mod tests {
             image_url: None,
             draft: true,
             supplier_id: Some(uuid::Uuid::now_v7()),
+            group_id: Some(ProductGroupId(uuid::Uuid::now_v7())),
+            other_category_ids: vec![CategoryId::new()],
+            tax_class: Some("reduced-rate".to_owned()),
+            weight_grams: Some(100),
+            needs_no_shipping: true,
         }
     }
 

@@ -103,6 +103,12 @@ pub struct DetailsInput {
     stock_policy: Option<StockPolicy>,
     /// Shipping weight in grams.
     weight_grams: MaybeUndefined<i32>,
+    /// Tax class of up to 100 characters, such as reduced-rate. Null or blank is the standard class. A new variant
+    /// inherits it by default.
+    tax_class: MaybeUndefined<String>,
+    /// False for a product that is not shipped, such as a download. True for a new product by default; a new variant
+    /// inherits it.
+    requires_shipping: Option<bool>,
     /// GTIN, ISBN or another barcode, up to 255 characters.
     barcode: MaybeUndefined<String>,
     /// The quantity in one unit, for the unit price.
@@ -129,6 +135,8 @@ impl DetailsInput {
             compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
             stock_policy: self.stock_policy.map(Into::into),
             weight_grams: self.weight_grams.into(),
+            tax_class: self.tax_class.clone().into(),
+            requires_shipping: self.requires_shipping,
             barcode: self.barcode.clone().into(),
             net_content: converted(&self.net_content, NetContent::content)?,
             brand: self.brand.clone().into(),

@@ -93,6 +93,9 @@ impl CreateProductInput {
             compare_at_price: details.compare_at_price.flatten(),
             stock_policy: details.stock_policy,
             weight_grams: details.weight_grams.flatten(),
+            // Null becomes blank, which overrides the class that a new variant inherits.
+            tax_class: details.tax_class.map(Option::unwrap_or_default),
+            requires_shipping: details.requires_shipping,
             barcode: details.barcode.flatten(),
             net_content: details.net_content.flatten(),
             brand: details.brand.flatten(),

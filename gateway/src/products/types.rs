@@ -151,6 +151,16 @@ impl Product {
         self.0.weight_grams
     }
 
+    /// Tax class, which selects the tax rate. Null is the standard class.
+    async fn tax_class(&self) -> Option<&str> {
+        self.0.tax_class.as_deref()
+    }
+
+    /// False for a product that is not shipped, such as a download.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
+    }
+
     /// GTIN, ISBN or another barcode.
     async fn barcode(&self) -> Option<&str> {
         self.0.barcode.as_deref()

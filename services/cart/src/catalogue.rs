@@ -4,12 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Connection, Database, Lookup};
-use events::ProductId;
+use events::{CorrelationId, ProductId};
 use moka::sync::Cache;
-use products_client::{Product, ProductsApi};
+use products_client::{MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
+use uuid::Uuid;
 
-use crate::model::CatalogueProduct;
+use crate::model::{CatalogueProduct, ProductDetails};
 use crate::repository::products;
 
 /// Maximum number of products in the in-memory cache.
@@ -17,6 +18,8 @@ const CACHED: u64 = 10_000;
 /// Time to live of a cache entry. Another process may have consumed a change, so writes that use a cached product check
 /// its version.
 const CACHED_FOR: Duration = Duration::from_secs(60);
+/// Number of products that the backfill refreshes at once.
+const BACKFILL_BATCH: i64 = 100;
 
 /// The cart's read model of the catalogue, with an in-memory cache. Cheap to clone.
 #[derive(Clone)]
@@ -65,13 +68,63 @@ impl Catalogue {
         }
     }
 
+    /// Fetches and stores the details of these products. Deleted products and drafts cannot be bought, so their stored
+    /// details are accepted. Do not call this inside a transaction: it calls the products service.
+    pub async fn refresh(&self, caller: &Caller, ids: &[ProductId]) -> Result<(), Error> {
+        for ids in ids.chunks(MAX_IDS) {
+            // Read first: a product that is missing from the response may be published again a moment later.
+            let mut missing = {
+                let db = self.database.read().await?;
+                products::find_each(&db, ids).await?
+            };
+            let mut found = self.api.products_by_ids(caller, ids).await?;
+            found.sort_by_key(|product| product.id);
+            found.dedup_by_key(|product| product.id);
+            for product in &found {
+                missing.remove(&product.id);
+            }
+            if !found.is_empty() {
+                let rows: Vec<_> = found.into_iter().map(copy_of).collect();
+                self.database
+                    .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &rows).await?) }))
+                    .await?;
+                self.forget(ids.iter().copied());
+            }
+            if !missing.is_empty() {
+                let seen: Vec<_> = missing.values().map(|copy| (copy.id, copy.version)).collect();
+                self.database
+                    .write_statement(move |db| {
+                        Box::pin(async move { Ok::<_, Error>(products::settle(db, &seen).await?) })
+                    })
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Refreshes every product whose details are stale, and returns their number.
+    pub async fn backfill(&self) -> Result<usize, Error> {
+        let caller = Caller::anonymous(CorrelationId::new());
+        let (mut after, mut refreshed) = (ProductId(Uuid::nil()), 0);
+        loop {
+            let ids = {
+                let db = self.database.read().await?;
+                products::stale(&db, after, BACKFILL_BATCH).await?
+            };
+            let Some(&last) = ids.last() else { return Ok(refreshed) };
+            self.refresh(&caller, &ids).await?;
+            after = last;
+            refreshed += ids.len();
+        }
+    }
+
     async fn fetch(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
         let Some(product) = self.api.products_by_ids(caller, &[id]).await?.into_iter().find(|found| found.id == id)
         else {
             return Ok(None);
         };
-        let copy = copy_of(product);
-        let row = copy.clone();
+        let row = copy_of(product);
+        let copy = row.0.clone();
         self.database
             .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &[row]).await?) }))
             .await?;
@@ -79,8 +132,15 @@ impl Catalogue {
     }
 }
 
-fn copy_of(product: Product) -> CatalogueProduct {
-    CatalogueProduct {
+fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
+    let details = ProductDetails {
+        group_id: Some(product.group_id),
+        category_ids: product.category_ids,
+        tax_class: product.tax_class,
+        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        needs_no_shipping: !product.requires_shipping,
+    };
+    let copy = CatalogueProduct {
         id: product.id,
         name: product.name,
         sku: product.sku,
@@ -88,5 +148,6 @@ fn copy_of(product: Product) -> CatalogueProduct {
         image_url: product.image_url,
         version: product.version,
         deleted: product.draft,
-    }
+    };
+    (copy, details)
 }

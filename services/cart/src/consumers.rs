@@ -16,7 +16,7 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 
-use crate::model::{CartState, CatalogueProduct};
+use crate::model::{CartState, CatalogueProduct, ProductDetails};
 use crate::repository::checkouts::{self, ReservationLine};
 use crate::repository::products;
 use crate::{Carts, SERVICE};
@@ -133,31 +133,46 @@ fn collect_lines(
 }
 
 /// The newest version of each product in a batch, with the time of its earliest event in that batch.
-type ProductUpdates = BTreeMap<ProductId, (CatalogueProduct, DateTime<Utc>)>;
+type ProductUpdates = BTreeMap<ProductId, (ProductCopy, DateTime<Utc>)>;
+type ProductCopy = (CatalogueProduct, ProductDetails);
 
-fn newest(copies: &mut ProductUpdates, copy: CatalogueProduct, at: DateTime<Utc>) {
-    match copies.entry(copy.id) {
+fn newest(copies: &mut ProductUpdates, copy: ProductCopy, at: DateTime<Utc>) {
+    match copies.entry(copy.0.id) {
         Entry::Vacant(entry) => {
             entry.insert((copy, at));
         }
         Entry::Occupied(mut entry) => {
             let (known, first_at) = entry.get_mut();
             *first_at = at.min(*first_at);
-            if known.version < copy.version {
+            if known.0.version < copy.0.version {
                 *known = copy;
             }
         }
     }
 }
 
-fn created(event: ProductCreated, version: i64) -> CatalogueProduct {
-    let ProductCreated { product_id: id, sku, name, price, image_url, draft, category_id: _, supplier_id: _ } = event;
-    CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft }
+fn created(event: ProductCreated, version: i64) -> ProductCopy {
+    let ProductCreated { product_id: id, sku, name, price, image_url, draft, .. } = event;
+    let details = ProductDetails {
+        group_id: event.group_id,
+        category_ids: event.category_id.into_iter().chain(event.other_category_ids).collect(),
+        tax_class: event.tax_class,
+        weight_grams: event.weight_grams,
+        needs_no_shipping: event.needs_no_shipping,
+    };
+    (CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft }, details)
 }
 
-fn updated(event: ProductUpdated, version: i64) -> CatalogueProduct {
-    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, draft, category_id: _ } = event;
-    CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft }
+fn updated(event: ProductUpdated, version: i64) -> ProductCopy {
+    let ProductUpdated { product_id: id, sku, name, price, image_url, deleted, draft, .. } = event;
+    let details = ProductDetails {
+        group_id: event.group_id,
+        category_ids: event.category_id.into_iter().chain(event.other_category_ids).collect(),
+        tax_class: event.tax_class,
+        weight_grams: event.weight_grams,
+        needs_no_shipping: event.needs_no_shipping,
+    };
+    (CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft }, details)
 }
 
 async fn apply_product_updates(tx: &Transaction, copies: ProductUpdates) -> Result<(), database::Error> {

@@ -136,6 +136,11 @@ impl Carts {
         }
     }
 
+    /// Fetches the product details that an older release did not store, and returns the number of products.
+    pub async fn backfill_product_details(&self) -> Result<usize, service::Error> {
+        self.catalogue.backfill().await
+    }
+
     /// Counts the checkouts that have been pending for too long.
     pub async fn overdue_checkouts(&self) -> Result<i64, service::Error> {
         let db = self.database.read().await?;
@@ -161,7 +166,24 @@ impl Carts {
 /// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
 pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
     let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
-    tokio::join!(sweep(&service, &shutdown), prune);
+    tokio::join!(sweep(&service, &shutdown), backfill(&service, &shutdown), prune);
+}
+
+async fn backfill(service: &Carts, shutdown: &CancellationToken) {
+    let repeat = async {
+        loop {
+            match service.backfill_product_details().await {
+                Ok(0) => {}
+                Ok(products) => tracing::info!(products, "fetched missing product details"),
+                Err(error) => tracing::warn!(%error, "could not fetch product details; retrying at the next interval"),
+            }
+            tokio::time::sleep(service.config.sweep_every).await;
+        }
+    };
+    tokio::select! {
+        () = repeat => {}
+        () = shutdown.cancelled() => {}
+    }
 }
 
 async fn sweep(service: &Carts, shutdown: &CancellationToken) {

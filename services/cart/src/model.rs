@@ -1,6 +1,7 @@
 //! Business rules for carts. No I/O.
 
 mod destinations;
+mod details;
 mod payment;
 
 use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, Destination, MAX_QUANTITY, with_lower_prices};
@@ -11,6 +12,7 @@ use events::{
 use service::{Caller, Error};
 
 pub use destinations::{Terms, destination_not_served};
+pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
 
 /// Maximum number of lines in a cart.

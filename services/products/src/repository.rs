@@ -45,7 +45,7 @@ macro_rules! product_columns {
         "p.id, p.name, p.description, p.sku, p.price, p.currency, p.stock_quantity, p.category_id, p.image_url, \
          p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
-         p.other_category_ids, \
+         p.other_category_ids, p.tax_class, p.requires_shipping, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
              AS lowest_prior_price"
     };
@@ -85,6 +85,8 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         stock_policy,
         backordered_quantity: (-available).max(0),
         weight_grams: row.get("weight_grams"),
+        tax_class: row.get("tax_class"),
+        requires_shipping: row.get("requires_shipping"),
         barcode: row.get("barcode"),
         net_content: row.get::<_, Option<Json<NetContent>>>("net_content").map(|content| content.0),
         brand: row.get("brand"),

@@ -61,6 +61,11 @@ fn repriced(product_id: ProductId, price: &str) -> ProductUpdated {
         image_url: None,
         draft: false,
         deleted: false,
+        group_id: None,
+        other_category_ids: Vec::new(),
+        tax_class: None,
+        weight_grams: None,
+        needs_no_shipping: false,
     }
 }
 

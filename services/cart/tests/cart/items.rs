@@ -120,6 +120,11 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
         image_url: None,
         draft: false,
         deleted,
+        group_id: None,
+        other_category_ids: Vec::new(),
+        tax_class: None,
+        weight_grams: None,
+        needs_no_shipping: false,
     };
     shop.tell(&update("5.00", false), 3).await;
     shop.tell(&update("4.00", false), 2).await;

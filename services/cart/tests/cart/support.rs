@@ -191,6 +191,11 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         image_url: None,
         draft: false,
         supplier_id: None,
+        group_id: None,
+        other_category_ids: Vec::new(),
+        tax_class: None,
+        weight_grams: None,
+        needs_no_shipping: false,
     }
 }
 

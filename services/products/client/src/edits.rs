@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use crate::rules::{
     MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_label, is_picture_url, is_price,
-    is_slug, named, not_blank,
+    is_slug, is_tax_class, named, not_blank,
 };
 use crate::variant::{NetContent, ProductOption, StockPolicy, are_options, is_content};
 
@@ -57,7 +57,8 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub supplier_id: Option<Uuid>,
-    /// Adds a variant to this group. It inherits description, brand, tags, categories and images unless they are given.
+    /// Adds a variant to this group. It inherits description, brand, tags, categories, images, tax class and
+    /// `requires_shipping` unless they are given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub group_id: Option<ProductGroupId>,
@@ -83,6 +84,15 @@ pub struct CreateProduct {
     #[garde(inner(range(min = 0)))]
     #[schema(minimum = 0)]
     pub weight_grams: Option<i32>,
+    /// Tax class, which selects the tax rate. Blank is the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_tax_class)))]
+    #[schema(max_length = 100)]
+    pub tax_class: Option<String>,
+    /// False for a product that is not shipped, such as a download. True by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub requires_shipping: Option<bool>,
     /// GTIN, ISBN or another barcode.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_label)))]
@@ -138,6 +148,8 @@ impl CreateProduct {
             compare_at_price: None,
             stock_policy: None,
             weight_grams: None,
+            tax_class: None,
+            requires_shipping: None,
             barcode: None,
             net_content: None,
             brand: None,
@@ -225,6 +237,15 @@ pub struct UpdateProduct {
     #[garde(inner(inner(range(min = 0))))]
     #[schema(value_type = Option<i32>, minimum = 0)]
     pub weight_grams: Option<Option<i32>>,
+    /// Tax class, which selects the tax rate. Null or blank is the standard class.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_tax_class))))]
+    #[schema(value_type = Option<String>, max_length = 100)]
+    pub tax_class: Option<Option<String>>,
+    /// False for a product that is not shipped, such as a download.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub requires_shipping: Option<bool>,
     /// GTIN, ISBN or another barcode.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
     #[garde(inner(inner(custom(is_label))))]
@@ -310,6 +331,8 @@ mod tests {
             CreateProduct { image_url: Some("//evil.example/a.png".into()), ..good.clone() },
             CreateProduct { images: vec!["data:text/html,x".into()], ..good.clone() },
             CreateProduct { images: vec!["/a.png".into(); MAX_IMAGES + 1], ..good.clone() },
+            CreateProduct { tax_class: Some("x".repeat(101)), ..good.clone() },
+            CreateProduct { tax_class: Some("a\nb".into()), ..good.clone() },
             CreateProduct { slug: Some("a/b".into()), ..good.clone() },
             CreateProduct { options: options(&["Size", "size"]), ..good.clone() },
             CreateProduct { options: options(&["a", "b", "c", "d"]), ..good.clone() },

@@ -1,6 +1,6 @@
 //! Limits of product data, and the validators that enforce them.
 
-use events::Money;
+use events::{MAX_TAX_CLASS_CHARS, Money};
 use serde::{Deserialize, Deserializer};
 
 /// Maximum number of images of a product, not counting `image_url`.
@@ -40,6 +40,15 @@ pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
     }
     if text.trim() != text || text.contains(char::is_control) {
         return Err(garde::Error::new("must not begin or end with a space, or contain control characters"));
+    }
+    Ok(())
+}
+
+/// A tax class is trimmed before it is stored.
+pub(crate) fn is_tax_class(class: &str, (): &()) -> garde::Result {
+    let class = class.trim();
+    if class.chars().count() > MAX_TAX_CLASS_CHARS || class.contains(char::is_control) {
+        return Err(garde::Error::new(format!("must be one line of at most {MAX_TAX_CLASS_CHARS} characters")));
     }
     Ok(())
 }

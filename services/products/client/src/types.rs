@@ -71,6 +71,12 @@ pub struct Product {
     /// Shipping weight in grams.
     #[serde(default)]
     pub weight_grams: Option<i32>,
+    /// Tax class, which selects the tax rate; null is the standard class.
+    #[serde(default)]
+    pub tax_class: Option<String>,
+    /// False for a product that is not shipped, such as a download.
+    #[serde(default = "shipped")]
+    pub requires_shipping: bool,
     /// GTIN, ISBN or another barcode.
     #[serde(default)]
     pub barcode: Option<String>,
@@ -86,6 +92,10 @@ pub struct Product {
     /// All its categories; the first is `category_id`.
     #[serde(default)]
     pub category_ids: Vec<CategoryId>,
+}
+
+fn shipped() -> bool {
+    true
 }
 
 /// Responses of releases without variants name no group.
@@ -120,6 +130,8 @@ impl Product {
             stock_policy: StockPolicy::Tracked,
             backordered_quantity: 0,
             weight_grams: None,
+            tax_class: None,
+            requires_shipping: true,
             barcode: None,
             net_content: None,
             brand: None,

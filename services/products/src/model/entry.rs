@@ -137,6 +137,9 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
     replace(&mut changed.draft, change.draft);
     replace(&mut changed.stock_policy, change.stock_policy);
     replace(&mut changed.weight_grams, change.weight_grams);
+    let trimmed = |class: String| Some(class.trim().to_owned()).filter(|class| !class.is_empty());
+    replace(&mut changed.tax_class, change.tax_class.map(|class| class.and_then(trimmed)));
+    replace(&mut changed.requires_shipping, change.requires_shipping);
     replace(&mut changed.barcode, change.barcode);
     replace(&mut changed.net_content, change.net_content);
     replace(&mut changed.brand, change.brand);
@@ -155,6 +158,8 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         base.description.clone_from(&sibling.description);
         base.brand.clone_from(&sibling.brand);
         base.tags.clone_from(&sibling.tags);
+        base.tax_class.clone_from(&sibling.tax_class);
+        base.requires_shipping = sibling.requires_shipping;
         base.image_url.clone_from(&sibling.image_url);
         base.images.clone_from(&sibling.images);
         set_categories(&mut base, sibling.category_ids.clone());
@@ -171,6 +176,8 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         compare_at_price: new.compare_at_price.map(Some),
         stock_policy: new.stock_policy,
         weight_grams: new.weight_grams.map(Some),
+        tax_class: new.tax_class.map(Some),
+        requires_shipping: new.requires_shipping,
         barcode: new.barcode.map(Some),
         net_content: new.net_content.map(Some),
         brand: new.brand.map(Some),
@@ -202,6 +209,11 @@ fn is_reduction(compare_at: Money, price: Money) -> bool {
 pub fn set_categories(product: &mut Product, categories: Vec<CategoryId>) {
     product.category_ids = distinct(categories);
     product.category_id = product.category_ids.first().copied();
+}
+
+/// Returns a product's categories except the main one.
+pub fn other_categories(product: &Product) -> Vec<CategoryId> {
+    product.category_ids.iter().copied().filter(|id| Some(*id) != product.category_id).collect()
 }
 
 /// The first occurrence of each item.
@@ -281,6 +293,11 @@ pub fn created_event(product: &Product, version: EventVersion, correlation_id: C
         image_url: product.image_url.clone(),
         draft: product.draft,
         supplier_id: product.supplier_id,
+        group_id: Some(product.group_id),
+        other_category_ids: other_categories(product),
+        tax_class: product.tax_class.clone(),
+        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        needs_no_shipping: !product.requires_shipping,
     };
     match version {
         EventVersion::V1 => Draft::new(&ProductCreatedV1::from(event), product.version, correlation_id, SERVICE),
@@ -299,6 +316,11 @@ pub fn updated_event(product: &Product) -> ProductUpdated {
         image_url: product.image_url.clone(),
         deleted: false,
         draft: product.draft,
+        group_id: Some(product.group_id),
+        other_category_ids: other_categories(product),
+        tax_class: product.tax_class.clone(),
+        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        needs_no_shipping: !product.requires_shipping,
     }
 }
 

@@ -16,18 +16,20 @@ database::statements! {
     INSERT = "INSERT INTO products
             (id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
-             net_content, brand, tags, category_name)
+             net_content, brand, tags, tax_class, requires_shipping, category_name)
         SELECT id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
-             net_content, brand, tags, (SELECT c.name FROM categories c WHERE c.id = r.category_id)
+             net_content, brand, tags, tax_class, requires_shipping,
+             (SELECT c.name FROM categories c WHERE c.id = r.category_id)
         FROM jsonb_populate_recordset(NULL::products, $1) r";
     /// Changed products; stock is not touched.
     UPDATE = concat!("UPDATE products p
         SET (name, sku, price, currency, description, category_id, other_category_ids, image_url, images, supplier_id,
-             options, is_draft, compare_at_price, stock_policy, weight_grams, barcode, net_content, brand, tags)
+             options, is_draft, compare_at_price, stock_policy, weight_grams, barcode, net_content, brand, tags,
+             tax_class, requires_shipping)
           = (r.name, r.sku, r.price, r.currency, r.description, r.category_id, r.other_category_ids, r.image_url,
              r.images, r.supplier_id, r.options, r.is_draft, r.compare_at_price, r.stock_policy, r.weight_grams,
-             r.barcode, r.net_content, r.brand, r.tags),
+             r.barcode, r.net_content, r.brand, r.tags, r.tax_class, r.requires_shipping),
             category_name = (SELECT c.name FROM categories c WHERE c.id = r.category_id),
             version = p.version + 1, updated_at = now()
         FROM jsonb_populate_recordset(NULL::products, $1) r
@@ -56,6 +58,8 @@ struct Columns<'a> {
     compare_at_price: Option<String>,
     stock_policy: StockPolicy,
     weight_grams: Option<i32>,
+    tax_class: Option<&'a str>,
+    requires_shipping: bool,
     barcode: Option<&'a str>,
     net_content: Option<NetContent>,
     brand: Option<&'a str>,
@@ -73,12 +77,7 @@ fn columns(product: &Product) -> Columns<'_> {
         currency: product.price.currency().code(),
         description: product.description.as_deref(),
         category_id: product.category_id,
-        other_category_ids: product
-            .category_ids
-            .iter()
-            .copied()
-            .filter(|id| Some(*id) != product.category_id)
-            .collect(),
+        other_category_ids: entry::other_categories(product),
         image_url: product.image_url.as_deref(),
         images: entry::further_images(product.image_url.as_deref(), &product.images),
         supplier_id: product.supplier_id,
@@ -87,6 +86,8 @@ fn columns(product: &Product) -> Columns<'_> {
         compare_at_price: product.compare_at_price.map(|price| price.amount()),
         stock_policy: product.stock_policy,
         weight_grams: product.weight_grams,
+        tax_class: product.tax_class.as_deref(),
+        requires_shipping: product.requires_shipping,
         barcode: product.barcode.as_deref(),
         net_content: product.net_content,
         brand: product.brand.as_deref(),
