@@ -24,6 +24,7 @@ mod orders;
 mod pages;
 mod persisted;
 mod pictures;
+mod prices;
 mod products;
 mod reports;
 mod response_cache;

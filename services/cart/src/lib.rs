@@ -12,7 +12,6 @@ mod api;
 mod catalogue;
 mod checkout;
 mod consumers;
-mod destinations;
 mod handlers;
 /// Public so that the `proof` crate can call these rules.
 #[doc(hidden)]
@@ -20,7 +19,9 @@ pub mod model;
 mod new_carts;
 mod pages;
 mod pruning;
+mod quotes;
 mod repository;
+mod rules;
 pub mod settings;
 
 use std::sync::Arc;
@@ -40,6 +41,7 @@ pub use repository::statements;
 use catalogue::Catalogue;
 use checkout::Checkouts;
 use new_carts::NewCarts;
+use rules::RulesCache;
 
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";
@@ -54,6 +56,7 @@ pub const TABLES: &[&str] = &[
     "cart_items",
     "destinations",
     "destination_revisions",
+    "shipping_methods",
     "pages",
     "page_versions",
     "saga_states",
@@ -107,6 +110,7 @@ pub struct Carts {
     old_checkouts: OldRows,
     checkouts: Checkouts,
     new_carts: NewCarts,
+    rules: Arc<RulesCache>,
     config: CartConfig,
 }
 
@@ -115,9 +119,11 @@ impl Carts {
     pub fn new(database: Database, products: Arc<dyn ProductsApi>, config: CartConfig) -> Arc<Carts> {
         let catalogue = Catalogue::new(database.clone(), products);
         let old_checkouts = pruning::checkouts(config.kept_days);
-        let checkouts = checkout::batcher(database.clone(), config.checkout_overdue_after, config.shop.clone());
+        let rules = Arc::new(RulesCache::default());
+        let checkouts =
+            checkout::batcher(database.clone(), Arc::clone(&rules), config.checkout_overdue_after, config.shop.clone());
         let new_carts = new_carts::batcher(database.clone(), catalogue.clone());
-        Arc::new(Carts { database, catalogue, checkouts, new_carts, old_checkouts, config })
+        Arc::new(Carts { database, catalogue, checkouts, new_carts, rules, old_checkouts, config })
     }
 
     /// Marks idle carts as abandoned and returns their number.

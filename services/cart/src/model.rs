@@ -3,6 +3,9 @@
 mod destinations;
 mod details;
 mod payment;
+mod quote;
+
+use std::collections::HashMap;
 
 use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, Destination, MAX_QUANTITY, with_lower_prices};
 use events::{
@@ -11,12 +14,16 @@ use events::{
 };
 use service::{Caller, Error};
 
-pub use destinations::{Terms, destination_not_served};
+pub use destinations::{Terms, Zone, destination_not_served, shipping_method_unavailable};
 pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
+pub use quote::{Delivery, StaleDetails};
 
 /// Maximum number of lines in a cart.
 pub const MAX_LINES: usize = 100;
+
+/// Maximum number of discount codes on a cart.
+pub const MAX_CODES: usize = 5;
 
 // A full cart at the maximum price must not overflow `Money`, so a cart stays readable after any repricing.
 const _: () = assert!(MAX_LINES as i64 * MAX_QUANTITY as i64 * products_client::MAX_PRICE_MINOR <= Money::MAX_MINOR);
@@ -49,6 +56,10 @@ pub struct StoredCart {
     pub version: i64,
     /// The cart's pending or confirmed order.
     pub order_id: Option<OrderId>,
+    /// The discount codes that the shopper entered, in that order.
+    pub codes: Vec<String>,
+    /// The details of the lines' products, as read with the cart. Stale details are left out.
+    pub details: HashMap<ProductId, ProductDetails>,
 }
 
 /// The effect of a checkout request, given the cart's current state.
@@ -89,7 +100,7 @@ impl StoredCart {
             created_at: now,
             updated_at: now,
         };
-        StoredCart { cart, version: 1, order_id: None }
+        StoredCart { cart, version: 1, order_id: None, codes: Vec::new(), details: HashMap::new() }
     }
 
     /// Checks that the caller may read the cart. Anyone who knows its id may read an anonymous cart.
@@ -174,7 +185,7 @@ impl StoredCart {
     }
 
     /// Returns this cart merged with `other`. Quantities of the same product add up. If `other` is anonymous its prices
-    /// win, because the shopper saw them last.
+    /// win, because the shopper saw them last. Its discount codes are added as far as they fit.
     ///
     /// Errors: as [`add`](StoredCart::add), if anything in `other` does not fit.
     pub fn merged_with(&self, other: &StoredCart) -> Result<StoredCart, Error> {
@@ -193,6 +204,12 @@ impl StoredCart {
         }
         if merged.cart.items.len() > MAX_LINES {
             return Err(cart_full());
+        }
+        for code in &other.codes {
+            let is_known = merged.codes.iter().any(|known| known.to_lowercase() == code.to_lowercase());
+            if !is_known && merged.codes.len() < MAX_CODES {
+                merged.codes.push(code.clone());
+            }
         }
         merged.recount()?;
         Ok(merged)

@@ -10,9 +10,10 @@ use database::{Attempt, Command, Connection, Row, Transaction};
 use events::{CartId, CartItemId, Currency, Draft, Money, TraceParent, UserId};
 use futures_util::try_join;
 use service::Error;
+use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::model::StoredCart;
+use crate::model::{ProductDetails, StoredCart};
 
 macro_rules! select_carts {
     ($condition:literal) => {
@@ -21,7 +22,8 @@ macro_rules! select_carts {
     ($columns:literal, $condition:literal) => {
         concat!(
             "SELECT c.id, c.user_id, c.status, c.total, c.currency, c.version, c.order_id, c.created_at, c.updated_at,
-                    i.id AS item_id, i.product_id, i.quantity, i.price, coalesce(p.name, '') AS name, p.sku",
+                    c.discount_codes, i.id AS item_id, i.product_id, i.quantity, i.price, coalesce(p.name, '') AS name,
+                    p.sku, CASE WHEN p.details_version = p.version THEN p.details END AS details",
             $columns,
             " FROM carts c
              LEFT JOIN cart_items i ON i.cart_id = c.id
@@ -69,7 +71,7 @@ macro_rules! create_with_items {
 database::statements! {
     /// Carts with their lines, one row per line.
     READ = select_carts!("c.id = ANY($1)");
-    /// Like `READ`, plus the revision of the shipping zones. This saves every checkout a separate statement.
+    /// Like `READ`, plus the revision of the pricing rules. This saves every checkout a separate statement.
     READ_WITH_REVISION = select_carts!(", (SELECT revision FROM destination_revisions) AS revision", "c.id = ANY($1)");
     READ_LATEST_OF_USERS = select_carts!("c.id IN (SELECT DISTINCT ON (user_id) id FROM carts
                                                     WHERE user_id = ANY($1) AND status = 'active'
@@ -103,7 +105,7 @@ database::statements! {
              WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
          SELECT id, created_at, ARRAY(SELECT DISTINCT queue FROM sent) AS queues FROM cart");
     SAVE = "UPDATE carts SET user_id = $2, status = $3, total = $4, currency = $5, version = $6, order_id = $7,
-                updated_at = now(), abandoned_at = NULL
+                discount_codes = $8, updated_at = now(), abandoned_at = NULL
          WHERE id = $1 RETURNING updated_at";
     PUT_ITEMS = "INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency)
          SELECT id, $2, product_id, quantity, price, $6
@@ -122,6 +124,12 @@ database::statements! {
 /// Reads carts with their lines, omitting ids that do not exist.
 pub async fn read(db: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
     carts_from_rows(&db.query(READ, &[&ids]).await?)
+}
+
+/// Like [`read`], and also returns the current revision of the pricing rules if any of the carts exists.
+pub async fn read_for_quote(db: &Connection, ids: &[CartId]) -> Result<(Vec<StoredCart>, Option<Uuid>), Error> {
+    let rows = db.query(READ_WITH_REVISION, &[&ids]).await?;
+    Ok((carts_from_rows(&rows)?, rows.first().and_then(|row| row.get("revision"))))
 }
 
 /// Reads the latest active cart of each user who has one.
@@ -149,7 +157,7 @@ pub async fn lock(tx: &Transaction, ids: &[CartId]) -> Result<Vec<StoredCart>, E
     carts_from_rows(&rows)
 }
 
-/// Locks and reads carts like [`lock`], and also returns the current revision of the shipping zones. A batch skips
+/// Locks and reads carts like [`lock`], and also returns the current revision of the pricing rules. A batch skips
 /// carts that another transaction has locked; a request that runs alone waits for them.
 pub async fn lock_for_checkout(
     tx: &Transaction,
@@ -257,6 +265,7 @@ pub async fn save(tx: &Transaction, stored: &StoredCart) -> Result<DateTime<Utc>
                 &cart.total.currency().code(),
                 &stored.version,
                 &stored.order_id,
+                &Some(&stored.codes).filter(|codes| !codes.is_empty()),
             ],
         )
         .await?;
@@ -305,6 +314,11 @@ fn carts_from_rows(rows: &[Row]) -> Result<Vec<StoredCart>, Error> {
         if let Some(item_id) = row.get::<_, Option<CartItemId>>("item_id") {
             let item = item(row, item_id, last.cart.total.currency())?;
             last.cart.item_count += i64::from(item.quantity);
+            if let Some(Json(details)) =
+                row.try_get::<_, Option<Json<ProductDetails>>>("details").map_err(Error::internal)?
+            {
+                last.details.insert(item.product_id, details);
+            }
             last.cart.items.push(item);
         }
     }
@@ -323,7 +337,8 @@ fn cart(row: &Row, id: CartId) -> Result<StoredCart, Error> {
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     };
-    Ok(StoredCart { cart, version: row.get("version"), order_id: row.get("order_id") })
+    let codes = row.get::<_, Option<Vec<String>>>("discount_codes").unwrap_or_default();
+    Ok(StoredCart { cart, version: row.get("version"), order_id: row.get("order_id"), codes, details: HashMap::new() })
 }
 
 fn item(row: &Row, id: CartItemId, currency: Currency) -> Result<CartItem, Error> {

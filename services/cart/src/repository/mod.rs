@@ -14,6 +14,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         products::ALL,
         crate::pages::repository::ALL,
         crate::pruning::ALL,
+        crate::rules::ALL,
         crate::settings::repository::ALL,
     ]
     .concat()

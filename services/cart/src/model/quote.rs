@@ -1,0 +1,116 @@
+//! The price of a stored cart. Quotes and checkouts both get it from [`StoredCart::price`].
+
+use cart_client::taxes::Place;
+use cart_client::{CartItem, ShippingTax};
+use events::{STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
+use pricing::{Basket, Discount, Line, Priced};
+use service::Error;
+
+use super::destinations::{Terms, Zone, destination_not_served, for_pricing, shipping_method_unavailable};
+use super::{ProductDetails, StoredCart, too_expensive};
+use crate::taxes::TaxTable;
+
+/// The shipping address of a cart, with the rules that depend on it.
+#[derive(Clone, Copy)]
+pub struct Delivery<'a> {
+    /// All shipping zones of the shop.
+    pub zones: &'a [Zone],
+    /// All tax rates of the shop.
+    pub taxes: &'a TaxTable,
+    /// The parts of the address that decide the zone and the tax.
+    pub place: &'a Place,
+    /// The chosen shipping method; `None` for the zone's default.
+    pub method_id: Option<ShippingMethodId>,
+}
+
+/// The cause of the error for a cart whose price depends on product details that the read model lacks.
+#[derive(Debug)]
+pub struct StaleDetails;
+
+impl std::fmt::Display for StaleDetails {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("the read model lacks the current details of a product")
+    }
+}
+
+impl std::error::Error for StaleDetails {}
+
+impl StaleDetails {
+    /// Returns whether refreshing the products' details would resolve this error.
+    pub fn caused(error: &Error) -> bool {
+        std::error::Error::source(error).is_some_and(|source| source.is::<StaleDetails>())
+    }
+}
+
+impl StoredCart {
+    /// Returns whether any line is shipped.
+    pub fn requires_shipping(&self) -> bool {
+        let is_shipped = |item: &CartItem| self.details.get(&item.product_id).is_none_or(|it| !it.needs_no_shipping);
+        self.cart.items.iter().any(is_shipped)
+    }
+
+    /// Prices the cart with the usable `discounts`. Without a `delivery` there is no shipping and no tax. The caller
+    /// checks [`Priced::unavailable`].
+    ///
+    /// Errors: 409 `destination_not_served`; 409 `shipping_method_unavailable` for a method that the zone does not
+    /// have; 422 `total_too_large`; 503 caused by [`StaleDetails`].
+    pub fn price(&self, discounts: &[&Discount], delivery: Option<Delivery<'_>>) -> Result<Priced, Error> {
+        let currency = self.cart.total.currency();
+        let zone = match delivery.map(|to| (Terms::of(to.zones, to.place.country_code, currency), to)) {
+            Some((Terms::At(zone), to)) => Some((zone, to)),
+            Some((Terms::Nowhere, to)) => return Err(destination_not_served(to.place.country_code)),
+            Some((Terms::Everywhere, _)) | None => None,
+        };
+        let chosen = delivery.and_then(|to| to.method_id).filter(|_| self.requires_shipping());
+        let methods = zone.map_or(&[][..], |(zone, _)| zone.methods.as_slice());
+        let method = match chosen {
+            Some(id) => Some(methods.iter().find(|method| method.id == id).ok_or_else(shipping_method_unavailable)?),
+            None => methods.first(),
+        };
+        // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
+        let needs_details = || {
+            discounts.iter().any(|discount| discount.selection.is_some())
+                || method.is_some_and(|it| it.terms.min_weight_grams.or(it.terms.max_weight_grams).is_some())
+                || zone.is_some_and(|(_, to)| !to.taxes.is_empty())
+        };
+        if self.cart.items.iter().any(|item| !self.details.contains_key(&item.product_id)) && needs_details() {
+            return Err(Error::unavailable(StaleDetails));
+        }
+        let lines: Vec<Line> = self.cart.items.iter().map(|item| self.line(item, zone)).collect();
+        let rate = zone.map(|(zone, _)| &zone.destination.rate);
+        let shipping = method.map(for_pricing);
+        let basket = Basket {
+            currency,
+            lines: &lines,
+            discounts,
+            shipping: shipping.as_ref(),
+            tax_included: rate.is_some_and(|rate| rate.tax_included),
+            shipping_tax: match rate.and_then(|rate| rate.shipping_tax) {
+                None | Some(ShippingTax::Proportional) => pricing::ShippingTax::Proportional,
+                Some(ShippingTax::HighestRate) => pricing::ShippingTax::HighestRate,
+                Some(ShippingTax::Untaxed) => pricing::ShippingTax::Untaxed,
+            },
+        };
+        pricing::price(&basket).map_err(too_expensive)
+    }
+
+    fn line(&self, item: &CartItem, zone: Option<(&Zone, Delivery<'_>)>) -> Line {
+        let details: ProductDetails = self.details.get(&item.product_id).cloned().unwrap_or_default();
+        let tax_class = details.tax_class.as_deref().map(tax_class_key).filter(|class| class != STANDARD_TAX_CLASS);
+        let rates =
+            zone.map(|(zone, to)| to.taxes.rates(to.place, tax_class.as_deref(), zone.destination.rate.tax_percent));
+        let (rate, shipping_rate) = rates.unzip();
+        Line {
+            product_id: item.product_id,
+            group_id: details.group_id,
+            category_ids: details.category_ids,
+            unit_price: item.unit_price,
+            quantity: item.quantity.unsigned_abs(),
+            weight_grams: details.weight_grams.unwrap_or(0),
+            requires_shipping: !details.needs_no_shipping,
+            tax_class,
+            rate,
+            shipping_rate: shipping_rate.flatten(),
+        }
+    }
+}
