@@ -23,6 +23,7 @@ mod quotes;
 mod repository;
 mod rules;
 pub mod settings;
+mod taxes;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -62,6 +63,7 @@ pub const TABLES: &[&str] = &[
     "saga_states",
     "inventory_locks",
     "shop_settings",
+    "tax_rates",
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");

@@ -5,6 +5,7 @@ mod destinations;
 mod http;
 pub mod pages;
 mod pricing;
+pub mod taxes;
 mod types;
 
 use async_trait::async_trait;

@@ -1,0 +1,16 @@
+//! Tax rates by place and tax class: their storage, their import, and the table that quotes and checkouts use.
+
+mod places;
+pub(crate) mod repository;
+mod table;
+
+use database::Connection;
+use service::Error;
+
+pub use table::TaxTable;
+
+/// Reads and indexes all tax rates.
+pub async fn load(db: &Connection) -> Result<TaxTable, Error> {
+    let rates = repository::all(db).await?;
+    tokio::task::spawn_blocking(move || TaxTable::new(rates)).await.map_err(Error::internal)
+}

@@ -1,0 +1,100 @@
+//! Postal code patterns, and the forms in which postal codes, regions and cities are compared.
+
+use std::fmt;
+
+use addresses::Country;
+
+/// Postal codes that a rate is limited to, in the form of [`postal_key`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Pattern {
+    /// One code.
+    Exact(String),
+    /// All codes with this beginning: `902*`.
+    Prefix(String),
+    /// All codes whose beginning lies between two ends of equal length: `90210...90215`.
+    Range(String, String),
+}
+
+impl Pattern {
+    /// Splits a pattern into its parts, without checking or normalising them.
+    pub fn split(text: &str) -> Pattern {
+        match (text.split_once("..."), text.strip_suffix('*')) {
+            (Some((from, to)), _) => Pattern::Range(from.to_owned(), to.to_owned()),
+            (None, Some(prefix)) => Pattern::Prefix(prefix.to_owned()),
+            (None, None) => Pattern::Exact(text.to_owned()),
+        }
+    }
+
+    /// Returns the beginning that all matching codes share.
+    pub fn stem(&self) -> &str {
+        match self {
+            Pattern::Exact(code) | Pattern::Prefix(code) => code,
+            Pattern::Range(from, to) => {
+                let shared = from.bytes().zip(to.bytes()).take_while(|(a, b)| a == b).count();
+                from.get(..shared).unwrap_or_default()
+            }
+        }
+    }
+
+    /// Checks a code in the form of [`postal_key`]. A five-digit ZIP code also matches its ZIP+4 codes.
+    pub fn matches(&self, code: &str, country: Option<&Country>) -> bool {
+        match self {
+            Pattern::Exact(exact) => {
+                let has_zip_codes = country.is_some_and(|it| it.label(addresses::Field::PostalCode) == "zip");
+                code == exact || (has_zip_codes && code.len() == 9 && code.get(..5) == Some(exact.as_str()))
+            }
+            Pattern::Prefix(prefix) => code.starts_with(prefix.as_str()),
+            Pattern::Range(from, to) => {
+                code.get(..from.len()).is_some_and(|start| (from.as_str()..=to.as_str()).contains(&start))
+            }
+        }
+    }
+
+    /// Ranks patterns that match the same code: a longer stem wins, then a code, then a range.
+    pub fn specificity(&self) -> (usize, u8) {
+        let kind = match self {
+            Pattern::Exact(_) => 2,
+            Pattern::Range(..) => 1,
+            Pattern::Prefix(_) => 0,
+        };
+        (self.stem().len(), kind)
+    }
+}
+
+impl fmt::Display for Pattern {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Pattern::Exact(code) => f.write_str(code),
+            Pattern::Prefix(prefix) => write!(f, "{prefix}*"),
+            Pattern::Range(from, to) => write!(f, "{from}...{to}"),
+        }
+    }
+}
+
+/// Reduces a postal code to upper-case ASCII letters and digits, without a country prefix as in `D-80331`.
+pub fn postal_key(text: &str, country: Option<&Country>) -> String {
+    let code = text.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase();
+    let starts_with_digit = |text: &str| text.starts_with(|c: char| c.is_ascii_digit());
+    let rest = code.trim_start_matches(|c: char| c.is_ascii_alphabetic());
+    let letters = &code[..code.len() - rest.len()];
+    let is_prefix = country.is_some_and(|it| starts_with_digit(it.postal_code_example) || letters == it.code);
+    if is_prefix && !rest.is_empty() { rest.to_owned() } else { code }
+}
+
+/// Returns the code of a region; `None` if the country has a list of regions and this one is not on it.
+pub fn region_key(text: &str, country: &Country) -> Option<String> {
+    let text = text.trim();
+    if country.regions().next().is_none() {
+        let code = text.to_uppercase();
+        let own = code.strip_prefix(country.code).and_then(|rest| rest.strip_prefix('-')).unwrap_or(&code);
+        return Some(own.to_owned()).filter(|own| !own.is_empty());
+    }
+    // WooCommerce writes ISO codes as JP13 and TR34. Its numbers for other countries, such as CN2, are its own.
+    let number = text.strip_prefix(country.code).filter(|_| matches!(country.code, "JP" | "TR"));
+    country.region(text).or_else(|| country.region(number?)).map(|region| region.code.to_owned())
+}
+
+/// Reduces a city to upper-case letters and digits, so that `St. Louis` equals `ST LOUIS`.
+pub fn city_key(text: &str) -> String {
+    text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_uppercase).collect()
+}
