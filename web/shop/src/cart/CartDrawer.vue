@@ -6,7 +6,6 @@ import { addBundle } from '@/app/i18n'
 import { checkoutTexts } from '@/checkout/texts'
 import PriceNote from '@/catalog/PriceNote.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import MoneyText from '@/ui/MoneyText.vue'
 import { useBackToClose } from '@/ui/useBackToClose'
 import CartEmpty from './CartEmpty.vue'
 import CartLines from './CartLines.vue'
@@ -18,6 +17,10 @@ import { useCartDrawer } from './useCartDrawer'
 const UnpaidOrders = defineAsyncComponent(async () => {
   await addBundle(checkoutTexts)
   return import('@/checkout/UnpaidOrders.vue')
+})
+const DrawerTotal = defineAsyncComponent(async () => {
+  const [total] = await Promise.all([import('./DrawerTotal.vue'), addBundle(checkoutTexts)])
+  return total
 })
 
 const { user } = useSession()
@@ -54,14 +57,7 @@ watch(
       <CartEmpty v-if="count === 0 && !fetching && (cart || !error)" class="py-8" @leave="isOpen = false" />
     </template>
     <template v-if="cart && count > 0" #footer>
-      <div class="flex items-baseline justify-between gap-4">
-        <span class="text-muted">{{ $t('cart.total') }}</span>
-        <MoneyText
-          :value="cart.total"
-          class="text-heading font-semibold text-highlighted transition-opacity"
-          :class="{ 'opacity-40': isSettling }"
-        />
-      </div>
+      <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" /></div>
       <PriceNote :currency-code="cart.total.currencyCode" class="text-right" />
       <div class="mt-4 grid grid-cols-2 gap-3">
         <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg" block @click="isOpen = false">

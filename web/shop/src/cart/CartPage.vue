@@ -3,11 +3,14 @@ import { computed, onMounted, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import PriceNote from '@/catalog/PriceNote.vue'
 import { outlookOf } from '@/checkout/destinations'
+import DiscountCodes from '@/checkout/DiscountCodes.vue'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import UnpaidOrders from '@/checkout/UnpaidOrders.vue'
+import { useCartPrices } from '@/checkout/useCartPrices'
 import { useDestinations } from '@/checkout/useDestinations'
 import { useEntered } from '@/checkout/useEntered'
+import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import CartEmpty from './CartEmpty.vue'
 import CartLines from './CartLines.vue'
@@ -24,15 +27,23 @@ const { t } = useI18n()
 const { money } = useFormat()
 const { destinations } = useDestinations()
 const entered = useEntered()
+const { priced, prices, isBusy, error: pricesFault } = useCartPrices(cart)
+const codes = computed(() => priced.value?.discountCodes ?? [])
+/** An applied code that lowers no item's price is for shipping, which only the checkout can price. */
+const hasShippingCode = computed(() =>
+  codes.value.some(({ applied, code }) => applied && !priced.value?.discounts.some((discount) => discount.code === code)),
+)
+// Free shipping depends on the subtotal after discounts.
 const outlook = computed(() =>
-  cart.value && destinations.value
-    ? outlookOf(destinations.value, cart.value.total, entered.value.address?.countryCode)
+  prices.value?.total && destinations.value
+    ? outlookOf(destinations.value, prices.value.total, entered.value.address?.countryCode)
     : null,
 )
 const shippingText = computed(() => {
-  const shipping = outlook.value?.shipping
-  if (typeof shipping === 'object') return t('checkout.outlook.missing', { amount: money(shipping.missing) })
-  return shipping ? t(`checkout.outlook.${shipping}`) : ''
+  const shipping = priced.value?.requiresShipping && outlook.value?.shipping
+  if (!shipping) return ''
+  if (typeof shipping === 'string') return t(`checkout.outlook.${shipping}`)
+  return hasShippingCode.value ? t('checkout.outlook.extra') : t('checkout.outlook.missing', { amount: money(shipping.missing) })
 })
 
 onMounted(refresh)
@@ -57,24 +68,19 @@ onMounted(refresh)
 
       <aside v-if="cart && count > 0" :aria-label="$t('cart.summary')">
         <div class="lg:sticky lg:top-28">
-          <dl class="border-t border-default">
-            <div class="flex items-baseline justify-between gap-4 py-4">
-              <dt class="text-muted">{{ $t('cart.count', count) }}</dt>
-              <dd class="text-right text-sm text-muted">{{ shippingText }}</dd>
-            </div>
-            <div class="flex items-baseline justify-between gap-4 border-t border-default py-4">
-              <dt class="font-medium text-highlighted">
-                {{ outlook?.isTaxAdded ? $t('checkout.outlook.beforeTax') : $t('cart.total') }}
-              </dt>
-              <dd
-                class="text-heading font-semibold text-highlighted transition-opacity"
-                :class="{ 'opacity-40': isSettling }"
-                :aria-busy="isSettling"
-              >
-                <MoneyText :value="cart.total" />
-              </dd>
-            </div>
-          </dl>
+          <p class="flex items-baseline justify-between gap-4 border-t border-default py-4 text-muted">
+            <span class="shrink-0">{{ $t('cart.count', count) }}</span>
+            <span class="text-right text-sm">{{ shippingText }}</span>
+          </p>
+          <DiscountCodes :key="cart.id" :cart-id="cart.id" :codes="codes" class="border-t border-default py-4" />
+          <ActionErrors :errors="[]" :fault="pricesFault" domain="checkout" class="mb-4" />
+          <PriceBreakdown
+            v-if="prices"
+            :prices="prices"
+            :busy="isSettling || isBusy"
+            :total-label="outlook?.isTaxAdded ? $t('checkout.outlook.beforeTax') : undefined"
+            class="border-t border-default py-4"
+          />
           <PriceNote :currency-code="cart.total.currencyCode" tax-only class="-mt-3 mb-4 text-right" />
           <p v-if="needsALook" class="mb-4 text-sm text-warning">{{ $t('cart.needsALook') }}</p>
           <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling">{{ $t('cart.checkout') }}</UButton>

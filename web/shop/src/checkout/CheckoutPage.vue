@@ -11,10 +11,12 @@ import { isOver, useCart } from '@/cart/useCart'
 import { usePageLinks } from '@/pages/usePageLinks'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import AddressStep from './AddressStep.vue'
+import BlockingCodes from './BlockingCodes.vue'
 import CheckoutSteps from './CheckoutSteps.vue'
 import CheckoutSummary from './CheckoutSummary.vue'
 import PaymentStep from './PaymentStep.vue'
 import ReviewStep from './ReviewStep.vue'
+import ShippingChoice from './ShippingChoice.vue'
 import TermsNotice from './TermsNotice.vue'
 import UnpaidOrders from './UnpaidOrders.vue'
 import { useCheckout } from './useCheckout'
@@ -28,7 +30,8 @@ const { error, fetching, refresh, joinHidden, unmerged } = useCart()
 onMounted(joinHidden)
 const checkout = useCheckout()
 const { cart, entered, step, open, goTo, placeOrder, resume, pending, isUnanswered, isUnderWay, userErrors, fault } = checkout
-const { reach, isReachKnown, chosenCountry, charges, taxKind, termsFault, refreshTerms } = checkout
+const { reach, isReachKnown, chosenCountry, charges, prices, codes, blocking, taxKind, termsFault, refreshTerms } = checkout
+const { methodId, options, chosen, hasChoice, isUnavailable } = checkout.shipping
 
 const isOrdered = computed(() => userErrors.value.some(isOver))
 const hasCart = computed(() => (cart.value?.itemCount ?? 0) > 0)
@@ -43,7 +46,7 @@ function order() {
   else void refreshPages()
 }
 
-const { methods, refresh: refreshMethods } = usePaymentMethods(computed(() => charges.value?.total ?? cart.value?.total))
+const { methods, refresh: refreshMethods } = usePaymentMethods(computed(() => prices.value?.total ?? cart.value?.total))
 watch(userErrors, (errors) => void (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE') && refreshMethods()))
 // A method from an earlier order may not be offered for this one.
 watchEffect(() => {
@@ -56,12 +59,20 @@ watchEffect(() => {
 const hasRoom = useMediaQuery('(min-width: 64rem)')
 const isBeforeButton = computed(() => !hasRoom.value && step.value === 'review')
 
+const summary = computed(() => {
+  if (!cart.value || !prices.value) return undefined
+  return { cart: cart.value, prices: prices.value, charges: charges.value, taxKind: taxKind.value, codes: codes.value, locked: isUnderWay.value }
+})
+/** A zone's only method is worth showing if it has a name, an estimate or a description. */
+const shownMethod = computed(() => (hasChoice.value ? chosen.value : prices.value?.shippingMethod))
+
 // The URL always names the step that is shown.
 watchEffect(() => {
   if (route.name !== 'checkout' || route.params.step === step.value) return
   void router.replace({ name: 'checkout', params: { step: step.value } })
 })
-usePageTitle(() => t(`checkout.${step.value}.title`))
+const title = computed(() => t(step.value === 'payment' && hasChoice.value ? 'checkout.delivery.title' : `checkout.${step.value}.title`))
+usePageTitle(() => title.value)
 </script>
 
 <template>
@@ -86,7 +97,7 @@ usePageTitle(() => t(`checkout.${step.value}.title`))
       <div class="max-w-xl min-w-0">
         <CartUnmerged v-if="unmerged && !isUnderWay" v-bind="unmerged" class="mb-8" />
         <CheckoutSteps :step="step" :open="isUnderWay ? [] : open" />
-        <h1 :key="step" class="mt-8 text-title font-semibold text-highlighted">{{ $t(`checkout.${step}.title`) }}</h1>
+        <h1 :key="step" class="mt-8 text-title font-semibold text-highlighted">{{ title }}</h1>
         <AddressStep
           v-if="step === 'address'"
           v-model="entered.address"
@@ -101,24 +112,34 @@ usePageTitle(() => t(`checkout.${step.value}.title`))
           v-model="entered.paymentMethod"
           :methods="methods"
           :errors="userErrors"
+          :blocked="isUnavailable"
           @done="goTo('review')"
-        />
+        >
+          <template v-if="hasChoice" #default>
+            <ShippingChoice v-model="methodId" :options="options" :unavailable="isUnavailable" />
+          </template>
+        </PaymentStep>
         <ReviewStep
           v-else
           :entered="entered"
           :cart="cart"
           :total="pages && charges?.total"
+          :shipping-method="shownMethod"
+          :has-shipping-choice="hasChoice"
+          :shipping-unavailable="isUnavailable"
+          :code-blocks="blocking.length > 0"
           :pending="pending"
           :unanswered="isUnanswered"
           :errors="userErrors"
           :fault="fault ?? termsFault ?? (pages ? undefined : pagesFault)"
           @order="order"
         >
-          <CheckoutSummary v-if="cart && isBeforeButton" :cart="cart" :charges="charges" :tax-kind="taxKind" class="mt-8" />
+          <CheckoutSummary v-if="summary && isBeforeButton" v-bind="summary" class="mt-8" />
           <TermsNotice v-if="pages" :pages="pages" />
+          <BlockingCodes v-if="cart && blocking.length > 0 && !isUnderWay" :cart-id="cart.id" :codes="blocking" class="mt-6" />
         </ReviewStep>
       </div>
-      <CheckoutSummary v-if="cart && !isBeforeButton" :cart="cart" :charges="charges" :tax-kind="taxKind" />
+      <CheckoutSummary v-if="summary && !isBeforeButton" v-bind="summary" />
     </div>
   </div>
 </template>

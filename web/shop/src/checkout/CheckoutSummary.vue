@@ -4,12 +4,22 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
-import ChargeLines from './ChargeLines.vue'
+import type { Prices } from './breakdown'
 import type { TaxKind } from './destinations'
+import DiscountCodes from './DiscountCodes.vue'
+import PriceBreakdown from './PriceBreakdown.vue'
 import type { Charges } from './useCharges'
+import type { CartCode } from './useDiscountCodes'
 
 /** What is bought, and what it costs where it goes. */
-defineProps<{ cart: Cart; charges: Charges | null | undefined; taxKind: TaxKind }>()
+defineProps<{
+  cart: Cart
+  prices: Prices
+  charges: Charges | null | undefined
+  taxKind: TaxKind
+  codes: readonly CartCode[]
+  locked: boolean
+}>()
 const catalogLanguage = useCatalogLanguage()
 const { money } = useFormat()
 </script>
@@ -28,12 +38,8 @@ const { money } = useFormat()
           <MoneyText :value="line.lineTotal" />
         </li>
       </ul>
-      <ChargeLines
-        :subtotal="cart.total"
-        :charges="charges"
-        :tax-kind="taxKind"
-        class="mt-5 border-t border-default pt-4"
-      />
+      <DiscountCodes :cart-id="cart.id" :codes="codes" :disabled="locked" class="mt-5 border-t border-default pt-4" />
+      <PriceBreakdown :prices="prices" :busy="charges === undefined" :expected-tax="taxKind" class="mt-5 border-t border-default pt-4" />
       <!-- Another country is another total: who only listens is told. -->
       <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.told', { total: money(charges.total) }) : '' }}</p>
     </div>

@@ -6,8 +6,8 @@ import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import type { PaymentMethod } from './paymentMethods'
 
-/** `methods` is undefined while it loads. */
-const props = defineProps<{ methods?: readonly PaymentMethod[]; errors: readonly UserError[] }>()
+/** `methods` is undefined while it loads. The slot holds the shipping methods; `blocked` says that one must be chosen. */
+const props = defineProps<{ methods?: readonly PaymentMethod[]; errors: readonly UserError[]; blocked?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const entered = defineModel<string | null>({ required: true })
 
@@ -30,6 +30,7 @@ const items = computed(() =>
 const hasTestCards = computed(() => testMode.value && props.methods?.some((method) => method !== 'bank_transfer'))
 
 function submit() {
+  if (props.blocked) return
   entered.value = chosen.value ?? null
   emit('done')
 }
@@ -42,6 +43,10 @@ function submit() {
     <p class="mt-1 text-sm text-muted">{{ $t('checkout.payment.unavailableText') }}</p>
   </div>
   <form v-else class="mt-4" @submit.prevent="submit">
+    <template v-if="$slots.default">
+      <div class="pt-4"><slot /></div>
+      <h2 class="mt-10 mb-1 font-semibold text-highlighted">{{ $t('checkout.payment.title') }}</h2>
+    </template>
     <p v-if="chosen === 'none'" class="text-muted">{{ $t('checkout.methods.none.text') }}</p>
     <template v-else>
       <p class="text-muted">{{ $t(hasTestCards ? 'checkout.payment.lead' : 'checkout.payment.choose') }}</p>
@@ -57,7 +62,7 @@ function submit() {
       />
     </template>
     <ActionErrors :errors="ofPayment" domain="checkout" class="mt-5" />
-    <UButton type="submit" size="xl" class="mt-8" trailing-icon="i-lucide-arrow-right">
+    <UButton type="submit" size="xl" class="mt-8" :disabled="blocked" trailing-icon="i-lucide-arrow-right">
       {{ $t('checkout.payment.next') }}
     </UButton>
   </form>

@@ -9,9 +9,12 @@ import type { UserError } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import type { Money } from '@/ui/useFormat'
+import type { ChosenShipping } from './breakdown'
 import EnteredAddress from './EnteredAddress.vue'
 import { isPaymentMethod } from './paymentMethods'
+import ShippingMethodText from './ShippingMethodText.vue'
 import type { Entered } from './steps'
+import { isDiscountError } from './useDiscountCodes'
 
 /** Everything once more, and the button that buys. */
 const props = defineProps<{
@@ -19,6 +22,11 @@ const props = defineProps<{
   cart: Cart | null
   /** What is paid; undefined while that is reckoned. */
   total?: Money
+  shippingMethod?: ChosenShipping | null
+  hasShippingChoice: boolean
+  shippingUnavailable: boolean
+  /** A discount code must be removed first. The slot explains that. */
+  codeBlocks: boolean
   pending: boolean
   unanswered: boolean
   errors: readonly UserError[]
@@ -32,7 +40,9 @@ const isLocked = computed(() => props.pending || props.unanswered)
 const needsALook = computed(() => props.cart?.items.some((line) => warningsOf(line).length > 0) ?? false)
 const isCheaper = computed(() => props.cart?.items.some(loweredPrice) ?? false)
 /** The button waits for the total, unless it has to be asked for once more. */
-const isReckoning = computed(() => props.cart !== null && !props.total && !props.fault)
+const isReckoning = computed(() => props.cart !== null && !props.total && !props.fault && !props.shippingUnavailable)
+const isBlocked = computed(() => !isLocked.value && (props.codeBlocks || props.shippingUnavailable))
+const shownErrors = computed(() => props.errors.filter((error) => !(props.codeBlocks && isDiscountError(error))))
 const method = computed(() => props.entered.paymentMethod ?? '')
 const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none: 'orderFree' }
 </script>
@@ -72,6 +82,23 @@ const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none
           {{ $t('checkout.review.change') }}
         </RouterLink>
       </section>
+      <section v-if="shippingMethod || hasShippingChoice" class="flex items-baseline justify-between gap-6 py-5">
+        <div class="min-w-0">
+          <h2 class="text-sm text-muted">{{ $t('checkout.delivery.legend') }}</h2>
+          <ShippingMethodText v-if="shippingMethod" :method="shippingMethod" class="mt-1" />
+          <p v-if="shippingUnavailable && !isLocked" role="alert" class="mt-1 text-sm text-error">
+            {{ $t('checkout.errors.SHIPPING_METHOD_UNAVAILABLE') }}
+          </p>
+        </div>
+        <RouterLink
+          v-if="hasShippingChoice && !isLocked"
+          :to="{ name: 'checkout', params: { step: 'payment' } }"
+          class="py-1 text-sm font-medium text-primary underline underline-offset-4"
+          :aria-label="$t('checkout.delivery.change')"
+        >
+          {{ $t('checkout.review.change') }}
+        </RouterLink>
+      </section>
       <section class="flex items-baseline justify-between gap-6 py-5">
         <div>
           <h2 class="text-sm text-muted">{{ $t('checkout.review.payment') }}</h2>
@@ -102,17 +129,19 @@ const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none
       <p class="font-medium text-highlighted">{{ $t('checkout.review.unanswered') }}</p>
       <p class="mt-1 text-sm text-muted">{{ $t('checkout.review.unansweredText') }}</p>
     </div>
-    <ActionErrors v-else :errors="errors" :fault="fault" domain="checkout" class="mt-6" />
+    <ActionErrors v-else :errors="shownErrors" :fault="fault" domain="checkout" class="mt-6" />
 
     <!-- It asks by itself, too, and a button that is busy every few seconds would lose the focus. -->
     <UButton
       size="xl"
       class="mt-8 max-sm:w-full max-sm:justify-center"
       :loading="(pending && !unanswered) || isReckoning"
+      :disabled="isBlocked"
       @click="$emit('order')"
     >
       <template v-if="unanswered">{{ $t('checkout.review.again') }}</template>
       <template v-else-if="total">{{ $t(`checkout.review.${BUTTONS[method] ?? 'order'}`, { total: money(total) }) }}</template>
+      <template v-else-if="isBlocked && shippingUnavailable">{{ $t('checkout.delivery.chooseFirst') }}</template>
       <template v-else-if="cart">{{ $t(isReckoning ? 'checkout.review.reckoning' : 'ui.retry') }}</template>
       <template v-else>{{ $t('checkout.review.sending') }}</template>
     </UButton>

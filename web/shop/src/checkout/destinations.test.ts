@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { destinationOf, outlookOf, reachOf, taxKindIn, taxKindOf } from './destinations'
+import { destinationOf, outlookOf, reachOf, taxKindOf } from './destinations'
 import type { Destination } from './destinations'
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
@@ -48,13 +48,6 @@ describe('the tax of', () => {
   it('a destination is in the price, on top, or none', () => {
     const kinds = [to('DE'), to('US', { taxIncluded: false }), to('AE', { taxPercent: '0.000' }), undefined].map(taxKindOf)
     expect(kinds).toEqual(['included', 'added', null, null])
-  })
-
-  it('an order is told by what was charged', () => {
-    const [none, some] = [euros('0.00'), euros('1.60')]
-    expect(taxKindIn({ taxTotal: some, includedTax: none })).toBe('added')
-    expect(taxKindIn({ taxTotal: none, includedTax: some })).toBe('included')
-    expect(taxKindIn({ taxTotal: none, includedTax: none })).toBeNull()
   })
 })
 

@@ -44,12 +44,6 @@ export function taxKindOf(destination: Destination | undefined): TaxKind {
   return destination.taxIncluded ? 'included' : 'added'
 }
 
-/** The tax that an order was charged. */
-export function taxKindIn({ taxTotal, includedTax }: Record<'taxTotal' | 'includedTax', Money>): TaxKind {
-  if (!isZero(taxTotal.amount)) return 'added'
-  return isZero(includedTax.amount) ? null : 'included'
-}
-
 /** What a cart can say of shipping and tax before it is known for sure where it goes. */
 export interface CartOutlook {
   shipping: 'free' | 'extra' | { missing: Money }

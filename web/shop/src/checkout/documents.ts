@@ -87,6 +87,82 @@ export const OrderSumFields = graphql(`
   }
 `)
 
+export const AppliedDiscountFields = graphql(`
+  fragment AppliedDiscountFields on AppliedDiscount @_unmask {
+    name
+    code
+    target
+    amount {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const TaxLineFields = graphql(`
+  fragment TaxLineFields on TaxLine @_unmask {
+    name
+    percent
+    amount {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const ChosenShippingFields = graphql(`
+  fragment ChosenShippingFields on ChosenShippingMethod @_unmask {
+    name
+    pickup
+    description
+    minDays
+    maxDays
+  }
+`)
+
+/** The fields that `PriceBreakdown` shows of an order. */
+export const OrderBreakdownFields = graphql(
+  `
+    fragment OrderBreakdownFields on Order @_unmask {
+      ...OrderSumFields
+      itemsTotal {
+        amount
+        currencyCode
+      }
+      requiresShipping
+      shippingDiscount {
+        amount
+        currencyCode
+      }
+      discounts {
+        ...AppliedDiscountFields
+      }
+      taxLines {
+        ...TaxLineFields
+      }
+      shippingMethod {
+        ...ChosenShippingFields
+      }
+    }
+  `,
+  [OrderSumFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
+)
+
+export const CartCodeFields = graphql(`
+  fragment CartCodeFields on CartDiscountCode @_unmask {
+    code
+    applied
+    blocksCheckout
+    problemCode
+    problem
+    minSubtotal {
+      amount
+      currencyCode
+    }
+    minQuantity
+  }
+`)
+
 export const DestinationFields = graphql(`
   fragment DestinationFields on Destination @_unmask {
     countryCode
@@ -114,13 +190,36 @@ export const DestinationsQuery = graphql(
   [DestinationFields],
 )
 
-/** What a cart costs when it is sent to a country; with the cart, so that both are of one moment. */
+/** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
   `
-    query Charges($cartId: ID!, $countryCode: String!) {
+    query Charges($cartId: ID!, $countryCode: String!, $regionCode: String, $postalCode: String, $city: String, $shippingMethodId: ID) {
       cart(id: $cartId) {
         ...CartFields
-        charges(countryCode: $countryCode) {
+        requiresShipping
+        discountCodes {
+          ...CartCodeFields
+        }
+        shippingOptions(countryCode: $countryCode) {
+          id
+          isDefault
+          name
+          pickup
+          description
+          minDays
+          maxDays
+          price {
+            amount
+            currencyCode
+          }
+          freeFrom {
+            amount
+            currencyCode
+          }
+          available
+          unavailableReason
+        }
+        charges(countryCode: $countryCode, regionCode: $regionCode, postalCode: $postalCode, city: $city, shippingMethodId: $shippingMethodId) {
           shippingTotal {
             amount
             currencyCode
@@ -137,12 +236,72 @@ export const ChargesQuery = graphql(
             amount
             currencyCode
           }
+          shippingDiscount {
+            amount
+            currencyCode
+          }
+          discounts {
+            ...AppliedDiscountFields
+          }
+          taxLines {
+            ...TaxLineFields
+          }
+          shippingMethod {
+            ...ChosenShippingFields
+          }
         }
       }
     }
   `,
-  [CartFields],
+  [CartFields, CartCodeFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
 )
+
+/** Separate from `CartFields`, which every page loads. */
+export const CartDiscountsQuery = graphql(
+  `
+    query CartDiscounts($cartId: ID!) {
+      cart(id: $cartId) {
+        id
+        requiresShipping
+        subtotal {
+          amount
+          currencyCode
+        }
+        discounts {
+          ...AppliedDiscountFields
+        }
+        discountCodes {
+          ...CartCodeFields
+        }
+      }
+    }
+  `,
+  [AppliedDiscountFields, CartCodeFields],
+)
+
+export const ApplyDiscountCodeMutation = graphql(`
+  mutation ApplyDiscountCode($input: ApplyDiscountCodeInput!) {
+    applyDiscountCode(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const RemoveDiscountCodeMutation = graphql(`
+  mutation RemoveDiscountCode($input: RemoveDiscountCodeInput!) {
+    removeDiscountCode(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
 
 export const CheckoutMutation = graphql(`
   mutation Checkout($input: CheckoutInput!) {

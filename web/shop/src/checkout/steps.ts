@@ -10,6 +10,8 @@ export interface Entered {
   address: AddressForm | null
   /** The billing address, if it differs from the shipping address. */
   billing?: AddressForm | null
+  /** The id of the chosen shipping method, by country code. */
+  shippingMethods?: Record<string, string | null>
   paymentMethod: string | null
 }
 

@@ -1,37 +1,44 @@
-import { useQuery } from '@urql/vue'
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
 import type { ResultOf } from '@/graphql/tada'
+import type { Prices } from './breakdown'
 import { ChargesQuery } from './documents'
+import { useQuote } from './useQuote'
 
-export type Charges = NonNullable<NonNullable<ResultOf<typeof ChargesQuery>['cart']>['charges']>
+type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
+export type Charges = NonNullable<Quoted['charges']>
+export type ShippingOption = Quoted['shippingOptions'][number]
 
-/** What is confirmed with an order, where it goes and how it is paid aside. */
-export const contentOf = ({ items, total }: Cart) =>
-  JSON.stringify([total.amount, total.currencyCode, ...items.map(({ id, quantity }) => [id, quantity])])
+/** The address fields and the shipping method that decide a quote. */
+export interface Delivery {
+  countryCode: string
+  regionCode: string | null
+  postalCode: string | null
+  city: string | null
+  shippingMethodId: string | null
+}
 
-/** What it costs to send a cart to a country: undefined until that is known, null if nothing is sent there. */
-export function useCharges(cart: Ref<Cart | null>, countryCode: Ref<string>) {
-  const variables = computed(() => ({ cartId: cart.value?.id ?? '', countryCode: countryCode.value }))
-  const { data, error, operation, executeQuery } = useQuery({
-    query: ChargesQuery,
-    variables,
-    pause: computed(() => !cart.value?.itemCount || !countryCode.value),
-    requestPolicy: 'cache-and-network',
+/** Quotes a cart for a delivery. `charges` is undefined while it loads, and null if that delivery is not possible. */
+export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
+  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value }))
+  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.countryCode !== '')
+
+  const prices = computed<Prices | undefined>(() => {
+    if (!cart.value) return undefined
+    const quoted = latest.value?.cart
+    return { ...quoted?.charges, itemsTotal: cart.value.total, requiresShipping: quoted?.requiresShipping ?? true }
   })
-  const refresh = () => executeQuery({ requestPolicy: 'network-only' })
-
-  // Another tab may have changed the cart.
-  watch(
-    () => cart.value && contentOf(cart.value),
-    (now, before) => void (now && before && refresh()),
-  )
-
-  // Until the next answer is there, `data` holds that about the country before.
-  const isAnswered = computed(() => JSON.stringify(operation.value?.variables) === JSON.stringify(variables.value))
-  const charges = computed(() => (isAnswered.value ? data.value?.cart?.charges : undefined))
-  /** Another tab has made one cart of this and a newer one. */
-  const isGone = computed(() => isAnswered.value && data.value?.cart === null)
-  return { charges, isGone, error, refresh }
+  return {
+    charges: computed(() => current.value?.cart?.charges),
+    /** For the breakdown. The amounts are outdated while `charges` is undefined. */
+    prices,
+    codes: computed(() => latest.value?.cart?.discountCodes ?? []),
+    /** Undefined while it loads. */
+    currentOptions: computed(() => current.value?.cart?.shippingOptions),
+    /** Another tab has merged this cart into a newer one. */
+    isGone: computed(() => current.value?.cart === null),
+    error,
+    refresh,
+  }
 }

@@ -23,7 +23,7 @@ const inGermany = { countryCode: 'DE', shipping: { amount: '4.90', currencyCode:
 /** What a shop tells of a cart, as far as it matters here. */
 function told(operationName: string, cart: object | string | null) {
   if (operationName === 'CurrentCart') return { me: { id: 'ada', cart } }
-  if (operationName === 'Charges') return { cart: { ...(cart as object), charges: { total: WITH_SHIPPING } } }
+  if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
 }
 

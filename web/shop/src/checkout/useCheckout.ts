@@ -13,10 +13,13 @@ import { CheckoutMutation, LastAddressQuery } from './documents'
 import { intendToPay } from './paymentIntent'
 import type { Step } from './steps'
 import { useAttempt } from './useAttempt'
-import { contentOf } from './useCharges'
+import { blockingCodes, isDiscountError } from './useDiscountCodes'
+import { codeChanges, contentOf } from './useQuote'
 import { useSteps } from './useSteps'
 
 type Input = Omit<VariablesOf<typeof CheckoutMutation>['input'], 'idempotencyKey'>
+
+const METHOD_UNAVAILABLE = 'SHIPPING_METHOD_UNAVAILABLE'
 
 /** How often the shop is asked what became of an order whose answer was lost. */
 const ASK_AGAIN_MS = 5_000
@@ -49,10 +52,11 @@ export function useCheckout() {
   const isPending = computed(() => pending.value || ordered.value !== null)
   const isUnderWay = computed(() => isPending.value || isUnanswered.value)
   const steps = useSteps(shownCart, isUnderWay)
-  const { entered, goTo, charges, isGone, refreshTerms } = steps
+  const { entered, goTo, charges, codes, shipping, isGone, refreshTerms } = steps
+  const blocking = computed(() => blockingCodes(codes.value, userErrors.value))
 
   // Why something was refused says nothing about what is entered after it.
-  watch(entered, () => (userErrors.value = []), { deep: true })
+  watch([entered, codeChanges], () => (userErrors.value = []), { deep: true })
 
   watch(isGone, (gone) => void (gone && refresh()))
 
@@ -83,7 +87,8 @@ export function useCheckout() {
     const expectedTotal = { amount, currencyCode }
     const addresses = { shippingAddress: toInput(address), ...(billing && { billingAddress: toInput(billing) }) }
     const language = document.documentElement.lang
-    await send({ cartId: cart.value.id, paymentMethod, ...addresses, expectedTotal, language, termsVersion })
+    const shippingMethodId = shipping.methodId.value ?? undefined
+    await send({ cartId: cart.value.id, paymentMethod, ...addresses, shippingMethodId, expectedTotal, language, termsVersion })
   }
 
   async function sendAgain({ input: sent, at }: Attempt) {
@@ -110,17 +115,17 @@ export function useCheckout() {
   }
   useIntervalFn(resume, ASK_AGAIN_MS, { immediateCallback: true })
 
-  return { ...steps, cart: shownCart, placeOrder, resume, pending: isPending, isUnanswered, isUnderWay, userErrors, fault }
+  return { ...steps, cart: shownCart, blocking, placeOrder, resume, pending: isPending, isUnanswered, isUnderWay, userErrors, fault }
 }
 
 /** Where something was entered that is refused. */
 function blamedStep(refusals: readonly UserError[]): Step | null {
   if (ofAddress(refusals).length > 0) return 'address'
-  return refusals.some(({ field }) => field?.[0] === 'paymentMethod') ? 'payment' : null
+  return refusals.some(({ code, field }) => code === METHOD_UNAVAILABLE || field?.[0] === 'paymentMethod') ? 'payment' : null
 }
 
 /** A refusal that says: what the page shows is not so any more. */
-const isOfChange = ({ code }: UserError) => code === 'CART_CHANGED' || code === NOT_SERVED
+const isOfChange = (error: UserError) => ['CART_CHANGED', NOT_SERVED, METHOD_UNAVAILABLE].includes(error.code) || isDiscountError(error)
 
 /** Where the last order went; null if there is none. */
 export function useLastAddress() {

@@ -2,12 +2,14 @@ import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { Cart } from '@/cart/useCart'
+import { toInput } from './address'
 import { destinationOf, reachOf, taxKindOf } from './destinations'
 import { openSteps, stepOf } from './steps'
 import type { Step } from './steps'
 import { useCharges } from './useCharges'
 import { useDestinations } from './useDestinations'
 import { useEntered } from './useEntered'
+import { useShippingChoice } from './useShippingChoice'
 
 /** Where one is in the checkout, where the cart can go, and what that costs. */
 export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
@@ -30,7 +32,20 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   const countryCode = computed(() =>
     step.value === 'address' ? chosenCountry.value : (entered.value.address?.countryCode ?? ''),
   )
-  const { charges, isGone, error: chargesError, refresh: refreshCharges } = useCharges(cart, countryCode)
+  const delivery = computed(() => {
+    const { address, shippingMethods } = entered.value
+    // Tax can depend on the whole address, which the quote must get exactly as the checkout does.
+    const place = address?.countryCode === countryCode.value ? toInput(address) : null
+    return {
+      countryCode: countryCode.value,
+      regionCode: place?.regionCode ?? null,
+      postalCode: place?.postalCode || null,
+      city: place?.city || null,
+      shippingMethodId: shippingMethods?.[countryCode.value] ?? null,
+    }
+  })
+  const { charges, prices, codes, currentOptions, isGone, error: chargesError, refresh: refreshCharges } = useCharges(cart, delivery)
+  const shipping = useShippingChoice(entered, countryCode, currentOptions, isUnderWay)
   // What nothing is sent to stood in an old list.
   watch(charges, (told) => void (told === null && refreshDestinations()))
 
@@ -44,6 +59,9 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
     isReachKnown: computed(() => destinations.value !== undefined),
     chosenCountry,
     charges,
+    prices,
+    codes,
+    shipping,
     isGone,
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
     termsFault: computed(() => (destinations.value ? chargesError.value : destinationsError.value)),

@@ -2,6 +2,7 @@ import icons from 'virtual:console-icons'
 import { addIcon } from '@iconify/vue'
 import type { RouteRecordRaw } from 'vue-router'
 import { addBundle } from '@/app/i18n'
+import { checkoutTexts } from '@/checkout/texts'
 
 for (const [name, icon] of Object.entries(icons)) addIcon(`lucide-${name}`, icon)
 
@@ -10,7 +11,8 @@ const consoleTexts = {
   de: () => import('./i18n/de'),
 }
 
-const loadTexts = () => addBundle(consoleTexts)
+// Order pages show the storefront's price breakdown.
+const loadTexts = async () => void (await Promise.all([addBundle(consoleTexts), addBundle(checkoutTexts)]))
 
 /** The operator console: a tree of its own, with layout and texts that no shopper loads. `entrance.ts` adds it. */
 export const consoleRoutes: RouteRecordRaw[] = [

@@ -3,6 +3,7 @@ import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import AddressLines from '@/checkout/AddressLines.vue'
+import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
 import { usePolling } from '@/graphql/usePolling'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -46,6 +47,10 @@ const outcome = computed(() => order.value && (order.value.failureCode === 'EXPI
     <div v-if="order" class="mt-10 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
       <OrderItems :order="order" />
       <div class="space-y-8">
+        <section v-if="order.shippingMethod">
+          <h2 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h2>
+          <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
+        </section>
         <section v-if="order.shippingAddress">
           <h2 class="text-sm text-muted">{{ $t('checkout.review.address') }}</h2>
           <AddressLines :address="order.shippingAddress" class="mt-1" />

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import ChargeLines from '@/checkout/ChargeLines.vue'
-import { taxKindIn } from '@/checkout/destinations'
+import type { Prices } from '@/checkout/breakdown'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
 import type { Order } from './useOrder'
 
 /** What was bought, at the prices of then. */
-defineProps<{ order: Pick<Order, 'items' | 'subtotal' | 'shippingTotal' | 'taxTotal' | 'includedTax' | 'total'> }>()
+defineProps<{ order: Pick<Order, 'items'> & Prices }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 </script>
@@ -37,6 +37,6 @@ const catalogLanguage = useCatalogLanguage()
         <MoneyText :value="item.lineTotal" />
       </li>
     </ul>
-    <ChargeLines :subtotal="order.subtotal" :charges="order" :tax-kind="taxKindIn(order)" class="py-4" />
+    <PriceBreakdown :prices="order" class="py-4" />
   </section>
 </template>

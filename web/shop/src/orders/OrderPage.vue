@@ -7,6 +7,7 @@ import { useSession } from '@/account/useSession'
 import { addBundle } from '@/app/i18n'
 import { usePageTitle } from '@/app/usePageTitle'
 import AddressLines from '@/checkout/AddressLines.vue'
+import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -77,6 +78,10 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
       <div class="mt-14 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
         <OrderItems :order="order" />
         <div class="space-y-8">
+          <section v-if="order.shippingMethod">
+            <h2 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h2>
+            <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
+          </section>
           <section v-if="order.shippingAddress">
             <h2 class="text-sm text-muted">{{ $t('checkout.review.address') }}</h2>
             <AddressLines :address="order.shippingAddress" class="mt-1" />

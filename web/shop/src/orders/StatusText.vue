@@ -4,7 +4,13 @@ import { isMoving } from './progress'
 import type { OrderStatus } from './progress'
 
 /** Where an order stands, in a word. The dot only repeats it. */
-const props = defineProps<{ status: OrderStatus; awaitingPayment?: boolean }>()
+const props = defineProps<{ status: OrderStatus; awaitingPayment?: boolean; pickup?: boolean }>()
+
+const key = computed(() => {
+  if (props.awaitingPayment) return 'orders.outcome.awaitingPayment.title'
+  if (props.pickup && props.status === 'SHIPPED') return 'orders.step.readyForPickup'
+  return props.pickup && props.status === 'DELIVERED' ? 'orders.step.pickedUp' : `orders.status.${props.status}`
+})
 
 const dot = computed(() => {
   if (isMoving(props.status)) return 'bg-warning'
@@ -15,6 +21,6 @@ const dot = computed(() => {
 <template>
   <span class="inline-flex items-baseline gap-2 whitespace-nowrap">
     <span class="size-2 self-center rounded-full" :class="dot" aria-hidden="true" />
-    {{ $t(awaitingPayment ? 'orders.outcome.awaitingPayment.title' : `orders.status.${status}`) }}
+    {{ $t(key) }}
   </span>
 </template>

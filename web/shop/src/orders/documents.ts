@@ -1,4 +1,4 @@
-import { AddressFields, OrderSumFields } from '@/checkout/documents'
+import { AddressFields, AppliedDiscountFields, ChosenShippingFields, OrderBreakdownFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
 /** What moves while an order is on its way: the subscription tells it anew after every change. */
@@ -84,7 +84,7 @@ export const OrderQuery = graphql(
         items {
           ...OrderItemFields
         }
-        ...OrderSumFields
+        ...OrderBreakdownFields
         shippingAddress {
           ...AddressFields
         }
@@ -100,7 +100,7 @@ export const OrderQuery = graphql(
       }
     }
   `,
-  [OrderProgressFields, OrderItemFields, OrderSumFields, AddressFields],
+  [OrderProgressFields, OrderItemFields, OrderBreakdownFields, AddressFields],
 )
 
 export const LinkedOrderQuery = graphql(
@@ -125,9 +125,23 @@ export const LinkedOrderQuery = graphql(
         items {
           ...OrderItemFields
         }
-        subtotal {
+        itemsTotal {
           amount
           currencyCode
+        }
+        requiresShipping
+        shippingDiscount {
+          amount
+          currencyCode
+        }
+        discounts {
+          ...AppliedDiscountFields
+        }
+        taxLines {
+          ...TaxLineFields
+        }
+        shippingMethod {
+          ...ChosenShippingFields
         }
         shippingTotal {
           amount
@@ -160,7 +174,7 @@ export const LinkedOrderQuery = graphql(
       }
     }
   `,
-  [OrderItemFields, AddressFields],
+  [OrderItemFields, AddressFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
 )
 
 export const OrderStatusSubscription = graphql(
@@ -186,6 +200,9 @@ export const OrdersQuery = graphql(
             status
             awaitingPayment
             createdAt
+            shippingMethod {
+              pickup
+            }
             total {
               amount
               currencyCode

@@ -112,6 +112,8 @@ export type Outcome =
   | 'confirmedFree'
   | 'shipped'
   | 'delivered'
+  | 'readyForPickup'
+  | 'pickedUp'
   | 'undoing'
   | 'declined'
   | 'paymentUnavailable'
@@ -133,11 +135,17 @@ const FAILURES: Record<string, Outcome> = {
   PRODUCT_UNAVAILABLE: 'unavailable',
 }
 
+/** An order that the shopper collects is ready for pickup when `SHIPPED`, and picked up when `DELIVERED`. */
+export interface Collectable {
+  shippingMethod?: { pickup: boolean } | null
+}
+
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
-  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethodKind' | 'timeline'>>
+  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethodKind' | 'timeline'>> &
+  Collectable
 
-export function outcomeOf({ status, failureCode, awaitingPayment, paymentMethodKind: kind, timeline }: Concluded): Outcome {
+export function outcomeOf({ status, failureCode, awaitingPayment, paymentMethodKind: kind, timeline, shippingMethod }: Concluded): Outcome {
   if (awaitingPayment) return kind === 'BANK_TRANSFER' ? 'awaitingTransfer' : 'awaitingPayment'
   const isDeferred = kind === 'HOSTED' || kind === 'BANK_TRANSFER'
   const isUnpaid = kind === 'NONE' || (isDeferred && !timeline?.some(({ event }) => event === 'PaymentProcessed'))
@@ -150,9 +158,9 @@ export function outcomeOf({ status, failureCode, awaitingPayment, paymentMethodK
     case 'CONFIRMED':
       return kind === 'NONE' ? 'confirmedFree' : 'confirmed'
     case 'SHIPPED':
-      return 'shipped'
+      return shippingMethod?.pickup ? 'readyForPickup' : 'shipped'
     case 'DELIVERED':
-      return 'delivered'
+      return shippingMethod?.pickup ? 'pickedUp' : 'delivered'
     case 'FAILED':
       return 'undoing'
     case 'COMPENSATED':

@@ -1,15 +1,16 @@
 import { isForward } from './progress'
-import type { OrderProgress } from './progress'
+import type { Collectable, OrderProgress } from './progress'
 
-export type SteppedOrder = Pick<OrderProgress, 'status' | 'timeline' | 'shippedAt' | 'deliveredAt'> & { createdAt: string }
+export type SteppedOrder = Pick<OrderProgress, 'status' | 'timeline' | 'shippedAt' | 'deliveredAt'> & Collectable & { createdAt: string }
 
 const STEPS_DONE: Partial<Record<OrderProgress['status'], number>> = { PAYMENT_PROCESSED: 2, CONFIRMED: 2, SHIPPED: 3, DELIVERED: 4 }
 
 /** Placed, paid, shipped and delivered. Empty for an order that failed or was cancelled, whose heading says so. */
-export function stepsOf({ status, timeline, createdAt, shippedAt, deliveredAt }: SteppedOrder) {
+export function stepsOf({ status, timeline, createdAt, shippedAt, deliveredAt, shippingMethod }: SteppedOrder) {
   const doneCount = STEPS_DONE[status] ?? (isForward(status) ? 1 : 0)
   if (doneCount === 0) return []
   const paidAt = timeline.find(({ event }) => event === 'PaymentProcessed')?.at
-  const times = { placed: createdAt, paid: paidAt, shipped: shippedAt, delivered: deliveredAt }
+  const [sent, arrived] = shippingMethod?.pickup ? (['readyForPickup', 'pickedUp'] as const) : (['shipped', 'delivered'] as const)
+  const times = { placed: createdAt, paid: paidAt, [sent]: shippedAt, [arrived]: deliveredAt }
   return Object.entries(times).map(([name, at], index) => ({ name, isDone: index < doneCount, at: (index < doneCount && at) || null }))
 }

@@ -118,7 +118,7 @@ test('one is packed by a slip that tells where it goes and what is in it, and no
 
     await page.emulateMedia({ media: 'screen' })
     await page.getByRole('checkbox', { name: 'Show prices' }).click()
-    await page.getByRole('row', { name: 'Total' }).getByText(/^€/).waitFor()
+    await page.locator('dl > div').filter({ hasText: /^Total/ }).getByText(/^€/).waitFor()
   })
 })
 

@@ -26,13 +26,17 @@ const LOOKS: Record<Act, { icon: string; destructive: boolean }> = {
   cancel: { icon: 'i-lucide-ban', destructive: true },
 }
 
+const isPickup = computed(() => props.order.shippingMethod?.pickup === true)
+/** The key of an action's texts. */
+const keyOf = (act: Act) => `consoleOrders.${isPickup.value && (act === 'ship' || act === 'deliver') ? 'pickupActs' : 'acts'}.${act}`
+
 const possible = computed(() => {
   const { status, cancellable } = props.order
   const offers: [Act, boolean][] = [
     ['retry', props.saga?.status === 'STUCK'],
     ['ship', isShippable(props.order)],
     ['deliver', status === 'SHIPPED'],
-    ['track', status === 'SHIPPED'],
+    ['track', status === 'SHIPPED' && !isPickup.value],
     ['cancel', cancellable],
   ]
   return offers.filter(([, isPossible]) => isPossible).map(([act]) => act)
@@ -66,7 +70,7 @@ function ask(act: Act) {
 async function confirm(act: Act) {
   const isDone = await acts[act](props.order, { reason: reason.value.trim(), tracking: tracking.value })
   if (!isDone) return
-  toast.add({ title: t(`consoleOrders.acts.${act}.done`), icon: 'i-lucide-check' })
+  toast.add({ title: t(`${keyOf(act)}.done`), icon: 'i-lucide-check' })
   asked.value = null
   emit('done')
 }
@@ -81,14 +85,14 @@ async function confirm(act: Act) {
     :icon="LOOKS[act].icon"
     @click="ask(act)"
   >
-    {{ $t(`consoleOrders.acts.${act}.action`) }}
+    {{ $t(`${keyOf(act)}.action`) }}
   </UButton>
   <ActionDialog
     v-if="asked"
     open
-    :title="$t(`consoleOrders.acts.${asked}.title`)"
-    :text="$t(`consoleOrders.acts.${asked}.${textOf(asked)}`)"
-    :confirm="$t(`consoleOrders.acts.${asked}.action`)"
+    :title="$t(`${keyOf(asked)}.title`)"
+    :text="$t(`${keyOf(asked)}.${textOf(asked)}`)"
+    :confirm="$t(`${keyOf(asked)}.action`)"
     :destructive="LOOKS[asked].destructive"
     :disabled="isIncomplete || (needsConsent && !shipsAnyway)"
     :pending="pending"
@@ -104,6 +108,6 @@ async function confirm(act: Act) {
       <PaymentFlags :order="order" />
       <UCheckbox v-model="shipsAnyway" :label="$t('consoleOrders.flags.shipAnyway')" />
     </template>
-    <TrackingInputs v-if="asked === 'ship' || asked === 'track'" v-model="typed" :required="asked === 'track'" />
+    <TrackingInputs v-if="(asked === 'ship' && !isPickup) || asked === 'track'" v-model="typed" :required="asked === 'track'" />
   </ActionDialog>
 </template>

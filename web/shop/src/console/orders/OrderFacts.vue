@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { addBundle } from '@/app/i18n'
 import AddressLines from '@/checkout/AddressLines.vue'
-import { checkoutTexts } from '@/checkout/texts'
+import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
 import ParcelLink from '@/orders/ParcelLink.vue'
 import { ordersTexts } from '@/orders/texts'
 import ActList from '../parts/ActList.vue'
@@ -23,7 +23,7 @@ const emit = defineEmits<{ tried: [] }>()
 
 /** The shopper's own, with its texts. */
 const AddressDialog = defineAsyncComponent(async () => {
-  await Promise.all([addBundle(checkoutTexts), addBundle(ordersTexts)])
+  await addBundle(ordersTexts)
   return import('@/orders/AddressDialog.vue')
 })
 
@@ -88,6 +88,10 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
     <RouterLink v-if="order.termsVersion" :to="`/terms/${order.termsVersion}`" class="block text-sm font-medium text-primary hover:underline">
       {{ $t('consolePages.acceptedTerms') }}
     </RouterLink>
+    <section v-if="order.shippingMethod">
+      <SectionHead :title="$t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend')" />
+      <ShippingMethodText :method="order.shippingMethod" class="text-sm text-toned" />
+    </section>
     <section v-if="order.tracking">
       <SectionHead :title="$t('consoleOrders.tracking.title')" />
       <ParcelLink :tracking="order.tracking" class="text-sm text-toned" />
@@ -115,11 +119,11 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
           <dd>{{ full(correctedAt) }}</dd>
         </template>
         <template v-if="order.shippedAt">
-          <dt>{{ $t('consoleOrders.shipped') }}</dt>
+          <dt>{{ $t(order.shippingMethod?.pickup ? 'consoleOrders.pickupStatus.SHIPPED' : 'consoleOrders.shipped') }}</dt>
           <dd>{{ full(order.shippedAt) }}</dd>
         </template>
         <template v-if="order.deliveredAt">
-          <dt>{{ $t('consoleOrders.delivered') }}</dt>
+          <dt>{{ $t(order.shippingMethod?.pickup ? 'consoleOrders.pickupStatus.DELIVERED' : 'consoleOrders.delivered') }}</dt>
           <dd>{{ full(order.deliveredAt) }}</dd>
         </template>
         <template v-if="saga?.expiresAt">

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import SectionHead from '../parts/SectionHead.vue'
-import SumRows from './SumRows.vue'
 import type { ConsoleOrder } from './useOrders'
 
 defineProps<{ order: ConsoleOrder }>()
@@ -39,9 +39,7 @@ const catalogLanguage = useCatalogLanguage()
           <td class="figures py-2.5 text-right"><MoneyText :value="item.lineTotal" /></td>
         </tr>
       </tbody>
-      <tfoot>
-        <SumRows :order="order" :columns="4" />
-      </tfoot>
     </table>
+    <PriceBreakdown :prices="order" class="figures mt-3" />
   </section>
 </template>

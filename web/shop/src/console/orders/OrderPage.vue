@@ -71,7 +71,7 @@ const took = computed(() => {
 
 <template>
   <PageHead :title="title" :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }">
-    <template #beside><OrderStatusTag v-if="status" :status="status" /></template>
+    <template #beside><OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" /></template>
     <UButton
       v-if="isSold(status)"
       :to="{ name: 'console-packing-slip', params: { id } }"

@@ -4,11 +4,14 @@ import { useI18n } from 'vue-i18n'
 import OutcomeTag from '../parts/OutcomeTag.vue'
 import { lookOfStatus } from './outcomes'
 
-const props = defineProps<{ status: string }>()
+const props = defineProps<{ status: string; pickup?: boolean }>()
 const { t, te } = useI18n()
 
 const look = computed(() => lookOfStatus(props.status))
-const key = computed(() => `consoleOrders.status.${props.status}`)
+const key = computed(() => {
+  const ofPickup = `consoleOrders.pickupStatus.${props.status}`
+  return props.pickup && te(ofPickup) ? ofPickup : `consoleOrders.status.${props.status}`
+})
 </script>
 
 <template>

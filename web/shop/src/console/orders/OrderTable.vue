@@ -82,7 +82,7 @@ function summary({ items }: OrderRow) {
       </RouterLink>
     </template>
     <template #status="{ row }">
-      <OrderStatusTag :status="shownStatus(row)" />
+      <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />
       <p v-if="row.failureCode" class="mt-0.5 text-xs whitespace-nowrap text-muted">{{ nameOf(row.failureCode) }}</p>
       <p v-for="flag in flagsOf(row)" :key="flag" class="mt-0.5 text-xs font-medium whitespace-nowrap text-error">
         {{ $t(`consoleOrders.flags.${flag}.name`) }}

@@ -5,6 +5,8 @@ import { useI18n } from 'vue-i18n'
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import AddressLines from '@/checkout/AddressLines.vue'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
+import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -12,7 +14,6 @@ import PageHead from '../parts/PageHead.vue'
 import OrderStatusTag from './OrderStatusTag.vue'
 import { notePrinted } from './printedAddresses'
 import SlipSender from './SlipSender.vue'
-import SumRows from './SumRows.vue'
 import { usePackingSlip } from './useOrders'
 
 /**
@@ -41,7 +42,7 @@ useEventListener('beforeprint', () => order.value && notePrinted(order.value))
     :up="{ to: { name: 'console-order', params: { id } }, text: number }"
     class="print:hidden"
   >
-    <template v-if="order" #beside><OrderStatusTag :status="order.status" /></template>
+    <template v-if="order" #beside><OrderStatusTag :status="order.status" :pickup="order.shippingMethod?.pickup" /></template>
     <UCheckbox v-if="order" v-model="isPriced" :label="$t('consoleOrders.slip.prices')" class="mr-3" />
     <UButton v-if="order" icon="i-lucide-printer" @click="print">{{ $t('consoleOrders.slip.print') }}</UButton>
   </PageHead>
@@ -58,6 +59,10 @@ useEventListener('beforeprint', () => order.value && notePrinted(order.value))
     <p class="mt-1 font-mono text-xs [overflow-wrap:anywhere]">{{ order.id }}</p>
     <p class="mt-1 text-sm">{{ $t('consoleOrders.placed') }} {{ date(order.createdAt) }}</p>
     <AddressLines v-if="order.shippingAddress" :address="order.shippingAddress" class="mt-8 text-highlighted" />
+    <div v-if="order.shippingMethod" class="mt-6">
+      <h3 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h3>
+      <ShippingMethodText :method="order.shippingMethod" />
+    </div>
     <table class="mt-8 w-full text-left text-sm">
       <thead class="border-b border-inverted">
         <tr>
@@ -70,12 +75,15 @@ useEventListener('beforeprint', () => order.value && notePrinted(order.value))
       <tbody class="divide-y divide-default">
         <tr v-for="(item, index) in order.items" :key="index" class="break-inside-avoid align-baseline">
           <td class="figures py-2.5 pr-4 font-semibold text-highlighted">{{ item.quantity }}</td>
-          <td :lang="catalogLanguage" class="py-2.5 pr-4 [overflow-wrap:anywhere]">{{ item.name }}</td>
+          <td class="py-2.5 pr-4 [overflow-wrap:anywhere]">
+            <span :lang="catalogLanguage">{{ item.name }}</span>
+            <span v-if="!item.requiresShipping" class="block text-xs font-semibold">{{ $t('consoleOrders.slip.notShipped') }}</span>
+          </td>
           <td class="py-2.5 font-mono text-xs [overflow-wrap:anywhere]">{{ item.sku ?? item.product?.sku ?? '–' }}</td>
           <td v-if="isPriced" class="figures py-2.5 pl-4 text-right"><MoneyText :value="item.lineTotal" /></td>
         </tr>
       </tbody>
-      <tfoot v-if="isPriced" class="break-inside-avoid border-t border-inverted"><SumRows :order="order" :columns="4" /></tfoot>
     </table>
+    <PriceBreakdown v-if="isPriced" :prices="order" class="figures break-inside-avoid border-t border-inverted pt-3" />
   </article>
 </template>

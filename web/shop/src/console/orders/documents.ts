@@ -1,4 +1,4 @@
-import { AddressFields, OrderSumFields } from '@/checkout/documents'
+import { AddressFields, OrderBreakdownFields, OrderSumFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
 export const OrderRowFields = graphql(`
@@ -11,6 +11,9 @@ export const OrderRowFields = graphql(`
     updatedAt
     addressStamp
     failureCode
+    shippingMethod {
+      pickup
+    }
     total {
       amount
       currencyCode
@@ -127,6 +130,7 @@ export const PackingSlipQuery = graphql(
           name
           sku
           quantity
+          requiresShipping
           lineTotal {
             amount
             currencyCode
@@ -136,14 +140,14 @@ export const PackingSlipQuery = graphql(
             sku
           }
         }
-        ...OrderSumFields
+        ...OrderBreakdownFields
         shippingAddress {
           ...AddressFields
         }
       }
     }
   `,
-  [OrderSumFields, AddressFields],
+  [OrderBreakdownFields, AddressFields],
 )
 
 /** Orders that nobody can move any more but an operator. */
@@ -271,7 +275,7 @@ export const OrderQuery = graphql(
     query ConsoleOrder($id: ID!) {
       order(id: $id) {
         ...OrderRowFields
-        ...OrderSumFields
+        ...OrderBreakdownFields
         correlationId
         failureReason
         shippedAt
@@ -324,7 +328,7 @@ export const OrderQuery = graphql(
       }
     }
   `,
-  [OrderRowFields, OrderSumFields, SagaFields, PaymentFields, AddressFields],
+  [OrderRowFields, OrderBreakdownFields, SagaFields, PaymentFields, AddressFields],
 )
 
 export const CancelOrderMutation = graphql(

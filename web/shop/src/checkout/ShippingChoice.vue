@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import { isZero } from '@/ui/money'
+import { useFormat } from '@/ui/useFormat'
+import type { ShippingOption } from './useCharges'
+import { useShippingText } from './useShippingText'
+
+/** The shipping methods of a zone. `unavailable` says that the chosen one cannot be used. */
+const props = defineProps<{ options: readonly ShippingOption[]; unavailable: boolean }>()
+const methodId = defineModel<string | null>({ required: true })
+
+const { t } = useI18n()
+const { money } = useFormat()
+const { nameOf, estimateOf } = useShippingText()
+const catalogLanguage = useCatalogLanguage()
+const hasAvailable = computed(() => props.options.some(({ available }) => available))
+
+function noteOf(option: ShippingOption) {
+  if (!option.available) return t(`checkout.delivery.limits.${option.unavailableReason ?? 'OTHER'}`)
+  const freeFrom = option.freeFrom && !isZero(option.price.amount) && t('checkout.delivery.freeFrom', { amount: money(option.freeFrom) })
+  return [option.pickup && option.name && t('checkout.delivery.collect'), estimateOf(option), freeFrom].filter(Boolean).join(' · ')
+}
+</script>
+
+<template>
+  <fieldset class="min-w-0">
+    <legend class="font-semibold text-highlighted">{{ $t('checkout.delivery.legend') }}</legend>
+    <div class="mt-3 divide-y divide-default rounded-lg border border-default">
+      <label
+        v-for="option in options"
+        :key="option.id"
+        class="flex items-start gap-3 p-4"
+        :class="option.available ? 'cursor-pointer text-highlighted' : 'text-muted'"
+      >
+        <input
+          v-model="methodId"
+          type="radio"
+          name="shippingMethod"
+          :value="option.id"
+          :disabled="!option.available"
+          class="mt-0.5 size-5 shrink-0 accent-primary"
+        />
+        <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
+          <span :lang="option.name ? catalogLanguage : undefined" class="block font-medium">{{ nameOf(option) }}</span>
+          <span v-if="noteOf(option)" class="block text-sm text-muted">{{ noteOf(option) }}</span>
+          <span v-if="option.description" :lang="catalogLanguage" class="block text-sm whitespace-pre-line text-muted">{{ option.description }}</span>
+        </span>
+        <span v-if="option.available" class="whitespace-nowrap">
+          {{ isZero(option.price.amount) ? $t('checkout.free') : money(option.price) }}
+        </span>
+      </label>
+    </div>
+    <p v-if="unavailable" role="alert" class="mt-4 border-l-2 border-error py-1 pl-4 text-sm text-error">
+      {{ $t(hasAvailable ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE' : 'checkout.delivery.none') }}
+    </p>
+  </fieldset>
+</template>

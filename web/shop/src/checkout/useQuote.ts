@@ -1,0 +1,46 @@
+import type { AnyVariables, TypedDocumentNode } from '@urql/core'
+import { useQuery } from '@urql/vue'
+import { computed, ref, watch } from 'vue'
+import type { Ref } from 'vue'
+import type { Cart } from '@/cart/useCart'
+
+/** Counts this tab's changes to discount codes, which `Cart` does not show. */
+export const codeChanges = ref(0)
+
+/** A fingerprint of a cart's lines and their total. */
+export const contentOf = ({ items, total }: Cart) =>
+  JSON.stringify([total.amount, total.currencyCode, ...items.map(({ id, quantity }) => [id, quantity])])
+
+/**
+ * Runs a query for prices that depend on a cart, and repeats it when the cart's lines or codes change. A login starts a
+ * new client, which repeats it too. `current` is undefined while the response may be outdated; `latest` keeps the last one.
+ */
+export function useQuote<Data, Variables extends AnyVariables>(
+  query: TypedDocumentNode<Data, Variables>,
+  cart: Ref<Cart | null>,
+  variables: Readonly<Ref<NoInfer<Variables>>>,
+  isReady: () => boolean = () => true,
+) {
+  const pause = computed(() => !cart.value?.itemCount || !isReady())
+  const { data, error, fetching, stale, operation, executeQuery } = useQuery<Data, AnyVariables>({
+    query: query as unknown as TypedDocumentNode<Data, AnyVariables>,
+    variables: computed<AnyVariables>(() => variables.value),
+    pause,
+    requestPolicy: 'cache-and-network',
+  })
+  async function refresh() {
+    if (!pause.value) await executeQuery({ requestPolicy: 'network-only' })
+  }
+
+  watch(codeChanges, refresh)
+  watch(
+    () => cart.value && contentOf(cart.value),
+    (now, before) => void (now && before && refresh()),
+  )
+
+  // Until the next response arrives, `data` holds the one for the previous variables.
+  const isAnswered = computed(() => JSON.stringify(operation.value?.variables) === JSON.stringify(variables.value))
+  const current = computed(() => (isAnswered.value && !fetching.value && !stale.value ? (data.value as Data | undefined) : undefined))
+  const latest = computed<Data | undefined>((last) => current.value ?? last)
+  return { current, latest, error, refresh }
+}
