@@ -1,8 +1,8 @@
 //! The breakdown in a checkout's snapshot: storing it, reading it, and lowering it if a price has fallen.
 
 use events::{
-    AppliedRate, CartCheckoutInitiated, DiscountTarget, DiscountValue, Money, MoneyError, OrderLine, Percent,
-    PriceBreakdown, PricedLine, ProductPrice,
+    AppliedRate, CartCheckoutInitiated, Charges, DiscountTarget, DiscountValue, Money, MoneyError, OrderLine, Percent,
+    PriceBreakdown, PricedLine, ProductPrice, TaxRate,
 };
 
 use crate::arithmetic::share;
@@ -30,14 +30,21 @@ pub fn breakdown_of(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, 
     checkout.breakdown.as_deref().cloned().map_or_else(|| derive(checkout), Ok)
 }
 
-/// Builds the breakdown of a checkout with one tax rate and no discounts. The stated tax is kept.
 fn derive(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, MoneyError> {
-    let due = checkout.due();
-    let rate = checkout.tax_rate.and_then(|rate| Percent::from_thousandths(rate.thousandths)).map(AppliedRate::plain);
-    let lines: Vec<Line> = checkout.lines.iter().map(|line| Line { rate: rate.clone(), ..untaxed(line) }).collect();
+    from_charges(&checkout.lines, checkout.due(), checkout.tax_rate)
+}
+
+/// Builds the breakdown of lines with at most one tax rate and no discounts. The stated tax is kept, and allocated.
+pub fn from_charges(
+    lines: &[OrderLine],
+    due: Charges,
+    tax_rate: Option<TaxRate>,
+) -> Result<PriceBreakdown, MoneyError> {
+    let rate = tax_rate.and_then(|rate| Percent::from_thousandths(rate.thousandths)).map(AppliedRate::plain);
+    let lines: Vec<Line> = lines.iter().map(|line| Line { rate: rate.clone(), ..untaxed(line) }).collect();
     let amounts =
-        Reductions { shipping: due.shipping_total.minor(), ..Reductions::new(checkout.total.currency(), &lines)? };
-    let tax_included = checkout.tax_rate.map_or(!due.included_tax.is_zero(), |rate| rate.included);
+        Reductions { shipping: due.shipping_total.minor(), ..Reductions::new(due.shipping_total.currency(), &lines)? };
+    let tax_included = tax_rate.map_or(!due.included_tax.is_zero(), |rate| rate.included);
     tax::finish_with(&lines, amounts, tax_included, |_, _| due.tax_total.minor() + due.included_tax.minor())
 }
 

@@ -217,6 +217,12 @@ fn destination(country_code: Region, rate: Rate) -> Destination {
 
 fn order(buyer: &User, products: &[Product]) -> Order {
     let item = |product: &Product| OrderItem {
+        id: None,
+        discount: None,
+        tax: None,
+        total: None,
+        tax_rate: None,
+        requires_shipping: true,
         product_id: product.id,
         name: product.name.clone(),
         sku: Some(product.sku.clone()),
@@ -238,6 +244,13 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         bank_transfer: None,
         version: 1,
         items: products.iter().map(item).collect(),
+        items_total: None,
+        discount_total: None,
+        shipping_discount: None,
+        discounts: Vec::new(),
+        tax_lines: Vec::new(),
+        shipping_method: None,
+        requires_shipping: true,
         subtotal: euros("75.00"),
         shipping_total: euros("0"),
         tax_total: euros("0"),

@@ -9,6 +9,7 @@ mod handlers;
 pub mod links;
 mod model;
 mod placement;
+mod prices;
 mod privacy;
 mod pruning;
 mod reconciliation;

@@ -4,17 +4,18 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, CartCheckoutInitiated, Charges, CorrelationId, Draft, Envelope, EventId, OrderCancelled, OrderConfirmed,
-    OrderDelivered, OrderFailed, OrderId, OrderLine, OrderPlaced, OrderRolledBack, OrderShipped, OrderStatus,
-    PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, StockRefusal, StockReservationFailed,
-    StockReserved, Tracking,
+    Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
+    OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId, OrderPlaced, OrderRolledBack, OrderShipped,
+    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, StockRefusal,
+    StockReservationFailed, StockReserved, Tracking,
 };
 
-use orders_client::{BankTransferInstructions, Order, OrderItem, PaymentMethodKind, is_cancellable};
+use orders_client::{BankTransferInstructions, Order, PaymentMethodKind, is_cancellable};
 use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;
 
+use crate::prices::{self, Prices};
 use crate::saga::{Command, Ending, Input, State, Undo, Undoing};
 use crate::{OrdersConfig, SERVICE};
 
@@ -213,6 +214,7 @@ fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
 /// Builds the initial order for a checkout.
 pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateTime<Utc>) -> Order {
     let Charges { shipping_total, tax_total, included_tax } = checkout.due();
+    let breakdown = Prices::of(&checkout);
     let payment_method_kind = PaymentMethodKind::of(&checkout.payment_method);
     let CartCheckoutInitiated {
         cart_id,
@@ -226,15 +228,7 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         ..
     } = checkout;
     let subtotal = total.minus(shipping_total).and_then(|rest| rest.minus(tax_total));
-    let item = |line: OrderLine| OrderItem {
-        product_id: line.product_id,
-        name: line.name,
-        sku: line.sku,
-        quantity: line.quantity,
-        unit_price: line.unit_price,
-        line_total: line.unit_price.times(line.quantity).expect("the cart's total is in range"),
-    };
-    Order {
+    let mut order = Order {
         id: order_id,
         number,
         user_id,
@@ -246,7 +240,14 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         payment_due_at: None,
         bank_transfer: None,
         version: 1,
-        items: lines.into_iter().map(item).collect(),
+        items: lines.into_iter().map(|line| prices::item(order_id, line)).collect(),
+        items_total: None,
+        discount_total: None,
+        shipping_discount: None,
+        discounts: Vec::new(),
+        tax_lines: Vec::new(),
+        shipping_method: None,
+        requires_shipping: true,
         subtotal: subtotal.expect("the cart added them up"),
         shipping_total,
         tax_total,
@@ -265,7 +266,11 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         tracking: None,
         delivered_at: None,
         cancelled_at: None,
+    };
+    if let Some(breakdown) = breakdown {
+        breakdown.fill(&mut order);
     }
+    order
 }
 
 /// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
@@ -352,7 +357,8 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     language: saga.snapshot.language.filter(|_| payment_method == events::payment_method::HOSTED),
                 }),
                 Command::Confirm => {
-                    event!(OrderConfirmed { order_id, user_id, cart_id, statuses, lines: lines.clone(), total })
+                    let (lines, discounts) = (lines.clone(), prices::savings(&saga.snapshot));
+                    event!(OrderConfirmed { order_id, user_id, cart_id, statuses, lines, total, discounts })
                 }
                 Command::Fail => {
                     let Failure { code, reason } = failure_of(saga, step);
@@ -374,6 +380,20 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
             }
         })
         .collect()
+}
+
+/// Builds the request to give back the discount uses of an order whose cancellation ends. A failed order needs none,
+/// because every failure sends `ReopenRequested`.
+pub fn discount_release(saga: &Stored, step: &Step, commands: &[Command]) -> Option<Draft> {
+    if !commands.contains(&Command::EndCancelled) || prices::savings(&saga.snapshot).is_empty() {
+        return None;
+    }
+    let request = DiscountReleaseRequested { order_id: saga.order_id };
+    let draft = Draft::new(&request, saga.version + 1, saga.correlation_id, SERVICE);
+    Some(match &step.cause {
+        Some(cause) => draft.caused_by(cause.event_id),
+        None => draft,
+    })
 }
 
 fn refund_reason(to: &State) -> String {

@@ -1,5 +1,5 @@
 //! Personal data retention: erases the addresses, tracking information and cancellation reason of old orders.
-//! The orders themselves are kept.
+//! The orders themselves are kept, with the country and region that the tax report needs.
 
 use database::OldRows;
 
@@ -15,7 +15,10 @@ database::statements! {
             WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), "
             ORDER BY id LIMIT 1000),
         forgotten AS (
-            UPDATE orders SET shipping_address = NULL, billing_address = NULL, cancel_reason = NULL FROM page
+            UPDATE orders SET shipping_address = NULL, billing_address = NULL, cancel_reason = NULL,
+                tax_country = coalesce(tax_country, shipping_address ->> 'country_code'),
+                tax_region = CASE WHEN tax_country IS NULL THEN shipping_address ->> 'region_code' ELSE tax_region END
+            FROM page
             WHERE orders.id = page.id
               AND (shipping_address IS NOT NULL OR billing_address IS NOT NULL OR cancel_reason IS NOT NULL)
               AND status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')

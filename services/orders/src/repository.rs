@@ -16,15 +16,16 @@ use std::time::Duration;
 use chrono::{DateTime, TimeDelta, Utc};
 use database::{Command, Connection, Error, Row, ToSql, Transaction};
 use events::{
-    Address, CartCheckoutInitiated, Currency, Envelope, EventId, Money, OrderId, OrderStatus, StockReserved, Tracking,
-    UserId,
+    Address, AppliedRate, CartCheckoutInitiated, Charges, Currency, Envelope, EventId, Money, OrderId, OrderLine,
+    OrderStatus, Percent, PricedLine, StockReserved, TaxCategory, Tracking, UserId,
 };
-use orders_client::{Order, OrderFilter, OrderItem, PaymentMethodKind, Timeline, TimelineEntry, is_cancellable};
+use orders_client::{Order, OrderFilter, PaymentMethodKind, Timeline, TimelineEntry, is_cancellable};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::OrdersConfig;
 use crate::model::{self, Cause, Stored};
+use crate::prices::{self, LineDetails, OrderDetails, Prices};
 
 /// The columns that [`order_from`] reads. Never use `*`: PostgreSQL rejects a prepared statement whose result type has
 /// changed, and the previous release keeps running after a migration.
@@ -35,7 +36,16 @@ macro_rules! order_columns {
          id, user_id, cart_id, currency, status, version, subtotal, shipping_total, tax_total, included_tax, total, \
          shipping_address, saga_correlation_id, failure_code, failure_reason, created_at, updated_at, shipped_at, \
          delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
-         billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number")
+         billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
+         priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details")
+    };
+}
+
+/// The columns that [`line_from`] and [`priced_line_from`] read.
+macro_rules! item_columns {
+    () => {
+        "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
+         price_details"
     };
 }
 
@@ -44,21 +54,28 @@ database::statements! {
     INSERT = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
-                                terms_version)
+                                terms_version, priced_subtotal, price_details, tax_country, tax_region)
             SELECT id, user_id, cart_id, currency, total - shipping_total - tax_total, shipping_total, tax_total,
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
-                   terms_version
+                   terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
+                   country, region
             FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
-                        $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[])
+                        $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
+                        $25::text[], $26::text[], $27::text[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
-                      tax_total, included_tax, billing, terms_version)
+                      tax_total, included_tax, billing, terms_version, is_priced, details, country, region)
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
-            INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku)
-            SELECT order_id, product_id, name, quantity, price, currency, sku
-            FROM unnest($9::uuid[], $10::uuid[], $11::text[], $12::int[], $13::numeric[], $14::text[], $18::text[])
-                AS i (order_id, product_id, name, quantity, price, currency, sku)
-            WHERE order_id IN (SELECT id FROM placed)),
+            INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
+                                     tax_percent, tax_category, price_details)
+            SELECT order_id, product_id, name, quantity, price, currency, sku, coalesce(discount, 0), gross, tax,
+                   tax_percent, tax_category, details::jsonb
+            FROM unnest($9::uuid[], $10::uuid[], $11::text[], $12::int[], $13::numeric[], $14::text[], $18::text[],
+                        $28::numeric[], $29::numeric[], $30::numeric[], $31::numeric[], $32::text[], $33::text[])
+                WITH ORDINALITY AS i (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
+                                      tax_percent, tax_category, details, nth)
+            WHERE order_id IN (SELECT id FROM placed)
+            ORDER BY nth), -- discounts refer to lines by position
         sagas AS (
             INSERT INTO saga_states (id, correlation_id, status, order_id, payload, expires_at)
             SELECT id, correlation_id, 'PENDING', order_id, payload::jsonb, now() + $17::float8 * interval '1 second'
@@ -89,16 +106,23 @@ database::statements! {
             INSERT INTO timeline (order_id, event_id, event, service, at)
             VALUES ($1, $3, 'AddressCorrected', 'orders', now()))
         UPDATE orders SET shipping_address = $2, billing_address = coalesce($4::jsonb, billing_address),
+            tax_country = $2::jsonb ->> 'country_code', tax_region = $2::jsonb ->> 'region_code',
             version = version + 1, updated_at = now()
         WHERE id = $1";
     REPRICE = "WITH snapshot AS (UPDATE saga_states SET payload = $2::text::jsonb WHERE order_id = $1),
         items AS (
-            UPDATE order_items i SET price = line.price
-            FROM unnest($3::uuid[], $4::numeric[]) AS line (product_id, price)
+            UPDATE order_items i
+            SET price = line.price, discount = coalesce(line.discount, 0), gross = line.gross, tax = line.tax,
+                tax_percent = line.tax_percent, tax_category = line.tax_category, price_details = line.details::jsonb
+            FROM unnest($3::uuid[], $4::numeric[], $10::numeric[], $11::numeric[], $12::numeric[], $13::numeric[],
+                        $14::text[], $15::text[])
+                AS line (product_id, price, discount, gross, tax, tax_percent, tax_category, details)
             WHERE i.order_id = $1 AND i.product_id = line.product_id)
         UPDATE orders
         SET total = $5::numeric, tax_total = $6::numeric, included_tax = $7::numeric,
-            subtotal = $5::numeric - shipping_total - $6::numeric
+            subtotal = $5::numeric - shipping_total - $6::numeric,
+            priced_subtotal = CASE WHEN $8::boolean THEN $5::numeric - shipping_total - $6::numeric END,
+            price_details = $9::text::jsonb
         WHERE id = $1";
     TRACK = "WITH parcel AS (
             INSERT INTO parcels (order_id, tracking) VALUES ($1, $2)
@@ -163,10 +187,10 @@ database::statements! {
         ORDER BY id DESC");
     NUMBERS = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";
     /// Separate statement for a single order, so that one generic plan serves every order.
-    ITEMS_OF_ONE = "SELECT order_id, product_id, name, quantity, price, currency, sku FROM order_items
-        WHERE order_id = $1 ORDER BY id";
-    ITEMS = "SELECT order_id, product_id, name, quantity, price, currency, sku FROM order_items
-        WHERE order_id = ANY ($1) ORDER BY order_id, id";
+    ITEMS_OF_ONE = concat!("SELECT ", item_columns!(), " FROM order_items
+        WHERE order_id = $1 ORDER BY id");
+    ITEMS = concat!("SELECT ", item_columns!(), " FROM order_items
+        WHERE order_id = ANY ($1) ORDER BY order_id, id");
     /// Sorted by arrival rather than by timestamp, because the services' clocks differ.
     TIMELINE = "SELECT event, service, detail, at FROM timeline WHERE order_id = $1 ORDER BY heard";
     TIMELINES = "SELECT t.order_id, t.event, t.service, t.detail, t.at
@@ -193,6 +217,9 @@ pub async fn insert(
         checkouts.into_iter().map(|it| (it.order_id, it)).collect();
     let lines = || checkouts.values().flat_map(|it| it.lines.iter().map(|line| (it.order_id, line)));
     let charges = || checkouts.values().map(|it| it.due());
+    let breakdowns: Vec<Option<Prices>> = checkouts.values().copied().map(Prices::of).collect();
+    let priced: Vec<Option<&PricedLine>> =
+        checkouts.values().zip(&breakdowns).flat_map(|(it, prices)| priced_lines(it, prices.as_ref())).collect();
     let insert = Command::new(INSERT)
         .column(checkouts.keys(), |id| *id)
         .column(checkouts.values(), |it| it.user_id)
@@ -216,7 +243,12 @@ pub async fn insert(
         .column(charges(), |it| it.tax_total.decimal())
         .column(charges(), |it| it.included_tax.decimal())
         .column(checkouts.values(), |it| it.billing_address.as_ref().map(json))
-        .column(checkouts.values(), |it| it.terms_version);
+        .column(checkouts.values(), |it| it.terms_version)
+        .column(&breakdowns, Option::is_some)
+        .column(&breakdowns, |it| it.as_ref().and_then(|prices| json_unless_default(&prices.details)))
+        .column(checkouts.values(), |it| it.shipping_address.country_code.as_str())
+        .column(checkouts.values(), |it| it.shipping_address.region_code.as_deref());
+    let insert = with_priced_lines(insert, &priced);
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -229,6 +261,27 @@ pub async fn insert(
 
 fn json(value: &impl serde::Serialize) -> String {
     serde_json::to_string(value).expect("event types serialise to JSON")
+}
+
+fn json_unless_default<T: serde::Serialize + Default + PartialEq>(value: &T) -> Option<String> {
+    (*value != T::default()).then(|| json(value))
+}
+
+/// Returns one entry for each line of the checkout.
+fn priced_lines<'a>(checkout: &CartCheckoutInitiated, prices: Option<&'a Prices>) -> Vec<Option<&'a PricedLine>> {
+    (0..checkout.lines.len()).map(|at| prices?.lines.get(at)).collect()
+}
+
+/// Adds the array parameters `discount`, `gross`, `tax`, `tax_percent`, `tax_category` and `price_details`.
+fn with_priced_lines<'a>(command: Command<'a>, lines: &[Option<&PricedLine>]) -> Command<'a> {
+    let lines = || lines.iter().copied();
+    command
+        .column(lines(), |line| line.map(|line| line.discount.decimal()))
+        .column(lines(), |line| line.map(|line| line.gross.decimal()))
+        .column(lines(), |line| line.map(|line| line.tax.decimal()))
+        .column(lines(), |line| Some(line?.rate.as_ref()?.percent.decimal()))
+        .column(lines(), |line| Some(line?.rate.as_ref()?.category.code()))
+        .column(lines(), |line| json_unless_default(&LineDetails::of(line?)))
 }
 
 /// Locked sagas by order id. A saga with an invalid row maps to the error, and cannot advance until it is repaired.
@@ -325,7 +378,8 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewT
 
 /// Builds the command that replaces an order's prices and amounts with those of this snapshot.
 pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
-    Command::new(REPRICE)
+    let breakdown = Prices::of(snapshot);
+    let command = Command::new(REPRICE)
         .with(snapshot.order_id)
         .with(json(snapshot))
         .column(&snapshot.lines, |line| line.product_id)
@@ -333,6 +387,9 @@ pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
         .with(snapshot.total.decimal())
         .with(snapshot.due().tax_total.decimal())
         .with(snapshot.due().included_tax.decimal())
+        .with(breakdown.is_some())
+        .with(breakdown.as_ref().and_then(|prices| json_unless_default(&prices.details)));
+    with_priced_lines(command, &priced_lines(snapshot, breakdown.as_ref()))
 }
 
 /// A new timeline entry.
@@ -463,31 +520,26 @@ fn orders_from(rows: &[Row], items: &[Row]) -> Result<Vec<Order>, Error> {
     for item in items {
         of_orders.entry(item.try_get("order_id")?).or_default().push(item);
     }
-    rows.iter().map(|row| order_from(row, of_orders.remove(&row.get("id")).unwrap_or_default())).collect()
+    rows.iter().map(|row| order_from(row, &of_orders.remove(&row.get("id")).unwrap_or_default())).collect()
 }
 
-fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result<Order, Error> {
+fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
     let money = |column: &str| money(row, column);
     let status: OrderStatus =
         row.try_get::<_, String>("status")?.parse().expect("the column's CHECK allows only known states");
-    let mut lines = Vec::new();
-    for item in items {
-        let unit_price = self::money(item, "price")?;
-        let quantity = item.try_get::<_, i32>("quantity")?.cast_unsigned();
-        lines.push(OrderItem {
-            product_id: item.try_get("product_id")?,
-            name: item.try_get("name")?,
-            sku: item.try_get("sku")?,
-            quantity,
-            unit_price,
-            line_total: unit_price.times(quantity).expect("it was in range when it was ordered"),
-        });
-    }
+    let id: OrderId = row.try_get("id")?;
+    let lines: Vec<OrderLine> = items.iter().copied().map(line_from).collect::<Result<_, _>>()?;
+    let charges = Charges {
+        shipping_total: money("shipping_total")?,
+        tax_total: money("tax_total")?,
+        included_tax: money("included_tax")?,
+    };
+    let breakdown = stored_prices(row, items)?.or_else(|| Prices::allocated(&lines, charges));
     let shipping_address: Option<Json<Address>> = row.try_get("shipping_address")?;
     let shipping_address = shipping_address.map(|Json(address)| address);
     let payment_due_at: Option<DateTime<Utc>> = row.try_get("payment_due_at")?;
-    Ok(Order {
-        id: row.try_get("id")?,
+    let mut order = Order {
+        id,
         number: row.try_get("number")?,
         user_id: row.try_get("user_id")?,
         cart_id: row.try_get("cart_id")?,
@@ -498,11 +550,18 @@ fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result
         payment_due_at,
         bank_transfer: None,
         version: row.try_get("version")?,
-        items: lines,
+        items: lines.into_iter().map(|line| prices::item(id, line)).collect(),
+        items_total: None,
+        discount_total: None,
+        shipping_discount: None,
+        discounts: Vec::new(),
+        tax_lines: Vec::new(),
+        shipping_method: None,
+        requires_shipping: true,
         subtotal: money("subtotal")?,
-        shipping_total: money("shipping_total")?,
-        tax_total: money("tax_total")?,
-        included_tax: Some(money("included_tax")?),
+        shipping_total: charges.shipping_total,
+        tax_total: charges.tax_total,
+        included_tax: Some(charges.included_tax),
         total: money("total")?,
         address_stamp: shipping_address.as_ref().map(model::address_fingerprint),
         shipping_address,
@@ -517,6 +576,49 @@ fn order_from<'a>(row: &Row, items: impl IntoIterator<Item = &'a Row>) -> Result
         tracking: row.try_get::<_, Option<Json<Tracking>>>("tracking")?.map(|Json(tracking)| tracking),
         delivered_at: row.try_get("delivered_at")?,
         cancelled_at: row.try_get("cancelled_at")?,
+    };
+    if let Some(breakdown) = breakdown {
+        breakdown.fill(&mut order);
+    }
+    Ok(order)
+}
+
+fn line_from(item: &Row) -> Result<OrderLine, Error> {
+    Ok(OrderLine {
+        product_id: item.try_get("product_id")?,
+        name: item.try_get("name")?,
+        sku: item.try_get("sku")?,
+        quantity: item.try_get::<_, i32>("quantity")?.cast_unsigned(),
+        unit_price: money(item, "price")?,
+        discount: None,
+    })
+}
+
+/// Reads an order's breakdown. `None` if the previous release stored or repriced the order.
+fn stored_prices(row: &Row, items: &[&Row]) -> Result<Option<Prices>, Error> {
+    if !row.try_get::<_, bool>("is_priced")? {
+        return Ok(None);
+    }
+    let details = row.try_get::<_, Option<Json<OrderDetails>>>("price_details")?.map(|Json(details)| details);
+    let lines = items.iter().copied().map(priced_line_from).collect::<Result<_, _>>()?;
+    Ok(Some(Prices { lines, details: details.unwrap_or_default() }))
+}
+
+fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
+    let details = item.try_get::<_, Option<Json<LineDetails>>>("price_details")?.map(|Json(details)| details);
+    let LineDetails { tax_name, exemption_reason, shipping_rate, tax_class, needs_no_shipping } =
+        details.unwrap_or_default();
+    let percent = item.try_get::<_, Option<rust_decimal::Decimal>>("tax_percent")?.and_then(Percent::from_decimal);
+    let category = item.try_get::<_, Option<&str>>("tax_category")?.and_then(TaxCategory::from_code);
+    let rate = |(percent, category)| AppliedRate { percent, category, name: tax_name, exemption_reason };
+    Ok(PricedLine {
+        discount: money(item, "discount")?,
+        gross: money(item, "gross")?,
+        tax: money(item, "tax")?,
+        rate: percent.zip(category).map(rate),
+        shipping_rate,
+        tax_class,
+        needs_no_shipping,
     })
 }
 

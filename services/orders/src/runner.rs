@@ -170,7 +170,7 @@ impl Changes {
         if let Some(hold) = step.hold.as_ref().filter(|hold| !hold.lowered_prices.is_empty())
             && commands.contains(&Command::RequestPayment)
         {
-            saga.snapshot = cart_client::with_lower_prices(&saga.snapshot, &hold.lowered_prices)
+            saga.snapshot = pricing::with_lower_prices(&saga.snapshot, &hold.lowered_prices)
                 .expect("amounts that were in range stay so when they fall");
             self.repriced.push(saga.snapshot.clone());
         }
@@ -195,6 +195,8 @@ impl Changes {
             self.reached.push((saga.order_id, to.clone()));
         }
         self.drafts.extend(drafts);
+        // Not in the timeline: it says nothing about the order.
+        self.drafts.extend(model::discount_release(saga, step, &commands));
         self.moved.insert(saga.order_id);
         saga.state = to;
         saga.version += 1;

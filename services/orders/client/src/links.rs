@@ -4,7 +4,7 @@ use std::fmt;
 
 use async_trait::async_trait;
 use chrono::{DateTime, Utc};
-use events::{Address, Money, OrderId, OrderStatus, Tracking};
+use events::{Address, AppliedDiscount, ChosenShipping, Money, OrderId, OrderStatus, TaxLine, Tracking};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -45,9 +45,30 @@ pub struct LinkedOrder {
     pub bank_transfer: Option<BankTransferInstructions>,
     /// Line items.
     pub items: Vec<OrderItem>,
-    /// Sum of the line totals.
+    /// Sum of the line totals, before discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub items_total: Option<Money>,
+    /// Sum of the product and order discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub discount_total: Option<Money>,
+    /// Sum of the shipping discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_discount: Option<Money>,
+    /// The discounts, in the order in which they were applied.
+    #[serde(default)]
+    pub discounts: Vec<AppliedDiscount>,
+    /// The tax per category and rate, highest rate first. Empty if no rate was recorded.
+    #[serde(default)]
+    pub tax_lines: Vec<TaxLine>,
+    /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_method: Option<ChosenShipping>,
+    /// Whether any line item is shipped or picked up.
+    #[serde(default = "crate::types::is_shipped_by_default")]
+    pub requires_shipping: bool,
+    /// Sum of the line totals, after product and order discounts.
     pub subtotal: Money,
-    /// Shipping cost; zero for free shipping.
+    /// Shipping cost after discounts; zero for free shipping.
     pub shipping_total: Money,
     /// Tax added to the prices; zero if prices include tax.
     pub tax_total: Money,

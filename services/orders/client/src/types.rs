@@ -1,7 +1,10 @@
 //! Request and response types of the orders service.
 
 use chrono::{DateTime, Utc};
-use events::{Address, CartId, CorrelationId, Language, Money, OrderId, OrderStatus, ProductId, Tracking, UserId};
+use events::{
+    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, Language, Money, OrderId,
+    OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
+};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Page;
@@ -164,9 +167,30 @@ pub struct Order {
     pub version: i64,
     /// Line items.
     pub items: Vec<OrderItem>,
-    /// Sum of the line totals.
+    /// Sum of the line totals, before discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub items_total: Option<Money>,
+    /// Sum of the product and order discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub discount_total: Option<Money>,
+    /// Sum of the shipping discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_discount: Option<Money>,
+    /// The discounts, in the order in which they were applied.
+    #[serde(default)]
+    pub discounts: Vec<AppliedDiscount>,
+    /// The tax per category and rate, highest rate first. Empty if no rate was recorded.
+    #[serde(default)]
+    pub tax_lines: Vec<TaxLine>,
+    /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_method: Option<ChosenShipping>,
+    /// Whether any line item is shipped or picked up.
+    #[serde(default = "is_shipped_by_default")]
+    pub requires_shipping: bool,
+    /// Sum of the line totals, after product and order discounts.
     pub subtotal: Money,
-    /// Shipping cost; zero for free shipping.
+    /// Shipping cost after discounts; zero for free shipping.
     pub shipping_total: Money,
     /// Tax added to the prices; zero if prices include tax.
     pub tax_total: Money,
@@ -236,6 +260,9 @@ pub fn is_cancellable(status: OrderStatus) -> bool {
 /// Line item of an order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderItem {
+    /// Id of the line item. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<OrderItemId>,
     /// Product id.
     pub product_id: ProductId,
     /// Product name at the time of the order.
@@ -247,8 +274,28 @@ pub struct OrderItem {
     pub quantity: u32,
     /// Price per unit.
     pub unit_price: Money,
-    /// Unit price multiplied by quantity.
+    /// Unit price multiplied by quantity, before discounts.
     pub line_total: Money,
+    /// The line's share of the product and order discounts. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub discount: Option<Money>,
+    /// The tax in `total`. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax: Option<Money>,
+    /// Amount paid for the line, including tax. Absent only in responses from the previous release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub total: Option<Money>,
+    /// The line's tax rate; absent if none was recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_rate: Option<AppliedRate>,
+    /// Whether the product is shipped or picked up.
+    #[serde(default = "is_shipped_by_default")]
+    pub requires_shipping: bool,
+}
+
+/// The previous release ships every product.
+pub(crate) fn is_shipped_by_default() -> bool {
+    true
 }
 
 /// Event in an order's timeline.

@@ -421,6 +421,7 @@ impl Checkout {
             sku: Some(name.to_uppercase()),
             quantity,
             unit_price: eur(price),
+            discount: None,
         };
         Checkout(CartCheckoutInitiated {
             cart_id: CartId::new(),
@@ -431,6 +432,7 @@ impl Checkout {
             total: eur("24.48"),
             charges: None,
             tax_rate: None,
+            breakdown: None,
             payment_method: "pm_card_visa".to_owned(),
             transfer_days: None,
             email: None,

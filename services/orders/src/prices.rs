@@ -1,0 +1,132 @@
+//! The price breakdown in the form in which an order stores it. The cart computes it; reading never prices again.
+
+use events::{
+    AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
+    Money, OrderId, OrderItemId, OrderLine, PriceBreakdown, PricedLine, ShippingPart, TaxLine,
+};
+use orders_client::{Order, OrderItem};
+use serde::{Deserialize, Serialize};
+
+/// An order's breakdown, without the totals that have their own columns.
+pub struct Prices {
+    /// One entry per line item, in the same order.
+    pub lines: Vec<PricedLine>,
+    /// The parts that belong to no line.
+    pub details: OrderDetails,
+}
+
+/// The column `orders.price_details`.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct OrderDetails {
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    tax_included: bool,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    discounts: Vec<AppliedDiscount>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shipping_method: Option<ChosenShipping>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    shipping_parts: Vec<ShippingPart>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    tax_lines: Vec<TaxLine>,
+}
+
+/// The column `order_items.price_details`: the parts of a [`PricedLine`] that have no column.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LineDetails {
+    /// Name of the line's tax.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tax_name: Option<String>,
+    /// Legal reason for the line's tax exemption.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exemption_reason: Option<String>,
+    /// The tax rate of the line's share of shipping, if it is not the line's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shipping_rate: Option<AppliedRate>,
+    /// The product's tax class, if it is not the standard class.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tax_class: Option<String>,
+    /// True if the product is not shipped.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_no_shipping: bool,
+}
+
+impl LineDetails {
+    /// Extracts the details of a line.
+    pub fn of(line: &PricedLine) -> LineDetails {
+        LineDetails {
+            tax_name: line.rate.as_ref().and_then(|rate| rate.name.clone()),
+            exemption_reason: line.rate.as_ref().and_then(|rate| rate.exemption_reason.clone()),
+            shipping_rate: line.shipping_rate.clone(),
+            tax_class: line.tax_class.clone(),
+            needs_no_shipping: line.needs_no_shipping,
+        }
+    }
+}
+
+impl From<PriceBreakdown> for Prices {
+    fn from(breakdown: PriceBreakdown) -> Prices {
+        let PriceBreakdown { tax_included, lines, discounts, shipping_method, shipping_parts, tax_lines, .. } =
+            breakdown;
+        Prices { lines, details: OrderDetails { tax_included, discounts, shipping_method, shipping_parts, tax_lines } }
+    }
+}
+
+impl Prices {
+    /// Returns a checkout's breakdown. `None` for a malformed checkout, which the table's constraints then judge.
+    pub fn of(checkout: &CartCheckoutInitiated) -> Option<Prices> {
+        let breakdown = pricing::breakdown_of(checkout).ok()?;
+        (breakdown.lines.len() == checkout.lines.len()).then(|| breakdown.into())
+    }
+
+    /// Allocates the stored tax of an order that has no valid breakdown. `None` if its amounts are out of range.
+    pub fn allocated(lines: &[OrderLine], charges: Charges) -> Option<Prices> {
+        pricing::from_charges(lines, charges, None).ok().map(Prices::from)
+    }
+
+    /// Sets the breakdown fields of an order and its items.
+    pub fn fill(self, order: &mut Order) {
+        let currency = order.total.currency();
+        let OrderDetails { discounts, shipping_method, tax_lines, .. } = self.details;
+        let off_shipping = discounts.iter().filter(|discount| discount.target == DiscountTarget::Shipping);
+        order.shipping_discount = Money::sum(currency, off_shipping.map(|discount| discount.amount)).ok();
+        order.items_total = Money::sum(currency, order.items.iter().map(|item| item.line_total)).ok();
+        order.discount_total = Money::sum(currency, self.lines.iter().map(|line| line.discount)).ok();
+        order.requires_shipping = self.lines.iter().any(|line| !line.needs_no_shipping);
+        order.discounts = discounts;
+        order.tax_lines = tax_lines;
+        order.shipping_method = shipping_method;
+        for (item, line) in order.items.iter_mut().zip(self.lines) {
+            item.discount = Some(line.discount);
+            item.tax = Some(line.tax);
+            item.total = Some(line.gross);
+            item.tax_rate = line.rate;
+            item.requires_shipping = !line.needs_no_shipping;
+        }
+    }
+}
+
+/// Builds a line item, for [`Prices::fill`] to complete.
+pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
+    OrderItem {
+        id: Some(OrderItemId::of(order_id, line.product_id)),
+        product_id: line.product_id,
+        name: line.name,
+        sku: line.sku,
+        quantity: line.quantity,
+        unit_price: line.unit_price,
+        line_total: line.unit_price.times(line.quantity).expect("the cart's total is in range"),
+        discount: None,
+        tax: None,
+        total: None,
+        tax_rate: None,
+        requires_shipping: true,
+    }
+}
+
+/// Returns what each of a checkout's discounts saved.
+pub fn savings(checkout: &CartCheckoutInitiated) -> Vec<DiscountSaving> {
+    let discounts = checkout.breakdown.iter().flat_map(|breakdown| &breakdown.discounts);
+    discounts.map(|discount| DiscountSaving { discount_id: discount.id, amount: discount.amount }).collect()
+}
