@@ -57,7 +57,8 @@ pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint
 }
 
 /// Suggestions for a shop with demo data. Each must work exactly as printed.
-const IN_THE_DEMO: &str = r#"  1. Buy something: open URL, pick a demo login, and watch the order's status update live
+const IN_THE_DEMO: &str = r#"  1. Buy something: open URL, pick a demo login, and watch the order's status update live;
+     URL/break-it can add sample discounts, tax rates and shipping methods first
   2. Break it: URL/break-it simulates a declined payment, a lost payment response and two buyers
      racing for the last unit; URL/console shows admins each step across the services
   3. Kill the database during a checkout: the shop restarts it, and no order is lost or duplicated

@@ -119,6 +119,28 @@ describe('an order', () => {
     sessionStorage.setItem('prost.checkout', JSON.stringify({ address: ADA, paymentMethod: 'pm_card_visa' }))
   })
 
+  it('is quoted and placed with the whole address and the preselected shipping method', async () => {
+    const asked: Record<string, object> = {}
+    const router = createRouter({ history: createMemoryHistory(), routes })
+    await router.push('/checkout/review')
+    const { plugin } = onSession(() => Promise.resolve(grant('ada')))
+    const shippingOptions = [{ id: 'standard', isDefault: true, available: false }, { id: 'express', isDefault: false, available: true }]
+    const { used } = onTestPage(
+      useCheckout,
+      ({ operationName, variables }) => {
+        asked[operationName] = variables
+        if (operationName !== 'Charges') return told(operationName, cartOf()) ?? { checkout: { order: { id: 'an-order' }, userErrors: [] } }
+        const charges = variables.shippingMethodId ? { total: WITH_SHIPPING } : null
+        return { cart: { id: 'a-cart', discountCodes: [], shippingOptions, charges } }
+      },
+      [plugin, router],
+    )
+    await vi.waitFor(() => expect(used.charges.value).toBeTruthy())
+    await used.placeOrder()
+    expect(asked.Charges).toMatchObject({ postalCode: '10115', city: 'Berlin', shippingMethodId: 'express' })
+    expect(asked.Checkout).toMatchObject({ input: { shippingMethodId: 'express', expectedTotal: WITH_SHIPPING } })
+  })
+
   it('that nothing is sent for any more leads back to the address, with the countries of now', async () => {
     const inputs: object[] = []
     let countryCode = 'DE'

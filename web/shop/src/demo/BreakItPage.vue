@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ExperimentPanel from './ExperimentPanel.vue'
 import { EXPERIMENTS } from './experiments'
+import SamplesPanel from './samples/SamplesPanel.vue'
 import { useDemo } from './useDemo'
 
 const { demo, error, fetching, retry } = useDemo()
@@ -25,6 +26,7 @@ const isBusy = ref(false)
         :busy="isBusy"
         @running="isBusy = $event"
       />
+      <SamplesPanel :admin="admin" :busy="isBusy" @running="isBusy = $event" />
     </div>
     <div v-else-if="fetching" class="mt-10 space-y-6" aria-hidden="true">
       <USkeleton v-for="index in 3" :key="index" class="h-28 w-full" />

@@ -39,7 +39,7 @@ export class Hitch extends Error {
  * Asks the gateway as somebody else than the visitor. Cookies stay out of it, so that nobody who takes part in an
  * experiment takes the visitor's place.
  */
-async function ask<Data, Variables>(document: TypedDocumentNode<Data, Variables>, variables: Variables, token?: string) {
+export async function ask<Data, Variables>(document: TypedDocumentNode<Data, Variables>, variables: Variables, token?: string) {
   const request = fetch('/graphql', {
     method: 'POST',
     credentials: 'omit',

@@ -36,6 +36,16 @@ describe('the page of an order', () => {
     expect(heading.text()).toBe('orders.outcome.confirmed.title')
   })
 
+  it.each([
+    ['SHIPPED', 'readyForPickup'],
+    ['DELIVERED', 'pickedUp'],
+  ])('calls a %s pickup order %s', (status, outcome) => {
+    order.value = { ...ended(status), shippingMethod: { name: 'Counter', pickup: true, minDays: null, maxDays: null } }
+    const page = openPage()
+    expect(page.get('h1').text()).toBe(`orders.outcome.${outcome}.title`)
+    expect(page.text()).toContain(`orders.step.${outcome}`)
+  })
+
   it('leads to the parcel, once that is known', async () => {
     order.value = ended('SHIPPED')
     const page = openPage()

@@ -1,0 +1,55 @@
+import { Client, fetchExchange } from '@urql/core'
+import urql from '@urql/vue'
+import { mount } from '@vue/test-utils'
+import { expect, it, vi } from 'vitest'
+import { createI18n } from 'vue-i18n'
+import cart from '@/cart/i18n/en.json'
+import type { UserError } from '@/graphql/errors'
+import DiscountCodes from './DiscountCodes.vue'
+import en from './i18n/en.json'
+import { blockingCodes } from './useDiscountCodes'
+import type { CartCode } from './useDiscountCodes'
+import { codeChanges } from './useQuote'
+
+const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, minSubtotal: null, minQuantity: null }
+
+function field(codes: CartCode[], userErrors: UserError[] = []) {
+  const sent: string[] = []
+  const client = new Client({
+    url: 'http://shop.example/graphql',
+    exchanges: [fetchExchange],
+    fetch: async (_, init) => {
+      const { operationName, variables } = JSON.parse(String(init?.body))
+      sent.push(`${operationName} ${variables.input.code}`)
+      return Response.json({ data: { payload: { userErrors } } })
+    },
+  })
+  const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: { ...en, ...cart } } as never })
+  const page = mount(DiscountCodes, { props: { cartId: 'a-cart', codes }, global: { plugins: [i18n, [urql, client]], stubs: { RouterLink: true } } })
+  return { page, sent }
+}
+
+it('explains a refusal at the field, and keeps the code', async () => {
+  const { page, sent } = field([], [{ code: 'DISCOUNT_EXPIRED', field: null, message: 'expired' }])
+  await page.get('input').setValue(' old ')
+  await page.get('form').trigger('submit')
+  await vi.waitFor(() => expect(page.get('[role=alert]').text()).toBe('This code has expired.'))
+  expect([sent, page.get('input').attributes('aria-invalid')]).toEqual([['ApplyDiscountCode old'], 'true'])
+})
+
+it('names the minimum of a code that no longer applies, and reloads the prices after its removal', async () => {
+  const minSubtotal = { amount: '30.00', currencyCode: 'EUR' }
+  const { page, sent } = field([{ ...APPLIED, applied: false, problemCode: 'DISCOUNT_MINIMUM_SUBTOTAL', minSubtotal }])
+  expect(page.get('li').text()).toContain('at least €30.00')
+  const before = codeChanges.value
+  await page.get('li button').trigger('click')
+  await vi.waitFor(() => expect(codeChanges.value).toBe(before + 1))
+  expect(sent).toEqual(['RemoveDiscountCode TEN'])
+})
+
+it('blames the code that a refused checkout names', () => {
+  const codes = [APPLIED, { ...APPLIED, code: 'ONCE' }]
+  const refusal = { code: 'DISCOUNT_CUSTOMER_LIMIT', field: null, message: 'you have already used the code ONCE' }
+  expect(blockingCodes(codes, [])).toEqual([])
+  expect(blockingCodes(codes, [refusal])).toMatchObject([{ code: 'ONCE', problemCode: refusal.code }])
+})

@@ -1,0 +1,57 @@
+import { ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useCart } from '@/cart/useCart'
+import { Hitch, adminOf, ask } from '../actors'
+import type { Admin } from '../experiments'
+import { SampleCartQuery, SampleTeaQuery } from './documents'
+import { Refused, addSamples, removeSamples } from './samples'
+import type { AdminApi } from './samples'
+
+export type SampleAction = 'add' | 'fill' | 'remove'
+
+/** The demo page's actions for the sample discounts, tax and shipping. */
+export function useSamples(admin: () => Admin) {
+  const { t } = useI18n()
+  const { addAll, addErrors } = useCart()
+  const running = ref<SampleAction | null>(null)
+  const finished = ref<SampleAction | null>(null)
+  const fault = ref('')
+
+  async function adminApi(): Promise<AdminApi> {
+    const token = await adminOf(admin())
+    const send: AdminApi['query'] = (document, variables) => ask(document, variables, token)
+    return { query: send, mutate: send }
+  }
+
+  /** Adds the book and a tea to the visitor's own cart: two tax rates and the automatic discount. */
+  async function fill() {
+    const { book, categories } = await ask(SampleCartQuery, {})
+    const categoryId = categories.find(({ name }) => name === 'Tea')?.id
+    const teas = categoryId ? (await ask(SampleTeaQuery, { categoryId })).products.edges : []
+    const lines = [...book.edges, ...teas].map(({ node }) => ({ productId: node.id, quantity: 1 }))
+    if (lines.length === 0) throw new Hitch('nothing')
+    if ((await addAll(lines)).length === 0) return
+    throw addErrors.value.length > 0 ? new Refused(addErrors.value) : new Hitch('unreachable')
+  }
+
+  const actions = { add: async () => addSamples(await adminApi()), remove: async () => removeSamples(await adminApi()), fill }
+
+  async function run(action: SampleAction) {
+    if (running.value) return
+    running.value = action
+    finished.value = null
+    fault.value = ''
+    try {
+      await actions[action]()
+      finished.value = action
+    } catch (error) {
+      const hitch = error instanceof Refused ? new Hitch('refused', error.message) : error
+      if (!(hitch instanceof Hitch)) throw error
+      fault.value = t(`demo.hitch.${hitch.key}`, { code: hitch.code })
+    } finally {
+      running.value = null
+    }
+  }
+
+  return { run, running, finished, fault }
+}
