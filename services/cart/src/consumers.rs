@@ -11,11 +11,13 @@ use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{
-    CartId, CartReopened, DecodeError, Draft, Envelope, Event, EventId, OrderConfirmed, OrderId, ProductCreated,
-    ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased, StockReserved,
+    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, Event, EventId, OrderConfirmed,
+    OrderId, ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased,
+    StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
 
+use crate::discounts::redemptions;
 use crate::model::{CartState, CatalogueProduct, ProductDetails};
 use crate::repository::checkouts::{self, ReservationLine};
 use crate::repository::products;
@@ -181,7 +183,7 @@ async fn apply_product_updates(tx: &Transaction, copies: ProductUpdates) -> Resu
     checkouts::reprice_reopened(tx, &changes).await
 }
 
-/// Handles `orders.events`: applies the outcome of a checkout to its cart.
+/// Handles `orders.events`: applies the outcome of a checkout to its cart and to its discounts.
 struct OrderEventHandler;
 
 /// What one batch changes.
@@ -197,6 +199,7 @@ struct Outcome {
 enum OrderEvent<'a> {
     Confirmed(OrderConfirmed),
     Reopen(ReopenRequested, &'a Envelope),
+    ReleaseDiscounts(DiscountReleaseRequested),
 }
 
 impl OrderEvent<'_> {
@@ -204,6 +207,7 @@ impl OrderEvent<'_> {
         match envelope.event_type.as_str() {
             OrderConfirmed::TYPE => Ok(OrderEvent::Confirmed(envelope.decode()?)),
             ReopenRequested::TYPE => Ok(OrderEvent::Reopen(envelope.decode()?, envelope)),
+            DiscountReleaseRequested::TYPE => Ok(OrderEvent::ReleaseDiscounts(envelope.decode()?)),
             _ => Err(unknown(envelope)),
         }
     }
@@ -211,15 +215,17 @@ impl OrderEvent<'_> {
     /// Returns the cart that this event reopens, if any.
     fn reopens(&self) -> Option<CartId> {
         match self {
-            OrderEvent::Confirmed(_) => None,
+            OrderEvent::Confirmed(_) | OrderEvent::ReleaseDiscounts(_) => None,
             OrderEvent::Reopen(event, _) => Some(event.cart_id),
         }
     }
 
-    fn about(&self) -> (OrderId, CartId) {
+    /// Returns the checkout that this event ends, if any.
+    fn about(&self) -> Option<(OrderId, CartId)> {
         match self {
-            OrderEvent::Confirmed(event) => (event.order_id, event.cart_id),
-            OrderEvent::Reopen(event, _) => (event.order_id, event.cart_id),
+            OrderEvent::Confirmed(event) => Some((event.order_id, event.cart_id)),
+            OrderEvent::Reopen(event, _) => Some((event.order_id, event.cart_id)),
+            OrderEvent::ReleaseDiscounts(_) => None,
         }
     }
 }
@@ -228,14 +234,24 @@ impl OrderEvent<'_> {
 impl Handler for OrderEventHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let received: Vec<OrderEvent<'_>> = batch.iter().map(OrderEvent::read).collect::<Result<_, _>>()?;
-        let (orders, carts): (Vec<OrderId>, Vec<CartId>) = received.iter().map(OrderEvent::about).unzip();
+        let (orders, carts): (Vec<OrderId>, Vec<CartId>) = received.iter().filter_map(OrderEvent::about).unzip();
         let reopening: Vec<CartId> = received.iter().filter_map(OrderEvent::reopens).collect();
         // Lock order, everywhere: checkouts, then prices, then carts.
         let standings = checkouts::lock_with_carts(tx, &orders, &reopening, &carts).await?;
         let outcome = decide(&received, standings.into_iter().map(|standing| (standing.cart_id, standing)).collect());
         let complete = checkouts::complete(&outcome.confirmed, &outcome.ordered);
         let reopen = checkouts::reopen(&outcome.given_back, &outcome.reopened);
-        Ok(outbox::record_with(tx, complete.into_iter().chain(reopen).collect(), &outcome.drafts).await?)
+        let (mut confirmed, mut released) = (Vec::new(), Vec::new());
+        for event in &received {
+            match event {
+                OrderEvent::Confirmed(event) => confirmed.push(event),
+                OrderEvent::Reopen(event, _) => released.push(event.order_id),
+                OrderEvent::ReleaseDiscounts(event) => released.push(event.order_id),
+            }
+        }
+        let mut commands: Vec<Command<'_>> = redemptions::settle(tx, &confirmed, &released).await?;
+        commands.extend(complete.into_iter().chain(reopen));
+        Ok(outbox::record_with(tx, commands, &outcome.drafts).await?)
     }
 
     fn rest(&self, handled: usize) -> Duration {
@@ -246,7 +262,7 @@ impl Handler for OrderEventHandler {
 fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, CartState>) -> Outcome {
     let mut outcome = Outcome::default();
     for one in received {
-        let (order_id, cart_id) = one.about();
+        let Some((order_id, cart_id)) = one.about() else { continue };
         let cart = carts.get_mut(&cart_id);
         match one {
             OrderEvent::Confirmed(_) => {
@@ -267,6 +283,7 @@ fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, CartState>) -
                 let draft = Draft::new(&answer, version, cause.correlation_id, SERVICE).caused_by(cause.event_id);
                 outcome.drafts.push(draft);
             }
+            OrderEvent::ReleaseDiscounts(_) => {}
         }
     }
     outcome

@@ -12,6 +12,9 @@ mod api;
 mod catalogue;
 mod checkout;
 mod consumers;
+/// Public so that the `proof` crate can call the rules in its model.
+#[doc(hidden)]
+pub mod discounts;
 mod handlers;
 /// Public so that the `proof` crate can call these rules.
 #[doc(hidden)]
@@ -58,6 +61,11 @@ pub const TABLES: &[&str] = &[
     "destinations",
     "destination_revisions",
     "shipping_methods",
+    "discounts",
+    "discount_codes",
+    "redemptions",
+    "redemption_keys",
+    "wrong_codes",
     "pages",
     "page_versions",
     "saga_states",

@@ -2,6 +2,7 @@
 //! service itself implements the trait for callers in the same process.
 
 mod destinations;
+pub mod discounts;
 mod http;
 pub mod pages;
 mod pricing;

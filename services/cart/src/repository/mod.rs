@@ -12,6 +12,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         checkouts::ALL,
         destinations::ALL,
         products::ALL,
+        crate::discounts::redemptions::ALL,
+        crate::discounts::repository::ALL,
         crate::pages::repository::ALL,
         crate::pruning::ALL,
         crate::rules::ALL,

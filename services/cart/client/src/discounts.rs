@@ -1,0 +1,402 @@
+//! Discounts, their codes, and the codes on a cart.
+
+use async_trait::async_trait;
+use chrono::{DateTime, NaiveDate, Utc};
+use events::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
+use garde::Validate;
+use serde::{Deserialize, Deserializer, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use utoipa::{IntoParams, ToSchema};
+
+use crate::{Cart, Http};
+
+/// Maximum length of a code, in characters.
+pub const MAX_CODE_CHARS: usize = 64;
+/// Maximum number of codes on a cart.
+pub const MAX_CART_CODES: usize = 5;
+/// Maximum number of automatic discounts that are enabled and have not ended.
+pub const MAX_AUTOMATIC: i64 = 2_000;
+/// Maximum size of a page of generated codes.
+pub const MAX_CODES_PER_PAGE: u16 = 1_000;
+
+/// The value and conditions of a discount. Exactly one of `percent` and `amount` is required.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct DiscountTerms {
+    /// The amount that the discount reduces.
+    pub target: DiscountTarget,
+    /// Percentage off, above 0.
+    pub percent: Option<Percent>,
+    /// Fixed amount off, once per order. Applies only to carts in its currency.
+    pub amount: Option<Money>,
+    /// Name shown to shoppers.
+    #[garde(length(chars, max = 100))]
+    #[schema(max_length = 100)]
+    pub name: Option<String>,
+    /// The code that shoppers enter, in any letter case. Without one the discount is automatic, unless `requires_code`.
+    #[garde(length(chars, min = 1, max = MAX_CODE_CHARS))]
+    #[schema(min_length = 1, max_length = 64)]
+    pub code: Option<String>,
+    /// True for a discount that has only generated codes. Default: false.
+    #[serde(default)]
+    pub requires_code: bool,
+    /// First day, in the shop's time zone.
+    pub starts_on: Option<NaiveDate>,
+    /// Last day, in the shop's time zone.
+    pub ends_on: Option<NaiveDate>,
+    /// Eligible products or single variants. If all three lists are empty, every product is eligible.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub product_ids: Vec<ProductId>,
+    /// Eligible products with all their variants.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub product_group_ids: Vec<ProductGroupId>,
+    /// Eligible categories, including their subcategories.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub category_ids: Vec<CategoryId>,
+    /// Minimum sum of the eligible line items.
+    pub min_subtotal: Option<Money>,
+    /// Minimum number of eligible units.
+    #[garde(range(min = 1, max = 100_000))]
+    #[schema(minimum = 1, maximum = 100_000)]
+    pub min_quantity: Option<i32>,
+    /// Maximum number of orders. Failed and cancelled orders do not count.
+    #[garde(range(min = 1, max = 1_000_000_000))]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    pub usage_limit: Option<i32>,
+    /// Maximum number of orders per account or email address.
+    #[garde(range(min = 1, max = 1_000_000_000))]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    pub per_customer_limit: Option<i32>,
+    /// Whether it applies together with other discounts. Default: true.
+    #[serde(default = "combinable_by_default")]
+    pub combinable: bool,
+    /// Among discounts with one target, lower numbers apply first. Default: 0.
+    #[serde(default)]
+    #[garde(range(min = -1_000_000, max = 1_000_000))]
+    #[schema(minimum = -1_000_000, maximum = 1_000_000)]
+    pub priority: i32,
+}
+
+fn combinable_by_default() -> bool {
+    true
+}
+
+impl DiscountTerms {
+    /// Returns the default terms, which still need a `percent` or an `amount`.
+    pub fn new(target: DiscountTarget) -> DiscountTerms {
+        DiscountTerms {
+            target,
+            percent: None,
+            amount: None,
+            name: None,
+            code: None,
+            requires_code: false,
+            starts_on: None,
+            ends_on: None,
+            product_ids: Vec::new(),
+            product_group_ids: Vec::new(),
+            category_ids: Vec::new(),
+            min_subtotal: None,
+            min_quantity: None,
+            usage_limit: None,
+            per_customer_limit: None,
+            combinable: true,
+            priority: 0,
+        }
+    }
+
+    /// Returns whether the discount applies without a code.
+    pub fn is_automatic(&self) -> bool {
+        self.code.is_none() && !self.requires_code
+    }
+}
+
+/// Changes to a discount. An absent field keeps its value, and null clears it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct UpdateDiscount {
+    /// The amount that the discount reduces.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub target: Option<DiscountTarget>,
+    /// Percentage off. Replaces an amount.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Percent>)]
+    pub percent: Option<Option<Percent>>,
+    /// Fixed amount off. Replaces a percentage.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Money>)]
+    pub amount: Option<Option<Money>>,
+    /// Name shown to shoppers.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, max_length = 100)]
+    pub name: Option<Option<String>>,
+    /// The code that shoppers enter. Clearing it makes the discount automatic, unless `requires_code`.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 64)]
+    pub code: Option<Option<String>>,
+    /// True for a discount that has only generated codes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requires_code: Option<bool>,
+    /// First day, in the shop's time zone.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<NaiveDate>)]
+    pub starts_on: Option<Option<NaiveDate>>,
+    /// Last day, in the shop's time zone.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<NaiveDate>)]
+    pub ends_on: Option<Option<NaiveDate>>,
+    /// Eligible products or single variants.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500)]
+    pub product_ids: Option<Vec<ProductId>>,
+    /// Eligible products with all their variants.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500)]
+    pub product_group_ids: Option<Vec<ProductGroupId>>,
+    /// Eligible categories, including their subcategories.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500)]
+    pub category_ids: Option<Vec<CategoryId>>,
+    /// Minimum sum of the eligible line items.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Money>)]
+    pub min_subtotal: Option<Option<Money>>,
+    /// Minimum number of eligible units.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<i32>, minimum = 1, maximum = 100_000)]
+    pub min_quantity: Option<Option<i32>>,
+    /// Maximum number of orders, including past ones. At least the current `usage_count`.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
+    pub usage_limit: Option<Option<i32>>,
+    /// Maximum number of orders per account or email address, including past ones.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
+    pub per_customer_limit: Option<Option<i32>>,
+    /// Whether it applies together with other discounts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub combinable: Option<bool>,
+    /// Among discounts with one target, lower numbers apply first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = -1_000_000, maximum = 1_000_000)]
+    pub priority: Option<i32>,
+    /// True disables the discount, and false enables it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub disabled: Option<bool>,
+}
+
+/// Distinguishes null from an absent field.
+fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(field).map(Some)
+}
+
+/// Whether a discount can be used today.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DiscountStatus {
+    /// It can be used.
+    Active,
+    /// Its first day is in the future.
+    Scheduled,
+    /// Its last day has passed.
+    Expired,
+    /// It has reached its usage limit.
+    Exhausted,
+    /// An admin has disabled it.
+    Disabled,
+}
+
+/// A discount with its usage.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Discount {
+    /// Discount id.
+    pub id: DiscountId,
+    /// Its value and conditions.
+    pub terms: DiscountTerms,
+    /// Whether it can be used today.
+    pub status: DiscountStatus,
+    /// Number of single-use codes.
+    pub generated_code_count: i64,
+    /// Number of pending and confirmed orders that use it.
+    pub usage_count: i64,
+    /// Sum of the totals of its confirmed orders, per currency.
+    pub revenue: Vec<Money>,
+    /// Sum that it saved on its confirmed orders, per currency.
+    pub discounted: Vec<Money>,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+    /// When an admin last changed it.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// Filter of the list of discounts.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate)]
+#[into_params(parameter_in = Query)]
+pub struct DiscountFilter {
+    /// Part of a name, or a whole code, in any letter case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100))]
+    #[param(max_length = 100)]
+    pub search: Option<String>,
+}
+
+/// Request to generate single-use codes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct GenerateCodes {
+    /// Number of codes.
+    #[garde(range(min = 1, max = 10_000))]
+    #[schema(minimum = 1, maximum = 10_000)]
+    pub count: i32,
+    /// Start of each code: ASCII letters, digits, hyphens and underscores. 12 random characters follow it.
+    #[garde(length(chars, max = 20))]
+    #[schema(max_length = 20, pattern = "^[A-Za-z0-9_-]*$")]
+    pub prefix: Option<String>,
+}
+
+/// Newly generated codes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct GeneratedCodes {
+    /// Their discount.
+    pub discount: Discount,
+    /// The codes.
+    pub codes: Vec<String>,
+}
+
+/// A generated code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SingleUseCode {
+    /// The code.
+    pub code: String,
+    /// Whether a pending or confirmed order uses it.
+    pub used: bool,
+}
+
+/// Selects a page of generated codes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct CodePageQuery {
+    /// Page size, 1 to 1,000. Default: 20.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(minimum = 1, maximum = 1000)]
+    pub limit: Option<i64>,
+    /// `next_cursor` of the previous page; omit it for the first page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// A code as a shopper entered it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct EnteredCode {
+    /// The code, in any letter case.
+    #[schema(min_length = 1, max_length = 64)]
+    #[param(min_length = 1, max_length = 64)]
+    pub code: String,
+}
+
+/// Manages discounts (admin), and the codes on a cart (anyone who may change the cart).
+///
+/// Operations on one discount fail with `discount_not_found` (404) if it does not exist.
+#[async_trait]
+pub trait DiscountsApi: Send + Sync {
+    /// Lists discounts, newest first.
+    async fn list_discounts(
+        &self,
+        caller: &Caller,
+        filter: &DiscountFilter,
+        page: &PageQuery,
+    ) -> Result<Page<Discount>, Error>;
+
+    /// Reads a discount.
+    async fn get_discount(&self, caller: &Caller, id: DiscountId) -> Result<Discount, Error>;
+
+    /// Creates a discount. Errors (409): `discount_code_taken`, `too_many_automatic_discounts`.
+    async fn create_discount(&self, caller: &Caller, terms: DiscountTerms) -> Result<Discount, Error>;
+
+    /// Changes, disables or enables a discount. Existing orders keep their prices. Errors: as for creating one.
+    async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error>;
+
+    /// Adds random single-use codes to a discount that is not automatic.
+    async fn generate_codes(
+        &self,
+        caller: &Caller,
+        id: DiscountId,
+        input: GenerateCodes,
+    ) -> Result<GeneratedCodes, Error>;
+
+    /// Lists the generated codes of a discount, sorted by code. The cursor of a code is the encoded code.
+    async fn list_codes(
+        &self,
+        caller: &Caller,
+        id: DiscountId,
+        page: &CodePageQuery,
+    ) -> Result<Page<SingleUseCode>, Error>;
+
+    /// Puts a code on a cart. This reserves no use. Entering a code twice is no error.
+    ///
+    /// Errors: 409 `discount_…` with the reason why the code does not apply; 409 `too_many_discount_codes`; 429 after
+    /// too many unknown codes from the caller's address.
+    async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error>;
+
+    /// Takes a code off a cart. A code that is not on the cart is no error.
+    async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error>;
+}
+
+#[async_trait]
+impl DiscountsApi for Http {
+    async fn list_discounts(
+        &self,
+        caller: &Caller,
+        filter: &DiscountFilter,
+        page: &PageQuery,
+    ) -> Result<Page<Discount>, Error> {
+        self.client.get(caller, "/discounts").query(filter).query(page).send().await
+    }
+
+    async fn get_discount(&self, caller: &Caller, id: DiscountId) -> Result<Discount, Error> {
+        self.client.get(caller, &format!("/discounts/{id}")).send().await
+    }
+
+    async fn create_discount(&self, caller: &Caller, terms: DiscountTerms) -> Result<Discount, Error> {
+        self.client.post(caller, "/discounts").json(&terms).send().await
+    }
+
+    async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error> {
+        self.client.patch(caller, &format!("/discounts/{id}")).json(&input).send().await
+    }
+
+    async fn generate_codes(
+        &self,
+        caller: &Caller,
+        id: DiscountId,
+        input: GenerateCodes,
+    ) -> Result<GeneratedCodes, Error> {
+        self.client.post(caller, &format!("/discounts/{id}/codes")).json(&input).send().await
+    }
+
+    async fn list_codes(
+        &self,
+        caller: &Caller,
+        id: DiscountId,
+        page: &CodePageQuery,
+    ) -> Result<Page<SingleUseCode>, Error> {
+        self.client.get(caller, &format!("/discounts/{id}/codes")).query(page).send().await
+    }
+
+    async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
+        self.client.post(caller, &format!("/cart/{cart_id}/discount-codes")).json(&input).send().await
+    }
+
+    async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
+        self.client.delete(caller, &format!("/cart/{cart_id}/discount-codes")).query(&input).send().await
+    }
+}
