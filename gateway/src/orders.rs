@@ -7,15 +7,16 @@ mod payments;
 mod waiting;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
-use events::OrderId;
+use events::{Currency, OrderId, OrderItemId};
 use orders_client::OrderFilter;
 use service::{Caller, Error, Page, PageQuery};
 
 use crate::address::Address;
 use crate::connections::{Connection, PageArguments, cost};
 use crate::errors::{fault, found, or_null};
+use crate::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::products::Product;
-use crate::scalars::{DateTime, Money};
+use crate::scalars::{DateTime, Decimal, Money};
 use crate::scope::Scope;
 use crate::users::User;
 
@@ -92,15 +93,52 @@ impl Order {
     /// The order's line items.
     #[graphql(complexity = "1 + 5 * child_complexity")]
     async fn items(&self) -> Vec<OrderItem<'_>> {
-        self.order.items.iter().map(OrderItem).collect()
+        self.order.items.iter().map(|item| OrderItem(item, self.order.id)).collect()
     }
 
-    /// The sum of the line totals.
+    /// The sum of the line totals, before discounts.
+    async fn items_total(&self) -> Money {
+        Money(self.order.items_total.unwrap_or(self.order.subtotal))
+    }
+
+    /// The sum of the product and order discounts.
+    async fn discount_total(&self) -> Money {
+        or_zero(self.order.discount_total, self.order.total.currency())
+    }
+
+    /// The sum of the shipping discounts, which `shippingTotal` already reflects.
+    async fn shipping_discount(&self) -> Money {
+        or_zero(self.order.shipping_discount, self.order.total.currency())
+    }
+
+    /// The discounts, in the order in which they were applied.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn discounts(&self) -> Vec<AppliedDiscount> {
+        self.order.discounts.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The tax per category and rate, highest rate first; empty if no rate was recorded.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn tax_lines(&self) -> Vec<TaxLine> {
+        self.order.tax_lines.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
+    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+        self.order.shipping_method.clone().map(Into::into)
+    }
+
+    /// Whether any line item is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.order.requires_shipping
+    }
+
+    /// The sum of the line totals, after product and order discounts.
     async fn subtotal(&self) -> Money {
         Money(self.order.subtotal)
     }
 
-    /// The shipping cost; zero if shipping was free.
+    /// The shipping cost after discounts; zero if shipping was free.
     async fn shipping_total(&self) -> Money {
         Money(self.order.shipping_total)
     }
@@ -238,12 +276,22 @@ impl Order {
     }
 }
 
-/// A line item of an order.
-pub struct OrderItem<'a>(&'a orders_client::OrderItem);
+/// Returns an amount that responses from the previous release lack.
+fn or_zero(amount: Option<events::Money>, currency: Currency) -> Money {
+    Money(amount.unwrap_or_else(|| events::Money::zero(currency)))
+}
+
+/// A line item, with the id of its order.
+pub struct OrderItem<'a>(&'a orders_client::OrderItem, OrderId);
 
 /// A line item of an order.
 #[Object]
 impl OrderItem<'_> {
+    /// The line item's id.
+    async fn id(&self) -> ID {
+        self.0.id.unwrap_or_else(|| OrderItemId::of(self.1, self.0.product_id)).to_string().into()
+    }
+
     /// The product's id, even if the product is no longer in the catalogue.
     async fn product_id(&self) -> ID {
         self.0.product_id.to_string().into()
@@ -275,9 +323,34 @@ impl OrderItem<'_> {
         Money(self.0.unit_price)
     }
 
-    /// The unit price multiplied by the quantity.
+    /// The unit price multiplied by the quantity, before discounts.
     async fn line_total(&self) -> Money {
         Money(self.0.line_total)
+    }
+
+    /// The line's share of the product and order discounts.
+    async fn discount(&self) -> Money {
+        or_zero(self.0.discount, self.0.line_total.currency())
+    }
+
+    /// The tax in `total`.
+    async fn tax(&self) -> Money {
+        or_zero(self.0.tax, self.0.line_total.currency())
+    }
+
+    /// The amount paid for the line: after discounts, including tax.
+    async fn total(&self) -> Money {
+        Money(self.0.total.unwrap_or(self.0.line_total))
+    }
+
+    /// The line's tax rate in percent, e.g. "19"; null if no rate was recorded.
+    async fn tax_percent(&self) -> Option<Decimal> {
+        self.0.tax_rate.as_ref().map(|rate| Decimal(rate.percent.to_string()))
+    }
+
+    /// Whether the product is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
     }
 }
 

@@ -4,8 +4,9 @@ use async_graphql::{Context, ID, Object};
 use events::OrderId;
 use orders_client::OpenLink;
 
-use super::{Address, BankTransferInstructions, OrderItem, OrderStatus, Tracking};
+use super::{Address, BankTransferInstructions, OrderItem, OrderStatus, Tracking, or_zero};
 use crate::errors::found;
+use crate::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::scalars::{DateTime, Money};
 use crate::scope::Scope;
 
@@ -80,15 +81,52 @@ impl LinkedOrder {
     /// The order's line items.
     #[graphql(complexity = "1 + 5 * child_complexity")]
     async fn items(&self) -> Vec<OrderItem<'_>> {
-        self.0.items.iter().map(OrderItem).collect()
+        self.0.items.iter().map(|item| OrderItem(item, self.0.id)).collect()
     }
 
-    /// The sum of the line totals.
+    /// The sum of the line totals, before discounts.
+    async fn items_total(&self) -> Money {
+        Money(self.0.items_total.unwrap_or(self.0.subtotal))
+    }
+
+    /// The sum of the product and order discounts.
+    async fn discount_total(&self) -> Money {
+        or_zero(self.0.discount_total, self.0.total.currency())
+    }
+
+    /// The sum of the shipping discounts, which `shippingTotal` already reflects.
+    async fn shipping_discount(&self) -> Money {
+        or_zero(self.0.shipping_discount, self.0.total.currency())
+    }
+
+    /// The discounts, in the order in which they were applied.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn discounts(&self) -> Vec<AppliedDiscount> {
+        self.0.discounts.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The tax per category and rate, highest rate first; empty if no rate was recorded.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn tax_lines(&self) -> Vec<TaxLine> {
+        self.0.tax_lines.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
+    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+        self.0.shipping_method.clone().map(Into::into)
+    }
+
+    /// Whether any line item is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
+    }
+
+    /// The sum of the line totals, after product and order discounts.
     async fn subtotal(&self) -> Money {
         Money(self.0.subtotal)
     }
 
-    /// The shipping cost; zero if shipping was free.
+    /// The shipping cost after discounts; zero if shipping was free.
     async fn shipping_total(&self) -> Money {
         Money(self.0.shipping_total)
     }
