@@ -38,6 +38,7 @@ mod site;
 mod spans;
 mod stalled_refunds;
 mod subscription;
+mod tax_report;
 mod test_payments;
 #[cfg(test)]
 mod tests_support;
@@ -55,6 +56,7 @@ use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
 use cart_client::pages::PagesApi;
+use orders_client::tax_report::TaxReportApi;
 use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersApi};
 use payments_client::hosted::HostedPaymentsApi;
@@ -112,6 +114,8 @@ pub struct Clients {
     pub orders: Arc<dyn OrdersApi>,
     /// The links in order emails.
     pub order_links: Arc<dyn OrderLinksApi>,
+    /// The tax report.
+    pub tax_report: Arc<dyn TaxReportApi>,
     /// Withdrawals.
     pub withdrawals: Arc<dyn WithdrawalsApi>,
     /// Payments.

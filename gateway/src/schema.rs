@@ -22,6 +22,7 @@ use crate::setup::{SetupMutations, SetupQueries};
 use crate::shop::{ShopMutations, ShopQueries};
 use crate::stalled_refunds::StalledRefundMutations;
 use crate::subscription::Subscriptions;
+use crate::tax_report::TaxReportQueries;
 use crate::users::{UserMutations, UserQueries};
 use crate::withdrawals::{WithdrawalMutations, WithdrawalQueries};
 
@@ -39,6 +40,7 @@ pub struct Query(
     ShopQueries,
     OrderQueries,
     OrderLinkQueries,
+    TaxReportQueries,
     HostedPaymentQueries,
     WithdrawalQueries,
     UserQueries,

@@ -12,6 +12,7 @@ use database::{Database, PoolLimits};
 use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
+use orders_client::tax_report::TaxReportApi;
 use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersApi};
 use payments::Providers;
@@ -175,6 +176,7 @@ struct Clients {
     pages: Option<Arc<dyn PagesApi>>,
     orders: Option<Arc<dyn OrdersApi>>,
     order_links: Option<Arc<dyn OrderLinksApi>>,
+    tax_report: Option<Arc<dyn TaxReportApi>>,
     withdrawals: Option<Arc<dyn WithdrawalsApi>>,
     payments: Option<Arc<dyn PaymentsApi>>,
     stalled_refunds: Option<Arc<dyn StalledRefundsApi>>,
@@ -209,6 +211,7 @@ impl Clients {
         }
         if let Some(url) = elsewhere(ServiceName::Orders)? {
             clients.order_links = Some(Arc::new(orders_client::Http::new(&url)?));
+            clients.tax_report = Some(Arc::new(orders_client::Http::new(&url)?));
             clients.withdrawals = Some(Arc::new(orders_client::Http::new(&url)?));
             clients.orders = Some(Arc::new(orders_client::Http::new(&url)?));
         }
@@ -245,6 +248,7 @@ impl Clients {
             pages: mounted(&self.pages),
             orders: mounted(&self.orders),
             order_links: mounted(&self.order_links),
+            tax_report: mounted(&self.tax_report),
             withdrawals: mounted(&self.withdrawals),
             payments: mounted(&self.payments),
             stalled_refunds: mounted(&self.stalled_refunds),
@@ -400,6 +404,8 @@ impl<'a> Process<'a> {
                 let (payments, keys) = (mounted(&self.clients.payments), self.settings.keys()?);
                 let links = orders::links::Links::new(orders.clone(), mounted(&self.clients.users), keys.clone());
                 self.clients.order_links.get_or_insert_with(|| links.clone());
+                let tax_report = orders::tax_report::TaxReports::new(orders.clone());
+                self.clients.tax_report.get_or_insert_with(|| tax_report.clone());
                 let withdrawals = orders::withdrawals::Withdrawals::new(orders.clone(), keys.clone());
                 self.clients.withdrawals.get_or_insert_with(|| withdrawals.clone());
                 if let Some(mailer) = self.mailer.clone() {
@@ -411,6 +417,7 @@ impl<'a> Process<'a> {
                 (
                     orders::router(orders.clone())
                         .merge(orders::links::router(links))
+                        .merge(orders::tax_report::router(tax_report))
                         .merge(orders::withdrawals::router(withdrawals)),
                     orders::consumers(&orders),
                 )

@@ -60,6 +60,8 @@ impl Running {
             orders: shop.clone(),
             // Never called: links are tested against the real service.
             order_links: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
+            // Never called: the tax report is tested against the real service.
+            tax_report: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
             withdrawals: Arc::new(crate::no_withdrawals::NoWithdrawals),
             payments: shop.clone(),
             // Never called: these two are tested against the real service.

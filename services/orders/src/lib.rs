@@ -16,6 +16,7 @@ mod reconciliation;
 mod repository;
 mod runner;
 pub mod saga;
+pub mod tax_report;
 mod watchdog;
 pub mod withdrawals;
 
@@ -77,6 +78,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         reconciliation::ALL,
         privacy::ALL,
         withdrawals::repository::ALL,
+        tax_report::repository::ALL,
         pruning::ALL,
     ]
     .concat()

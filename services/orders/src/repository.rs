@@ -469,10 +469,7 @@ pub async fn orders(
 ) -> Result<Vec<Order>, Error> {
     let about = search::candidates(db, filter, after, rows).await?;
     let status = filter.status.map(OrderStatus::as_str);
-    // Narrow the index scan by id. The id is generated at checkout, and the order is stored at most a month later (if
-    // its event was replayed). Clock skew is less than a day.
-    let first = filter.from.and_then(|from| from.checked_sub_signed(TimeDelta::days(32))).map(first_id_of);
-    let last = filter.to.and_then(|to| to.checked_add_signed(TimeDelta::days(1))).map(first_id_of);
+    let (first, last) = id_range(filter.from, filter.to);
     let parameters: [&(dyn ToSql + Sync); 10] = [
         &filter.user_id,
         &status,
@@ -492,6 +489,14 @@ pub async fn orders(
 /// Counts the orders that wait for the shopper to pay.
 pub async fn count_awaiting_payment(db: &Connection) -> Result<i64, Error> {
     Ok(db.query_one(COUNT_AWAITING_PAYMENT, &[]).await?.get("orders"))
+}
+
+/// Returns bounds for the ids of orders placed in a period, to narrow an index scan. The id is generated at checkout,
+/// and the order is stored at most a month later (if its event was replayed). Clock skew is less than a day.
+pub fn id_range(from: Option<DateTime<Utc>>, to: Option<DateTime<Utc>>) -> (Option<Uuid>, Option<Uuid>) {
+    let first = from.and_then(|from| from.checked_sub_signed(TimeDelta::days(32))).map(first_id_of);
+    let last = to.and_then(|to| to.checked_add_signed(TimeDelta::days(1))).map(first_id_of);
+    (first, last)
 }
 
 /// Returns a lower bound for UUIDv7 values generated at or after `time`.

@@ -106,6 +106,8 @@ pub const OPERATORS_TYPES: &[&str] = &[
     "StockChangeConnection",
     "StockChangeEdge",
     "StripeSetup",
+    "TaxReport",
+    "TaxReportRow",
     "TopProduct",
     "UnsentEvent",
     "UnsentEventList",
@@ -311,6 +313,7 @@ fn pages() -> Vec<FieldRule> {
         change("Mutation.savePage", ADMIN, page),
         change("Mutation.deletePage", ADMIN, json!({"slug": "$page"})),
         field("Query.withdrawals", ADMIN, json!({"first": 5, "status": "OPEN"})),
+        field("Query.taxReport", ADMIN, json!({"from": "2026-01-01", "to": "2026-12-31"})),
         field("Query.openWithdrawalCount", ADMIN, json!({})),
         // This shop does not offer the form.
         change("Mutation.submitWithdrawal", [Hidden; 4], withdrawal),

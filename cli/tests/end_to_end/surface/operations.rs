@@ -295,6 +295,7 @@ fn pages() -> Vec<Rule> {
         post("orders", "/withdrawals", PUBLIC).body(withdrawal).answers(409),
         get("orders", "/withdrawals", ADMIN).at("/withdrawals?status=open&limit=5"),
         get("orders", "/withdrawals/open-count", ADMIN),
+        get("orders", "/tax-report", ADMIN).at("/tax-report?from=2026-01-01&to=2026-12-31"),
         get("orders", "/withdrawals/own", SIGNED_IN),
         post("orders", "/withdrawals/{id}/complete", ADMIN).at("/withdrawals/$withdrawal/complete").answers(204),
     ]

@@ -4,6 +4,7 @@ mod http;
 mod links;
 mod number;
 mod payment;
+pub mod tax_report;
 mod types;
 pub mod withdrawals;
 
@@ -61,7 +62,8 @@ pub trait OrdersApi: Send + Sync {
     /// Changes the shipping address of an order that is not shipped, failed or cancelled.
     ///
     /// Errors: `order_already_shipped`, `order_undone`, `order_country_fixed` (shipping costs and taxes would differ in
-    /// the new country); the checkout's validation errors for an invalid address.
+    /// the new country), `order_tax_fixed` (the new address has other tax rates); the checkout's
+    /// validation errors for an invalid address.
     async fn correct_address(&self, caller: &Caller, id: OrderId, input: CorrectAddress) -> Result<Order, Error>;
 
     /// Marks a confirmed order as shipped (admin). If it is already shipped, only updates its `tracking`.

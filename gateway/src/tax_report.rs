@@ -1,0 +1,77 @@
+//! GraphQL types and query of the tax report.
+
+use async_graphql::{Context, Object, Result, SimpleObject};
+use orders_client::tax_report::{self, TaxPeriod};
+
+use crate::errors::fault;
+use crate::prices::TaxCategory;
+use crate::scalars::{Date, Decimal, Money};
+use crate::scope::Scope;
+
+/// Tax report queries.
+#[derive(Default)]
+pub struct TaxReportQueries;
+
+#[Object]
+impl TaxReportQueries {
+    /// The tax on the confirmed, shipped and delivered orders that were placed in a period, by country, region and rate
+    /// (admin). Refunds are not deducted, unless the order was cancelled.
+    #[graphql(complexity = "1000 + child_complexity")]
+    async fn tax_report(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The first day, in the shop's time zone.")] from: Date,
+        #[graphql(desc = "The last day, inclusive. The period can have up to 366 days.")] to: Date,
+    ) -> Result<TaxReport> {
+        let scope = Scope::of(ctx);
+        scope.caller.admin().map_err(fault)?;
+        let period = TaxPeriod { from: from.0, to: to.0 };
+        let report = scope.clients.tax_report.tax_report(&scope.caller, period).await.map_err(fault)?;
+        Ok(TaxReport { rows: report.rows.into_iter().map(Into::into).collect(), csv: report.csv })
+    }
+}
+
+/// The tax on the orders of a period.
+#[derive(Debug, SimpleObject)]
+pub struct TaxReport {
+    /// The rows, by currency, country, region and falling rate. At most 10,000.
+    rows: Vec<TaxReportRow>,
+    /// The same rows as a CSV file.
+    csv: String,
+}
+
+/// The sales with one currency, country, region, tax rate and VAT category.
+#[derive(Debug, SimpleObject)]
+pub struct TaxReportRow {
+    /// The country of the shipping address; null if it was erased before it could be recorded.
+    country_code: Option<String>,
+    /// The state or province of the shipping address, if it has one.
+    region_code: Option<String>,
+    /// The tax rate in percent, e.g. "19"; null for orders without a recorded rate.
+    percent: Option<Decimal>,
+    /// The VAT category; null for orders without a recorded rate.
+    category: Option<TaxCategory>,
+    /// Goods and shipping after discounts, without tax.
+    net: Money,
+    /// The tax.
+    tax: Money,
+    /// Goods and shipping after discounts, with tax.
+    gross: Money,
+    /// The number of orders. An order with several rates counts in each of their rows.
+    orders: i64,
+}
+
+impl From<tax_report::TaxReportRow> for TaxReportRow {
+    fn from(row: tax_report::TaxReportRow) -> Self {
+        TaxReportRow {
+            country_code: row.country_code,
+            region_code: row.region_code,
+            percent: row.percent.map(|percent| Decimal(percent.to_string())),
+            category: row.category.map(Into::into),
+            net: Money(row.net),
+            tax: Money(row.tax),
+            gross: Money(row.gross),
+            orders: row.orders,
+        }
+    }
+}

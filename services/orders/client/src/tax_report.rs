@@ -1,0 +1,67 @@
+//! The tax report: tax charged by country, region and rate.
+
+use async_trait::async_trait;
+use chrono::NaiveDate;
+use events::{Money, Percent, TaxCategory};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::{IntoParams, ToSchema};
+
+use crate::Http;
+
+/// The days that a tax report covers, in the shop's time zone.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct TaxPeriod {
+    /// First day in the shop's time zone.
+    pub from: NaiveDate,
+    /// Last day in the shop's time zone, inclusive. The period can have up to 366 days.
+    pub to: NaiveDate,
+}
+
+/// The tax on the confirmed, shipped and delivered orders that were placed in a period. Refunds are not deducted,
+/// unless the order was cancelled.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TaxReport {
+    /// The rows, by currency, country, region and falling rate.
+    pub rows: Vec<TaxReportRow>,
+    /// The same rows as a CSV file.
+    pub csv: String,
+}
+
+/// The sales with one currency, country, region, rate and category.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TaxReportRow {
+    /// Country of the shipping address; null if it was erased before it could be recorded.
+    pub country_code: Option<String>,
+    /// State or province of the shipping address, if it has one.
+    pub region_code: Option<String>,
+    /// The rate; null for orders without a recorded rate.
+    pub percent: Option<Percent>,
+    /// The VAT category; null for orders without a recorded rate.
+    pub category: Option<TaxCategory>,
+    /// Goods and shipping after discounts, without tax.
+    pub net: Money,
+    /// The tax.
+    pub tax: Money,
+    /// Sum of `net` and `tax`.
+    pub gross: Money,
+    /// Number of orders. An order with several rates counts in each of their rows.
+    pub orders: i64,
+}
+
+/// Reports the tax on orders.
+#[async_trait]
+pub trait TaxReportApi: Send + Sync {
+    /// Returns the tax report for a period (admin).
+    ///
+    /// Errors: 422 if the period is reversed, is longer than 366 days, or has more than 10,000 rows.
+    async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error>;
+}
+
+#[async_trait]
+impl TaxReportApi for Http {
+    async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
+        self.http.get(caller, "/tax-report").query(&period).send().await
+    }
+}

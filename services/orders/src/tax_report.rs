@@ -1,0 +1,45 @@
+//! The tax report: the implementation of [`TaxReportApi`].
+
+mod api;
+mod model;
+pub(crate) mod repository;
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use orders_client::tax_report::{TaxPeriod, TaxReport, TaxReportApi};
+use service::{Caller, Error};
+
+use crate::Orders;
+
+pub use api::router;
+
+/// Maximum number of rows in a report.
+const MAX_ROWS: u16 = 10_000;
+
+/// Builds tax reports from the tax lines that orders store.
+pub struct TaxReports {
+    orders: Arc<Orders>,
+}
+
+impl TaxReports {
+    /// Creates the feature.
+    pub fn new(orders: Arc<Orders>) -> Arc<TaxReports> {
+        Arc::new(TaxReports { orders })
+    }
+}
+
+#[async_trait]
+impl TaxReportApi for TaxReports {
+    async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
+        caller.admin()?;
+        let placed = model::instants(period, &self.orders.config.shop.get().time_zone)?;
+        let db = self.orders.database.read().await?;
+        let rows = repository::rows(&db, placed, i64::from(MAX_ROWS) + 1).await?;
+        if rows.len() > usize::from(MAX_ROWS) {
+            let rule = format!("the report has more than {MAX_ROWS} rows; choose a shorter period");
+            return Err(Error::invalid("to", "invalid", rule));
+        }
+        Ok(TaxReport { csv: model::to_csv(&rows)?, rows })
+    }
+}

@@ -1,0 +1,96 @@
+//! The tax report's period and its CSV file.
+
+use std::ops::Range;
+
+use chrono::{DateTime, Datelike, Days, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
+use events::TaxCategory;
+use orders_client::tax_report::{TaxPeriod, TaxReportRow};
+use service::Error;
+
+/// Maximum length of a period.
+const MAX_DAYS: i64 = 366;
+
+/// Validates a period, and returns the time that it covers in `zone`.
+pub fn instants(TaxPeriod { from, to }: TaxPeriod, zone: &impl TimeZone) -> Result<Range<DateTime<Utc>>, Error> {
+    for (field, day) in [("from", from), ("to", to)] {
+        if !(2000..=9999).contains(&day.year()) {
+            return Err(Error::invalid(field, "invalid", format!("{field} must be in the years 2000 to 9999")));
+        }
+    }
+    if to < from {
+        return Err(Error::invalid("to", "invalid", "to must not be before from"));
+    }
+    if (to - from).num_days() >= MAX_DAYS {
+        return Err(Error::invalid("to", "invalid", format!("the period must be at most {MAX_DAYS} days")));
+    }
+    Ok(start_of(from, zone)..start_of(to + Days::new(1), zone))
+}
+
+/// Returns the first instant of a day. A clock change can skip midnight, or even the whole day.
+fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
+    let midnight = day.and_time(NaiveTime::MIN);
+    let first = (0..=24).find_map(|hour| zone.from_local_datetime(&(midnight + TimeDelta::hours(hour))).earliest());
+    first.map_or_else(|| midnight.and_utc(), |first| first.with_timezone(&Utc))
+}
+
+/// Writes the rows as CSV, with a heading.
+pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
+    let mut file = csv::Writer::from_writer(Vec::new());
+    let heading = ["country", "region", "tax_percent", "vat_category", "currency", "net", "tax", "gross", "orders"];
+    file.write_record(heading).map_err(Error::internal)?;
+    for row in rows {
+        let record = [
+            as_text(row.country_code.as_deref()),
+            as_text(row.region_code.as_deref()),
+            row.percent.map(String::from).unwrap_or_default(),
+            row.category.map_or("", TaxCategory::code).to_owned(),
+            row.gross.currency().code().to_owned(),
+            row.net.amount(),
+            row.tax.amount(),
+            row.gross.amount(),
+            row.orders.to_string(),
+        ];
+        file.write_record(record).map_err(Error::internal)?;
+    }
+    let bytes = file.into_inner().map_err(|error| Error::internal(error.into_error()))?;
+    String::from_utf8(bytes).map_err(Error::internal)
+}
+
+/// Keeps a spreadsheet from running a shopper's text as a formula, also one that splits cells at semicolons or tabs.
+fn as_text(text: Option<&str>) -> String {
+    let text = text.unwrap_or_default().replace(|it: char| it == ';' || it.is_control(), " ");
+    if text.trim_start().starts_with(['=', '+', '-', '@']) { format!("'{text}") } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use chrono::FixedOffset;
+
+    use super::*;
+
+    fn period(from: &str, to: &str) -> TaxPeriod {
+        TaxPeriod { from: from.parse().unwrap(), to: to.parse().unwrap() }
+    }
+
+    #[test]
+    fn a_period_is_whole_days_in_the_shops_time_zone() {
+        let covered = instants(period("2027-01-01", "2027-01-31"), &FixedOffset::east_opt(3600).unwrap()).unwrap();
+        assert_eq!(covered.start.to_rfc3339(), "2026-12-31T23:00:00+00:00");
+        assert_eq!(covered.end.to_rfc3339(), "2027-01-31T23:00:00+00:00");
+    }
+
+    #[test]
+    fn a_period_is_at_most_a_leap_year() {
+        assert!(instants(period("2028-01-01", "2028-12-31"), &Utc).is_ok());
+        for (from, to) in [("2028-01-01", "2029-01-01"), ("2027-01-02", "2027-01-01"), ("0001-01-01", "0001-01-01")] {
+            assert!(instants(period(from, to), &Utc).is_err(), "{from} to {to}");
+        }
+    }
+
+    #[test]
+    fn a_region_is_never_a_formula() {
+        for (typed, written) in [("NY", "NY"), ("=1+1", "'=1+1"), ("\t@A1", "' @A1"), ("A;=1", "A =1")] {
+            assert_eq!(as_text(Some(typed)), written);
+        }
+    }
+}
