@@ -183,7 +183,7 @@ impl TopProduct {
         self.0.units
     }
 
-    /// The sum of the product's line totals, excluding cancelled orders.
+    /// The sum of the product's line totals after discounts, excluding cancelled orders.
     async fn revenue(&self) -> Money {
         Money(self.0.revenue)
     }

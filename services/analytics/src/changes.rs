@@ -119,6 +119,7 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
         RefundRequested::TYPE => envelope.decode::<RefundRequested>().map(drop),
         ReleaseRequested::TYPE => envelope.decode::<ReleaseRequested>().map(drop),
         ReopenRequested::TYPE => envelope.decode::<ReopenRequested>().map(drop),
+        DiscountReleaseRequested::TYPE => envelope.decode::<DiscountReleaseRequested>().map(drop),
         PaymentFailed::TYPE => envelope.decode::<PaymentFailed>().map(drop),
         unknown => Err(DecodeError::UnknownType(unknown.to_owned())),
     }
@@ -127,4 +128,16 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
 fn unusable(envelope: &Envelope, error: MoneyError) -> DecodeError {
     let error = serde::de::Error::custom(error);
     DecodeError::Payload { event_type: envelope.event_type.clone(), error }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_discount_release_changes_no_report() {
+        let event = DiscountReleaseRequested { order_id: OrderId::new() };
+        let envelope = Draft::new(&event, 1, CorrelationId::new(), "orders").envelope;
+        assert!(BatchChanges::read(&[envelope]).unwrap().ids().is_empty());
+    }
 }

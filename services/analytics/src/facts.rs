@@ -229,7 +229,8 @@ impl OrderFacts {
         }
     }
 
-    /// Dimension: the product. Count: orders, quantity: units, amount: line totals. Excludes cancelled orders.
+    /// Dimension: the product. Count: orders, quantity: units, amount: line totals after discounts. Excludes cancelled
+    /// orders.
     fn products(&self, sale: &Sale, zone: Tz, tally: &mut Tally) {
         if self.cancelled_at.is_some() {
             return;
@@ -238,7 +239,8 @@ impl OrderFacts {
             let figures = Figures {
                 count: 1,
                 quantity: i64::from(line.quantity),
-                amount: line.unit_price.decimal() * Decimal::from(line.quantity),
+                amount: line.unit_price.decimal() * Decimal::from(line.quantity)
+                    - line.discount.map_or(Decimal::ZERO, Money::decimal),
                 label: Some(line.name.clone()),
             };
             let currency = line.unit_price.currency().code();

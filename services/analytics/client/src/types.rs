@@ -178,7 +178,7 @@ pub struct ProductSales {
     pub orders: i64,
     /// Units sold, excluding cancelled orders.
     pub units: i64,
-    /// Sum of line totals, excluding cancelled orders.
+    /// Sum of line totals after discounts, excluding cancelled orders.
     pub revenue: Money,
 }
 

@@ -19,6 +19,7 @@ fn sale(minor: i64) -> Sale {
         sku: None,
         quantity: 2,
         unit_price: eur(minor / 2),
+        discount: None,
     };
     Sale { at: at(3), total: eur(minor), lines: vec![line] }
 }
@@ -177,6 +178,14 @@ fn a_cancelled_order_is_no_product_sale() {
     let days: Vec<_> =
         tally.rows().filter(|(key, _)| key.report == ReportName::SalesPerDay).map(|(k, _)| k.day).collect();
     assert_ne!(days[0], days[1], "the sale stands on its day, the cancellation on its own");
+}
+
+#[test]
+fn product_revenue_is_after_discounts() {
+    let mut sale = sale(2000);
+    sale.lines[0].discount = Some(eur(250));
+    let tally = known::<OrderFacts>([OrderChange::Confirmed(sale)]).figures(Tz::UTC);
+    assert_eq!(of(ReportName::TopProducts, &tally)[0].3, "17.5");
 }
 
 #[test]

@@ -133,7 +133,14 @@ fn drafted<E: Event>(event: &E, version: i64, correlation_id: CorrelationId, at:
 
 impl Story {
     pub fn new(product_id: ProductId, quantity: u32) -> Story {
-        let line = OrderLine { product_id, name: "Espresso".to_owned(), sku: None, quantity, unit_price: eur("12.90") };
+        let line = OrderLine {
+            product_id,
+            name: "Espresso".to_owned(),
+            sku: None,
+            quantity,
+            unit_price: eur("12.90"),
+            discount: None,
+        };
         Story {
             order_id: OrderId::new(),
             cart_id: CartId::new(),
@@ -182,6 +189,7 @@ impl Story {
             total: self.total,
             charges: None,
             tax_rate: None,
+            breakdown: None,
             payment_method: "pm_card_visa".into(),
             transfer_days: None,
             email: Some("ada@example.com".into()),
@@ -236,6 +244,7 @@ impl Story {
             statuses: vec![OrderStatus::PaymentProcessed, OrderStatus::Confirmed],
             lines: self.lines.clone(),
             total: self.total,
+            discounts: Vec::new(),
         };
         let mut drafts = self.checkout();
         drafts.extend([self.draft(&processed, 1, 3), self.draft(&confirmed, 4, 3)]);
