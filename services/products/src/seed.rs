@@ -163,6 +163,8 @@ fn new_product(product: &DemoProduct, categories: &HashMap<String, CategoryId>) 
         category_id: categories.get(&product.category.to_lowercase()).copied(),
         image_url: Some(image_url(product, View::Front)),
         images: vec![image_url(product, View::Detail), image_url(product, View::Served)],
+        tax_class: product.tax_class().map(str::to_owned),
+        weight_grams: Some(product.weight_grams()),
         ..CreateProduct::new(product.name, product.sku, euros(product.price)?)
     })
 }
@@ -188,6 +190,9 @@ fn new_variant(
             Content::Grams(amount) => NetContent { amount: amount.into(), unit: ContentUnit::G },
             Content::Millilitres(amount) => NetContent { amount: amount.into(), unit: ContentUnit::Ml },
         }),
+        category_ids: category_id.into_iter().collect(),
+        tax_class: variant.package.tax_class().map(str::to_owned),
+        weight_grams: Some(variant.package.weight_grams()),
         brand: Some(group.brand.to_owned()),
         tags: group.tags.iter().map(|tag| (*tag).to_owned()).collect(),
         ..Product::new(ProductId::new(), name, variant.sku, euros(variant.price)?)

@@ -53,6 +53,27 @@ impl View {
 }
 
 impl DemoProduct {
+    /// Returns the tax class: coffee and tea count as food, and everything else has the standard class.
+    pub fn tax_class(&self) -> Option<&'static str> {
+        matches!(self.category, "Coffee" | "Tea").then_some("reduced-rate")
+    }
+
+    /// Returns an approximate shipping weight, including the packaging.
+    pub fn weight_grams(&self) -> i32 {
+        // The SKUs of food and drinks end in their grams or millilitres.
+        let content = match self.sku.rsplit('-').next() {
+            Some("1KG" | "1L") => Some(1000),
+            size => size.and_then(|size| size.parse::<i32>().ok()),
+        };
+        match (self.category, content) {
+            ("Hampers", _) => 4000,
+            ("Glassware", _) => 600,
+            ("Coffee" | "Tea", Some(grams)) => grams + 40,
+            (_, Some(millilitres @ 50..)) => millilitres * 8 / 5,
+            _ => 1200,
+        }
+    }
+
     /// Renders the main image: an 800 by 800 SVG document without scripts or external references.
     pub fn picture(&self) -> String {
         self.view(View::Front)

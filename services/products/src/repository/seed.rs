@@ -27,12 +27,14 @@ database::statements! {
     /// New products with their opening stock.
     PRODUCTS = concat!("WITH p AS (
             INSERT INTO products (id, name, sku, price, currency, description, stock_quantity, category_id, image_url,
-                images, category_name)
+                images, tax_class, weight_grams, category_name)
             SELECT id, name, sku, price, $9, description, stock_quantity, category_id, image_url,
-                   string_to_array(images, ' '), (SELECT c.name FROM categories c WHERE c.id = fresh.category_id)
+                   string_to_array(images, ' '), tax_class, weight_grams,
+                   (SELECT c.name FROM categories c WHERE c.id = fresh.category_id)
             FROM unnest($1::uuid[], $2::text[], $3::text[], $4::numeric[], $5::text[], $6::int[], $7::uuid[], $8::text[],
-                        $11::text[])
-                AS fresh (id, name, sku, price, description, stock_quantity, category_id, image_url, images)
+                        $11::text[], $12::text[], $13::int[])
+                AS fresh (id, name, sku, price, description, stock_quantity, category_id, image_url, images, tax_class,
+                          weight_grams)
             ON CONFLICT (sku) WHERE deleted_at IS NULL DO NOTHING
             RETURNING *),
         opened AS (
@@ -96,7 +98,9 @@ pub async fn insert_products(tx: &Transaction, new: &[CreateProduct]) -> Result<
         .with(Currency::EUR.code())
         .column(new, |_| Uuid::now_v7())
         // `unnest` would flatten an array of arrays, so join with spaces, which no URL contains.
-        .column(new, |product| product.images.join(" "));
+        .column(new, |product| product.images.join(" "))
+        .column(new, |product| product.tax_class.as_deref())
+        .column(new, |product| product.weight_grams);
     tx.run(&command).await?.iter().map(product).collect()
 }
 
