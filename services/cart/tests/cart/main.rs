@@ -6,6 +6,7 @@ mod destinations;
 mod items;
 mod pages;
 mod payment;
+mod product_details;
 mod pruning;
 mod rest;
 mod settings;

@@ -191,7 +191,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         image_url: None,
         draft: false,
         supplier_id: None,
-        group_id: None,
+        group_id: Some(events::ProductGroupId(product_id.0)),
         other_category_ids: Vec::new(),
         tax_class: None,
         weight_grams: None,
