@@ -36,6 +36,7 @@ function shown(form: ProductForm, field: Field): string {
     categoryIds: form.categoryIds.map(pathOf).join(', '),
     options: titleOf(form.options),
     stockPolicy: t(`consoleProducts.policies.${form.stockPolicy}`),
+    requiresShipping: t(`consoleProducts.shipping.${form.requiresShipping ? 'required' : 'none'}`),
     netContent: amount && `${amount} ${t(`consoleProducts.units.${unit}`)}`,
   }
   const text = texts[field] || '–'

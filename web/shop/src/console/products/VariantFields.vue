@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
+import { computed, useId, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
 import FormSection from './FormSection.vue'
 import { CONTENT_UNITS, STOCK_POLICIES } from './productForm'
 import type { ProductForm } from './productForm'
-import { useCurrencies } from './useProducts'
+import { useCurrencies, useTaxClasses } from './useProducts'
 
 /** The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. */
 defineProps<{ forSeveral?: boolean }>()
@@ -13,6 +13,8 @@ const form = defineModel<ProductForm>('form', { required: true })
 
 const { t } = useI18n()
 const { currencies, ownCurrency } = useCurrencies()
+const taxClasses = useTaxClasses()
+const taxClassList = useId()
 
 /** The shop's currency first. A product keeps its currency even if that is no longer supported. */
 const currencyOptions = computed(() => {
@@ -48,6 +50,12 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           @update:model-value="form.netContent.unit = $event as ProductForm['netContent']['unit']"
         />
       </div>
+      <UFormField name="taxClass" :label="$t('consoleProducts.fields.taxClass')" :help="$t('consoleProducts.help.taxClass')">
+        <UInput v-model="form.taxClass" :list="taxClassList" class="w-full" autocomplete="off" spellcheck="false" />
+        <datalist :id="taxClassList">
+          <option v-for="taxClass in taxClasses" :key="taxClass" :value="taxClass" />
+        </datalist>
+      </UFormField>
     </div>
   </FormSection>
   <FormSection :title="$t('consoleProducts.sections.inventory')">
@@ -69,6 +77,13 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <slot name="quantity" />
       <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
         <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
+      </UFormField>
+      <UFormField name="requiresShipping" class="sm:col-span-2">
+        <UCheckbox
+          v-model="form.requiresShipping"
+          :label="$t('consoleProducts.fields.requiresShipping')"
+          :description="$t('consoleProducts.help.requiresShipping')"
+        />
       </UFormField>
     </div>
   </FormSection>

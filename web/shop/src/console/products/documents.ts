@@ -62,6 +62,8 @@ export const ProductFormFields = graphql(
       tags
       barcode
       weightGrams
+      requiresShipping
+      taxClass
       categories {
         id
       }
@@ -323,6 +325,12 @@ export const CategoryCountsQuery = graphql(`
         categoriesAreExact
       }
     }
+  }
+`)
+
+export const TaxClassesQuery = graphql(`
+  query ProductTaxClasses {
+    taxClasses
   }
 `)
 

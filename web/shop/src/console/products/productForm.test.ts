@@ -47,6 +47,7 @@ describe('validation', () => {
     ['slug', { slug: 'Riesling Kabinett' }],
     ['slug', { slug: '' }],
     ['weightGrams', { weightGrams: '1.5' }],
+    ['taxClass', { taxClass: 'x'.repeat(101) }],
     ['netContent', { netContent: { amount: '0', unit: 'L' } }],
     ['options', { options: [{ name: 'Size', value: ' ' }] }],
     ['images', { images: Array.from({ length: 251 }, (_, index) => `/images/${index}`) }],
@@ -95,6 +96,11 @@ describe('inputs', () => {
   it('sends only the changed fields', () => {
     expect(update({ weightGrams: '0', status: 'draft', price: '012,5' })).toEqual({ ...sent, weightGrams: 0, draft: true })
     expect(changedFields({ ...riesling, price: '100' }, { ...riesling, price: '10' })).toEqual(['price'])
+  })
+
+  it('sends null for the standard tax class', () => {
+    const book = { ...riesling, taxClass: 'reduced-rate' }
+    expect(update({ taxClass: ' ', requiresShipping: false }, book)).toEqual({ ...sent, taxClass: null, requiresShipping: false })
   })
 
   it('sends both prices when the currency changes', () => {

@@ -44,6 +44,9 @@ export interface ProductForm {
   currencyCode: string
   stockPolicy: (typeof STOCK_POLICIES)[number]
   weightGrams: string
+  requiresShipping: boolean
+  /** Empty for the standard class. */
+  taxClass: string
   netContent: { amount: string; unit: (typeof CONTENT_UNITS)[number] }
 }
 
@@ -60,6 +63,7 @@ export interface Problem {
 const MAX_PRICE_MINOR = 10_000_000_000
 const MAX_NAME_LENGTH = 200
 const MAX_LABEL_LENGTH = 255
+const MAX_TAX_CLASS_LENGTH = 100
 const MAX_DESCRIPTION_LENGTH = { plain: 50_000, html: 100_000 }
 const MAX_ITEMS = { images: 250, tags: 250, categoryIds: 50 }
 const SLUG = /^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}-]+$/u
@@ -83,6 +87,8 @@ export function emptyForm(currencyCode: string): ProductForm {
     currencyCode,
     stockPolicy: 'TRACKED',
     weightGrams: '',
+    requiresShipping: true,
+    taxClass: '',
     netContent: { amount: '', unit: 'G' },
   }
 }
@@ -117,6 +123,8 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     compareAtPrice: product.compareAtPrice?.amount ?? '',
     stockPolicy: product.stockPolicy,
     weightGrams: String(product.weightGrams ?? ''),
+    requiresShipping: product.requiresShipping,
+    taxClass: product.taxClass ?? '',
     netContent: { amount: product.netContent?.amount ?? '', unit: product.netContent?.unit ?? 'G' },
   }
   if (scope === 'simple') return { ...variant, ...shared, name: product.name, images: [...product.images] }
@@ -169,6 +177,7 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
     compareAtProblem(form),
     skuProblem('sku', form.sku),
     tooLong('barcode', form.barcode),
+    tooLong('taxClass', form.taxClass, MAX_TAX_CLASS_LENGTH),
     !/^\d{0,9}$/.test(form.weightGrams.trim()) && { name: 'weightGrams', problem: 'wholeNumber' },
     amount !== '' && (toMinor(amount, 3) ?? 0n) <= 0n && { name: 'netContent', problem: 'positiveNumber' },
     tooLong('brand', form.brand),
@@ -215,6 +224,8 @@ function inputsOf(form: ProductForm) {
     currencyCode: { price: moneyOf(form.price, form.currencyCode) },
     stockPolicy: { stockPolicy: form.stockPolicy },
     weightGrams: { weightGrams: form.weightGrams.trim() ? Number(form.weightGrams) : null },
+    requiresShipping: { requiresShipping: form.requiresShipping },
+    taxClass: { taxClass: form.taxClass.trim() || null },
     netContent: { netContent: amount.trim() ? { amount: decimalOf(amount), unit } : null },
   } satisfies Record<Field, Partial<UpdateInput>>
 }
@@ -234,7 +245,19 @@ function inputOf(form: ProductForm, fields: readonly Field[]) {
   return Object.assign({}, ...fields.map((field) => inputs[field]))
 }
 
-const VARIANT_FIELDS: Field[] = ['status', 'options', 'sku', 'barcode', 'price', 'compareAtPrice', 'stockPolicy', 'weightGrams', 'netContent']
+const VARIANT_FIELDS: Field[] = [
+  'status',
+  'options',
+  'sku',
+  'barcode',
+  'price',
+  'compareAtPrice',
+  'taxClass',
+  'stockPolicy',
+  'weightGrams',
+  'requiresShipping',
+  'netContent',
+]
 const SHARED_FIELDS: Field[] = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds']
 
 const initialStock = (form: ProductForm, quantity: number) => (form.stockPolicy === 'UNTRACKED' ? 0 : quantity)

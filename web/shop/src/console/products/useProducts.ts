@@ -12,6 +12,7 @@ import {
   ProductFormQuery,
   ProductTableQuery,
   StockHistoryQuery,
+  TaxClassesQuery,
   VariantTableQuery,
 } from './documents'
 import type { VariantRowFields } from './documents'
@@ -133,4 +134,10 @@ export function useCurrencies() {
     currencies: computed(() => data.value?.currencies ?? []),
     ownCurrency: computed(() => useShop().shop.value.currency),
   }
+}
+
+/** The tax classes to suggest. A new tax rate can add one, so they are always read again. */
+export function useTaxClasses() {
+  const { data } = useQuery({ query: TaxClassesQuery, variables: {}, requestPolicy: 'cache-and-network' })
+  return computed(() => data.value?.taxClasses ?? [])
 }
