@@ -63,6 +63,10 @@ pub(crate) enum Column {
     Backorders,
     Weight(WeightUnit),
     ProductWeight,
+    TaxClass,
+    /// Whether the variant is taxed at all.
+    Taxable,
+    RequiresShipping,
     Barcode,
     Ean,
     Upc,

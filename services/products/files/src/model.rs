@@ -176,6 +176,15 @@ pub struct Variant {
     pub draft: Option<bool>,
     /// Shipping weight.
     pub weight_grams: Field<u32>,
+    /// Tax class of up to [`events::MAX_TAX_CLASS_CHARS`] characters. `Empty` is the standard class.
+    #[serde(default)]
+    pub tax_class: Field<String>,
+    /// Whether the file says that the variant is taxed. If it names no class, `zero-rate` becomes the standard class,
+    /// and any other class stays.
+    #[serde(default)]
+    pub marked_taxable: bool,
+    /// Whether the variant is shipped.
+    pub requires_shipping: Option<bool>,
     /// GTIN or other barcode, as written.
     pub barcode: Field<String>,
     /// The variant's own image, which need not be among the product's.

@@ -9,6 +9,7 @@ pub(crate) mod list;
 pub(crate) mod number;
 pub(crate) mod price;
 pub(crate) mod quantity;
+pub(crate) mod tax;
 pub(crate) mod text;
 
 use crate::IssueCode;
@@ -37,6 +38,15 @@ pub(crate) fn flag(row: Row<'_>, column: Column, words: &[(&str, bool)]) -> Resu
         let own: String = words.iter().map(|(word, _)| format!("{word}, ")).collect();
         invalid(row, column, &format!("is not known. Write {own}true or false."))
     })
+}
+
+/// Whether the variant is shipped. An unknown word is only a notice.
+pub(crate) fn requires_shipping(row: Row<'_>) -> Option<bool> {
+    let is_shipped = parse_flag(row.get(Column::RequiresShipping)?);
+    if is_shipped.is_none() {
+        ignore(row, Column::RequiresShipping, "is not known. Write true or false.");
+    }
+    is_shipped
 }
 
 /// Refuses a row for a cell. `problem` continues the sentence after the heading and the value.

@@ -12,7 +12,7 @@ use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
 /// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-const COLUMNS: usize = 30;
+const COLUMNS: usize = 32;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -46,6 +46,8 @@ const HEADINGS: [&str; COLUMNS] = [
     "net_content",
     "net_content_unit",
     "supplier_id",
+    "tax_class",
+    "requires_shipping",
 ];
 
 /// Writes products one by one, so that an export needs no more memory than its largest product.
@@ -136,6 +138,8 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         cell(net_content.map(|content| number(content.amount.normalize()))),
         cell(net_content.map(|content| content.unit.as_str())),
         field(&variant.supplier_id),
+        field(&variant.tax_class),
+        cell(variant.requires_shipping),
     ]
 }
 

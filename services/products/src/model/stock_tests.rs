@@ -35,7 +35,14 @@ fn shelf(stock: &[i32]) -> Shelf {
 }
 
 fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
-    OrderLine { product_id: product(n), name: "Tea".to_owned(), sku: None, quantity, unit_price: euros(cents) }
+    OrderLine {
+        product_id: product(n),
+        name: "Tea".to_owned(),
+        sku: None,
+        quantity,
+        unit_price: euros(cents),
+        discount: None,
+    }
 }
 
 fn place(n: u8, lines: Vec<OrderLine>) -> Request {

@@ -207,6 +207,20 @@ async fn existing_products_are_matched_by_sku() {
 }
 
 #[tokio::test]
+async fn tax_classes_and_shipping_change_only_if_the_file_says_so() {
+    let importer = Importer::new().await;
+    let file = "sku,name,price,tax_class,requires_shipping\nA,Book,5,Reduced rate,false\nB,Stamp,1,zero-rate,\n";
+    importer.import(file).await.has([2, 0, 0, 0]);
+    importer.import("sku,price\nA,6\n").await.has([0, 1, 0, 0]);
+    let event = importer.shop.said::<ProductUpdated>().await.remove(0);
+    assert_eq!((event.tax_class.as_deref(), event.needs_no_shipping), (Some("Reduced rate"), true));
+
+    importer.import("sku,price,tax status\nA,6,taxable\nB,1,taxable\n").await.has([0, 1, 1, 0]);
+    let stamp = importer.variant("B").await;
+    assert_eq!((stamp.tax_class, stamp.requires_shipping, stamp.version), (None, true, 2));
+}
+
+#[tokio::test]
 async fn a_handle_is_the_key_of_its_product() {
     let importer = Importer::new().await;
     let caps =

@@ -238,6 +238,7 @@ impl Order {
             sku: Some(product.sku.clone()),
             quantity: *quantity,
             unit_price: product.price,
+            discount: None,
         };
         self.draft(&OrderPlaced {
             order_id: self.id,
@@ -258,6 +259,7 @@ impl Order {
             statuses: Vec::new(),
             lines: Vec::new(),
             total: euros("0.00"),
+            discounts: Vec::new(),
         })
     }
 

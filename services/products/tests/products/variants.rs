@@ -259,3 +259,35 @@ async fn the_lowest_prior_price_covers_the_30_days_before_the_reduction() {
     assert_eq!(history.iter().map(|past| past.price.amount()).collect::<Vec<_>>(), ["12.00", "8.00", "5.00"]);
     assert_eq!(reprice("12.00").await.unwrap().compare_at_price, None);
 }
+
+#[tokio::test]
+async fn events_carry_everything_that_pricing_needs() {
+    let shop = Shop::quiet().await;
+    let first = CreateProduct {
+        options: options("S", "Red"),
+        tax_class: Some(" Reduced rate ".into()),
+        requires_shipping: Some(false),
+        ..new_product("A", 1)
+    };
+    let group_id = shop.create(first).await.group_id;
+    let second = CreateProduct {
+        group_id: Some(group_id),
+        options: options("L", "Red"),
+        weight_grams: Some(250),
+        ..new_product("B", 1)
+    };
+    let second = shop.create(second).await;
+    assert_eq!((second.tax_class.as_deref(), second.requires_shipping), (Some("Reduced rate"), false));
+
+    let mut ids = Vec::new();
+    for name in ["Books", "Gifts"] {
+        let category = CreateCategory { name: name.into(), ..Default::default() };
+        ids.push(shop.products.create_category(&shop.admin, category).await.unwrap().id);
+    }
+    let change = UpdateGroup { category_ids: Some(ids.clone()), ..Default::default() };
+    shop.products.update_group(&shop.admin, group_id, change).await.unwrap();
+    let event = shop.said::<ProductUpdated>().await.into_iter().find(|event| event.product_id == second.id).unwrap();
+    assert_eq!((event.group_id, event.category_id), (Some(group_id), Some(ids[0])));
+    assert_eq!(event.other_category_ids, [ids[1]]);
+    assert_eq!((event.tax_class, event.weight_grams, event.needs_no_shipping), (second.tax_class, Some(250), true));
+}

@@ -30,6 +30,10 @@ pub(super) const SHOPIFY: &[(&str, Column)] = &[
     ("Barcode", Barcode),
     ("Variant Grams", Weight(Gram)),
     ("Weight value (grams)", Weight(Gram)),
+    ("Variant Taxable", Taxable),
+    ("Charge tax", Taxable),
+    ("Variant Requires Shipping", RequiresShipping),
+    ("Requires shipping", RequiresShipping),
     ("Variant Inventory Tracker", TrackStock),
     ("Inventory tracker", TrackStock),
     ("Variant Inventory Qty", Stock),
@@ -61,6 +65,8 @@ pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
     ("Description", Description),
     ("Date sale price starts", SaleStart),
     ("Date sale price ends", SaleEnd),
+    ("Tax status", Taxable),
+    ("Tax class", TaxClass),
     ("In stock?", InStock),
     ("Stock", Stock),
     ("Backorders allowed?", Backorders),
@@ -93,6 +99,7 @@ pub(super) const VENDURE: &[(&str, Column)] = &[
     ("optionValues", OptionValues),
     ("sku", Sku),
     ("price", Price),
+    ("taxCategory", TaxClass),
     ("stockOnHand", Stock),
     ("trackInventory", TrackStock),
     ("variantAssets", VariantImage),
@@ -161,6 +168,8 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("net_content", NetContent),
     ("net_content_unit", NetContentUnit),
     ("supplier_id", SupplierId),
+    ("tax_class", TaxClass),
+    ("requires_shipping", RequiresShipping),
     ("stock_counted", StockCounted),
 ];
 
@@ -181,4 +190,6 @@ pub(super) const PROST_ALIASES: &[(&str, Column)] = &[
     ("ean", Barcode),
     ("weight (g)", Weight(Gram)),
     ("weight (kg)", Weight(Kilogram)),
+    ("tax category", TaxClass),
+    ("tax status", Taxable),
 ];

@@ -51,6 +51,28 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Data de preço promocional termina em",
         ],
     ),
+    (
+        Column::Taxable,
+        &[
+            "Steuerstatus",
+            "État de la TVA",
+            "Stato delle imposte",
+            "Estado del impuesto",
+            "Btw status",
+            "Status do imposto",
+        ],
+    ),
+    (
+        Column::TaxClass,
+        &[
+            "Steuerklasse",
+            "Classe de TVA",
+            "Aliquota di imposta",
+            "Clase de impuesto",
+            "Belastingklasse",
+            "Classe de imposto",
+        ],
+    ),
     (Column::InStock, &["Vorrätig?", "En stock ?", "¿En inventario?", "¿Existencias?", "Op voorraad?", "Em estoque?"]),
     (Column::Stock, &["Bestand", "Lager", "Magazzino", "Inventario", "Voorraad", "Estoque"]),
     (

@@ -8,6 +8,7 @@ use super::group::{self, Group, Membership, OptionNames};
 use crate::columns::{Column, WeightUnit};
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
+use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{CategoryPath, ErrorCode, Field, IssueCode, OptionValue, Product, ReadError, Variant, assemble};
 
@@ -140,6 +141,7 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
     };
     let barcode_column = [Column::Barcode, Column::Ean, Column::Upc].into_iter().find(|&c| row.peek(c).is_some());
     let is_tracked = values::flag(row, Column::TrackStock, &[])?;
+    let tax = Tax::read(row);
     Ok(Variant {
         options,
         sku: text::sku(row)?,
@@ -151,6 +153,9 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
         draft: shared.draft,
         weight_grams,
         barcode: text::barcode(row, barcode_column.unwrap_or(Column::Barcode)),
+        tax_class: tax.class(),
+        marked_taxable: tax.is_marked_taxable(),
+        requires_shipping: values::requires_shipping(row),
         ..Variant::default()
     })
 }

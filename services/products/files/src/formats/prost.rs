@@ -10,6 +10,7 @@ use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
+use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
 use crate::{CategoryPath, Field, IssueCode, Product, StockPolicy, Variant, assemble};
 
@@ -130,6 +131,7 @@ fn variant(row: Row<'_>, option_names: Option<&OptionNames>) -> Result<Variant, 
     let version = row.get(Column::Version).map(|version| version.trim_end_matches(".0").parse()).transpose();
     let version = version
         .map_err(|_| values::invalid(row, Column::Version, "is not a version. Restore it, or empty the cell."))?;
+    let tax = Tax::read(row);
     Ok(Variant {
         options: option_names.map(|names| names.options(row)),
         sku: text::sku(row)?,
@@ -147,6 +149,9 @@ fn variant(row: Row<'_>, option_names: Option<&OptionNames>) -> Result<Variant, 
         supplier_id: text::short_field(row, Column::SupplierId),
         id: row.get(Column::Id).map(str::to_owned),
         version,
+        tax_class: tax.class(),
+        marked_taxable: tax.is_marked_taxable(),
+        requires_shipping: values::requires_shipping(row),
         ..Variant::default()
     })
 }

@@ -5,6 +5,7 @@ use super::group::{self, Group, Membership, OptionNames};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
+use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{CategoryPath, OptionValue, Product, Variant, assemble};
 
@@ -85,6 +86,7 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
     // The cell names the service that counts the stock.
     let is_tracked = row.sheet.has(Column::TrackStock).then(|| row.get(Column::TrackStock).is_some());
     let allows_backorders = values::flag(row, Column::Backorders, &[("continue", true), ("deny", false)])?;
+    let tax = Tax::read(row);
     Ok(Variant {
         options: shared.option_names.as_ref().map(|names| names.options(row)),
         sku: text::sku(row)?,
@@ -97,6 +99,9 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
         barcode: text::barcode(row, Column::Barcode),
         image: images::single(row, row.field(Column::VariantImage)),
         net_content: quantity::net_content(row),
+        tax_class: tax.class(),
+        marked_taxable: tax.is_marked_taxable(),
+        requires_shipping: values::requires_shipping(row),
         ..Variant::default()
     })
 }

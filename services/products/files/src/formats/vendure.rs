@@ -4,6 +4,7 @@ use super::group::{self, Group, Membership};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
+use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, limits};
 
@@ -68,6 +69,7 @@ fn variant(row: Row<'_>, names: &[String]) -> Result<Variant, Rejection> {
     let option = |(index, value)| OptionValue { name: names.get(index).cloned().unwrap_or_default(), value };
     let options = texts(row, Column::OptionValues).into_iter().enumerate().map(option).collect();
     let asset = row.field(Column::VariantImage).map(|assets| assets.split('|').next().unwrap_or_default().trim());
+    let tax = Tax::read(row);
     Ok(Variant {
         options: row.sheet.has(Column::OptionValues).then_some(options),
         sku: text::sku(row)?,
@@ -76,6 +78,9 @@ fn variant(row: Row<'_>, names: &[String]) -> Result<Variant, Rejection> {
         stock: quantity::stock(row)?,
         stock_policy: super::stock_policy(values::flag(row, Column::TrackStock, &[("inherit", true)])?, None),
         image: images::single(row, asset),
+        tax_class: tax.class(),
+        marked_taxable: tax.is_marked_taxable(),
+        requires_shipping: values::requires_shipping(row),
         ..Variant::default()
     })
 }

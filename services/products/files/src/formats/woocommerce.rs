@@ -10,6 +10,7 @@ use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
+use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
 use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, html, limits};
 
@@ -17,6 +18,7 @@ use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, html, lim
 struct Parent {
     draft: Option<bool>,
     weight_grams: Field<u32>,
+    tax: Tax,
     stock: stock::ParentStock,
     attribute_names: Vec<String>,
     /// Whether there are several variations and none has an attribute value.
@@ -94,6 +96,10 @@ fn is_draft(row: Row<'_>) -> Option<bool> {
     row.get(Column::Published).map(|published| values::parse_flag(published) != Some(true))
 }
 
+fn is_virtual(row: Row<'_>) -> Option<bool> {
+    row.get(Column::RowType).map(|types| types.split(',').any(|word| values::is_any(word.trim(), &["virtual"])))
+}
+
 fn is_draft_product(row: Row<'_>) -> Option<bool> {
     row.sheet.has(Column::Published).then(|| is_draft(row).unwrap_or(true))
 }
@@ -109,6 +115,7 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
         let parent = Parent {
             draft: is_draft_product(row),
             weight_grams: quantity::weight(row),
+            tax: Tax::read(row),
             stock: stock::ParentStock::read(row)?,
             attribute_names: attributes(row, |_| None).into_iter().map(|attribute| attribute.name).collect(),
             uses_names: variations.len() > 1 && !variations.iter().any(|&row| super::group::has_option_value(row)),
@@ -132,7 +139,7 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
 }
 
 fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
-    let variant = variant(row, Some(&parent.stock))?;
+    let variant = variant(row, Some(parent))?;
     let options = if parent.uses_names {
         let value = text::short(row, Column::Name).or_else(|| text::short(row, Column::Sku));
         vec![OptionValue { name: "Variant".to_owned(), value: value.unwrap_or_else(|| "Variant".to_owned()) }]
@@ -166,9 +173,10 @@ fn attributes<'a>(row: Row<'a>, value: impl Fn(Column) -> Option<&'a str>) -> Ve
 }
 
 /// The cells that simple and variation rows have in common.
-fn variant(row: Row<'_>, parent_stock: Option<&stock::ParentStock>) -> Result<Variant, Rejection> {
+fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> {
     let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
-    let (stock, stock_policy) = stock::read(row, parent_stock)?;
+    let (stock, stock_policy) = stock::read(row, parent.map(|parent| &parent.stock))?;
+    let tax = Tax::read_with_parent(row, parent.map(|parent| &parent.tax));
     Ok(Variant {
         sku: text::sku(row)?,
         price,
@@ -177,6 +185,9 @@ fn variant(row: Row<'_>, parent_stock: Option<&stock::ParentStock>) -> Result<Va
         stock_policy,
         draft: is_draft(row),
         weight_grams: quantity::weight(row),
+        tax_class: tax.class(),
+        marked_taxable: tax.is_marked_taxable(),
+        requires_shipping: values::requires_shipping(row).or_else(|| is_virtual(row).map(|is_virtual| !is_virtual)),
         barcode: text::barcode(row, Column::Barcode),
         net_content: quantity::net_content(row),
         ..Variant::default()

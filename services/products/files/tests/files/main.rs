@@ -9,5 +9,6 @@ mod round_trip;
 mod shopify;
 mod support;
 mod tables;
+mod taxes;
 mod vendure;
 mod woocommerce;

@@ -56,6 +56,7 @@ prop_compose! {
         (stock, draft, grams) in (0..=limits::STOCK, any::<bool>(), field(0..=limits::WEIGHT_GRAMS)),
         policy in select(vec![StockPolicy::Tracked, StockPolicy::Untracked, StockPolicy::Backorder]),
         (barcode, image, supplier_id) in (field(line()), field(image()), field(line())),
+        (tax_class, is_shipped) in (field(line()), any::<bool>()),
         content in field((1..99_999_i64, 0..=3_u32, select(Unit::ALL.to_vec()))),
         (id, version) in (option::of("[0-9a-f]{8}"), option::of(1..999_i64)),
     ) -> Variant {
@@ -71,6 +72,8 @@ prop_compose! {
             stock_policy: Some(policy),
             draft: Some(draft),
             weight_grams: grams,
+            tax_class,
+            requires_shipping: Some(is_shipped),
             barcode,
             image,
             net_content: content.map(|(digits, scale, unit)| NetContent { amount: Decimal::new(digits, scale), unit }),

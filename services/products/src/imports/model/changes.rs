@@ -35,6 +35,8 @@ impl Changes {
         self.compare("categories", &from.category_ids, &to.category_ids, |all| list(all, |id| category_path(*id)));
         self.compare("images", &from.images, &to.images, |all| list(all, |url| file_name(url)));
         self.compare("weight_grams", &from.weight_grams, &to.weight_grams, |one| list(one, i32::to_string));
+        self.compare("tax_class", &from.tax_class, &to.tax_class, |one| list(one, String::clone));
+        self.compare("requires_shipping", &from.requires_shipping, &to.requires_shipping, bool::to_string);
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));
         self.compare("supplier_id", &from.supplier_id, &to.supplier_id, |one| list(one, ToString::to_string));

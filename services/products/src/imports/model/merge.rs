@@ -1,7 +1,7 @@
 //! Applies the values of a file to a variant. A value that the file does not mention stays as it is.
 
 use catalogue_files::{self as file, Field};
-use events::{CategoryId, Currency, Money};
+use events::{CategoryId, Currency, Money, ZERO_TAX_CLASS, tax_class_key};
 use products_client::{ContentUnit, NetContent, Product, ProductOption, StockPolicy};
 
 /// Applies the fields that all variants of a product share, except name and images.
@@ -42,6 +42,11 @@ pub fn own_fields(
     variant.stock_policy = row.stock_policy.map_or(variant.stock_policy, stock_policy);
     variant.draft = row.draft.unwrap_or(variant.draft);
     apply(&row.weight_grams.map(u32::cast_signed), &mut variant.weight_grams);
+    if row.marked_taxable {
+        variant.tax_class.take_if(|class| tax_class_key(class) == ZERO_TAX_CLASS);
+    }
+    apply(&row.tax_class, &mut variant.tax_class);
+    variant.requires_shipping = row.requires_shipping.unwrap_or(variant.requires_shipping);
     apply(&row.barcode, &mut variant.barcode);
     apply(&row.net_content.map(net_content), &mut variant.net_content);
     match row.supplier_id.value().map(|id| (id, id.parse())) {
