@@ -17,7 +17,7 @@ use crate::wire;
 const USERS: usize = 1_000;
 const PRODUCTS: usize = 1_000;
 /// Initial stock, high enough that no run sells out.
-const STOCK: i32 = 1_000_000;
+pub const STOCK: i32 = 1_000_000;
 /// Number of products created concurrently.
 const WORKERS: usize = 8;
 /// A preloaded shop has one user and one product per order, up to this limit. Must match `growth/begin.sql`.
@@ -114,6 +114,12 @@ pub async fn make_product(shop: &Shop, stock: u32) -> Result<Product> {
     Ok(Supplier::new(shop)?.bring(wanted).await?)
 }
 
+/// Returns the bearer token of an admin who has no account.
+pub fn admin_token(shop: &Shop) -> Result<String> {
+    let claims = Claims::new(events::UserId::new(), "bench@prost.example", "bench", Role::Admin);
+    Ok(shop.settings.keys()?.sign(&claims)?.reveal().to_owned())
+}
+
 async fn make_products(shop: &Shop) -> Result<Vec<Product>> {
     let supplier = Supplier::new(shop)?;
     let mut workers = JoinSet::new();
@@ -144,9 +150,7 @@ struct Supplier {
 impl Supplier {
     fn new(shop: &Shop) -> Result<Supplier> {
         let keys = shop.settings.keys()?;
-        let claims = Claims::new(events::UserId::new(), "bench@prost.example", "bench", Role::Admin);
-        let token = keys.sign(&claims)?;
-        let admin = Caller::anonymous(events::CorrelationId::new()).with_token(&keys, token.reveal())?;
+        let admin = Caller::anonymous(events::CorrelationId::new()).with_token(&keys, &admin_token(shop)?)?;
         let products = Arc::new(products_client::Http::new(&shop.products_url).map_err(wire::Error::from)?);
         Ok(Supplier { products, admin })
     }

@@ -13,6 +13,7 @@ mod profile;
 mod reference;
 mod report;
 mod resources;
+mod rules;
 mod scenarios;
 mod shop;
 mod statistics;
@@ -27,6 +28,7 @@ use servers::Progress;
 use self::fixture::Fixture;
 use self::pgbench::Pgbench;
 use self::report::Report;
+use self::rules::Merchant;
 use self::shop::{Profiling, Shop};
 use self::statistics::Measured;
 use crate::data_folder::{DataFolder, Transport};
@@ -55,13 +57,21 @@ pub enum Scenario {
     Login,
     /// `checkout` with a million products, users and orders (10 GB of disk), compared with a new shop
     Growth,
+    /// Purchases of three lines with two tax rates, a shipping method and a limited code, compared with `checkout`
+    CheckoutPriced,
+    /// `checkout-priced`, compared with the same three lines in a shop without pricing rules
+    CheckoutRules,
+    /// `flash-sale` with one limited code on every cart, compared with `flash-sale`
+    FlashSaleCode,
+    /// The pricing function for 100 lines and 1,000 automatic discounts, compared with 100 discounts
+    Pricing,
     /// Latency from an event's commit to its handler, at low load
     Outbox,
 }
 
 impl Scenario {
     /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
-    const ALL: [Scenario; 10] = [
+    const ALL: [Scenario; 14] = [
         Scenario::Checkout,
         Scenario::Latency,
         Scenario::Catalog,
@@ -71,6 +81,10 @@ impl Scenario {
         Scenario::FlashSale,
         Scenario::Login,
         Scenario::Growth,
+        Scenario::CheckoutPriced,
+        Scenario::CheckoutRules,
+        Scenario::FlashSaleCode,
+        Scenario::Pricing,
         Scenario::Outbox,
     ];
 }
@@ -81,7 +95,7 @@ pub struct Options {
     /// Scenarios to run [default: all]
     #[arg(value_enum)]
     scenarios: Vec<Scenario>,
-    /// Concurrent clients in closed loops [default: 256 and 32 in checkout, 256 in growth, 8 in login, else 32]
+    /// Concurrent clients in closed loops [default: 256 and 32 in checkout, 256 in its variants, 8 in login, else 32]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=2_000))]
     clients: Option<u32>,
     /// Checkouts per second in `latency`
@@ -90,12 +104,15 @@ pub struct Options {
     /// Checkouts per second in `outbox`
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     outbox_rate: u32,
-    /// Number of carts in `flash-sale`
+    /// Number of carts in `flash-sale` and `flash-sale-code`
     #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(5..=100_000))]
     carts: u32,
     /// Number of orders to preload for `growth`, with as many products and users (up to a million of each)
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=10_000_000))]
     grown: u32,
+    /// Number of unused discount codes to store before the first scenario
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=10_000_000))]
+    codes: u32,
     /// Duration of each run in seconds; a warm-up of a quarter of that comes first
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3_600))]
     seconds: u64,
@@ -154,6 +171,7 @@ impl Bench<'_> {
     async fn measure(&self) -> Result<Report> {
         let shop = &mut self.start(NEW, self.options.profile.into()).await?;
         let market = Fixture::open(shop, self.progress).await?;
+        self.store_codes(shop).await?;
         let mut report = Report::new(self.options.transport);
         if self.options.profile {
             profile::begin(shop).await?;
@@ -173,6 +191,17 @@ impl Bench<'_> {
             report.set_profile(profile::end(shop).await?);
         }
         Ok(report)
+    }
+
+    async fn store_codes(&self, shop: &Shop) -> Result<()> {
+        if self.options.codes == 0 {
+            return Ok(());
+        }
+        self.progress.step(format!("storing {} discount codes", self.options.codes));
+        let mut merchant = Merchant::enter(shop).await.map_err(scenarios::setup_failed)?;
+        merchant.store_codes(self.options.codes).await.map_err(scenarios::setup_failed)?;
+        shop.execute("VACUUM ANALYZE cart.discount_codes").await?;
+        shop.execute("CHECKPOINT").await
     }
 
     async fn repeat(&self, shop: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
@@ -252,6 +281,10 @@ impl std::fmt::Display for Load {
             Scenario::FlashSale => write!(f, "flash-sale, {size} carts"),
             Scenario::Login => write!(f, "login, {size} clients"),
             Scenario::Growth => write!(f, "growth: checkout, {size} clients"),
+            Scenario::CheckoutPriced => write!(f, "checkout-priced, {size} clients"),
+            Scenario::CheckoutRules => write!(f, "checkout-rules, {size} clients"),
+            Scenario::FlashSaleCode => write!(f, "flash-sale-code, {size} carts"),
+            Scenario::Pricing => write!(f, "pricing, {size} discounts"),
             Scenario::Outbox => write!(f, "outbox at {size} orders/s"),
         }
     }
@@ -271,13 +304,14 @@ impl Options {
     fn sizes(&self, scenario: Scenario) -> Vec<u32> {
         match scenario {
             Scenario::Checkout => self.clients.map_or(vec![256, 32], |clients| vec![clients]),
-            Scenario::Growth => vec![self.clients.unwrap_or(256)],
+            Scenario::Growth | Scenario::CheckoutPriced | Scenario::CheckoutRules => vec![self.clients.unwrap_or(256)],
             Scenario::Login => vec![self.clients.unwrap_or(8)],
             Scenario::Catalog | Scenario::CatalogSignedIn | Scenario::Product | Scenario::Cart => {
                 vec![self.clients.unwrap_or(32)]
             }
             Scenario::Latency => vec![self.rate],
-            Scenario::FlashSale => vec![self.carts],
+            Scenario::FlashSale | Scenario::FlashSaleCode => vec![self.carts],
+            Scenario::Pricing => vec![1_000],
             Scenario::Outbox => vec![self.outbox_rate],
         }
     }

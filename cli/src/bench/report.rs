@@ -112,6 +112,8 @@ impl Report {
         let each = |pick: fn(&Measured) -> f64| runs.iter().map(|run| pick(run)).collect::<Vec<f64>>();
         let median = |pick: fn(&Measured) -> f64| spread(runs.iter().map(|run| pick(run))).0;
         let ratios = runs.iter().filter_map(|run| Some(run.rate / run.reference_rate.filter(|rate| *rate > 0.0)?));
+        // The goal of `pricing` is a ratio of times, not of rates.
+        let ratios = ratios.map(|ratio| if load.scenario == Scenario::Pricing { ratio.recip() } else { ratio });
         format!(
             "| {load} | {} | {} | {} | {} | {} | {} | {:.3} / {:.3} / {:.3} / {:.3} | {:.0} / {:.0} / {:.0} / {:.0} |\n",
             self.goal(load),
@@ -147,7 +149,9 @@ impl Report {
             Scenario::Cart => "4,000/s",
             Scenario::FlashSale if embedded => "2,000/s",
             Scenario::FlashSale => "1,500/s",
-            Scenario::Login => "–",
+            Scenario::Login | Scenario::CheckoutRules | Scenario::FlashSaleCode => "–",
+            Scenario::CheckoutPriced => "0.7 of checkout",
+            Scenario::Pricing => "at most 12 times as long as 100 discounts",
             Scenario::Outbox if embedded => "p50 2, p99 5 ms",
             Scenario::Outbox => "p50 3, p99 8 ms",
             Scenario::Growth => "0.9 of a new shop",

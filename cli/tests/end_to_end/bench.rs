@@ -48,9 +48,23 @@ impl Drop for Folder {
 
 #[test]
 fn every_answer_under_load_is_right() {
-    let scenarios =
-        ["latency", "catalog", "catalog-signed-in", "product", "cart", "flash-sale", "login", "growth", "outbox"];
-    let sizes = "--clients 4 --rate 10 --outbox-rate 10 --carts 50 --grown 1000 --seconds 1 --runs 1 --json";
+    // `flash-sale-code` also runs `flash-sale`, as its baseline.
+    let scenarios = [
+        "latency",
+        "catalog",
+        "catalog-signed-in",
+        "product",
+        "cart",
+        "login",
+        "growth",
+        "checkout-priced",
+        "checkout-rules",
+        "flash-sale-code",
+        "pricing",
+        "outbox",
+    ];
+    let sizes =
+        "--clients 4 --rate 10 --outbox-rate 10 --carts 50 --grown 1000 --codes 100 --seconds 1 --runs 1 --json";
     let arguments: Vec<&str> = ["bench"].into_iter().chain(scenarios).chain(sizes.split(' ')).collect();
     let output = Folder::new().run("", &arguments);
     let errors = String::from_utf8_lossy(&output.stderr);

@@ -1,5 +1,5 @@
 //! `flash-sale` scenario: all carts check out one product at once, with five carts per unit in stock. Verifies that
-//! every unit is sold exactly once.
+//! every unit is sold exactly once. `flash-sale-code` adds one limited code to every cart.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,7 +13,8 @@ use super::loops::Used;
 use super::{Outcome, setup_failed};
 use crate::bench::connection::{Connection, Failure, TIMEOUT};
 use crate::bench::fixture::{self, Fixture};
-use crate::bench::journey::{check_out, fill_cart};
+use crate::bench::journey::{apply_code, check_out, fill_cart};
+use crate::bench::rules::{Code, Merchant};
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
@@ -37,13 +38,34 @@ const BOOKS: &str = "SELECT json_build_object(
              WHERE product_id = $2 AND status IN ('held', 'committed')),
     'available', (SELECT stock_quantity FROM catalog.products WHERE id = $2),
     'charged', (SELECT count(*) FROM payments.payments WHERE order_id = ANY ($1) AND status = 'captured'))::text AS books";
+const USES: &str = "SELECT used::bigint AS used,
+    (SELECT count(*) FROM cart.redemptions r JOIN orders.orders o ON o.id = r.order_id
+     WHERE r.discount_id = $1 AND r.state <> 'released' AND o.status = 'CONFIRMED') AS sold
+    FROM cart.discounts WHERE id = $1";
 
-/// Runs one flash sale.
-pub async fn run(shop: &Shop, market: &Arc<Fixture>, carts: u32) -> Result<Outcome> {
+/// Runs a flash sale as the baseline, then one with a code that has a use for every cart. Verifies that only the sold
+/// orders keep their use.
+pub async fn with_code(shop: &Shop, market: &Arc<Fixture>, carts: u32) -> Result<Outcome> {
+    let mut merchant = Merchant::enter(shop).await.map_err(setup_failed)?;
+    let code = merchant.create_code(carts).await.map_err(setup_failed)?;
+    shop.rest().await;
+    let reference = Box::pin(run(shop, market, carts, None)).await?;
+    shop.rest().await;
+    let mut outcome = Box::pin(run(shop, market, carts, Some(&code))).await?;
+    let row = shop.owner().await?.query_one(USES, &[&code.discount]).await?;
+    let (used, sold, units): (i64, i64, i64) = (row.get("used"), row.get("sold"), i64::from(carts / CARTS_PER_UNIT));
+    if [used, sold] != [units; 2] {
+        outcome.failures.push(format!("{units} units, but the code has {used} uses and {sold} sold orders"));
+    }
+    Ok(outcome.compared_with(reference))
+}
+
+/// Runs one flash sale. The code is applied before the timing starts.
+pub async fn run(shop: &Shop, market: &Arc<Fixture>, carts: u32, code: Option<&Code>) -> Result<Outcome> {
     let units = carts / CARTS_PER_UNIT;
     let ware = fixture::make_product(shop, units).await?;
     let owner = shop.owner().await?;
-    let queues = fill(shop, market, &ware.id, carts).await.map_err(setup_failed)?;
+    let queues = fill(shop, market, &ware.id, carts, code).await.map_err(setup_failed)?;
 
     let (before, released) = (shop.cpu_seconds(), now(&owner).await?);
     let (orders, mut failures) = release(queues).await;
@@ -71,17 +93,28 @@ struct Queue {
     carts: Vec<String>,
 }
 
-async fn fill(shop: &Shop, market: &Arc<Fixture>, product: &str, carts: u32) -> Result<Vec<Queue>, Failure> {
+async fn fill(
+    shop: &Shop,
+    market: &Arc<Fixture>,
+    product: &str,
+    carts: u32,
+    code: Option<&Code>,
+) -> Result<Vec<Queue>, Failure> {
     let lines = CONNECTIONS.min(carts as usize);
     let mut filling = JoinSet::new();
     for number in 0..lines {
         let (market, gateway, product) = (Arc::clone(market), shop.gateway.clone(), product.to_owned());
         let share = (carts as usize + lines - 1 - number) / lines;
+        let code = code.cloned();
         filling.spawn(async move {
             let mut line = Connection::open(&gateway, Some(&market.next_buyer().token)).await?;
             let mut carts = Vec::with_capacity(share);
             for _ in 0..share {
-                carts.push(fill_cart(&mut line, &product).await?);
+                let cart = fill_cart(&mut line, &product).await?;
+                if let Some(code) = &code {
+                    apply_code(&mut line, &cart, &code.text).await?;
+                }
+                carts.push(cart);
             }
             Ok(Queue { line, carts })
         });

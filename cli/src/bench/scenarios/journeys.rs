@@ -70,7 +70,8 @@ impl OpenLoopClient for Prepared {
     }
 }
 
-async fn enter(shop: &Shop, market: &Fixture, count: u32) -> Result<Vec<Shopper>> {
+/// Connects `count` shoppers.
+pub async fn enter(shop: &Shop, market: &Fixture, count: u32) -> Result<Vec<Shopper>> {
     let mut shoppers = Vec::with_capacity(count as usize);
     for _ in 0..count {
         shoppers.push(Shopper::enter(&shop.gateway, &market.next_buyer().token).await.map_err(setup_failed)?);

@@ -4,11 +4,14 @@ mod flash_sale;
 mod journeys;
 mod loops;
 mod outbox;
+mod priced;
+mod prices;
 mod requests;
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use self::priced::Baseline;
 use super::connection::Failure;
 use super::fixture::Fixture;
 use super::resources::Parts;
@@ -44,7 +47,11 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Durati
         Scenario::CatalogSignedIn => requests::catalog(shop, Some(market.next_buyer()), load.size, length).await?,
         Scenario::Product => requests::product(shop, market, load.size, length).await?,
         Scenario::Cart => requests::cart(shop, market, load.size, length).await?,
-        Scenario::FlashSale => flash_sale::run(shop, market, load.size).await?,
+        Scenario::FlashSale => Box::pin(flash_sale::run(shop, market, load.size, None)).await?,
+        Scenario::FlashSaleCode => Box::pin(flash_sale::with_code(shop, market, load.size)).await?,
+        Scenario::CheckoutPriced => Box::pin(priced::run(shop, market, Baseline::OneLine, load.size, length)).await?,
+        Scenario::CheckoutRules => Box::pin(priced::run(shop, market, Baseline::ThreeLines, load.size, length)).await?,
+        Scenario::Pricing => prices::run(shop, load.size, length).await?,
         Scenario::Login => requests::login(shop, market, load.size, length).await?,
         Scenario::Outbox => outbox::run(shop, market, load.size, length).await?,
     };
@@ -52,6 +59,13 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Durati
 }
 
 impl Outcome {
+    /// Takes the rate of `reference` as the baseline, and adds its failures.
+    fn compared_with(mut self, reference: Outcome) -> Outcome {
+        self.reference_rate = Some(reference.latencies.len() as f64 / reference.elapsed.as_secs_f64());
+        self.failures.extend(reference.failures);
+        self
+    }
+
     /// Computes the summary figures. Prints the first failure to stderr.
     pub fn measured(mut self) -> Measured {
         self.latencies.sort_unstable();
@@ -75,7 +89,7 @@ impl Outcome {
 }
 
 /// Builds the error for a scenario whose setup failed.
-fn setup_failed(failure: Failure) -> Error {
+pub fn setup_failed(failure: Failure) -> Error {
     Error::failed(
         format!("the scenario could not start: {failure}"),
         "The benchmark shop returned an unexpected response. Please report this bug",
