@@ -86,7 +86,8 @@ impl World {
     fn shoppers(&self, setup: &Setup, actions: &mut Vec<Action>) {
         for (number, cart) in (0..).zip(&self.carts) {
             let open = cart.status == CartStatus::Active || setup.has(Mistake::CartNotFrozen);
-            if open && self.next_order_of(setup, number).is_some() {
+            // A checkout with an exhausted code is refused and changes nothing.
+            if open && self.next_order_of(setup, number).is_some() && rules::discounts::allows_checkout(self, setup) {
                 actions.push(Action::CheckOut(number));
             }
             if let (CartStatus::CheckingOut, Some(order)) = (cart.status, cart.order)

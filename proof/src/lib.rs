@@ -2,9 +2,9 @@
 //! steps interleave.
 //!
 //! Decisions are made by the production functions, called through the private module `rules`: `orders::saga::next`,
-//! `products::model::stock::Ledger`, `payments::model` and `cart::model`. Tables, outboxes, queues, leases, workers and
-//! the payment provider are modelled by their guarantees: a transaction is one step, and a crash can happen between any
-//! two steps. Tests on the real system check that PostgreSQL and RabbitMQ provide those guarantees.
+//! `products::model::stock::Ledger`, `payments::model`, `cart::model` and `cart::discounts`. Tables, outboxes, queues,
+//! leases, workers and the payment provider are modelled by their guarantees: a transaction is one step, and a crash can
+//! happen between any two steps. Tests on the real system check that PostgreSQL and RabbitMQ provide those guarantees.
 //!
 //! - [`model`] explores every interleaving in small shops.
 //! - [`simulation`] runs large shops with random actions from a seed.

@@ -2,9 +2,9 @@
 
 use events::topology::{EVENTS, QUEUES};
 use events::{
-    CartCheckoutInitiated, CartReopened, Event, OrderConfirmed, OrderPlaced, PaymentFailed, PaymentProcessed,
-    PaymentRefunded, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, StockReleased,
-    StockReservationFailed, StockReserved,
+    CartCheckoutInitiated, CartReopened, DiscountReleaseRequested, Event, OrderConfirmed, OrderPlaced, PaymentFailed,
+    PaymentProcessed, PaymentRefunded, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested,
+    StockReleased, StockReservationFailed, StockReserved,
 };
 
 /// A service that takes part in a checkout.
@@ -46,6 +46,7 @@ pub enum Kind {
     RefundRequested,
     ReleaseRequested,
     ReopenRequested,
+    DiscountReleaseRequested,
     StockReserved,
     StockRefused,
     StockReleased,
@@ -71,6 +72,7 @@ impl Kind {
             Kind::RefundRequested => RefundRequested::TYPE,
             Kind::ReleaseRequested => ReleaseRequested::TYPE,
             Kind::ReopenRequested => ReopenRequested::TYPE,
+            Kind::DiscountReleaseRequested => DiscountReleaseRequested::TYPE,
             Kind::StockReserved => StockReserved::TYPE,
             Kind::StockRefused => StockReservationFailed::TYPE,
             Kind::StockReleased => StockReleased::TYPE,
@@ -98,7 +100,7 @@ impl Kind {
             Kind::OrderPlaced | Kind::ReleaseRequested => &[Service::Products],
             Kind::PaymentRequested | Kind::RefundRequested => &[Service::Payments],
             Kind::OrderConfirmed => &[Service::Cart, Service::Products],
-            Kind::ReopenRequested => &[Service::Cart],
+            Kind::ReopenRequested | Kind::DiscountReleaseRequested => &[Service::Cart],
             Kind::Poison => &[],
         }
     }
@@ -144,6 +146,7 @@ mod tests {
             Kind::RefundRequested,
             Kind::ReleaseRequested,
             Kind::ReopenRequested,
+            Kind::DiscountReleaseRequested,
             Kind::StockReserved,
             Kind::StockRefused,
             Kind::StockReleased,

@@ -36,6 +36,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             stock: vec![1],
             policies: vec![StockPolicy::Tracked],
             orders: vec![OrderPlan { method, ..one_each(0) }],
+            code_limit: None,
             mistake,
         },
         scope: Scope { outcomes: &[ChargeEntry::Captured], ..coarse },
@@ -45,14 +46,26 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
     vec![
         SmallShop {
             name: "one order, two faults, a deadline and a user command",
-            setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
+            setup: Setup {
+                stock: vec![1],
+                policies: vec![StockPolicy::Tracked],
+                orders: vec![one_each(0)],
+                code_limit: None,
+                mistake,
+            },
             scope: coarse,
             replicas: Replicas { relays: 1, workers: 2 },
             budget: Budget { faults: 2, deadlines: 1, commands: 1 },
         },
         SmallShop {
             name: "one order, two relays that take one step at a time, a fault",
-            setup: Setup { stock: vec![1], policies: vec![StockPolicy::Tracked], orders: vec![one_each(0)], mistake },
+            setup: Setup {
+                stock: vec![1],
+                policies: vec![StockPolicy::Tracked],
+                orders: vec![one_each(0)],
+                code_limit: None,
+                mistake,
+            },
             scope: Scope { relays_in_steps: true, ..coarse },
             replicas: Replicas { relays: 2, workers: 1 },
             budget: Budget { faults: 1, deadlines: 0, commands: 0 },
@@ -63,6 +76,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
                 stock: vec![1],
                 policies: vec![StockPolicy::Tracked],
                 orders: vec![one_each(0), one_each(1)],
+                code_limit: None,
                 mistake,
             },
             scope: coarse,
@@ -75,6 +89,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
                 stock: vec![1],
                 policies: vec![StockPolicy::Tracked],
                 orders: vec![one_each(0), one_each(0)],
+                code_limit: None,
                 mistake,
             },
             scope: coarse,
@@ -87,6 +102,7 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
                 stock: vec![0, 0],
                 policies: vec![StockPolicy::Backorder, StockPolicy::Untracked],
                 orders: vec![OrderPlan { cart: 0, lines: vec![(0, 1), (1, 1)], method: Method::Card }],
+                code_limit: None,
                 mistake,
             },
             scope: coarse,
@@ -95,6 +111,19 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
         },
         waiting("a hosted payment, a fault, and two user commands or late payments", Method::Hosted),
         waiting("a bank transfer, a fault, and two user commands or late payments", Method::Transfer),
+        SmallShop {
+            name: "two shoppers for one use of a code, a fault and a user command",
+            setup: Setup {
+                stock: vec![2],
+                policies: vec![StockPolicy::Tracked],
+                orders: vec![one_each(0), one_each(1)],
+                code_limit: Some(1),
+                mistake,
+            },
+            scope: coarse,
+            replicas: single,
+            budget: Budget { faults: 1, deadlines: 0, commands: 1 },
+        },
     ]
 }
 

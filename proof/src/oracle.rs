@@ -1,5 +1,6 @@
 //! Invariants of the checkout model: those that hold in every state, and those that hold once all work has finished.
 
+use cart::discounts::model::Redemption;
 use cart_client::CartStatus;
 use orders::saga::State;
 use products_client::StockPolicy;
@@ -33,7 +34,26 @@ pub fn violation(world: &World, setup: &Setup) -> Option<Violation> {
     if !carts_are_bought_once(world, setup) {
         return Some("a cart was bought twice");
     }
-    (0..world.sagas.len()).find_map(|order| wrong_with(world, order))
+    wrong_with_code(world, setup).or_else(|| (0..world.sagas.len()).find_map(|order| wrong_with(world, order)))
+}
+
+fn wrong_with_code(world: &World, setup: &Setup) -> Option<Violation> {
+    let limit = setup.code_limit?;
+    let live = world.redemptions.iter().filter(|redemption| is_live(**redemption)).count();
+    if usize::try_from(world.used) != Ok(live) {
+        return Some("a code's counter differs from its live redemptions");
+    }
+    if live > usize::from(limit) {
+        return Some("a code was used more often than its limit");
+    }
+    let lacks_use = |(saga, redemption): (&Option<State>, &Option<Redemption>)| {
+        saga.as_ref().is_some_and(is_sold) && !is_live(*redemption)
+    };
+    world.sagas.iter().zip(&world.redemptions).any(lacks_use).then_some("an order was sold without a use of its code")
+}
+
+fn is_live(redemption: Option<Redemption>) -> bool {
+    matches!(redemption, Some(Redemption::Held | Redemption::Confirmed))
 }
 
 fn needs_stock(setup: &Setup, order: usize) -> bool {
@@ -147,6 +167,10 @@ fn unfinished_order(world: &World, order: usize) -> Option<Violation> {
     }
     if is_sold(state) != committed {
         return Some("an order's status and its stock reservation disagree on whether it is sold");
+    }
+    let expected = if is_sold(state) { Redemption::Confirmed } else { Redemption::Released };
+    if world.redemptions.get(order).is_some_and(|redemption| *redemption != Some(expected)) {
+        return Some("a sold order did not confirm its use of a code, or an unsold one did not release it");
     }
     if !is_sold(state) && unflagged(world, order) > 0 {
         return Some("the money of an unsold order was neither refunded nor flagged");

@@ -11,6 +11,8 @@ pub struct Setup {
     pub policies: Vec<StockPolicy>,
     /// The planned orders, by order number.
     pub orders: Vec<OrderPlan>,
+    /// The usage limit of a discount code that is on every cart; `None` if there is no code.
+    pub code_limit: Option<u8>,
     /// The injected bug, if any.
     pub mistake: Option<Mistake>,
 }
@@ -86,11 +88,17 @@ pub enum Mistake {
     CancelledWithoutRefund,
     /// A cart can be checked out again while it is checking out.
     CartNotFrozen,
+    /// A checkout takes a use of a code without reading its counter.
+    NoUsageLimit,
+    /// Every request to release a use lowers the counter, even if the use is already released.
+    UseReleasedTwice,
+    /// A cancelled order does not ask for the release of its use.
+    CancelledKeepsUse,
 }
 
 impl Mistake {
     /// All injectable bugs.
-    pub const ALL: [Mistake; 17] = [
+    pub const ALL: [Mistake; 20] = [
         Mistake::NoIdempotencyRecord,
         Mistake::AcknowledgeBeforeCommit,
         Mistake::FailureRecordedAsProcessed,
@@ -108,5 +116,8 @@ impl Mistake {
         Mistake::UndoneInForwardOrder,
         Mistake::CancelledWithoutRefund,
         Mistake::CartNotFrozen,
+        Mistake::NoUsageLimit,
+        Mistake::UseReleasedTwice,
+        Mistake::CancelledKeepsUse,
     ];
 }

@@ -66,7 +66,7 @@ pub fn simulate(seed: u64, mistake: Option<Mistake>) -> Result<Report, Box<Broke
 impl Run {
     fn new(seed: u64, mistake: Option<Mistake>) -> Run {
         let mut random = SmallRng::seed_from_u64(seed);
-        let setup = shop(&mut random, mistake);
+        let setup = shop(&mut random, code_limit(seed), mistake);
         let outcomes: &[ChargeEntry] = &[ChargeEntry::Captured, ChargeEntry::Captured, ChargeEntry::Declined];
         let scope = Scope { relays_in_steps: random.random_bool(0.5), outcomes };
         let replicas = Replicas { relays: random.random_range(1..=3), workers: random.random_range(1..=3) };
@@ -166,8 +166,13 @@ impl Run {
     }
 }
 
+/// Gives every fourth shop a code with one to three uses.
+fn code_limit(seed: u64) -> Option<u8> {
+    seed.is_multiple_of(4).then_some(1 + (seed % 3) as u8)
+}
+
 /// Generates a shop with little stock and many competing orders, whose lines are in random order.
-fn shop(random: &mut SmallRng, mistake: Option<Mistake>) -> Setup {
+fn shop(random: &mut SmallRng, code_limit: Option<u8>, mistake: Option<Mistake>) -> Setup {
     let products = random.random_range(1..=3_u8);
     let stock = (0..products).map(|_| random.random_range(0..=8)).collect();
     let carts = random.random_range(1..=5_u8);
@@ -192,5 +197,5 @@ fn shop(random: &mut SmallRng, mistake: Option<Mistake>) -> Setup {
         1 => StockPolicy::Backorder,
         _ => StockPolicy::Tracked,
     };
-    Setup { stock, policies: (0..products).map(policy).collect(), orders, mistake }
+    Setup { stock, policies: (0..products).map(policy).collect(), orders, code_limit, mistake }
 }

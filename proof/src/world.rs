@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cart::discounts::model::Redemption;
 use cart_client::CartStatus;
 use orders::saga::State;
 use payments_client::{PaymentStatus, RefundStatus};
@@ -15,6 +16,10 @@ use crate::setup::{Method, Setup};
 pub struct World {
     /// Cart rows, by cart number.
     pub carts: Vec<CartRow>,
+    /// The counter of the discount code.
+    pub used: i16,
+    /// Redemptions of the discount code, by order number. Empty if there is no code.
+    pub redemptions: Vec<Option<Redemption>>,
     /// Available stock, by product number.
     pub shelf: Vec<i16>,
     /// Stock reservations, by order number.
@@ -209,6 +214,8 @@ impl World {
         let orders = setup.orders.len();
         World {
             carts: vec![CartRow { status: CartStatus::Active, order: None }; setup.carts()],
+            used: 0,
+            redemptions: vec![None; if setup.code_limit.is_some() { orders } else { 0 }],
             shelf: setup.stock.iter().map(|units| i16::from(*units)).collect(),
             holds: vec![None; orders],
             sagas: vec![None; orders],

@@ -4,7 +4,7 @@ use cart::model::{CartState, Checkout, StoredCart};
 use cart_client::{CartItem, CartStatus};
 use events::{CartId, CartItemId, Money, OrderId, ProductId, UserId};
 
-use super::{EUR, id};
+use super::{EUR, discounts, id};
 use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};
 use crate::world::{CartRow, World};
@@ -13,22 +13,26 @@ use crate::world::{CartRow, World};
 pub(crate) fn check_out(world: &mut World, setup: &Setup, cart: u8, next: Option<u8>) -> Option<(u8, Vec<Kind>)> {
     let row = world.carts[usize::from(cart)];
     if setup.has(Mistake::CartNotFrozen) && row.status == CartStatus::CheckingOut {
-        return begin(world, cart, next?);
+        return begin(world, setup, cart, next?);
     }
     match stored(cart, row).checkout(UserId(id(cart))) {
-        Ok(Checkout::Begin) => begin(world, cart, next?),
+        Ok(Checkout::Begin) => begin(world, setup, cart, next?),
         Ok(Checkout::Begun(_)) => Some((row.order?, Vec::new())),
         Err(_) => None,
     }
 }
 
-fn begin(world: &mut World, cart: u8, order: u8) -> Option<(u8, Vec<Kind>)> {
+fn begin(world: &mut World, setup: &Setup, cart: u8, order: u8) -> Option<(u8, Vec<Kind>)> {
+    discounts::redeem(world, setup, order)?;
     world.carts[usize::from(cart)] = CartRow { status: CartStatus::CheckingOut, order: Some(order) };
     Some((order, vec![Kind::CheckoutInitiated]))
 }
 
 /// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn handle(world: &mut World, message: Message) -> Vec<Kind> {
+    if message.kind == Kind::DiscountReleaseRequested {
+        return Vec::new();
+    }
     let order_id = OrderId(id(message.order));
     let Some(cart) = world.carts.iter_mut().find(|cart| cart.order == Some(message.order)) else {
         // The cart already belongs to another order.

@@ -2,6 +2,7 @@
 //! the production function, and convert the result back.
 
 pub(crate) mod cart;
+pub(crate) mod discounts;
 pub(crate) mod orders;
 pub(crate) mod payments;
 pub(crate) mod products;
@@ -36,7 +37,10 @@ pub(crate) fn apply(
         return Err(Refusal::Reject);
     }
     match service {
-        Service::Cart => Ok(cart::handle(world, message)),
+        Service::Cart => {
+            discounts::handle(world, setup, message);
+            Ok(cart::handle(world, message))
+        }
         Service::Orders => orders::handle(world, setup, message),
         Service::Products => products::handle(world, setup, message),
         Service::Payments => Ok(payments::handle(world, setup, message)),

@@ -25,6 +25,7 @@ pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Resu
         | Kind::RefundRequested
         | Kind::ReleaseRequested
         | Kind::ReopenRequested
+        | Kind::DiscountReleaseRequested
         | Kind::Poison => return Err(Refusal::Reject),
     };
     // `POST /orders` usually created the order already. If the service crashed before that, the event creates it.
@@ -40,11 +41,12 @@ pub(crate) fn feed(world: &mut World, setup: &Setup, order: u8, input: Input) ->
     let state = world.sagas[usize::from(order)].as_mut()?;
     Some(next(setup, state, input).map(|transition| {
         *state = transition.to;
-        transition.commands.iter().filter_map(|command| said_by(*command)).collect()
+        transition.commands.iter().filter_map(|command| said_by(setup, *command)).collect()
     }))
 }
 
-fn said_by(command: Command) -> Option<Kind> {
+fn said_by(setup: &Setup, command: Command) -> Option<Kind> {
+    let releases_use = setup.code_limit.is_some() && !setup.has(Mistake::CancelledKeepsUse);
     match command {
         Command::Place => Some(Kind::OrderPlaced),
         Command::RequestPayment => Some(Kind::PaymentRequested),
@@ -52,7 +54,8 @@ fn said_by(command: Command) -> Option<Kind> {
         Command::Ask(Undo::Refund) => Some(Kind::RefundRequested),
         Command::Ask(Undo::Release) => Some(Kind::ReleaseRequested),
         Command::Ask(Undo::Reopen) => Some(Kind::ReopenRequested),
-        Command::Fail | Command::RollBack | Command::EndCancelled | Command::Ship | Command::Deliver => None,
+        Command::EndCancelled => releases_use.then_some(Kind::DiscountReleaseRequested),
+        Command::Fail | Command::RollBack | Command::Ship | Command::Deliver => None,
     }
 }
 

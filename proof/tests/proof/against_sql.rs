@@ -69,7 +69,8 @@ impl Both {
         let orders =
             (0..3).map(|order| OrderPlan { cart: order % 2, lines: vec![(0, 1)], method: Method::Card }).collect();
         let policies = vec![products_client::StockPolicy::Tracked];
-        let setup = Setup { stock: vec![random.random_range(0..=2)], policies, orders, mistake: None };
+        let setup =
+            Setup { stock: vec![random.random_range(0..=2)], policies, orders, code_limit: None, mistake: None };
         let budget = Budget { faults: 20, deadlines: 2, commands: 2 };
         let world = World::new(&setup, Replicas { relays: 2, workers: 2 }, budget);
         for (_, schema) in SCHEMAS {

@@ -68,4 +68,7 @@ noticed! {
     undos_in_forward_order_are_noticed: UndoneInForwardOrder;
     a_cancellation_without_refund_is_noticed: CancelledWithoutRefund;
     a_cart_that_is_not_frozen_is_noticed: CartNotFrozen;
+    an_ignored_usage_limit_is_noticed: NoUsageLimit;
+    a_use_released_twice_is_noticed: UseReleasedTwice;
+    a_cancelled_order_that_keeps_its_use_is_noticed: CancelledKeepsUse;
 }

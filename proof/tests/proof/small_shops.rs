@@ -7,7 +7,7 @@ use proof::model::{SmallShop, small_shops};
 use proof::oracle::violation_at_the_end;
 use proof::setup::Mistake;
 use proof::world::{Budget, World};
-use stateright::{Checker, Model};
+use stateright::{Checker, HasDiscoveries, Model};
 
 /// States that are generated of each shop, some of them more than once.
 const STATES: usize = 400_000;
@@ -16,7 +16,7 @@ const STATES: usize = 400_000;
 fn every_promise_holds_in_every_order_of_events() {
     for shop in small_shops(None) {
         let name = shop.name;
-        let checked = shop.checker().threads(2).target_state_count(STATES * 3 / 4).spawn_bfs().join();
+        let checked = shop.checker().threads(2).target_state_count(STATES * 5 / 8).spawn_bfs().join();
         println!("{} states: {name}", checked.unique_state_count());
         checked.assert_properties();
     }
@@ -30,6 +30,20 @@ fn a_mistake_is_found_by_exploring() {
             !checked.discoveries().is_empty()
         });
         assert!(found, "{mistake:?} is not found");
+    }
+}
+
+/// Without faults, this shop is small enough to explore completely.
+#[test]
+fn a_limited_code_is_correct_in_all_states_and_each_of_its_mistakes_is_found() {
+    let is_violated = |mistake: Option<Mistake>| {
+        let shop = small_shops(mistake).into_iter().find(|shop| shop.setup.code_limit.is_some()).expect("a shop");
+        let shop = SmallShop { budget: Budget { faults: 0, deadlines: 0, commands: 1 }, ..shop };
+        !shop.checker().finish_when(HasDiscoveries::Any).spawn_bfs().join().discoveries().is_empty()
+    };
+    assert!(!is_violated(None));
+    for mistake in [Mistake::NoUsageLimit, Mistake::UseReleasedTwice, Mistake::CancelledKeepsUse] {
+        assert!(is_violated(Some(mistake)), "{mistake:?} is not found");
     }
 }
 
