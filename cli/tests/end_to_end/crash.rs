@@ -1,5 +1,6 @@
 //! Crash recovery: after kill -9 during two hundred checkouts, every order finishes and the invariants hold.
 
+mod discounts;
 mod hosted;
 
 use std::cell::Cell;

@@ -70,6 +70,45 @@ const BREAKS: &[(&str, &str)] = &[
         r#"UPDATE cart.saga_states SET payload = jsonb_set(payload, '{total,amount}', '"0.00"')"#,
     ),
     (
+        "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
+        "UPDATE orders.order_items SET discount = 0",
+    ),
+    (
+        "an order's stored lines, shipping and tax add up to its total and its tax",
+        "UPDATE orders.order_items SET gross = gross + 0.01",
+    ),
+    (
+        "an order's stored lines, shipping and tax add up to its total and its tax",
+        "UPDATE orders.order_items SET tax = tax + 0.01",
+    ),
+    (
+        "an order's stored lines, shipping and tax add up to its total and its tax",
+        r#"UPDATE orders.orders
+           SET price_details = price_details || '{"tax_lines": [{"net": {"amount": "1"}, "amount": {"amount": "0"}}]}'"#,
+    ),
+    ("a limited discount counts its live redemptions", "UPDATE cart.discounts SET used = used + 1"),
+    ("a limited discount counts its live redemptions", "UPDATE cart.discounts SET used = used - 1"),
+    (
+        "a confirmed order has one confirmed use of each of its discounts, and any other order has none",
+        "UPDATE cart.redemptions SET state = 'held' WHERE state = 'confirmed'",
+    ),
+    (
+        "a confirmed order has one confirmed use of each of its discounts, and any other order has none",
+        "DELETE FROM cart.redemptions; UPDATE cart.discounts SET used = 0",
+    ),
+    (
+        "a confirmed order has one confirmed use of each of its discounts, and any other order has none",
+        "UPDATE cart.redemptions SET state = 'held'
+         WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'COMPENSATED');
+         UPDATE cart.discounts SET used = used + 1",
+    ),
+    (
+        "a confirmed order has one confirmed use of each of its discounts, and any other order has none",
+        "UPDATE cart.redemptions SET state = 'confirmed'
+         WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'CANCELLED');
+         UPDATE cart.discounts SET used = used + 1",
+    ),
+    (
         "no payment page still takes money",
         "INSERT INTO payments.test_provider_pages (key, token, order_id, amount, currency)
          VALUES (gen_random_uuid(), 'left open', gen_random_uuid(), 1, 'EUR')",

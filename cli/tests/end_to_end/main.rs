@@ -34,6 +34,7 @@ mod order_search;
 mod paging;
 mod personal_data;
 mod plans;
+mod prices;
 mod pruning;
 mod published;
 mod release;

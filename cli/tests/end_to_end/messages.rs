@@ -20,6 +20,8 @@ const STATE: &[(&str, &str)] = &[
     ("cart.carts", "id, user_id, status, total, version"),
     ("cart.cart_items", "id, cart_id, product_id, quantity, price"),
     ("cart.inventory_locks", "cart_id, product_id, quantity, status"),
+    ("cart.discounts", "id, used"),
+    ("cart.redemptions", "discount_id, order_id, state"),
     ("orders.orders", "id, status, total, version, failure_code"),
     ("orders.saga_states", "id, status, compensation_log, asked"),
     ("orders.compensation_log", "id, compensation_event, status"),
@@ -33,18 +35,19 @@ const STATE: &[(&str, &str)] = &[
     ("payments.events", "event_id"),
 ];
 
-/// One confirmed, one compensated and one cancelled order, so that every kind of event was published.
+/// Places confirmed, compensated and cancelled orders with a limited code, so that every kind of event is published.
 pub async fn trade(shop: &Shop) {
-    let product = shop.client().signed_in(Role::Admin).create_product("Oolong", "4.20", 50).await;
+    let admin = shop.client().signed_in(Role::Admin);
+    let (product, code) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_code("10", 5).await);
     let shopper = shop.client().signed_in(Role::User);
     for (method, end) in
         [("pm_card_visa", "CONFIRMED"), ("pm_card_chargeDeclined", "COMPENSATED"), ("pm_card_visa", "CONFIRMED")]
     {
-        let cart = shopper.cart_with(&product, 1).await;
+        let cart = shopper.cart_with_code(&product, &code).await;
         let order = shopper.checkout(&cart, method).await;
         shopper.order_in(&order, &[end], SOON).await;
     }
-    let cart = shopper.cart_with(&product, 1).await;
+    let cart = shopper.cart_with_code(&product, &code).await;
     let order = shopper.checkout(&cart, "pm_card_visa").await;
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     let cancel = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { order { status } } }";

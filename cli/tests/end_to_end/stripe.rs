@@ -60,6 +60,15 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
 
     let declined = shopper.checkout(&cart, "pm_card_chargeDeclined").await;
     assert_eq!(shopper.order_in(&declined, &["COMPENSATED"], SOON).await["failureCode"], "PAYMENT_DECLINED");
+
+    // A discount lowers the total to 0.25, which is below Stripe's minimum.
+    let admin = shop.client().signed_in(Role::Admin);
+    let code = admin.create_code("98", 1).await;
+    let small = shopper.checkout(&shopper.cart_with_code(&product, &code).await, "pm_card_visa").await;
+    let small = shopper.order_in(&small, &["COMPENSATED"], SOON).await;
+    assert_eq!(small["failureCode"], "AMOUNT_TOO_SMALL");
+    assert!(small["failureReason"].as_str().is_some_and(|reason| reason.contains("minimum")), "{small}");
+    admin.wait_for_uses(&code, 0).await;
     assert_eq!(held(&stripe).await, 0);
 
     let order = shopper.checkout(&cart, "pm_card_visa").await;

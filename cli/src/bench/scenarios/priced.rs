@@ -20,11 +20,9 @@ const LIMIT: u32 = 1_000_000;
 /// The uses of discount `$1`, and the orders with it that are confirmed, priced by all the rules, and paid in full.
 const BOOKS: &str = "SELECT (SELECT used::bigint FROM cart.discounts WHERE id = $1) AS used, count(*) AS correct
     FROM cart.redemptions r JOIN orders.orders o ON o.id = r.order_id JOIN payments.payments p ON p.order_id = o.id
-    JOIN orders.saga_states s ON s.order_id = o.id
     WHERE r.discount_id = $1 AND r.state <> 'released' AND o.status = 'CONFIRMED' AND p.captured = o.total
-      AND o.shipping_total = 9.90 AND jsonb_array_length(s.payload #> '{breakdown,tax_lines}') = 2
-      AND o.total = o.shipping_total + (SELECT sum((line #>> '{gross,amount}')::numeric)
-                                        FROM jsonb_array_elements(s.payload #> '{breakdown,lines}') AS line)";
+      AND o.shipping_total = 9.90 AND jsonb_array_length(o.price_details -> 'tax_lines') = 2
+      AND o.total = o.shipping_total + (SELECT sum(gross) FROM orders.order_items WHERE order_id = o.id)";
 
 /// The purchases that priced ones are compared with.
 #[derive(Clone, Copy)]

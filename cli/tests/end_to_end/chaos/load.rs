@@ -36,6 +36,13 @@ pub struct Load {
     progress: Arc<Progress>,
 }
 
+/// The products on sale, and a limited discount code.
+#[derive(Clone)]
+struct Goods {
+    products: Vec<String>,
+    code: String,
+}
+
 #[derive(Default)]
 struct Progress {
     /// Orders that somebody is going to place.
@@ -61,13 +68,16 @@ impl Load {
             let data = admin.graphql(update, json!({"input": {"id": product, "stockPolicy": policy}})).await;
             assert_eq!(data["updateProduct"]["product"]["stockPolicy"], policy);
         }
+        // Every order may use the code, so no checkout is refused.
+        let code = admin.create_code("10", orders).await.text;
+        let goods = Goods { products, code };
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
         for number in 0..AT_ONCE {
-            let (products, progress, client) = (products.clone(), Arc::clone(&progress), shop.client());
+            let (goods, progress, client) = (goods.clone(), Arc::clone(&progress), shop.client());
             let random = SmallRng::seed_from_u64(seed.wrapping_add(number as u64));
             let pages = Pages::of(shop);
-            shoppers.spawn(async move { shop_on(client, &pages, products, orders, random, &progress).await });
+            shoppers.spawn(async move { shop_on(client, &pages, goods, orders, random, &progress).await });
         }
         Load { shoppers, progress }
     }
@@ -106,7 +116,7 @@ impl Load {
 async fn shop_on(
     client: Client,
     pages: &Pages,
-    products: Vec<String>,
+    goods: Goods,
     orders: usize,
     mut random: SmallRng,
     progress: &Progress,
@@ -122,7 +132,7 @@ async fn shop_on(
         progress.begun.fetch_add(1, Ordering::Relaxed);
         progress.changed.notify_waiters();
         let shopper = client.signed_in(Role::User);
-        let mut promise = buy(&shopper, pages, &products, &mut random).await;
+        let mut promise = buy(&shopper, pages, &goods, &mut random).await;
         if number.is_multiple_of(SEEN_LIVE) {
             look_on(&shopper, &mut promise).await;
         }
@@ -134,9 +144,9 @@ async fn shop_on(
 }
 
 /// One journey: one to three products in any order, a payment method, perhaps second thoughts.
-async fn buy(shopper: &Client, pages: &Pages, products: &[String], random: &mut SmallRng) -> Promise {
+async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallRng) -> Promise {
     let lines = random.random_range(1..=3);
-    let mut wanted: Vec<&String> = products.sample(random, lines).collect();
+    let mut wanted: Vec<&String> = goods.products.sample(random, lines).collect();
     wanted.shuffle(random);
     let mut hung_up = false;
     let mut cart = None;
@@ -152,6 +162,12 @@ async fn buy(shopper: &Client, pages: &Pages, products: &[String], random: &mut 
         cart = Some(insist(ask, random, &mut hung_up).await);
     }
     let cart = cart.expect("at least one product");
+    if random.random_bool(0.3) {
+        let input = json!({"cartId": cart, "code": goods.code});
+        let apply =
+            || async { shopper.try_mutate("ApplyDiscountCode", "", input.clone()).await.map(|_| String::new()) };
+        Box::pin(insist(apply, random, &mut hung_up)).await;
+    }
     let method = *METHODS.choose(random).expect("there are methods");
     let key = Uuid::new_v4().to_string();
     let check_out = || async {

@@ -1,6 +1,7 @@
 //! A real shop for end-to-end tests: the binary `prost`, in one process or one per service, on real servers.
 
 pub mod client;
+pub mod discounts;
 pub mod hosted;
 pub mod oracle;
 pub mod promises;

@@ -45,8 +45,42 @@ const RULES: &[(&str, &str)] = &[
     (
         "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
         "SELECT o.id::text FROM orders.orders o LEFT JOIN cart.saga_states agreed ON agreed.order_id = o.id
-         WHERE o.subtotal <> (SELECT sum(price * quantity) FROM orders.order_items i WHERE i.order_id = o.id)
+         WHERE o.subtotal <> (SELECT sum(price * quantity - discount) FROM orders.order_items i WHERE i.order_id = o.id)
             OR o.total > (agreed.payload #>> '{total,amount}')::numeric",
+    ),
+    (
+        "an order's stored lines, shipping and tax add up to its total and its tax",
+        "SELECT o.id::text FROM orders.orders o,
+         LATERAL (SELECT sum(gross) AS gross, sum(tax) AS tax FROM orders.order_items WHERE order_id = o.id) goods,
+         LATERAL (SELECT coalesce(sum((part #>> '{gross,amount}')::numeric), 0) AS gross,
+                         coalesce(sum((part #>> '{tax,amount}')::numeric), 0) AS tax
+                  FROM jsonb_array_elements(o.price_details -> 'shipping_parts') AS part) shipping,
+         LATERAL (SELECT sum((rate #>> '{net,amount}')::numeric) AS net, sum((rate #>> '{amount,amount}')::numeric) AS tax
+                  FROM jsonb_array_elements(o.price_details -> 'tax_lines') AS rate) rates
+         WHERE o.priced_subtotal = o.subtotal
+           AND (goods.gross + shipping.gross IS DISTINCT FROM o.total
+                OR goods.tax + shipping.tax IS DISTINCT FROM o.tax_total + o.included_tax
+                OR rates.tax <> o.tax_total + o.included_tax OR rates.net + rates.tax <> o.total)",
+    ),
+    (
+        "a limited discount counts its live redemptions",
+        "SELECT d.id || ' ' || d.used FROM cart.discounts d
+         WHERE d.usage_limit IS NOT NULL
+           AND (d.used > d.usage_limit
+                OR d.used <> (SELECT count(*) FROM cart.redemptions r WHERE r.discount_id = d.id AND r.state <> 'released'))",
+    ),
+    (
+        "a confirmed order has one confirmed use of each of its discounts, and any other order has none",
+        // A confirmed use outlives its order, which may be deleted.
+        "WITH due AS (
+             SELECT o.id AS order_id, (discount ->> 'id')::uuid AS discount_id
+             FROM orders.orders o, jsonb_array_elements(o.price_details -> 'discounts') AS discount
+             WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')),
+         live AS (
+             SELECT order_id, discount_id, state FROM cart.redemptions r
+             WHERE state = 'held' OR (state = 'confirmed' AND EXISTS (SELECT FROM orders.orders o WHERE o.id = r.order_id)))
+         SELECT order_id || ' ' || coalesce(live.state, 'no use') FROM due FULL JOIN live USING (order_id, discount_id)
+         WHERE due.order_id IS NULL OR live.state IS DISTINCT FROM 'confirmed'",
     ),
     (
         "an order that is not confirmed keeps no money in the provider's books",

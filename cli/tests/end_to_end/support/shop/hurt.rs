@@ -62,7 +62,11 @@ impl Shop {
 
     /// Starts a second instance of a service on another port, with its own relay, consumers and workers.
     pub fn start_twin(&mut self, service: &str) {
-        let port = reserve_ports().start.to_string();
+        self.start_twin_on(service, &reserve_ports().start.to_string());
+    }
+
+    /// Like `start_twin`, on the given port.
+    pub fn start_twin_on(&mut self, service: &str, port: &str) {
         let mut command = self.command(&["serve", service]);
         let child = command.env(format!("{}_PORT", service.to_uppercase()), port).spawn().expect("start prost");
         self.processes.insert(twin(service), child);
