@@ -178,7 +178,19 @@ export const consoleRoutes = [
   { name: 'console-pages', path: '/console/pages' },
   { name: 'console-page-new', path: '/console/pages/new' },
   { name: 'console-withdrawals', path: '/console/withdrawals' },
+  { name: 'console-discounts', path: '/console/discounts' },
+  {
+    name: 'console-discount-new',
+    path: '/console/discounts/new',
+    prepare: async (page) => {
+      await page.getByRole('radio', { name: 'Products' }).click()
+      await page.getByLabel('Applies to').selectOption('Specific products or categories')
+      await page.getByRole('button', { name: 'Save' }).click()
+      await page.getByText('Choose at least one product or category.').waitFor()
+    },
+  },
   { name: 'console-destinations', path: '/console/destinations', prepare: showDestinations },
+  { name: 'console-shipping-method', ...asks({ path: '/console/destinations', prepare: showDestinations }, 'Add shipping method') },
   { name: 'console-destination', ...asks({ path: '/console/destinations' }, 'Add shipping zone') },
   {
     name: 'console-settings',
@@ -222,20 +234,31 @@ async function showDestinations(page) {
     freeFrom: freeFrom && { __typename: 'Money', amount: freeFrom, currencyCode: 'EUR' },
     taxPercent,
     taxIncluded,
-    updatedAt: '2026-11-20T09:30:00Z',
+    shippingTax: 'PROPORTIONAL',
   })
   const destinations = [
     to('DE', '4.90', '50.00', '19', true),
     to('US', '30.00', null, '8.25', false),
     to(null, '45.00', null, '0', true),
   ]
+  const unset = ['name', 'description', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
+  const shippingMethods = destinations.map(({ countryCode, shipping, freeFrom }) => ({
+    __typename: 'ShippingMethod',
+    id: `default-${countryCode}`,
+    countryCode,
+    isDefault: true,
+    pickup: false,
+    price: shipping,
+    freeFrom,
+    ...Object.fromEntries(unset.map((name) => [name, null])),
+  }))
   await page.route('**/graphql', (route) =>
     route.request().postDataJSON()?.operationName === 'DestinationTable'
-      ? route.fulfill({ json: { data: { destinations } } })
+      ? route.fulfill({ json: { data: { destinations, shippingMethods } } })
       : route.continue(),
   )
   await page.reload()
-  await page.getByRole('cell', { name: 'Rest of world', exact: true }).waitFor()
+  await page.getByRole('heading', { name: 'Rest of world, EUR' }).waitFor()
 }
 
 /** Two who change the same product: the page's save comes second. */

@@ -15,6 +15,7 @@ const pages = computed(() => [
   { name: 'console-withdrawals', text: 'consoleWithdrawals.title', icon: 'i-lucide-undo-2', count: 0 },
   { name: 'console-products', text: 'console.products', icon: 'i-lucide-package', count: 0 },
   { name: 'console-categories', text: 'console.categories', icon: 'i-lucide-shapes', count: 0 },
+  { name: 'console-discounts', text: 'consoleDiscounts.title', icon: 'i-lucide-ticket-percent', count: 0 },
   { name: 'console-destinations', text: 'console.destinations', icon: 'i-lucide-truck', count: 0 },
   { name: 'console-customers', text: 'console.customers', icon: 'i-lucide-users-round', count: 0 },
   { name: 'console-pages', text: 'consolePages.title', icon: 'i-lucide-file-text', count: 0 },

@@ -93,6 +93,25 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'console.categories' },
       },
       {
+        path: 'discounts',
+        name: 'console-discounts',
+        component: () => import('./discounts/DiscountsPage.vue'),
+        meta: { title: 'consoleDiscounts.title' },
+      },
+      {
+        path: 'discounts/new',
+        name: 'console-discount-new',
+        component: () => import('./discounts/NewDiscountPage.vue'),
+        meta: { title: 'consoleDiscounts.new' },
+      },
+      {
+        path: 'discounts/:id',
+        name: 'console-discount',
+        component: () => import('./discounts/DiscountPage.vue'),
+        props: true,
+        meta: { title: 'consoleDiscounts.discount' },
+      },
+      {
         path: 'destinations',
         name: 'console-destinations',
         component: () => import('./destinations/DestinationsPage.vue'),

@@ -2,56 +2,44 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { taxKindOf } from '@/checkout/destinations'
-import type { ResultOf } from '@/graphql/tada'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import MoneyText from '@/ui/MoneyText.vue'
-import { isZero } from '@/ui/money'
-import { numberFormat } from '@/ui/numberFormat'
-import { useFormat } from '@/ui/useFormat'
-import DataTable from '../parts/DataTable.vue'
+import LoadingLines from '../parts/LoadingLines.vue'
 import PageHead from '../parts/PageHead.vue'
-import TimeText from '../parts/TimeText.vue'
+import { usePercentText } from '../parts/usePercentText'
 import { usePolledQuery } from '../parts/usePolledQuery'
 import { keyOf } from './destinationForm'
 import { DestinationTableQuery } from './documents'
+import type { Zone } from './methodForm'
 import RemoveDestinationDialog from './RemoveDestinationDialog.vue'
 import SetDestinationDialog from './SetDestinationDialog.vue'
 import { useDestinationNames } from './useDestinationNames'
+import ZoneMethods from './ZoneMethods.vue'
 
-/** Where the shop sends to, what that costs, and which tax is due there. */
-type Row = ResultOf<typeof DestinationTableQuery>['destinations'][number]
-
+/** The shipping zones, each with its tax settings and shipping methods. */
 const EVERY_MS = 10_000
 
 const { t } = useI18n()
-const { region } = useFormat()
+const percent = usePercentText()
 const { nameOf } = useDestinationNames()
-const { data, error, fetching, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
+const { data, error, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
 const rows = computed(() => data.value?.destinations ?? [])
 
-const columns = computed(() => [
-  { id: 'country', header: t('consoleDestinations.country') },
-  { id: 'shipping', header: t('consoleDestinations.shipping'), numeric: true },
-  { id: 'freeFrom', header: t('consoleDestinations.freeFrom'), numeric: true, class: 'max-sm:hidden' },
-  { id: 'tax', header: t('consoleDestinations.tax') },
-  { id: 'updated', header: t('consoleDestinations.updated'), numeric: true, class: 'max-md:hidden' },
-  { id: 'acts', header: t('consoleDestinations.acts'), hideHeader: true, class: 'w-0' },
-])
+const methodsOf = (zone: Zone) =>
+  (data.value?.shippingMethods ?? [])
+    .filter(({ countryCode, price }) => keyOf({ countryCode, shipping: price }) === keyOf(zone))
+    .sort((one, other) => Number(other.isDefault) - Number(one.isDefault))
 
-const percent = (text: string) =>
-  numberFormat(region.value, { style: 'unit', unit: 'percent', maximumFractionDigits: 3 }).format(text as `${number}`)
-
-function taxText(row: Row) {
+function taxText(row: Zone) {
   const kind = taxKindOf(row)
   return kind ? t(`consoleDestinations.taxKind.${kind}`, { percent: percent(row.taxPercent) }) : t('console.none')
 }
 
 const isSetting = ref(false)
 /** What is changed; null for a new one. */
-const changing = shallowRef<Row | null>(null)
-const removing = shallowRef<Row | null>(null)
+const changing = shallowRef<Zone | null>(null)
+const removing = shallowRef<Zone | null>(null)
 
-function set(row: Row | null) {
+function set(row: Zone | null) {
   changing.value = row
   isSetting.value = true
 }
@@ -67,56 +55,36 @@ function finish() {
 }
 
 /** Two destinations may share a country, each for carts in its currency. */
-const labelOf = ({ countryCode, shipping }: Row) => ({ country: nameOf(countryCode), currency: shipping.currencyCode })
+const labelOf = ({ countryCode, shipping }: Zone) => ({ country: nameOf(countryCode), currency: shipping.currencyCode })
 </script>
 
 <template>
   <PageHead :title="$t('console.destinations')" :text="$t('consoleDestinations.lead')">
+    <UButton to="/console/taxes" color="neutral" variant="outline" icon="i-lucide-percent">{{ $t('consoleDestinations.toTaxes') }}</UButton>
     <UButton icon="i-lucide-plus" :disabled="!data" @click="set(null)">{{ $t('consoleDestinations.new') }}</UButton>
   </PageHead>
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
-    :columns="columns"
-    :label="$t('console.destinations')"
-    :row-key="keyOf"
-    :fetching="fetching"
-    :empty="{ title: $t('consoleDestinations.empty.title'), text: $t('consoleDestinations.empty.text') }"
-  >
-    <template #country="{ row }">
-      <span class="font-medium text-highlighted">{{ nameOf(row.countryCode) }}</span>
-    </template>
-    <template #shipping="{ row }">
-      <MoneyText :value="row.shipping" />
-    </template>
-    <template #freeFrom="{ row }">
-      <MoneyText v-if="row.freeFrom && !isZero(row.shipping.amount)" :value="row.freeFrom" />
-      <template v-else>–</template>
-    </template>
-    <template #tax="{ row }">{{ taxText(row) }}</template>
-    <template #updated="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
-    <template #acts="{ row }">
-      <div class="flex">
-        <UButton
-          icon="i-lucide-pencil"
-          color="neutral"
-          variant="ghost"
-          size="sm"
-          :aria-label="$t('consoleDestinations.changeOf', labelOf(row))"
-          @click="set(row)"
-        />
-        <UButton
-          icon="i-lucide-trash-2"
-          color="neutral"
-          variant="ghost"
-          size="sm"
-          :aria-label="$t('consoleDestinations.removeOf', labelOf(row))"
-          @click="removing = row"
-        />
+  <LoadingLines v-else-if="!data" :count="6" />
+  <div v-else-if="rows.length === 0" class="border-t border-default py-10">
+    <p class="font-semibold text-highlighted">{{ $t('consoleDestinations.empty.title') }}</p>
+    <p class="mt-1 max-w-prose text-sm text-muted">{{ $t('consoleDestinations.empty.text') }}</p>
+  </div>
+  <section v-for="row in rows" :key="keyOf(row)" :aria-label="$t('consoleDestinations.zone', labelOf(row))" class="max-w-4xl border-t border-default py-5">
+    <div class="flex items-start justify-between gap-3">
+      <div class="min-w-0">
+        <h2 class="font-semibold text-highlighted">{{ $t('consoleDestinations.zone', labelOf(row)) }}</h2>
+        <p class="mt-0.5 text-sm text-muted">
+          {{ $t('consoleDestinations.tax') }}: {{ taxText(row) }} ·
+          {{ $t('consoleDestinations.shippingTax') }}: {{ $t(`consoleDestinations.shippingTaxes.${row.shippingTax}`) }}
+        </p>
       </div>
-    </template>
-  </DataTable>
+      <div class="flex shrink-0">
+        <UButton icon="i-lucide-pencil" color="neutral" variant="ghost" size="sm" :aria-label="$t('consoleDestinations.changeOf', labelOf(row))" @click="set(row)" />
+        <UButton icon="i-lucide-trash-2" color="neutral" variant="ghost" size="sm" :aria-label="$t('consoleDestinations.removeOf', labelOf(row))" @click="removing = row" />
+      </div>
+    </div>
+    <ZoneMethods :zone="row" :methods="methodsOf(row)" @changed="refresh" />
+  </section>
   <SetDestinationDialog v-if="isSetting" :destinations="rows" :destination="changing" @done="finish" @close="close" />
   <RemoveDestinationDialog v-if="removing" :destinations="rows" :destination="removing" @done="finish" @close="close" />
 </template>

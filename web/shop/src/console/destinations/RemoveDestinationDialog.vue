@@ -40,7 +40,7 @@ async function confirm() {
   <ActionDialog
     open
     :title="$t('consoleDestinations.removeOf', names)"
-    :text="text"
+    :text="`${text} ${$t('consoleDestinations.remove.methods')}`"
     :confirm="$t('consoleDestinations.remove.action')"
     destructive
     :pending="pending"

@@ -2,25 +2,28 @@
 import { computed, ref, watch, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
-import type { Destination } from '@/checkout/destinations'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
+import { typedIn } from '../parts/numbers'
 import { useCurrencies } from '../products/useProducts'
-import { formOf, keyOf, read, toInput } from './destinationForm'
+import { SHIPPING_TAXES, formOf, keyOf, read, toInput } from './destinationForm'
 import { SetDestinationMutation } from './documents'
+import type { Zone } from './methodForm'
 import { useDestinationNames } from './useDestinationNames'
 
 /** Sets what it costs to send something to a country, and its tax; a new destination, or one there is. */
-const props = defineProps<{ destinations: readonly Destination[]; destination: Destination | null }>()
+const props = defineProps<{ destinations: readonly Zone[]; destination: Zone | null }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t, locale } = useI18n()
 const toast = useToast()
 const { options, nameOf } = useDestinationNames()
 const { run, pending, userErrors, fault } = useAction(SetDestinationMutation)
 
-const form = ref(formOf(props.destination, (amount) => (locale.value === 'de' ? amount.replace('.', ',') : amount)))
+const form = ref(formOf(props.destination, (amount) => typedIn(locale.value, amount)))
 const input = computed(() => toInput(form.value))
+
+const shippingTaxes = computed(() => SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })))
 
 const { currencies, ownCurrency } = useCurrencies()
 const currencyOptions = computed(() => {
@@ -93,13 +96,19 @@ async function confirm() {
         <UInput v-model="form.freeFrom" inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
     </div>
-    <UFormField :label="$t('consoleDestinations.taxPercent')" required :error="mistakes.taxPercent">
+    <UFormField :label="$t('consoleDestinations.taxPercent')" :help="$t('consoleDestinations.taxPercentHelp')" required :error="mistakes.taxPercent">
       <UInput v-model="form.taxPercent" inputmode="decimal" class="w-24" autocomplete="off" />
     </UFormField>
     <UCheckbox
       v-model="form.taxIncluded"
       :label="$t('consoleDestinations.taxIncluded')"
       :description="$t('consoleDestinations.taxIncludedText')"
+    />
+    <SelectField
+      :model-value="form.shippingTax"
+      :label="$t('consoleDestinations.shippingTax')"
+      :options="shippingTaxes"
+      @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
     />
   </ActionDialog>
 </template>

@@ -10,13 +10,14 @@ const form: DestinationForm = {
   freeFrom: '50',
   taxPercent: '19',
   taxIncluded: true,
+  shippingTax: 'PROPORTIONAL',
 }
 
 describe('a destination', () => {
   it('goes to the server in the digits of its currency', () => {
     const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
     const sent = { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('50.00'), taxPercent: '19.000', taxIncluded: true }
-    expect(toInput(form)).toEqual(sent)
+    expect(toInput(form)).toEqual({ ...sent, shippingTax: 'PROPORTIONAL' })
     expect(toInput({ ...form, currencyCode: 'JPY', shipping: '900' })?.shipping).toEqual({ amount: '900', currencyCode: 'JPY' })
   })
 
@@ -26,7 +27,7 @@ describe('a destination', () => {
 
   it('comes back as it was', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
-    const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false }
+    const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
     expect(toInput(formOf(destination, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
   })
 

@@ -6,7 +6,35 @@ export const DestinationTableQuery = graphql(
     query DestinationTable {
       destinations {
         ...DestinationFields
-        updatedAt
+        shippingTax
+      }
+      shippingMethods {
+        id
+        countryCode
+        isDefault
+        name
+        pickup
+        description
+        minDays
+        maxDays
+        minWeightGrams
+        maxWeightGrams
+        price {
+          amount
+          currencyCode
+        }
+        freeFrom {
+          amount
+          currencyCode
+        }
+        minSubtotal {
+          amount
+          currencyCode
+        }
+        maxSubtotal {
+          amount
+          currencyCode
+        }
       }
     }
   `,
@@ -31,6 +59,42 @@ export const SetDestinationMutation = graphql(`
 export const RemoveDestinationMutation = graphql(`
   mutation RemoveDestination($input: RemoveDestinationInput!) {
     removeDestination(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const CreateShippingMethodMutation = graphql(`
+  mutation CreateShippingMethod($input: CreateShippingMethodInput!) {
+    createShippingMethod(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const UpdateShippingMethodMutation = graphql(`
+  mutation UpdateShippingMethod($input: UpdateShippingMethodInput!) {
+    updateShippingMethod(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const DeleteShippingMethodMutation = graphql(`
+  mutation DeleteShippingMethod($input: DeleteShippingMethodInput!) {
+    deleteShippingMethod(input: $input) {
       userErrors {
         code
         field

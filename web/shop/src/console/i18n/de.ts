@@ -1,5 +1,6 @@
 import customers from '../customers/i18n/de.json'
 import destinations from '../destinations/i18n/de.json'
+import discounts from '../discounts/i18n/de.json'
 import imports from '../imports/i18n/de.json'
 import messages from '../messages/i18n/de.json'
 import orders from '../orders/i18n/de.json'
@@ -11,4 +12,4 @@ import setup from '../setup/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...pages, ...withdrawals }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...discounts, ...pages, ...withdrawals }

@@ -1,0 +1,113 @@
+<script setup lang="ts">
+import { computed, reactive, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import TextField from '@/ui/TextField.vue'
+import { splitErrors, useProblemTexts } from '../parts/problems'
+import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
+import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
+import type { Method, Zone } from './methodForm'
+import { useDestinationNames } from './useDestinationNames'
+
+/** Edits a shipping method, or adds one to the zone. */
+const props = defineProps<{ zone: Zone; method: Method | null }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+
+const LIMITS = ['minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal'] as const
+
+const { t, locale } = useI18n()
+const toast = useToast()
+const { nameOf } = useDestinationNames()
+const translate = useProblemTexts('consoleDestinations')
+const creation = useAction(CreateShippingMethodMutation)
+const update = useAction(UpdateShippingMethodMutation)
+const { pending, userErrors, fault } = props.method ? update : creation
+
+const form = reactive(methodFormOf(props.method, locale.value))
+const currency = computed(() => props.zone.shipping.currencyCode)
+const isDefault = computed(() => props.method?.isDefault ?? false)
+const kinds = computed(() => ['delivery', 'pickup'].map((value) => ({ value, label: t(`consoleDestinations.method.${value}`) })))
+const errors = computed(() => splitErrors(userErrors.value, Object.keys(form)))
+
+const limits = useTemplateRef('limits')
+const hadLimits = LIMITS.some((name) => form[name] !== '')
+
+// Pickup is usually free.
+watch(
+  () => form.kind,
+  (kind) => {
+    if (kind === 'pickup') form.price ||= '0'
+  },
+)
+
+function rules() {
+  const problems = methodProblemsOf(form, currency.value, isDefault.value)
+  if (limits.value && problems.some(({ name }) => LIMITS.some((limit) => limit === name))) limits.value.open = true
+  return translate(problems)
+}
+
+async function submit() {
+  const { name, price, ...rest } = methodInputOf(form, currency.value)
+  if (!price) return
+  const payload = props.method
+    ? await update.run({ id: props.method.id, name, price, ...rest })
+    : await creation.run({ countryCode: props.zone.countryCode, name: name ?? '', price, ...rest })
+  if (!payload) return
+  toast.add({ title: t('consoleDestinations.method.saved'), icon: 'i-lucide-check' })
+  emit('done')
+}
+</script>
+
+<template>
+  <UModal
+    open
+    :title="$t(method ? 'consoleDestinations.method.edit' : 'consoleDestinations.method.add')"
+    :description="$t('consoleDestinations.method.text', { country: nameOf(zone.countryCode), currency })"
+    :ui="{ description: 'mt-2 text-toned' }"
+    @update:open="emit('close')"
+  >
+    <template #body>
+      <FieldForm :state="form" domain="console" :errors="errors.atFields" :rules="rules" @submit="submit">
+        <URadioGroup v-if="!isDefault" v-model="form.kind" :legend="$t('consoleDestinations.method.kind')" :items="kinds" orientation="horizontal" />
+        <TextField v-model="form.name" name="name" :label="$t('consoleDestinations.method.name')" :optional="isDefault" autocomplete="off" />
+        <div class="grid items-start gap-3 sm:grid-cols-2">
+          <TextField v-model="form.price" name="price" :label="$t('consoleDestinations.method.priceIn', { currency })" inputmode="decimal" autocomplete="off" />
+          <TextField v-model="form.freeFrom" name="freeFrom" :label="$t('consoleDestinations.freeFrom')" optional inputmode="decimal" autocomplete="off" />
+          <TextField v-model="form.minDays" name="minDays" :label="$t('consoleDestinations.method.minDays')" optional inputmode="numeric" autocomplete="off" />
+          <TextField v-model="form.maxDays" name="maxDays" :label="$t('consoleDestinations.method.maxDays')" optional inputmode="numeric" autocomplete="off" />
+        </div>
+        <UFormField
+          name="description"
+          :label="$t(`consoleDestinations.method.description.${form.kind}`)"
+          :help="$t(`consoleDestinations.method.descriptionHelp.${form.kind}`)"
+          :hint="$t('ui.optional')"
+        >
+          <UTextarea v-model="form.description" :rows="2" class="w-full" />
+        </UFormField>
+        <details ref="limits" :open="hadLimits">
+          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.method.limits') }}</summary>
+          <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>
+          <div class="mt-3 grid items-start gap-3 sm:grid-cols-2">
+            <TextField
+              v-for="name in LIMITS"
+              :key="name"
+              v-model="form[name]"
+              :name="name"
+              :label="$t(`consoleDestinations.method.${name}`, { currency })"
+              inputmode="decimal"
+              autocomplete="off"
+            />
+          </div>
+        </details>
+        <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
+        <div class="flex justify-end gap-2">
+          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
+          <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
+        </div>
+      </FieldForm>
+    </template>
+  </UModal>
+</template>

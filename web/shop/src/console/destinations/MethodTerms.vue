@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { isZero } from '@/ui/money'
+import { useFormat } from '@/ui/useFormat'
+import type { Method } from './methodForm'
+
+/** A shipping method's estimate, free shipping threshold, limits and description. */
+const props = defineProps<{ method: Method }>()
+const { t } = useI18n()
+const { money, number } = useFormat()
+
+function range<Value>(min: Value | null, max: Value | null, format: (value: Value) => string) {
+  const [from, to] = [min, max].map((value) => (value === null ? '' : format(value)))
+  if (from && to) return from === to ? from : `${from}–${to}`
+  return (from && t('consoleDestinations.terms.from', { from })) || (to && t('consoleDestinations.terms.upTo', { to }))
+}
+
+const terms = computed(() => {
+  const { pickup, price, freeFrom, minDays, maxDays, minWeightGrams, maxWeightGrams, minSubtotal, maxSubtotal } = props.method
+  const ranges = {
+    days: range(minDays, maxDays, number),
+    weight: range(minWeightGrams, maxWeightGrams, (grams) => number(grams / 1000)),
+    subtotal: range(minSubtotal, maxSubtotal, money),
+  }
+  return [
+    pickup && t('consoleDestinations.method.pickup'),
+    freeFrom && !isZero(price.amount) && t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),
+    ...Object.entries(ranges).map(([name, text]) => text && t(`consoleDestinations.terms.${name}`, { range: text })),
+  ].filter(Boolean)
+})
+</script>
+
+<template>
+  <p v-if="terms.length > 0" class="text-muted">{{ terms.join(' · ') }}</p>
+  <p v-if="method.description" class="whitespace-pre-line text-muted">{{ method.description }}</p>
+</template>

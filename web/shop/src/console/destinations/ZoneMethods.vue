@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useAction } from '@/graphql/useAction'
+import { isZero } from '@/ui/money'
+import { useFormat } from '@/ui/useFormat'
+import ActionDialog from '../parts/ActionDialog.vue'
+import { DeleteShippingMethodMutation } from './documents'
+import MethodDialog from './MethodDialog.vue'
+import { MAX_METHODS } from './methodForm'
+import type { Method, Zone } from './methodForm'
+import MethodTerms from './MethodTerms.vue'
+
+/** A zone's shipping methods, with dialogs to add, edit and delete them. */
+const props = defineProps<{ zone: Zone; methods: readonly Method[] }>()
+const emit = defineEmits<{ changed: [] }>()
+const { t } = useI18n()
+const toast = useToast()
+const { money } = useFormat()
+const { run, pending, userErrors, fault } = useAction(DeleteShippingMethodMutation)
+
+/** Null for a new method. */
+const editing = shallowRef<Method | null>()
+const deleting = shallowRef<Method>()
+const isFull = computed(() => props.methods.filter(({ isDefault }) => !isDefault).length >= MAX_METHODS)
+
+const nameOf = (method: Method) => method.name ?? t('consoleDestinations.method.standard')
+
+function close() {
+  editing.value = undefined
+  deleting.value = undefined
+  userErrors.value = []
+  fault.value = undefined
+}
+
+function finish() {
+  close()
+  emit('changed')
+}
+
+async function remove() {
+  if (!deleting.value || !(await run({ id: deleting.value.id }))) return
+  toast.add({ title: t('consoleDestinations.method.deleted'), icon: 'i-lucide-check' })
+  finish()
+}
+</script>
+
+<template>
+  <ul class="divide-y divide-(--ui-border-muted) text-sm">
+    <li v-for="method in methods" :key="method.id" class="flex items-start gap-3 py-3">
+      <UIcon :name="method.pickup ? 'i-lucide-store' : 'i-lucide-truck'" class="mt-0.5 size-4 shrink-0 text-muted" />
+      <div class="min-w-0 flex-1 wrap-anywhere">
+        <p>
+          <span class="font-medium text-highlighted">{{ nameOf(method) }}</span>
+          <span v-if="method.isDefault" class="ml-2 rounded bg-elevated px-1.5 py-0.5 text-xs text-highlighted">{{ $t('consoleDestinations.method.default') }}</span>
+        </p>
+        <MethodTerms :method="method" />
+      </div>
+      <span class="font-medium whitespace-nowrap text-highlighted">{{ isZero(method.price.amount) ? $t('consoleDestinations.method.free') : money(method.price) }}</span>
+      <div class="-my-1 flex w-14 shrink-0">
+        <UButton
+          icon="i-lucide-pencil"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleDestinations.method.editOf', { name: nameOf(method) })"
+          @click="editing = method"
+        />
+        <UButton
+          v-if="!method.isDefault"
+          icon="i-lucide-trash-2"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleDestinations.method.deleteOf', { name: nameOf(method) })"
+          @click="deleting = method"
+        />
+      </div>
+    </li>
+  </ul>
+  <p v-if="isFull" class="text-sm text-muted">{{ $t('consoleDestinations.method.full', { max: MAX_METHODS }) }}</p>
+  <UButton v-else icon="i-lucide-plus" color="neutral" variant="outline" size="sm" @click="editing = null">{{ $t('consoleDestinations.method.add') }}</UButton>
+  <MethodDialog v-if="editing !== undefined" :zone="zone" :method="editing" @done="finish" @close="close" />
+  <ActionDialog
+    v-if="deleting"
+    open
+    :title="$t('consoleDestinations.method.deleteOf', { name: nameOf(deleting) })"
+    :text="$t('consoleDestinations.method.deleteText')"
+    :confirm="$t('consoleDestinations.method.delete')"
+    destructive
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="close"
+    @confirm="remove"
+  />
+</template>

@@ -1,0 +1,120 @@
+<script setup lang="ts">
+import { computed, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { onBeforeRouteLeave, useRouter } from 'vue-router'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useShop } from '@/shop/useShop'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import TextField from '@/ui/TextField.vue'
+import { useProblemTexts } from '../parts/problems'
+import FormSection from '../products/FormSection.vue'
+import { stateOf } from '../products/useProductRules'
+import { METHODS, problemsOf, randomCode, selectedCount } from './discountForm'
+import type { Discount } from './discountForm'
+import DiscountSummary from './DiscountSummary.vue'
+import DiscountValue from './DiscountValue.vue'
+import { useDiscountEditor } from './useDiscountEditor'
+
+/** The form of a discount, or of a new one. Give it a new key for another discount. */
+const props = defineProps<{ discount?: Discount }>()
+const { t } = useI18n()
+const router = useRouter()
+const toast = useToast()
+const { shop } = useShop()
+const translate = useProblemTexts('consoleDiscounts')
+const { form, isDirty, save, pending, errors, fault } = useDiscountEditor(() => props.discount)
+const advanced = useTemplateRef('advanced')
+
+const state = computed(() => stateOf({ ...form.value, selection: [form.value.scope, selectedCount(form.value)] }))
+const methods = computed(() =>
+  METHODS.map((value) => ({ value, label: t(`consoleDiscounts.methods.${value}`), description: t(`consoleDiscounts.help.${value}`) })),
+)
+
+function rules() {
+  const problems = problemsOf(form.value, props.discount?.usageCount)
+  if (advanced.value && problems.some(({ name }) => name === 'priority')) advanced.value.open = true
+  return translate(problems)
+}
+
+async function submit() {
+  const id = await save()
+  if (!id) return
+  toast.add({ title: t('consoleDiscounts.saved'), icon: 'i-lucide-check' })
+  if (!props.discount) await router.replace({ name: 'console-discount', params: { id } })
+}
+
+onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.leave')))
+</script>
+
+<template>
+  <FieldForm :state="state" domain="console" :errors="errors.atFields" :rules="rules" class="**:scroll-mb-20" @submit="submit">
+    <div class="grid items-start gap-x-12 gap-y-6 xl:grid-cols-[minmax(0,42rem)_20rem]">
+      <div class="min-w-0 space-y-6">
+        <FormSection :title="$t('consoleDiscounts.sections.general')">
+          <URadioGroup v-if="!discount" v-model="form.method" :legend="$t('consoleDiscounts.fields.method')" :items="methods" />
+          <UFormField v-if="form.method === 'code'" name="code" :label="$t('consoleDiscounts.fields.code')" :help="$t('consoleDiscounts.help.letterCase')">
+            <div class="flex gap-2">
+              <UInput v-model="form.code" size="lg" class="min-w-0 flex-1" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+              <UButton color="neutral" variant="outline" @click="form.code = randomCode()">{{ $t('consoleDiscounts.randomCode') }}</UButton>
+            </div>
+          </UFormField>
+          <TextField v-model="form.name" name="name" :label="$t('consoleDiscounts.fields.name')" :help="$t('consoleDiscounts.help.name')" optional autocomplete="off" />
+        </FormSection>
+        <DiscountValue v-model:form="form" />
+        <FormSection :title="$t('consoleDiscounts.sections.minimums')">
+          <div class="grid gap-4 sm:grid-cols-2">
+            <TextField
+              v-model="form.minSubtotal"
+              name="minSubtotal"
+              :label="$t('consoleDiscounts.fields.minSubtotal', { currency: form.currencyCode })"
+              optional
+              inputmode="decimal"
+              autocomplete="off"
+            />
+            <TextField v-model="form.minQuantity" name="minQuantity" :label="$t('consoleDiscounts.fields.minQuantity')" optional inputmode="numeric" autocomplete="off" />
+          </div>
+          <p v-if="form.scope === 'some'" class="text-sm text-muted">{{ $t('consoleDiscounts.help.minimums') }}</p>
+        </FormSection>
+        <FormSection :title="$t('consoleDiscounts.sections.dates')">
+          <div class="grid gap-4 sm:grid-cols-2">
+            <TextField v-model="form.startsOn" name="startsOn" type="date" :label="$t('consoleDiscounts.fields.startsOn')" optional />
+            <TextField v-model="form.endsOn" name="endsOn" type="date" :label="$t('consoleDiscounts.fields.endsOn')" optional />
+          </div>
+          <p class="text-sm text-muted">{{ $t('consoleDiscounts.help.dates', { zone: shop.timeZone }) }}</p>
+        </FormSection>
+        <FormSection :title="$t('consoleDiscounts.sections.limits')">
+          <div class="grid gap-4 sm:grid-cols-2">
+            <TextField v-model="form.usageLimit" name="usageLimit" :label="$t('consoleDiscounts.fields.usageLimit')" optional inputmode="numeric" autocomplete="off" />
+            <TextField
+              v-model="form.perCustomerLimit"
+              name="perCustomerLimit"
+              :label="$t('consoleDiscounts.fields.perCustomerLimit')"
+              :help="$t('consoleDiscounts.help.perCustomerLimit')"
+              optional
+              inputmode="numeric"
+              autocomplete="off"
+            />
+          </div>
+        </FormSection>
+        <FormSection :title="$t('consoleDiscounts.sections.combinations')">
+          <UCheckbox v-model="form.combinable" :label="$t('consoleDiscounts.fields.combinable')" :description="$t('consoleDiscounts.help.combinable')" />
+          <details ref="advanced">
+            <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDiscounts.advanced') }}</summary>
+            <div class="mt-3 max-w-sm">
+              <TextField v-model="form.priority" name="priority" :label="$t('consoleDiscounts.fields.priority')" :help="$t('consoleDiscounts.help.priority')" autocomplete="off" />
+            </div>
+          </details>
+        </FormSection>
+      </div>
+      <DiscountSummary :form="form" class="xl:sticky xl:top-6" />
+    </div>
+    <div class="sticky bottom-0 z-10 space-y-3 border-t border-default bg-default py-3">
+      <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
+      <div class="flex gap-3">
+        <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
+        <UButton :to="{ name: 'console-discounts' }" color="neutral" variant="ghost">{{ $t('console.cancel') }}</UButton>
+      </div>
+    </div>
+  </FieldForm>
+</template>

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import TextField from '@/ui/TextField.vue'
+import { useFormat } from '@/ui/useFormat'
+import { writeCsv } from '../parts/csv'
+import { save } from '../parts/download'
+import { integerProblem, useProblemTexts } from '../parts/problems'
+import { MAX_CODES_PER_RUN, useCodeGeneration } from './useCodes'
+
+const props = defineProps<{ discountId: string }>()
+const emit = defineEmits<{ generated: []; close: [] }>()
+
+const MAX_PREFIX_LENGTH = 20
+
+const { number, region } = useFormat()
+const translate = useProblemTexts('consoleDiscounts')
+const { codes, generate, stop, isRunning, userErrors, fault } = useCodeGeneration(props.discountId)
+
+const form = reactive({ count: '100', prefix: '' })
+/** The number of codes that the last run was to reach. */
+const total = ref(0)
+const isDone = computed(() => total.value > 0 && codes.value.length >= total.value)
+
+function rules() {
+  const prefix = form.prefix.trim()
+  const problems = [
+    integerProblem('count', form.count.trim() || '0', 1, MAX_CODES_PER_RUN),
+    (!/^[\w-]*$/.test(prefix) || prefix.length > MAX_PREFIX_LENGTH) && { name: 'prefix', problem: 'prefix', max: MAX_PREFIX_LENGTH },
+  ]
+  return translate(problems.filter((problem) => problem !== false))
+}
+
+async function submit() {
+  total.value = Number(form.count)
+  await generate(total.value, form.prefix.trim())
+  emit('generated')
+}
+
+const close = () => (isRunning.value ? stop() : emit('close'))
+const download = () => save('new-discount-codes.csv', 'text/csv', writeCsv(['code'], codes.value.map((code) => [code]), region.value))
+</script>
+
+<template>
+  <UModal
+    open
+    :title="$t('consoleDiscounts.codes.generate')"
+    :description="$t('consoleDiscounts.codes.text')"
+    :ui="{ description: 'mt-2 text-toned', content: 'max-w-md' }"
+    @update:open="close"
+  >
+    <template #body>
+      <FieldForm :state="form" domain="console" :rules="rules" @submit="submit">
+        <fieldset :disabled="isRunning || codes.length > 0" class="grid min-w-0 grid-cols-2 items-start gap-3">
+          <TextField v-model="form.count" name="count" :label="$t('consoleDiscounts.codes.number')" inputmode="numeric" autocomplete="off" />
+          <TextField v-model="form.prefix" name="prefix" :label="$t('consoleDiscounts.codes.prefix')" optional autocomplete="off" spellcheck="false" />
+        </fieldset>
+        <progress v-if="total > 0" :value="codes.length" :max="total" :aria-label="$t('consoleDiscounts.codes.generate')" class="block w-full accent-primary" />
+        <p role="status" class="text-sm text-toned">
+          {{ total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : '' }}
+        </p>
+        <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
+        <div class="flex flex-wrap justify-end gap-2">
+          <UButton color="neutral" variant="ghost" @click="close">{{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}</UButton>
+          <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">{{ $t('consoleDiscounts.codes.downloadNew') }}</UButton>
+          <UButton v-if="!isDone" type="submit" :loading="isRunning">
+            {{ $t(codes.length > 0 && !isRunning ? 'consoleDiscounts.codes.resume' : 'consoleDiscounts.codes.start') }}
+          </UButton>
+        </div>
+      </FieldForm>
+    </template>
+  </UModal>
+</template>

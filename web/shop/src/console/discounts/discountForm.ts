@@ -1,0 +1,137 @@
+import type { ResultOf } from '@/graphql/tada'
+import { isZero } from '@/ui/money'
+import { readInteger, readMoney, readPercent, typedIn } from '../parts/numbers'
+import { integerProblem, isBlank, lengthProblem } from '../parts/problems'
+import type { Problem } from '../parts/problems'
+import type { DiscountFields } from './documents'
+
+export type Discount = ResultOf<typeof DiscountFields>
+
+export const METHODS = ['code', 'generated', 'automatic'] as const
+export const TARGETS = ['ORDER', 'PRODUCT', 'SHIPPING'] as const
+export const MAX_SELECTED = 500
+const MAX_NAME_LENGTH = 100
+const MAX_CODE_LENGTH = 64
+const MAX_COUNT = 1_000_000_000
+const MAX_QUANTITY = 100_000
+const MAX_PRIORITY = 1_000_000
+
+/** A discount in the form. Numbers are text, as typed. */
+export interface DiscountForm {
+  method: (typeof METHODS)[number]
+  code: string
+  name: string
+  target: Discount['target']
+  kind: string
+  percent: string
+  amount: string
+  /** Of the amount and the minimum. */
+  currencyCode: string
+  scope: string
+  productIds: string[]
+  productGroupIds: string[]
+  categoryIds: string[]
+  minSubtotal: string
+  minQuantity: string
+  startsOn: string
+  endsOn: string
+  usageLimit: string
+  perCustomerLimit: string
+  combinable: boolean
+  priority: string
+}
+
+export function methodOf({ code, automatic }: Pick<Discount, 'code' | 'automatic'>): DiscountForm['method'] {
+  if (automatic) return 'automatic'
+  return code ? 'code' : 'generated'
+}
+
+export const selectedCount = (ids: Pick<DiscountForm, 'productIds' | 'productGroupIds' | 'categoryIds'>) =>
+  ids.productIds.length + ids.productGroupIds.length + ids.categoryIds.length
+
+export function formOf(discount: Discount | undefined, shopCurrency: string, locale: string): DiscountForm {
+  return {
+    method: discount ? methodOf(discount) : 'code',
+    code: discount?.code ?? '',
+    name: discount?.name ?? '',
+    target: discount?.target ?? 'ORDER',
+    kind: discount?.amount ? 'amount' : 'percent',
+    percent: typedIn(locale, discount?.percent ?? ''),
+    amount: typedIn(locale, discount?.amount?.amount),
+    currencyCode: (discount?.amount ?? discount?.minSubtotal)?.currencyCode ?? shopCurrency,
+    scope: discount && selectedCount(discount) > 0 ? 'some' : 'all',
+    productIds: [...(discount?.productIds ?? [])],
+    productGroupIds: [...(discount?.productGroupIds ?? [])],
+    categoryIds: [...(discount?.categoryIds ?? [])],
+    minSubtotal: typedIn(locale, discount?.minSubtotal?.amount),
+    minQuantity: String(discount?.minQuantity ?? ''),
+    startsOn: discount?.startsOn ?? '',
+    endsOn: discount?.endsOn ?? '',
+    usageLimit: String(discount?.usageLimit ?? ''),
+    perCustomerLimit: String(discount?.perCustomerLimit ?? ''),
+    combinable: discount?.combinable ?? true,
+    priority: String(discount?.priority ?? 0),
+  }
+}
+
+/** A date input accepts years of up to six digits. */
+const readDay = (text: string) => (/^\d{4}-\d\d-\d\d$/.test(text) ? text : null)
+
+/** The fields that creating and updating share. Empty and invalid ones are null. */
+export function termsOf(form: DiscountForm) {
+  const selected = (ids: string[]) => (form.scope === 'some' ? [...ids] : [])
+  return {
+    name: form.name.trim() || null,
+    code: form.method === 'code' ? form.code.trim() : null,
+    target: form.target,
+    percent: form.kind === 'percent' ? readPercent(form.percent) : null,
+    amount: form.kind === 'amount' ? readMoney(form.amount, form.currencyCode) : null,
+    productIds: selected(form.productIds),
+    productGroupIds: selected(form.productGroupIds),
+    categoryIds: selected(form.categoryIds),
+    minSubtotal: readMoney(form.minSubtotal, form.currencyCode),
+    minQuantity: readInteger(form.minQuantity, 1, MAX_QUANTITY),
+    startsOn: readDay(form.startsOn),
+    endsOn: readDay(form.endsOn),
+    usageLimit: readInteger(form.usageLimit, 1, MAX_COUNT),
+    perCustomerLimit: readInteger(form.perCustomerLimit, 1, MAX_COUNT),
+    combinable: form.combinable,
+    priority: readInteger(form.priority, -MAX_PRIORITY, MAX_PRIORITY) ?? 0,
+  }
+}
+
+export type Terms = ReturnType<typeof termsOf>
+
+/** The terms that differ from `saved`, so that an update keeps what another admin changed meanwhile. */
+export function changesOf(form: DiscountForm, saved: DiscountForm): Partial<Terms> {
+  const before: Record<string, unknown> = termsOf(saved)
+  const isChanged = ([name, value]: [string, unknown]) => JSON.stringify(value) !== JSON.stringify(before[name])
+  return Object.fromEntries(Object.entries(termsOf(form)).filter(isChanged))
+}
+
+export function problemsOf(form: DiscountForm, usageCount = 0): Problem[] {
+  const { percent, amount, minSubtotal, startsOn, endsOn } = termsOf(form)
+  const hasCode = form.method === 'code'
+  const problems: (Problem | false)[] = [
+    hasCode && (isBlank(form.code) ? { name: 'code', problem: 'code' } : lengthProblem('code', form.code, MAX_CODE_LENGTH)),
+    lengthProblem('name', form.name, MAX_NAME_LENGTH),
+    form.kind === 'percent' && isZero(percent ?? '0') && { name: 'percent', problem: 'percent' },
+    form.kind === 'amount' && isZero(amount?.amount ?? '0') && { name: 'amount', problem: 'amount' },
+    form.scope === 'some' && selectedCount(form) === 0 && { name: 'selection', problem: 'selection' },
+    !isBlank(form.minSubtotal) && isZero(minSubtotal?.amount ?? '0') && { name: 'minSubtotal', problem: 'amount' },
+    integerProblem('minQuantity', form.minQuantity, 1, MAX_QUANTITY),
+    form.startsOn !== '' && !startsOn && { name: 'startsOn', problem: 'date' },
+    form.endsOn !== '' && !endsOn && { name: 'endsOn', problem: 'date' },
+    startsOn !== null && endsOn !== null && endsOn < startsOn && { name: 'endsOn', problem: 'endsBeforeStart' },
+    integerProblem('usageLimit', form.usageLimit, Math.max(1, usageCount), MAX_COUNT),
+    integerProblem('perCustomerLimit', form.perCustomerLimit, 1, MAX_COUNT),
+    integerProblem('priority', form.priority, -MAX_PRIORITY, MAX_PRIORITY),
+  ]
+  return problems.filter((problem) => problem !== false)
+}
+
+/** Ten characters that are hard to confuse. 32 divides 256, so each is equally likely. */
+export function randomCode(): string {
+  const characters = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
+  return Array.from(crypto.getRandomValues(new Uint8Array(10)), (byte) => characters.charAt(byte % 32)).join('')
+}

@@ -1,0 +1,140 @@
+import { graphql } from '@/graphql/tada'
+
+export const DiscountFields = graphql(`
+  fragment DiscountFields on Discount @_unmask {
+    id
+    name
+    code
+    automatic
+    target
+    percent
+    amount {
+      amount
+      currencyCode
+    }
+    startsOn
+    endsOn
+    productIds
+    productGroupIds
+    categoryIds
+    minSubtotal {
+      amount
+      currencyCode
+    }
+    minQuantity
+    usageLimit
+    perCustomerLimit
+    combinable
+    priority
+    status
+    generatedCodeCount
+    usageCount
+    revenue {
+      amount
+      currencyCode
+    }
+    discounted {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const DiscountsQuery = graphql(
+  `
+    query Discounts($after: String, $search: String) {
+      discounts(first: 25, after: $after, search: $search) {
+        edges {
+          node {
+            ...DiscountFields
+          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  `,
+  [DiscountFields],
+)
+
+export const DiscountQuery = graphql(
+  `
+    query Discount($id: ID!) {
+      discount(id: $id) {
+        ...DiscountFields
+      }
+    }
+  `,
+  [DiscountFields],
+)
+
+export const GeneratedCodesQuery = graphql(`
+  query GeneratedCodes($id: ID!, $after: String) {
+    discount(id: $id) {
+      id
+      generatedCodes(first: 1000, after: $after) {
+        edges {
+          node {
+            code
+            used
+          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  }
+`)
+
+export const CreateDiscountMutation = graphql(
+  `
+    mutation CreateDiscount($input: CreateDiscountInput!) {
+      createDiscount(input: $input) {
+        discount {
+          ...DiscountFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [DiscountFields],
+)
+
+export const UpdateDiscountMutation = graphql(
+  `
+    mutation UpdateDiscount($input: UpdateDiscountInput!) {
+      updateDiscount(input: $input) {
+        discount {
+          ...DiscountFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [DiscountFields],
+)
+
+export const GenerateCodesMutation = graphql(`
+  mutation GenerateDiscountCodes($input: GenerateDiscountCodesInput!) {
+    generateDiscountCodes(input: $input) {
+      codes
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

@@ -1,0 +1,25 @@
+import { computed } from 'vue'
+import type { VariablesOf } from '@/graphql/tada'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import { DiscountQuery, DiscountsQuery } from './documents'
+
+const EVERY_MS = 10_000
+
+export function useDiscounts(variables: () => VariablesOf<typeof DiscountsQuery>) {
+  const { data, error, fetching, refresh } = usePolledQuery({ query: DiscountsQuery, variables: computed(variables) }, EVERY_MS)
+  const page = computed(() => data.value?.discounts)
+  return {
+    discounts: computed(() => page.value?.edges.map((edge) => edge.node) ?? []),
+    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
+    error,
+    fetching,
+    refresh,
+  }
+}
+
+/** `discount` is undefined while it loads, and null if there is none. */
+export function useDiscount(id: () => string) {
+  const variables = computed(() => ({ id: id() }))
+  const { data, error, isAnswered, refresh } = usePolledQuery({ query: DiscountQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
+  return { discount: computed(() => (isAnswered.value ? data.value?.discount : undefined)), error, refresh }
+}
