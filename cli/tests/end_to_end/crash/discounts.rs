@@ -1,5 +1,6 @@
 //! A limited discount code under parallel checkouts, in two cart processes that are killed.
 
+use futures_util::{StreamExt, stream};
 use serde_json::json;
 use service::Role;
 use testkit::{eventually, reserve_ports};
@@ -60,15 +61,13 @@ async fn exactly_ten_of_200_checkouts_get_a_code_and_unsold_orders_give_it_back(
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Sale", "20.00", 1_000).await;
     let code = admin.create_code("50", LIMIT).await;
-    let mut filling = JoinSet::new();
-    for gateway in gateways.iter().cycle().take(ORDERS) {
-        let (shopper, product, code) = (admin.signed_in(Role::User).at(gateway.clone()), product.clone(), code.clone());
-        filling.spawn(async move {
-            let cart = shopper.cart_with_code(&product, &code).await;
-            (shopper, cart)
-        });
-    }
-    let carts = filling.join_all().await;
+    let shoppers = gateways.iter().cycle().take(ORDERS).map(|gateway| admin.signed_in(Role::User).at(gateway.clone()));
+    let (product, code) = (&product, &code);
+    let filling = stream::iter(shoppers).map(|shopper| async move {
+        let cart = shopper.cart_with_code(product, code).await;
+        (shopper, cart)
+    });
+    let carts: Vec<(Client, String)> = filling.buffer_unordered(8).collect().await;
 
     // The locked counter keeps all checkouts open, so that the first kill hits them before any use is taken.
     let (owner, blocker) = (shop.database.owner().await, shop.database.owner().await);
@@ -96,11 +95,11 @@ async fn exactly_ten_of_200_checkouts_get_a_code_and_unsold_orders_give_it_back(
     let discounted = "SELECT count(*) FROM orders.orders WHERE status = 'CONFIRMED' AND total = 10";
     assert_eq!(oracle::count(&owner, discounted).await, LIMIT as i64);
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, LIMIT as i64);
-    admin.wait_for_uses(&code, LIMIT).await;
+    admin.wait_for_uses(code, LIMIT).await;
 
     let (winner, _, order) = &winners[0];
     winner.mutate("CancelOrder", "", json!({"id": order})).await;
-    admin.wait_for_uses(&code, LIMIT - 1).await;
+    admin.wait_for_uses(code, LIMIT - 1).await;
     for ((shopper, cart, _), (method, end)) in
         losers.iter().zip([("pm_card_chargeDeclined", "COMPENSATED"), ("pm_card_visa", "CONFIRMED")])
     {
