@@ -42,7 +42,7 @@ pub async fn sagas(settings: &Settings) -> Result<Arc<dyn OrdersApi>, Error> {
     let database = open(settings, ServiceName::Orders).await?;
     // Required by the constructor, but never called here.
     let cart = Arc::new(cart_client::Http::new(&settings.url_or_default(ServiceName::Cart)?)?);
-    Ok(orders::Orders::new(database, cart, settings.tunables.orders.clone()))
+    Ok(orders::Orders::new(database, cart.clone(), cart, settings.tunables.orders.clone()))
 }
 
 /// Opens the analytics service.

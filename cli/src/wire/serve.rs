@@ -399,7 +399,9 @@ impl<'a> Process<'a> {
             }
             ServiceName::Orders => {
                 let (cart, hosted) = (mounted(&self.clients.cart), mounted(&self.clients.hosted_payments));
-                let orders = orders::Orders::with_payments(database, cart, Some(hosted), tunables.orders.clone());
+                let taxes = mounted(&self.clients.taxes);
+                let orders =
+                    orders::Orders::with_payments(database, cart, taxes, Some(hosted), tunables.orders.clone());
                 self.clients.orders.get_or_insert_with(|| orders.clone());
                 let (payments, keys) = (mounted(&self.clients.payments), self.settings.keys()?);
                 let links = orders::links::Links::new(orders.clone(), mounted(&self.clients.users), keys.clone());

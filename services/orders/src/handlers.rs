@@ -4,6 +4,7 @@ use std::slice;
 
 use async_trait::async_trait;
 use axum::http::StatusCode;
+use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{Address, OrderDeleted, OrderId, OrderStatus, UserId};
@@ -140,8 +141,9 @@ impl OrdersApi for Orders {
         let operation = Operation::new(SERVICE, "PATCH /orders/{id}", StatusCode::OK, caller, None, &(id, &input))?;
         let (caller, address) = (caller.clone(), input.shipping_address.tidy());
         let billing = input.billing_address.map(Address::tidy);
+        let taxes = self.compare_taxes(&caller, id, &address).await?;
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { correct_address(tx, &caller, id, &address, billing.as_ref()).await })
+            Box::pin(async move { correct_address(tx, &caller, id, &address, billing.as_ref(), taxes).await })
         })
         .await
         .map(|order| self.with_instructions(order))
@@ -228,6 +230,22 @@ impl Orders {
     fn with_instructions(&self, mut order: Order) -> Order {
         model::add_instructions(&mut order, &self.config.shop.get());
         order
+    }
+
+    /// Asks the cart service whether an order's taxes are the same at a new address. Call it outside the transaction: a
+    /// correction in between keeps the taxes too, so the result stays valid.
+    async fn compare_taxes(&self, caller: &Caller, id: OrderId, to: &Address) -> Result<TaxComparison, Error> {
+        let db = self.database.read().await?;
+        let snapshot = repository::snapshot(&db, id).await?.filter(|it| own(caller, it.user_id).is_ok());
+        drop(db);
+        let Some(places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
+            return Ok(TaxComparison { same: true });
+        };
+        match self.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await {
+            // A cart service of the previous release lacks the route, and has one rate per country.
+            Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
+            result => result,
+        }
     }
 
     /// Runs a user's command in one transaction. `act` is the action name in the audit log.
@@ -335,6 +353,7 @@ async fn correct_address(
     id: OrderId,
     address: &Address,
     billing: Option<&Address>,
+    taxes: TaxComparison,
 ) -> Result<Order, Error> {
     // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
     let locked = repository::lock(tx, &[id]).await?;
@@ -343,6 +362,12 @@ async fn correct_address(
     model::check_redirectable(order.status)?;
     if let Some(Ok(saga)) = locked.get(&id) {
         model::check_country(&saga.snapshot, address)?;
+    }
+    if !taxes.same {
+        return Err(Error::conflict(
+            "order_tax_fixed",
+            "the new address has other tax rates than those paid; cancel this order and place a new one",
+        ));
     }
     let billing = billing.filter(|&billing| order.billing_address.as_ref() != Some(billing));
     if order.shipping_address.as_ref() == Some(address) && billing.is_none() {

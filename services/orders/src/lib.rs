@@ -25,6 +25,7 @@ use std::time::Duration;
 
 use cards::CardProvider;
 use cart_client::CartApi;
+use cart_client::taxes::TaxesApi;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, Lookup, OldRows};
 use events::OrderId;
@@ -136,6 +137,7 @@ impl Default for OrdersConfig {
 pub struct Orders {
     database: Database,
     cart: Arc<dyn CartApi>,
+    taxes: Arc<dyn TaxesApi>,
     card_provider: Option<CardProvider>,
     addresses: OldRows,
     placements: Placements,
@@ -145,15 +147,21 @@ pub struct Orders {
 }
 
 impl Orders {
-    /// Creates the service. `cart` is called to check out carts.
-    pub fn new(database: Database, cart: Arc<dyn CartApi>, config: OrdersConfig) -> Arc<Orders> {
-        Orders::with_payments(database, cart, None, config)
+    /// Creates the service. `cart` is called to check out carts, and `taxes` to check an address correction.
+    pub fn new(
+        database: Database,
+        cart: Arc<dyn CartApi>,
+        taxes: Arc<dyn TaxesApi>,
+        config: OrdersConfig,
+    ) -> Arc<Orders> {
+        Orders::with_payments(database, cart, taxes, None, config)
     }
 
     /// Like [`Orders::new`]. In a live shop, `payments` is asked whether cards can be charged before an order is placed.
     pub fn with_payments(
         database: Database,
         cart: Arc<dyn CartApi>,
+        taxes: Arc<dyn TaxesApi>,
         payments: Option<Arc<dyn HostedPaymentsApi>>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
@@ -170,6 +178,6 @@ impl Orders {
                 Ok(orders)
             })
         });
-        Arc::new(Orders { database, cart, card_provider, placements, earlier_answers, by_id, addresses, config })
+        Arc::new(Orders { database, cart, taxes, card_provider, placements, earlier_answers, by_id, addresses, config })
     }
 }

@@ -1,13 +1,15 @@
 //! Pure mappings around the saga: stored state, events, deadlines, address checks and failure messages.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use cart_client::taxes::{CompareTaxes, Place};
 use chrono::{DateTime, Utc};
 use events::{
     Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
     OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId, OrderPlaced, OrderRolledBack, OrderShipped,
-    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, StockRefusal,
-    StockReservationFailed, StockReserved, Tracking,
+    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, STANDARD_TAX_CLASS,
+    StockRefusal, StockReservationFailed, StockReserved, Tracking,
 };
 
 use orders_client::{BankTransferInstructions, Order, PaymentMethodKind, is_cancellable};
@@ -316,6 +318,22 @@ pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(
         to.country_code
     );
     Err(Error::conflict("order_country_fixed", message))
+}
+
+/// Returns the comparison that a new address must pass. `None` if it cannot change the tax, or if [`check_country`]
+/// rejects it anyway.
+pub fn tax_comparison(checkout: &CartCheckoutInitiated, to: &Address) -> Option<CompareTaxes> {
+    if checkout.charges.is_none() || !checkout.shipping_address.is_in_country_of(to) {
+        return None;
+    }
+    let (from, to) = (Place::of(&checkout.shipping_address)?, Place::of(to)?);
+    if from == to {
+        return None;
+    }
+    let lines = checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines);
+    let classes: BTreeSet<&str> = lines.map(|line| line.tax_class.as_deref().unwrap_or(STANDARD_TAX_CLASS)).collect();
+    let tax_classes = classes.into_iter().map(str::to_owned).collect();
+    Some(CompareTaxes { from, to, tax_classes, currency: checkout.total.currency() })
 }
 
 /// Builds the events of a transition, one per command and in the same order.

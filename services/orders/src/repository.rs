@@ -124,6 +124,7 @@ database::statements! {
             priced_subtotal = CASE WHEN $8::boolean THEN $5::numeric - shipping_total - $6::numeric END,
             price_details = $9::text::jsonb
         WHERE id = $1";
+    SNAPSHOT = "SELECT payload FROM saga_states WHERE order_id = $1";
     TRACK = "WITH parcel AS (
             INSERT INTO parcels (order_id, tracking) VALUES ($1, $2)
             ON CONFLICT (order_id) DO UPDATE SET tracking = excluded.tracking)
@@ -326,6 +327,12 @@ fn stored(row: &Row) -> Result<Stored, String> {
     read()
         .map_err(|error| error.to_string())?
         .ok_or_else(|| "the columns status, ending, compensation_log and asked are inconsistent".to_owned())
+}
+
+/// Loads an order's checkout snapshot without locking it.
+pub async fn snapshot(db: &Connection, id: OrderId) -> Result<Option<CartCheckoutInitiated>, Error> {
+    let Some(row) = db.query(SNAPSHOT, &[&id]).await?.pop() else { return Ok(None) };
+    Ok(Some(row.try_get::<_, Json<CartCheckoutInitiated>>("payload")?.0))
 }
 
 /// Changes an order's shipping address, and its billing address if one is given.

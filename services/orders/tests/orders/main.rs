@@ -13,6 +13,7 @@ mod model_check;
 mod paging;
 mod parallel;
 mod placing;
+mod prices;
 mod privacy;
 mod pruning;
 mod races;

@@ -11,6 +11,7 @@ use axum::http::{Request, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
+use cart_client::taxes::{CompareTaxes, TaxComparison};
 use cart_client::{CartQuote, Quote, QuoteList};
 use chrono::Utc;
 use database::{Database, PoolLimits, outbox};
@@ -62,7 +63,13 @@ impl OtherCarts {
             };
             Json(QuoteList { items: wanted.map(quote).collect() })
         }
+        /// Ockham has its own rate for books.
+        async fn compare_taxes(Json(input): Json<CompareTaxes>) -> Json<TaxComparison> {
+            let has_books = input.tax_classes.iter().any(|class| class == "books");
+            Json(TaxComparison { same: !has_books || input.to.city.as_deref() != Some("Ockham") })
+        }
         let router = Router::new()
+            .route("/tax-comparisons", post(compare_taxes))
             .route("/cart/{id}/checkout", post(checkout))
             .route("/carts/charges", get(quotes))
             .with_state(self.clone());
@@ -123,7 +130,7 @@ impl Shop {
         let carts = OtherCarts::default();
         let cart_url = carts.serve().await;
         let cart = Arc::new(cart_client::Http::new(&cart_url).unwrap());
-        let orders = Orders::new(database.clone(), cart, config.clone());
+        let orders = Orders::new(database.clone(), cart.clone(), cart, config.clone());
         let (transport, running) = (test.transport(&database), CancellationToken::new());
         tokio::spawn(Relay::new("orders", database.clone(), transport.clone()).run(running.clone()));
         let relay = Relay::new("products", elsewhere.clone(), test.transport(&elsewhere));
@@ -137,7 +144,7 @@ impl Shop {
     /// Creates a second instance of the service, as in another process.
     pub fn replica(&self) -> Arc<Orders> {
         let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
-        Orders::new(self.test.database("orders", "orders"), cart, self.config.clone())
+        Orders::new(self.test.database("orders", "orders"), cart.clone(), cart, self.config.clone())
     }
 
     /// Creates an instance of the service whose payments service reports `status`, or an error if there is none.
@@ -146,7 +153,13 @@ impl Shop {
         let url = listen(Router::new().route("/payment-provider", get(respond))).await;
         let payments: Arc<dyn HostedPaymentsApi> = Arc::new(payments_client::Http::new(&url).unwrap());
         let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
-        Orders::with_payments(self.test.database("orders", "orders"), cart, Some(payments), self.config.clone())
+        Orders::with_payments(
+            self.test.database("orders", "orders"),
+            cart.clone(),
+            cart,
+            Some(payments),
+            self.config.clone(),
+        )
     }
 
     /// Creates an instance of the service that cannot reach the cart service.
@@ -155,7 +168,7 @@ impl Shop {
         let nowhere = format!("http://{}", listener.local_addr().unwrap());
         drop(listener);
         let cart = Arc::new(cart_client::Http::new(&nowhere).unwrap());
-        Orders::new(self.test.database("orders", "orders"), cart, self.config.clone())
+        Orders::new(self.test.database("orders", "orders"), cart.clone(), cart, self.config.clone())
     }
 
     pub fn consume(&self, orders: &Arc<Orders>) {
@@ -330,7 +343,8 @@ impl Shop {
     }
 
     fn app_of(&self, orders: &Arc<Orders>) -> Router {
-        let (router, _) = orders::router(Arc::clone(orders)).split_for_parts();
+        let report = orders::tax_report::router(orders::tax_report::TaxReports::new(Arc::clone(orders)));
+        let (router, _) = orders::router(Arc::clone(orders)).merge(report).split_for_parts();
         app(router, AppConfig::new("orders", self.keys.clone()))
     }
 
@@ -339,12 +353,21 @@ impl Shop {
         let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
         let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
         let database = self.test.database_with("orders", "orders", &limits);
-        self.app_of(&Orders::new(database, cart, self.config.clone()))
+        self.app_of(&Orders::new(database, cart.clone(), cart, self.config.clone()))
     }
 
     /// Returns an HTTP client for the service.
     pub async fn client(&self) -> orders_client::Http {
         orders_client::Http::new(&listen(self.app()).await).unwrap()
+    }
+
+    /// Downloads a CSV file as the admin. Returns its content type and text.
+    pub async fn csv(&self, path: &str) -> (String, String) {
+        let token = format!("Bearer {}", self.admin.token.as_ref().unwrap().reveal());
+        let request = Request::get(path).header("authorization", token).header("accept", "text/csv");
+        let (head, body) = self.app().oneshot(request.body(Body::empty()).unwrap()).await.unwrap().into_parts();
+        let text = String::from_utf8(body.collect().await.unwrap().to_bytes().to_vec()).unwrap();
+        (head.headers["content-type"].to_str().unwrap().to_owned(), text)
     }
 
     /// Sends an HTTP request. Returns the status, whether `WWW-Authenticate` is set, and the body.

@@ -1,0 +1,227 @@
+//! The stored price breakdown, the events about discounts, and the tax report.
+
+use chrono::{Days, Utc};
+use events::{
+    Address, AppliedRate, Charges, ChosenShipping, Currency, DiscountId, DiscountTarget, DiscountValue, Money,
+    OrderItemId, OrderLine, OrderStatus, ProductPrice, ShippingMethodId,
+};
+use orders::OrdersConfig;
+use orders_client::tax_report::{TaxPeriod, TaxReportApi};
+use orders_client::{CorrectAddress, Order, OrdersApi, ShipOrder};
+use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
+use serde_json::json;
+
+use crate::support::{Checkout, Shop, eur, refusal};
+
+/// 3 × 9.99 at 19 % and a book for 12.50 at 7 %, tax included, with a discount on the order.
+fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
+    let mut checkout = Checkout::new().0;
+    let terms = [(3, "9.99", "19", None), (1, "12.50", "7", Some("books"))];
+    let mut lines = Vec::new();
+    for (line, (quantity, price, percent, class)) in checkout.lines.iter_mut().zip(terms) {
+        *line = OrderLine { quantity, unit_price: eur(price), ..line.clone() };
+        lines.push(Line {
+            product_id: line.product_id,
+            group_id: None,
+            category_ids: Vec::new(),
+            unit_price: line.unit_price,
+            quantity,
+            weight_grams: 0,
+            requires_shipping: class.is_none(),
+            tax_class: class.map(str::to_owned),
+            rate: Some(AppliedRate { name: Some("VAT".to_owned()), ..AppliedRate::plain(percent.parse().unwrap()) }),
+            shipping_rate: None,
+        });
+    }
+    let discount = Discount {
+        id: DiscountId::new(),
+        name: None,
+        code: Some("SALE".to_owned()),
+        target: DiscountTarget::Order,
+        value: DiscountValue::Percent(percent_off.parse().unwrap()),
+        priority: 0,
+        combinable: true,
+        selection: None,
+        min_subtotal: None,
+        min_quantity: None,
+    };
+    let express = ChosenShipping {
+        id: ShippingMethodId::new(),
+        name: Some("Express".to_owned()),
+        pickup: false,
+        description: None,
+        min_days: Some(1),
+        max_days: Some(2),
+    };
+    let method = ShippingMethod { details: Some(express), ..ShippingMethod::flat(eur(shipping), None) };
+    let basket = Basket {
+        currency: Currency::EUR,
+        lines: &lines,
+        discounts: &[&discount],
+        shipping: Some(&method),
+        tax_included: true,
+        shipping_tax: ShippingTax::Proportional,
+    };
+    checkout.charges = Some(Charges::none(Currency::EUR));
+    pricing::attach(&mut checkout, pricing::price(&basket).unwrap().breakdown).unwrap();
+    shop.cart_of(Checkout(checkout))
+}
+
+/// Returns each line's discount, tax and total.
+fn lines(order: &Order) -> Vec<[String; 3]> {
+    let amount = |money: Option<Money>| money.unwrap().amount();
+    order.items.iter().map(|item| [item.discount, item.tax, item.total].map(amount)).collect()
+}
+
+async fn confirm(shop: &Shop, it: &Checkout) {
+    for event in [it.initiated(), it.reserved(), it.processed()] {
+        shop.tell(vec![event]).await;
+    }
+}
+
+/// Lowers the first line's price to 5.00 as the previous release does, which knows no breakdown.
+async fn reprice_as_released(shop: &Shop, it: &Checkout) {
+    let sql = "WITH items AS (UPDATE orders.order_items SET price = 5 WHERE order_id = $1 AND product_id = $2)
+               UPDATE orders.orders SET subtotal = 14.50, tax_total = 1.94, total = 21.34 WHERE id = $1";
+    shop.owner.execute(sql, &[&it.id(), &it.0.lines[0].product_id]).await.unwrap();
+}
+
+/// Lines for 24.48 and 4.90 for shipping, with 10 % tax added.
+fn plain(shop: &Shop) -> Checkout {
+    let mut it = Checkout::new();
+    it.0.charges = Some(Charges { shipping_total: eur("4.90"), tax_total: eur("2.94"), included_tax: eur("0") });
+    it.0.tax_rate = Some(events::TaxRate { thousandths: 10_000, included: false });
+    it.0.total = eur("32.32");
+    shop.cart_of(it)
+}
+
+#[tokio::test]
+async fn an_order_keeps_the_breakdown_of_its_checkout() {
+    let shop = Shop::open().await;
+    let it = discounted(&shop, "10", "4.90");
+    let order = shop.place(&it).await;
+    assert_eq!(shop.order(&it).await, order, "stored as it was returned");
+    assert_eq!(lines(&order), [["3.00", "4.31", "26.97"], ["1.25", "0.74", "11.25"]]);
+    let totals = (order.items_total, order.discount_total, order.subtotal, order.total);
+    assert_eq!(totals, (Some(eur("42.47")), Some(eur("4.25")), eur("38.22"), eur("43.12")));
+    let agreed = it.0.breakdown.as_deref().unwrap();
+    assert_eq!((&order.discounts, &order.tax_lines), (&agreed.discounts, &agreed.tax_lines));
+    assert_eq!(order.shipping_method, agreed.shipping_method);
+    let book = &order.items[1];
+    assert_eq!((&book.tax_rate, book.requires_shipping), (&agreed.lines[1].rate, false));
+    assert_eq!(book.id, Some(OrderItemId::of(order.id, book.product_id)));
+}
+
+#[tokio::test]
+async fn a_discount_follows_a_price_that_falls() {
+    let shop = Shop::open().await;
+    let it = discounted(&shop, "10", "4.90");
+    let lowered = vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur("5.00") }];
+    for event in [it.initiated(), it.reserved_at(lowered), it.processed()] {
+        shop.tell(vec![event]).await;
+    }
+    let order = shop.order(&it).await;
+    assert_eq!((order.discount_total, order.total), (Some(eur("2.75")), eur("29.65")));
+    assert_eq!((order.items[0].discount, order.items[0].total), (Some(eur("1.50")), Some(eur("13.50"))));
+    let tax = Money::sum(Currency::EUR, order.tax_lines.iter().map(|line| line.amount)).unwrap();
+    assert_eq!(Some(tax), order.included_tax);
+    let events = shop.told(&it).await;
+    let payload = |name: &str| &events.iter().find(|(event, _)| event == name).unwrap().1["payload"];
+    assert_eq!(payload("PaymentRequested")["amount"]["amount"], "29.65");
+    let saving = json!([{ "discount_id": order.discounts[0].id, "amount": eur("2.75") }]);
+    assert_eq!(payload("OrderConfirmed")["discounts"], saving);
+}
+
+#[tokio::test]
+async fn a_free_order_is_confirmed_and_gives_its_discount_back_when_cancelled() {
+    let shop = Shop::open().await;
+    let it = discounted(&shop, "100", "0");
+    confirm(&shop, &it).await;
+    let order = shop.order(&it).await;
+    assert_eq!((order.status, order.total), (OrderStatus::Confirmed, eur("0")));
+    assert_eq!(lines(&order), [["29.97", "0.00", "0.00"], ["12.50", "0.00", "0.00"]]);
+
+    shop.cancel(&it, None).await.unwrap();
+    for event in [it.refunded(), it.released()] {
+        shop.tell(vec![event]).await;
+    }
+    let releases = |events: Vec<String>| events.iter().filter(|event| *event == "DiscountReleaseRequested").count();
+    assert_eq!(releases(shop.types_told(&it).await), 1);
+    assert_eq!(releases(shop.saga(&it).await.timeline.into_iter().map(|entry| entry.event).collect()), 0);
+    let undiscounted = shop.order_in(OrderStatus::Cancelled).await;
+    assert_eq!(releases(shop.types_told(&undiscounted).await), 0);
+}
+
+#[tokio::test]
+async fn an_order_of_the_previous_release_gets_its_tax_allocated() {
+    let shop = Shop::open().await;
+    let (stored, repriced) = (plain(&shop), plain(&shop));
+    let priced = shop.place(&stored).await;
+    for sql in [
+        "UPDATE orders.orders SET priced_subtotal = NULL, price_details = NULL",
+        "UPDATE orders.order_items SET gross = NULL, tax = NULL, tax_percent = NULL, tax_category = NULL",
+    ] {
+        shop.owner.batch_execute(sql).await.unwrap();
+    }
+    let order = shop.order(&stored).await;
+    assert_eq!((lines(&order), order.tax_lines.len(), priced.tax_lines.len()), (lines(&priced), 0, 1));
+
+    shop.place(&repriced).await;
+    reprice_as_released(&shop, &repriced).await;
+    assert_eq!(lines(&shop.order(&repriced).await), [["0.00", "1.00", "11.00"], ["0.00", "0.45", "4.95"]]);
+}
+
+#[test]
+fn a_line_item_of_the_previous_release_still_parses() {
+    let product_id = events::ProductId::new();
+    let item = json!({ "product_id": product_id, "name": "Tea", "quantity": 1, "unit_price": eur("1"), "line_total": eur("1") });
+    let item: orders_client::OrderItem = serde_json::from_value(item).unwrap();
+    assert_eq!((item.total, item.requires_shipping), (None, true));
+}
+
+#[tokio::test]
+async fn an_address_with_other_taxes_is_refused() {
+    let shop = Shop::open().await;
+    let (with_book, without) = (discounted(&shop, "10", "4.90"), plain(&shop));
+    let correct = async |orders: &orders::Orders, it: &Checkout, city: &str| {
+        let shipping_address =
+            Address { line1: "High Street 1".to_owned(), city: city.to_owned(), ..it.0.shipping_address.clone() };
+        orders.correct_address(&shop.admin, it.id(), CorrectAddress { shipping_address, billing_address: None }).await
+    };
+    shop.place(&with_book).await;
+    shop.place(&without).await;
+    assert_eq!(refusal(correct(&shop.orders, &with_book, "Ockham").await), "order_tax_fixed");
+    correct(&shop.orders, &without, "Ockham").await.unwrap();
+    let alone = shop.replica_without_cart().await;
+    correct(&alone, &with_book, "London").await.expect("a new street needs no comparison");
+    correct(&alone, &with_book, "Leeds").await.expect_err("the taxes are unknown");
+    correct(&shop.orders, &with_book, "Leeds").await.unwrap();
+}
+
+#[tokio::test]
+async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    shop.consume(&shop.orders);
+    let [shipped, confirmed, unpaid] = [(); 3].map(|()| discounted(&shop, "10", "4.90"));
+    let earlier = plain(&shop);
+    for it in [&shipped, &confirmed, &earlier] {
+        confirm(&shop, it).await;
+    }
+    shop.place(&unpaid).await;
+    reprice_as_released(&shop, &earlier).await;
+    shop.orders.ship(&shop.admin, shipped.id(), ShipOrder::default()).await.unwrap();
+    assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1);
+
+    let today = Utc::now().date_naive();
+    let (from, to) = (today - Days::new(1), today + Days::new(1));
+    let expected = "country,region,tax_percent,vat_category,currency,net,tax,gross,orders\n\
+                    GB,,19,S,EUR,50.96,9.68,60.64,2\n\
+                    GB,,7,S,EUR,23.92,1.68,25.60,2\n\
+                    GB,,,,EUR,19.40,1.94,21.34,1\n";
+    let (content_type, csv) = shop.csv(&format!("/tax-report?from={from}&to={to}")).await;
+    assert_eq!((content_type.as_str(), csv.as_str()), ("text/csv; charset=utf-8", expected));
+    let http = shop.client().await;
+    let report = http.tax_report(&shop.admin, TaxPeriod { from, to }).await.unwrap();
+    assert_eq!((report.rows.len(), report.csv), (3, csv));
+    assert!(http.tax_report(&shop.admin, TaxPeriod { from: to, to }).await.unwrap().rows.is_empty());
+}
