@@ -25,9 +25,7 @@ const { data, error, refresh } = usePolledQuery({ query: DestinationTableQuery, 
 const rows = computed(() => data.value?.destinations ?? [])
 
 const methodsOf = (zone: Zone) =>
-  (data.value?.shippingMethods ?? [])
-    .filter(({ countryCode, price }) => keyOf({ countryCode, shipping: price }) === keyOf(zone))
-    .sort((one, other) => Number(other.isDefault) - Number(one.isDefault))
+  data.value?.shippingMethods.filter(({ countryCode, price }) => keyOf({ countryCode, shipping: price }) === keyOf(zone)) ?? []
 
 function taxText(row: Zone) {
   const kind = taxKindOf(row)

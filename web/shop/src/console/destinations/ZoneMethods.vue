@@ -23,7 +23,7 @@ const { run, pending, userErrors, fault } = useAction(DeleteShippingMethodMutati
 /** Null for a new method. */
 const editing = shallowRef<Method | null>()
 const deleting = shallowRef<Method>()
-const isFull = computed(() => props.methods.filter(({ isDefault }) => !isDefault).length >= MAX_METHODS)
+const isFull = computed(() => props.methods.length >= MAX_METHODS)
 
 const nameOf = (method: Method) => method.name ?? t('consoleDestinations.method.standard')
 
