@@ -13,6 +13,8 @@ import { codeChanges } from './useQuote'
 
 const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, minSubtotal: null, minQuantity: null }
 
+const stubs = { Button: { template: '<button><slot /></button>' } }
+
 function field(codes: CartCode[], userErrors: UserError[] = []) {
   const sent: string[] = []
   const client = new Client({
@@ -25,15 +27,19 @@ function field(codes: CartCode[], userErrors: UserError[] = []) {
     },
   })
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: { ...en, ...cart } } as never })
-  const page = mount(DiscountCodes, { props: { cartId: 'a-cart', codes }, global: { plugins: [i18n, [urql, client]], stubs: { RouterLink: true } } })
+  const page = mount(DiscountCodes, { props: { cartId: 'a-cart', codes }, global: { plugins: [i18n, [urql, client]], stubs } })
   return { page, sent }
 }
 
-it('explains a refusal at the field, and keeps the code', async () => {
-  const { page, sent } = field([], [{ code: 'DISCOUNT_EXPIRED', field: null, message: 'expired' }])
+it.each([
+  ['DISCOUNT_EXPIRED', 'the code OLD has expired', 'This code has expired.'],
+  ['DISCOUNT_MINIMUM_SUBTOTAL', 'the code OLD requires eligible items worth at least 30.00 EUR', 'This code needs eligible items worth at least €30.00.'],
+  ['DISCOUNT_MINIMUM_QUANTITY', 'the code OLD requires at least 3 eligible items', 'This code needs at least 3 eligible items.'],
+])('explains %s at the field', async (code, message, text) => {
+  const { page, sent } = field([], [{ code, field: null, message }])
   await page.get('input').setValue(' old ')
   await page.get('form').trigger('submit')
-  await vi.waitFor(() => expect(page.get('[role=alert]').text()).toBe('This code has expired.'))
+  await vi.waitFor(() => expect(page.get('[role=alert]').text()).toBe(text))
   expect([sent, page.get('input').attributes('aria-invalid')]).toEqual([['ApplyDiscountCode old'], 'true'])
 })
 
@@ -49,7 +55,7 @@ it('names the minimum of a code that no longer applies, and reloads the prices a
 
 it('blames the code that a refused checkout names', () => {
   const codes = [APPLIED, { ...APPLIED, code: 'ONCE' }]
-  const refusal = { code: 'DISCOUNT_CUSTOMER_LIMIT', field: null, message: 'you have already used the code ONCE' }
+  const refusal = { code: 'DISCOUNT_CUSTOMER_LIMIT', field: null, message: 'you have reached your limit for the code ONCE' }
   expect(blockingCodes(codes, [])).toEqual([])
   expect(blockingCodes(codes, [refusal])).toMatchObject([{ code: 'ONCE', problemCode: refusal.code }])
 })

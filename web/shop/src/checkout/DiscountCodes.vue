@@ -3,7 +3,7 @@ import { ref, useId, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFaultText } from '@/ui/useErrorText'
-import { useDiscountCodes } from './useDiscountCodes'
+import { problemOf, useDiscountCodes } from './useDiscountCodes'
 import type { CartCode } from './useDiscountCodes'
 
 /** The discount code field, and the cart's codes with their status. */
@@ -23,9 +23,8 @@ watch(typed, () => (refusal.value = ''))
 
 function refusalText() {
   const [error] = applying.userErrors.value
-  if (!error) return applying.fault.value ? faultText(applying.fault.value) : t('ui.fault.text')
-  const problemCode = error.code === 'VALIDATION_FAILED' ? 'DISCOUNT_CODE_NOT_FOUND' : error.code
-  return problemText({ problemCode, problem: error.message })
+  if (error) return problemText(problemOf(error))
+  return applying.fault.value ? faultText(applying.fault.value) : t('ui.fault.text')
 }
 
 async function submit() {

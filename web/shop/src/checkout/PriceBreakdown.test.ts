@@ -12,7 +12,7 @@ const PLAIN: Prices = { itemsTotal: euros('20.00'), requiresShipping: true, ship
 
 function rowsShown(changes: Partial<Prices>, busy = false) {
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: { ...en, ...cart } } as never })
-  const page = mount(PriceBreakdown, { props: { prices: { ...PLAIN, ...changes }, busy }, global: { plugins: [i18n], stubs: { USkeleton: true } } })
+  const page = mount(PriceBreakdown, { props: { prices: { ...PLAIN, ...changes }, busy }, global: { plugins: [i18n], stubs: { Skeleton: true } } })
   return page.findAll('dt').map((term) => `${term.text()}: ${term.element.nextElementSibling?.textContent?.trim()}`)
 }
 

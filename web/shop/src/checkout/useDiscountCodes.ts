@@ -9,7 +9,7 @@ import type { CartCodeFields } from './documents'
 import { codeChanges } from './useQuote'
 
 export type CartCode = ResultOf<typeof CartCodeFields>
-type Problem = Pick<CartCode, 'problemCode' | 'problem'> & Partial<Pick<CartCode, 'minSubtotal' | 'minQuantity'>>
+type Problem = Pick<CartCode, 'problemCode' | 'problem' | 'minSubtotal' | 'minQuantity'>
 
 export const isDiscountError = ({ code }: UserError) => code.startsWith('DISCOUNT_')
 
@@ -18,8 +18,20 @@ export function blockingCodes(codes: readonly CartCode[], errors: readonly UserE
   const flagged = codes.filter(({ blocksCheckout }) => blocksCheckout)
   const refusal = errors.find(isDiscountError)
   if (flagged.length > 0 || !refusal) return flagged
-  const named = codes.filter(({ code }) => refusal.message.toLowerCase().includes(code.toLowerCase()))
+  const named = codes.filter(({ code }) => `${refusal.message} `.toLowerCase().includes(`code ${code.toLowerCase()} `))
   return (named.length > 0 ? named : codes).map((code) => ({ ...code, problemCode: refusal.code, problem: refusal.message }))
+}
+
+/** A refused code is not stored on the cart, so only the error's message has its minimum. */
+export function problemOf({ code, message }: UserError): Problem {
+  const [, amount, currencyCode] = / at least ([\d.]+) ([A-Z]{3})$/.exec(message) ?? []
+  const [, quantity] = / at least (\d+) eligible items$/.exec(message) ?? []
+  return {
+    problemCode: code === 'VALIDATION_FAILED' ? 'DISCOUNT_CODE_NOT_FOUND' : code,
+    problem: message,
+    minSubtotal: amount && currencyCode ? { amount, currencyCode } : null,
+    minQuantity: quantity ? Number(quantity) : null,
+  }
 }
 
 /** Adds and removes a cart's discount codes, and explains why one does not apply. */

@@ -53,15 +53,7 @@ export const SampleSettingsQuery = graphql(`
       id
       name
     }
-    book: products(first: 1, filter: { q: "DEMOSAMPLEBOOK" }) {
-      edges {
-        node {
-          id
-          sku
-        }
-      }
-    }
-    tasting: products(first: 1, filter: { q: "DEMOSAMPLETASTING" }) {
+    products(first: 1, filter: { q: "DEMOSAMPLETASTING" }) {
       edges {
         node {
           id
@@ -72,24 +64,8 @@ export const SampleSettingsQuery = graphql(`
   }
 `)
 
-export const SampleCartQuery = graphql(`
-  query SampleCart {
-    categories {
-      id
-      name
-    }
-    book: products(first: 1, filter: { q: "DEMOSAMPLEBOOK" }) {
-      edges {
-        node {
-          id
-        }
-      }
-    }
-  }
-`)
-
-export const SampleTeaQuery = graphql(`
-  query SampleTea($categoryId: ID!) {
+export const SampleProductQuery = graphql(`
+  query SampleProduct($categoryId: ID!) {
     products(first: 1, filter: { categoryId: $categoryId, inStock: true }) {
       edges {
         node {

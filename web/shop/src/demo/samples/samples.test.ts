@@ -18,8 +18,7 @@ function fakeShop(zones: Row[] = []) {
     taxRates: connection(tables.Rate),
     shippingMethods: [...tables.Method],
     categories: [{ id: 'tea', name: 'Tea' }],
-    book: connection(tables.Product),
-    tasting: connection([]),
+    products: connection(tables.Product),
   })
 
   async function mutate(document: Document, { input }: { input: Row }) {
@@ -43,11 +42,11 @@ it('adds the samples once, removes them, and adds them again', async () => {
   const { api, counts, statuses } = fakeShop()
   await addSamples(api)
   await addSamples(api)
-  expect(counts()).toEqual([3, 2, 2, 2, 4])
+  expect(counts()).toEqual([3, 2, 2, 1, 4])
   await removeSamples(api)
   expect([counts(), statuses()]).toEqual([[0, 0, 0, 0, 4], ['DISABLED']])
   await addSamples(api)
-  expect([counts(), statuses()]).toEqual([[3, 2, 2, 2, 4], ['ACTIVE']])
+  expect([counts(), statuses()]).toEqual([[3, 2, 2, 1, 4], ['ACTIVE']])
 })
 
 it('keeps a zone that the merchant has set', async () => {

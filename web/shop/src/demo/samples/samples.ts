@@ -46,11 +46,8 @@ const METHODS = [
   { countryCode: 'DE', name: 'Demo express', price: euros('12.90'), maxSubtotal: euros('200.00'), minDays: 1, maxDays: 2 },
   { countryCode: 'DE', name: 'Demo shop counter', price: euros('0.00'), pickup: true, description: 'Teststraße 1, Berlin. Monday to Saturday, 10:00 to 18:00.' },
 ]
-// Demo products that are edited count as the merchant's, so the samples bring their own.
-const PRODUCTS = [
-  { sku: 'DEMOSAMPLEBOOK', name: 'Tea brewing handbook', price: euros('19.90'), taxClass: 'reduced-rate' },
-  { sku: 'DEMOSAMPLETASTING', name: 'Online tea tasting', price: euros('25.00'), requiresShipping: false },
-]
+// All of the demo's own products are shipped.
+const TASTING = { sku: 'DEMOSAMPLETASTING', name: 'Online tea tasting', price: euros('25.00'), stockQuantity: 1000, requiresShipping: false }
 const SALE = 'Demo tea sale'
 const LIMITED_USES = 3
 const CODES = [
@@ -73,12 +70,11 @@ async function sampleDiscounts({ query }: AdminApi) {
 
 async function settingsOf({ query }: AdminApi) {
   const settings = await query(SampleSettingsQuery, {})
-  const products = [settings.book, settings.tasting].flatMap(({ edges }) => edges.map(({ node }) => node))
   const zones = settings.destinations.filter(({ shipping }) => shipping.currencyCode === 'EUR')
   const rates = settings.taxRates.edges.map(({ node }) => node).filter(({ postalCodes, cities }) => postalCodes.length + cities.length === 0)
   return {
     teaId: settings.categories.find(({ name }) => name === 'Tea')?.id,
-    products: products.filter(({ sku }) => PRODUCTS.some((sample) => sample.sku === sku)),
+    products: settings.products.edges.map(({ node }) => node).filter(({ sku }) => sku === TASTING.sku),
     methods: settings.shippingMethods.filter(({ name, isDefault }) => !isDefault && METHODS.some((sample) => sample.name === name)),
     zoneOf: (sample: (typeof ZONES)[number]) => zones.find(({ countryCode }) => countryCode === sample.countryCode),
     rateOf: (sample: (typeof RATES)[number]) =>
@@ -86,17 +82,14 @@ async function settingsOf({ query }: AdminApi) {
   }
 }
 
-/** Creates the missing samples and enables their discounts. Existing zones and rates are never overwritten. */
+/** Creates the missing samples and enables their discounts. Existing zones and rates stay as they are. */
 export async function addSamples(api: AdminApi) {
   const { mutate } = api
   const { teaId, products, methods, zoneOf, rateOf } = await settingsOf(api)
   for (const input of ZONES) if (!zoneOf(input)) await done(mutate(SetZoneMutation, { input }))
   for (const input of RATES) if (!rateOf(input)) await done(mutate(SetRateMutation, { input }))
   for (const input of METHODS) if (!methods.some(({ name }) => name === input.name)) await done(mutate(CreateMethodMutation, { input }))
-  for (const product of PRODUCTS) {
-    if (products.some(({ sku }) => sku === product.sku)) continue
-    await done(mutate(CreateProductMutation, { input: { ...product, stockQuantity: 1000 } }))
-  }
+  if (products.length === 0) await done(mutate(CreateProductMutation, { input: TASTING }))
 
   const discounts = await sampleDiscounts(api)
   for (const { id, code, status, usageCount } of discounts) {
@@ -111,7 +104,7 @@ export async function addSamples(api: AdminApi) {
   }
 }
 
-/** Disables the sample discounts, and deletes the sample products and shipping methods. Returns the settings before that. */
+/** Disables the sample discounts, and deletes the sample product and shipping methods. Returns the settings before that. */
 export async function removeSampleOffers(api: AdminApi) {
   const { mutate } = api
   for (const { id, status } of await sampleDiscounts(api)) {

@@ -1,9 +1,10 @@
 import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCart } from '@/cart/useCart'
+import { CategoriesQuery } from '@/catalog/documents'
 import { Hitch, adminOf, ask } from '../actors'
 import type { Admin } from '../experiments'
-import { SampleCartQuery, SampleTeaQuery } from './documents'
+import { SampleProductQuery } from './documents'
 import { Refused, addSamples, removeSamples } from './samples'
 import type { AdminApi } from './samples'
 
@@ -23,12 +24,12 @@ export function useSamples(admin: () => Admin) {
     return { query: send, mutate: send }
   }
 
-  /** Adds the book and a tea to the visitor's own cart: two tax rates and the automatic discount. */
+  /** Adds a tea and a glass to the visitor's own cart: two tax rates and the automatic discount. */
   async function fill() {
-    const { book, categories } = await ask(SampleCartQuery, {})
-    const categoryId = categories.find(({ name }) => name === 'Tea')?.id
-    const teas = categoryId ? (await ask(SampleTeaQuery, { categoryId })).products.edges : []
-    const lines = [...book.edges, ...teas].map(({ node }) => ({ productId: node.id, quantity: 1 }))
+    const { categories } = await ask(CategoriesQuery, {})
+    const wanted = categories.filter(({ name }) => name === 'Tea' || name === 'Glassware')
+    const found = await Promise.all(wanted.map(({ id }) => ask(SampleProductQuery, { categoryId: id })))
+    const lines = found.flatMap(({ products }) => products.edges).map(({ node }) => ({ productId: node.id, quantity: 1 }))
     if (lines.length === 0) throw new Hitch('nothing')
     if ((await addAll(lines)).length === 0) return
     throw addErrors.value.length > 0 ? new Refused(addErrors.value) : new Hitch('unreachable')
