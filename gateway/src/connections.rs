@@ -6,6 +6,7 @@ use service::{Error, Page, PageQuery};
 
 use crate::orders::Order;
 use crate::products::{Product, StockChange};
+use crate::taxes::TaxRate;
 use crate::users::User;
 use crate::withdrawals::Withdrawal;
 
@@ -14,6 +15,7 @@ use crate::withdrawals::Withdrawal;
 #[graphql(concrete(name = "StockChangeConnection", params(StockChange)))]
 #[graphql(concrete(name = "OrderConnection", params(Order)))]
 #[graphql(concrete(name = "UserConnection", params(User)))]
+#[graphql(concrete(name = "TaxRateConnection", params(TaxRate)))]
 #[graphql(concrete(name = "WithdrawalConnection", params(Withdrawal)))]
 pub struct Connection<T: OutputType>
 where
@@ -31,6 +33,7 @@ where
 #[graphql(concrete(name = "StockChangeEdge", params(StockChange)))]
 #[graphql(concrete(name = "OrderEdge", params(Order)))]
 #[graphql(concrete(name = "UserEdge", params(User)))]
+#[graphql(concrete(name = "TaxRateEdge", params(TaxRate)))]
 #[graphql(concrete(name = "WithdrawalEdge", params(Withdrawal)))]
 pub struct Edge<T: OutputType> {
     /// The item.

@@ -39,6 +39,7 @@ mod spans;
 mod stalled_refunds;
 mod subscription;
 mod tax_report;
+mod taxes;
 mod test_payments;
 #[cfg(test)]
 mod tests_support;
@@ -56,6 +57,7 @@ use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
 use cart_client::pages::PagesApi;
+use cart_client::taxes::TaxesApi;
 use orders_client::tax_report::TaxReportApi;
 use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersApi};
@@ -110,6 +112,8 @@ pub struct Clients {
     pub settings: Arc<dyn SettingsApi>,
     /// Content pages.
     pub pages: Arc<dyn PagesApi>,
+    /// Tax rates.
+    pub taxes: Arc<dyn TaxesApi>,
     /// Orders.
     pub orders: Arc<dyn OrdersApi>,
     /// The links in order emails.
@@ -225,6 +229,7 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
         .route("/pictures", post(pictures::upload))
         .route("/pictures/{file}", get(pictures::uploaded))
         .route("/imports/{id}/chunks/{number}", put(imports::upload_chunk))
+        .route("/tax-rate-imports", post(taxes::import_file))
         .route("/schema.graphql", get(schema))
         .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
         .route("/webhooks/stripe", post(webhooks::stripe))

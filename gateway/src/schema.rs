@@ -23,6 +23,7 @@ use crate::shop::{ShopMutations, ShopQueries};
 use crate::stalled_refunds::StalledRefundMutations;
 use crate::subscription::Subscriptions;
 use crate::tax_report::TaxReportQueries;
+use crate::taxes::{TaxMutations, TaxQueries};
 use crate::users::{UserMutations, UserQueries};
 use crate::withdrawals::{WithdrawalMutations, WithdrawalQueries};
 
@@ -36,6 +37,7 @@ pub struct Query(
     CartQueries,
     DestinationQueries,
     PageQueries,
+    TaxQueries,
     CountryQueries,
     ShopQueries,
     OrderQueries,
@@ -64,6 +66,7 @@ pub struct Mutation(
     CartMutations,
     DestinationMutations,
     PageMutations,
+    TaxMutations,
     ShopMutations,
     OrderMutations,
     WithdrawalMutations,

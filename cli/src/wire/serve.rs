@@ -7,6 +7,7 @@ use analytics_client::AnalyticsApi;
 use axum::Router;
 use cart_client::CartApi;
 use cart_client::pages::PagesApi;
+use cart_client::taxes::TaxesApi;
 use database::maintenance::{self, Retention};
 use database::{Database, PoolLimits};
 use mail::Mailer;
@@ -174,6 +175,7 @@ struct Clients {
     cart: Option<Arc<dyn CartApi>>,
     settings: Option<Arc<dyn SettingsApi>>,
     pages: Option<Arc<dyn PagesApi>>,
+    taxes: Option<Arc<dyn TaxesApi>>,
     orders: Option<Arc<dyn OrdersApi>>,
     order_links: Option<Arc<dyn OrderLinksApi>>,
     tax_report: Option<Arc<dyn TaxReportApi>>,
@@ -208,6 +210,7 @@ impl Clients {
             clients.settings = Some(Arc::new(shop_settings::Http::new(&url)?));
             clients.cart = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.pages = Some(Arc::new(cart_client::Http::new(&url)?));
+            clients.taxes = Some(Arc::new(cart_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Orders)? {
             clients.order_links = Some(Arc::new(orders_client::Http::new(&url)?));
@@ -246,6 +249,7 @@ impl Clients {
             cart: mounted(&self.cart),
             settings: mounted(&self.settings),
             pages: mounted(&self.pages),
+            taxes: mounted(&self.taxes),
             orders: mounted(&self.orders),
             order_links: mounted(&self.order_links),
             tax_report: mounted(&self.tax_report),
@@ -394,6 +398,7 @@ impl<'a> Process<'a> {
                 let cart = cart::Carts::new(database, asked, tunables.cart.clone());
                 self.clients.cart.get_or_insert_with(|| cart.clone());
                 self.clients.pages.get_or_insert_with(|| cart.clone());
+                self.clients.taxes.get_or_insert_with(|| cart.clone());
                 self.tasks.spawn("cart", cart::background(cart.clone(), token));
                 (cart::router(cart.clone()).merge(cart::settings::router(settings)), cart::consumers(&cart))
             }

@@ -355,8 +355,12 @@ impl Settings {
             keys: self.keys()?,
             request_timeout: limits.timeout,
             body_limit_bytes: limits.body_bytes,
-            upload_route: matches!(service, ServiceName::Gateway | ServiceName::Products)
-                .then_some(products_client::PICTURE_UPLOAD),
+            upload_routes: match service {
+                ServiceName::Gateway => &[products_client::PICTURE_UPLOAD, cart_client::taxes::TAX_RATE_UPLOAD],
+                ServiceName::Products => &[products_client::PICTURE_UPLOAD],
+                ServiceName::Cart => &[cart_client::taxes::TAX_RATE_UPLOAD],
+                _ => &[],
+            },
             ..AppConfig::from_env(service.as_str(), &self.env)?
         };
         Ok(if service == ServiceName::Gateway { app.facing_outside(&self.env)? } else { app })

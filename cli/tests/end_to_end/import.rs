@@ -66,4 +66,6 @@ async fn an_imported_variant_is_sold_and_stays_sold() {
 
     let upload = client::http().put(format!("{}/imports/{}/chunks/0", shop.url("gateway"), Uuid::new_v4()));
     assert_eq!(upload.body(CAPS).send().await.expect("a response").status(), 401);
+    let upload = client::http().post(format!("{}/tax-rate-imports", shop.url("gateway")));
+    assert_eq!(upload.body("DE,,,,19,,1,0,1,").send().await.expect("a response").status(), 401);
 }

@@ -61,8 +61,8 @@ pub struct AppConfig {
     pub request_timeout: Duration,
     /// Maximum size of a request body; a larger one gets 413.
     pub body_limit_bytes: usize,
-    /// A route that accepts larger bodies and gives them more time.
-    pub upload_route: Option<UploadRoute>,
+    /// Routes that accept larger bodies and give them more time.
+    pub upload_routes: &'static [UploadRoute],
     /// Whether responses are compressed for clients that accept it.
     pub compression: Compression,
     /// Requests per minute from one address; unlimited if absent.
@@ -99,7 +99,7 @@ impl AppConfig {
             cors_allowed_origins: Vec::new(),
             request_timeout: Duration::from_secs(30),
             body_limit_bytes: 1024 * 1024,
-            upload_route: None,
+            upload_routes: &[],
             compression: Compression::Off,
             rate_limit_per_address: None,
         }

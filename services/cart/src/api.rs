@@ -36,6 +36,7 @@ pub fn router(service: Arc<Carts>) -> OpenApiRouter {
         .public(routes!(list_destinations))
         .admin(routes!(set_destination, remove_destination))
         .merge(crate::pages::api::router())
+        .merge(crate::taxes::api::router())
         .with_state(service)
 }
 

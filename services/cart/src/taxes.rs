@@ -1,8 +1,14 @@
 //! Tax rates by place and tax class: their storage, their import, and the table that quotes and checkouts use.
 
+pub(crate) mod api;
+mod file;
+mod handlers;
+mod model;
 mod places;
 pub(crate) mod repository;
 mod table;
+#[cfg(test)]
+mod tests;
 
 use database::Connection;
 use service::Error;

@@ -13,10 +13,11 @@ use crate::surface::{Answer, World};
 
 /// What changes something and is done anew each time: whoever asks for a token gets a new one; a refresh token is its
 /// own key; there is nothing to be stopped twice; and a word of Stripe only makes payments ask Stripe. Viewing an
-/// order by its link, or a page preview, changes nothing.
+/// order by its link, a page preview or a tax comparison changes nothing.
 /// Removing the demo and sending a test email can simply be repeated.
-const ANEW: [(&str, Method, &str); 11] = [
+const ANEW: [(&str, Method, &str); 12] = [
     ("cart", Method::POST, "/page-previews"),
+    ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
     ("users", Method::POST, "/setup/test-email"),
     ("products", Method::DELETE, "/demo-data"),

@@ -106,6 +106,9 @@ pub const OPERATORS_TYPES: &[&str] = &[
     "StockChangeConnection",
     "StockChangeEdge",
     "StripeSetup",
+    "TaxRate",
+    "TaxRateConnection",
+    "TaxRateEdge",
     "TaxReport",
     "TaxReportRow",
     "TopProduct",
@@ -154,7 +157,7 @@ fn of_session(rule: FieldRule) -> FieldRule {
 
 /// Returns the rules for all fields.
 pub fn rules() -> Vec<FieldRule> {
-    [catalogue(), imports(), accounts(), shopping(), pages(), operators()].concat()
+    [catalogue(), imports(), accounts(), shopping(), pages(), taxes(), operators()].concat()
 }
 
 fn catalogue() -> Vec<FieldRule> {
@@ -298,6 +301,16 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.checkPayment", OWN_OR_ADMIN, json!({"orderId": "$order"})),
         change("Mutation.markOrderPaid", ADMIN, json!({"orderId": "$transfer", "note": "statement 14"})),
         field("Subscription.orderStatus", OWN_OR_ADMIN, json!({"orderId": "$order"})),
+    ]
+}
+
+fn taxes() -> Vec<FieldRule> {
+    vec![
+        field("Query.taxRates", ADMIN, json!({"first": 5, "countryCode": "IS"})),
+        field("Query.taxClasses", ADMIN, json!({})),
+        change("Mutation.setTaxRate", ADMIN, json!({"countryCode": "IS", "taxClass": "$unique", "percent": "11"})),
+        change("Mutation.removeTaxRate", ADMIN, json!({"id": "$tax_rate"})),
+        change("Mutation.importTaxRates", ADMIN, json!({"file": "IS,,,,11,VSK,1,0,1,books"})),
     ]
 }
 

@@ -135,7 +135,7 @@ fn delete(service: &'static str, path: &'static str, access: Access) -> Rule {
 
 /// Returns the rules for all operations. The first matching rule applies.
 pub fn rules() -> Vec<Rule> {
-    [users(), products(), imports(), carts(), pages(), orders(), payments(), analytics(), operators()].concat()
+    [users(), products(), imports(), carts(), pages(), taxes(), orders(), payments(), analytics(), operators()].concat()
 }
 
 fn users() -> Vec<Rule> {
@@ -277,6 +277,20 @@ fn carts() -> Vec<Rule> {
         // Nothing is sent to the penguins.
         delete("cart", "/destinations/{country_code}", [Unknown, Forbidden, Forbidden, Hidden])
             .at("/destinations/AQ?currency=EUR"),
+    ]
+}
+
+fn taxes() -> Vec<Rule> {
+    let rate = json!({"country_code": "IS", "tax_class": "$unique", "percent": "11"});
+    let comparison = json!({"from": {"country_code": "DE"}, "to": {"country_code": "AT"}, "tax_classes": ["standard"],
+                            "currency": "EUR"});
+    vec![
+        get("cart", "/tax-rates", ADMIN).at("/tax-rates?country_code=IS&limit=5"),
+        post("cart", "/tax-rates", ADMIN).body(rate),
+        delete("cart", "/tax-rates/{id}", ADMIN).at("/tax-rates/$tax_rate"),
+        post("cart", "/tax-rate-imports", ADMIN).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
+        get("cart", "/tax-classes", ADMIN),
+        post("cart", "/tax-comparisons", SIGNED_IN).body(comparison),
     ]
 }
 

@@ -112,6 +112,7 @@ impl<'a> Things<'a> {
             "link" => self.link().await,
             "page" | "page_version" => return self.page().await,
             "terms" => self.old_terms().await,
+            "tax_rate" => self.tax_rate().await,
             "withdrawal" => self.withdrawal().await,
             "booked" => self.booked().await,
             "stalled" => self.stalled().await,
@@ -151,6 +152,13 @@ impl<'a> Things<'a> {
         let sql = "INSERT INTO catalog.pictures (file, content_type, etag, bytes) VALUES ($1, 'image/svg+xml', '\"1\"', '<svg/>')";
         self.world.database.execute(sql, &[&file]).await.expect("store a picture");
         file
+    }
+
+    async fn tax_rate(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let rate = json!({"country_code": "IS", "tax_class": Uuid::now_v7(), "percent": "11"});
+        let request = self.world.ask("cart", Method::POST, "/tax-rates").bearer_auth(&admin.token).json(&rate);
+        id_of(&self.world.succeed(request).await.json["tax_rate"])
     }
 
     async fn upload(&self) -> String {

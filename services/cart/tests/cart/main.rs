@@ -11,6 +11,7 @@ mod pruning;
 mod rest;
 mod settings;
 mod support;
+mod taxes;
 
 use support::Shop;
 

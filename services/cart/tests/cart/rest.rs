@@ -64,6 +64,11 @@ async fn the_interface_describes_itself() {
         "/page-previews",
         "/pages",
         "/pages/{slug}",
+        "/tax-classes",
+        "/tax-comparisons",
+        "/tax-rate-imports",
+        "/tax-rates",
+        "/tax-rates/{id}",
         "/terms/{version}",
     ];
     assert_eq!(described, wanted);

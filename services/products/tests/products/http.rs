@@ -20,7 +20,7 @@ use crate::support::{Shop, new_product};
 fn routes(shop: &Shop) -> Router {
     let (router, _) = products::router(shop.products.clone()).split_for_parts();
     let config = AppConfig::new(products::SERVICE, shop.keys.clone());
-    app(router, AppConfig { upload_route: Some(products_client::PICTURE_UPLOAD), ..config })
+    app(router, AppConfig { upload_routes: &[products_client::PICTURE_UPLOAD], ..config })
 }
 
 struct Answer {
