@@ -1,12 +1,18 @@
 //! GraphQL types, queries and mutations for carts.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
-use cart_client::{AddItem, UpdateItem};
-use events::{CartId, CartItemId, ProductId};
+use std::sync::Arc;
 
-use crate::destinations::{Charges, region};
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use cart_client::quotes::CartPrice;
+use cart_client::{AddItem, Region, SendTo, UpdateItem};
+use events::{CartId, CartItemId, ProductId};
+use service::Error;
+
+use crate::destinations::region;
 use crate::errors::{fault, found, or_null, payload};
+use crate::prices::AppliedDiscount;
 use crate::products::Product;
+use crate::quotes::{CartDiscountCode, Charges, ShippingOption};
 use crate::scalars::{Money, id_of};
 use crate::scope::Scope;
 
@@ -46,7 +52,7 @@ impl Cart {
         self.0.items.iter().map(CartItem).collect()
     }
 
-    /// The sum of the line totals, without shipping or added tax.
+    /// The sum of the line totals before discounts, without shipping or added tax.
     async fn total(&self) -> Money {
         Money(self.0.total)
     }
@@ -56,17 +62,79 @@ impl Cart {
         self.0.item_count
     }
 
-    /// Shipping, tax and total for delivering this cart to a country; null if the shop does not ship there.
+    /// The sum of the product and order discounts.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn discount_total(&self, ctx: &Context<'_>) -> Result<Money> {
+        Ok(Money(self.price(ctx).await?.discount_total))
+    }
+
+    /// The sum of the line totals after discounts, without shipping or added tax.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn subtotal(&self, ctx: &Context<'_>) -> Result<Money> {
+        Ok(Money(self.price(ctx).await?.subtotal))
+    }
+
+    /// The product and order discounts, in the order in which they apply. Shipping discounts are in `charges`.
+    #[graphql(complexity = "5 + 2 * child_complexity")]
+    async fn discounts(&self, ctx: &Context<'_>) -> Result<Vec<AppliedDiscount>> {
+        Ok(self.price(ctx).await?.discounts.iter().cloned().map(AppliedDiscount::from).collect())
+    }
+
+    /// The discount codes on the cart, in the order in which they were entered; at most 5.
+    #[graphql(complexity = "5 + 2 * child_complexity")]
+    async fn discount_codes(&self, ctx: &Context<'_>) -> Result<Vec<CartDiscountCode>> {
+        Ok(self.price(ctx).await?.discount_codes.iter().cloned().map(CartDiscountCode::from).collect())
+    }
+
+    /// Whether any line item is shipped. If none is, the cart has no shipping cost.
+    #[graphql(complexity = 5)]
+    async fn requires_shipping(&self, ctx: &Context<'_>) -> Result<bool> {
+        Ok(self.price(ctx).await?.requires_shipping)
+    }
+
+    /// Discounts, shipping, tax and total for delivering this cart to an address. Null if the shop does not ship to the
+    /// country, or if the shipping method is unavailable. Tax rates may depend on each part of the address.
     #[graphql(complexity = "5 + child_complexity")]
     async fn charges(
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+        #[graphql(desc = "The state or province, up to 100 characters.")] region_code: Option<String>,
+        #[graphql(desc = "The postal code, up to 20 characters.")] postal_code: Option<String>,
+        #[graphql(desc = "The city, up to 100 characters.")] city: Option<String>,
+        #[graphql(desc = "The shipping method; by default the zone's default method.")] shipping_method_id: Option<ID>,
     ) -> Result<Option<Charges>> {
         let scope = Scope::of(ctx);
-        let region = region(Some(&country_code)).and_then(cart_client::Region::checked).map_err(fault)?;
-        let quote = scope.loaders.quote(&scope.caller, self.0.id, region).await;
-        Ok(or_null(ctx, quote).flatten().map(Charges))
+        let country_code = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
+        let shipping_method_id =
+            shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose().map_err(fault)?;
+        let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id };
+        // Checked here, so that one invalid address does not fail the other quotes of its batch.
+        to.place().map_err(fault)?;
+        let quote = scope.loaders.quote(&scope.caller, self.0.id, to).await;
+        Ok(or_null(ctx, quote).flatten().map(|quote| Charges { quote, cart_total: self.0.total }))
+    }
+
+    /// The shipping methods of a country with their prices for this cart, the default first. Empty if the shop has no
+    /// zone for the country, or if nothing is shipped.
+    #[graphql(complexity = "50 + 5 * child_complexity")]
+    async fn shipping_options(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+    ) -> Result<Vec<ShippingOption>> {
+        let scope = Scope::of(ctx);
+        let region = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
+        let options = scope.loaders.shipping_options(&scope.caller, self.0.id, region).await.map_err(fault)?;
+        Ok(options.into_iter().map(ShippingOption::from).collect())
+    }
+}
+
+impl Cart {
+    async fn price(&self, ctx: &Context<'_>) -> Result<Arc<CartPrice>> {
+        let scope = Scope::of(ctx);
+        let price = scope.loaders.cart_price(&scope.caller, self.0.id).await.map_err(fault)?;
+        price.ok_or_else(|| fault(Error::not_found("cart_not_found", "cart not found")))
     }
 }
 

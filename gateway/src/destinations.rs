@@ -1,7 +1,7 @@
 //! GraphQL types, queries and mutations for shipping zones (`Destination` in the API): shipping rate and tax per
 //! country.
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
+use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use cart_client::{Rate, Region};
 use service::Error;
 
@@ -42,38 +42,27 @@ impl Destination {
         self.0.rate.tax_included
     }
 
+    /// How shipping is taxed.
+    async fn shipping_tax(&self) -> ShippingTax {
+        self.0.rate.shipping_tax.unwrap_or_default().into()
+    }
+
     /// When the zone was last updated.
     async fn updated_at(&self) -> DateTime {
         DateTime(self.0.updated_at)
     }
 }
 
-/// The shipping, tax and total of a cart.
-#[derive(Debug)]
-pub struct Charges(pub cart_client::Quote);
-
-/// The shipping, tax and total of a cart.
-#[Object]
-impl Charges {
-    /// The shipping cost; zero if shipping is free.
-    async fn shipping_total(&self) -> Money {
-        Money(self.0.charges.shipping_total)
-    }
-
-    /// Tax added on top of the prices; zero if prices include tax.
-    async fn tax_total(&self) -> Money {
-        Money(self.0.charges.tax_total)
-    }
-
-    /// Tax included in the prices; zero if tax is added on top.
-    async fn included_tax(&self) -> Money {
-        Money(self.0.charges.included_tax)
-    }
-
-    /// The amount to pay: cart total, shipping and added tax. Pass it to `checkout` as `expectedTotal`.
-    async fn total(&self) -> Money {
-        Money(self.0.total)
-    }
+/// How a shipping zone taxes shipping.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "cart_client::ShippingTax")]
+pub enum ShippingTax {
+    /// Shipping is split among the goods' tax rates, by their net amounts.
+    Proportional,
+    /// All shipping has the highest rate in the cart.
+    HighestRate,
+    /// Shipping is not taxed.
+    Untaxed,
 }
 
 /// Shipping zone queries.
@@ -104,6 +93,8 @@ pub struct SetDestinationInput {
     tax_percent: Decimal,
     /// Whether prices include tax. If false, tax is added to the prices and to shipping.
     tax_included: bool,
+    /// How shipping is taxed. If omitted, an existing zone keeps its value, and a new one gets PROPORTIONAL.
+    shipping_tax: Option<ShippingTax>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -156,6 +147,7 @@ impl DestinationMutations {
                 free_from: input.free_from.map(|limit| limit.money("free_from")).transpose()?,
                 tax_percent: input.tax_percent.0.parse().map_err(invalid)?,
                 tax_included: input.tax_included,
+                shipping_tax: input.shipping_tax.map(Into::into),
             };
             scope.clients.cart.set_destination(&caller, region(input.country_code.as_deref())?, rate).await
         };

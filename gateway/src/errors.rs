@@ -53,6 +53,7 @@ fn field_of(code: &str) -> Option<&'static str> {
         "category_name_already_exists" => Some("name"),
         "quantity_too_large" => Some("quantity"),
         "payment_method_unavailable" => Some("payment_method"),
+        "shipping_method_unavailable" => Some("shipping_method_id"),
         "destination_not_served" => Some("shipping_address.country_code"),
         _ => None,
     }

@@ -26,6 +26,7 @@ mod persisted;
 mod pictures;
 mod prices;
 mod products;
+mod quotes;
 mod reports;
 mod response_cache;
 mod scalars;
@@ -33,6 +34,7 @@ mod schema;
 mod scope;
 mod session;
 mod setup;
+mod shipping;
 mod shop;
 mod site;
 mod spans;
@@ -57,6 +59,8 @@ use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
 use cart_client::pages::PagesApi;
+use cart_client::quotes::QuotesApi;
+use cart_client::shipping::ShippingApi;
 use cart_client::taxes::TaxesApi;
 use orders_client::tax_report::TaxReportApi;
 use orders_client::withdrawals::WithdrawalsApi;
@@ -108,6 +112,10 @@ pub struct Clients {
     pub demo_data: Arc<dyn DemoDataApi>,
     /// Carts.
     pub cart: Arc<dyn CartApi>,
+    /// The discounts and shipping options of carts.
+    pub quotes: Arc<dyn QuotesApi>,
+    /// Shipping methods.
+    pub shipping: Arc<dyn ShippingApi>,
     /// The shop settings, which the cart service stores.
     pub settings: Arc<dyn SettingsApi>,
     /// Content pages.

@@ -11,7 +11,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{self, Poll, Wake, Waker};
 
-use cart_client::{Quote, Region};
+use cart_client::quotes::{CartPrice, ShippingOption};
+use cart_client::{Quote, Region, SendTo};
 use events::{CartId, CategoryId, OrderId, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
@@ -161,7 +162,9 @@ struct Batches {
     payments: Batch<OrderId, Vec<Payment>>,
     users: Batch<UserId, users_client::User>,
     active_carts: Batch<UserId, cart_client::Cart>,
-    quotes: Batch<(CartId, Region), Option<Quote>>,
+    quotes: Batch<(CartId, SendTo), Option<Quote>>,
+    cart_prices: Batch<CartId, Arc<CartPrice>>,
+    shipping_options: Batch<(CartId, Region), Vec<ShippingOption>>,
     user_orders: Batch<(UserId, PageArguments), Connection<Order>>,
 }
 
@@ -396,17 +399,45 @@ impl Loaders {
         self.batches().active_carts.load(id, fetch).await
     }
 
-    /// Loads a cart's shipping and tax for a region; `None` if the shop does not ship there.
-    pub async fn quote(&self, caller: &Caller, id: CartId, region: Region) -> Result<Option<Quote>, Error> {
+    /// Loads a cart's quote for an address; `None` if the cart cannot be shipped that way.
+    pub async fn quote(&self, caller: &Caller, id: CartId, to: SendTo) -> Result<Option<Quote>, Error> {
         let (carts, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |keys| {
-            let ask = async |region: Region, ids: Vec<CartId>| {
-                let found = carts.quotes(&caller, region, &ids).await?;
+            let ask = async |to: SendTo, ids: Vec<CartId>| {
+                let found = carts.quotes(&caller, &to, &ids).await?;
                 Ok(found.into_iter().map(|of_cart| (of_cart.cart_id, of_cart.quote)).collect())
             };
             grouped(keys, ask).await
         };
-        Ok(self.batches().quotes.load((id, region), fetch).await?.flatten())
+        Ok(self.batches().quotes.load((id, to), fetch).await?.flatten())
+    }
+
+    /// Loads the price of a cart's goods; `None` if the cart no longer exists.
+    pub async fn cart_price(&self, caller: &Caller, id: CartId) -> Result<Option<Arc<CartPrice>>, Error> {
+        let (quotes, caller) = (self.clients.quotes.clone(), caller.clone());
+        let fetch = async move |ids: Vec<CartId>| {
+            let found = quotes.cart_prices(&caller, &ids).await?;
+            Ok(found.into_iter().map(|price| (price.cart_id, Arc::new(price))).collect())
+        };
+        self.batches().cart_prices.load(id, fetch).await
+    }
+
+    /// Loads a cart's shipping options for a region.
+    pub async fn shipping_options(
+        &self,
+        caller: &Caller,
+        id: CartId,
+        region: Region,
+    ) -> Result<Vec<ShippingOption>, Error> {
+        let (quotes, caller) = (self.clients.quotes.clone(), caller.clone());
+        let fetch = async move |keys| {
+            let ask = async |region: Region, ids: Vec<CartId>| {
+                let found = quotes.shipping_options(&caller, region, &ids).await?;
+                Ok(found.into_iter().map(|of_cart| (of_cart.cart_id, of_cart.options)).collect())
+            };
+            grouped(keys, ask).await
+        };
+        Ok(self.batches().shipping_options.load((id, region), fetch).await?.unwrap_or_default())
     }
 
     /// Loads a page of a user's orders.

@@ -19,6 +19,7 @@ use crate::products::{GroupMutations, GroupQueries, ProductMutations, ProductQue
 use crate::reports::ReportQueries;
 use crate::session::SessionMutations;
 use crate::setup::{SetupMutations, SetupQueries};
+use crate::shipping::{ShippingMutations, ShippingQueries};
 use crate::shop::{ShopMutations, ShopQueries};
 use crate::stalled_refunds::StalledRefundMutations;
 use crate::subscription::Subscriptions;
@@ -36,6 +37,7 @@ pub struct Query(
     ImportQueries,
     CartQueries,
     DestinationQueries,
+    ShippingQueries,
     PageQueries,
     TaxQueries,
     CountryQueries,
@@ -65,6 +67,7 @@ pub struct Mutation(
     ImportMutations,
     CartMutations,
     DestinationMutations,
+    ShippingMutations,
     PageMutations,
     TaxMutations,
     ShopMutations,

@@ -7,6 +7,8 @@ use analytics_client::AnalyticsApi;
 use axum::Router;
 use cart_client::CartApi;
 use cart_client::pages::PagesApi;
+use cart_client::quotes::QuotesApi;
+use cart_client::shipping::ShippingApi;
 use cart_client::taxes::TaxesApi;
 use database::maintenance::{self, Retention};
 use database::{Database, PoolLimits};
@@ -175,6 +177,8 @@ struct Clients {
     cart: Option<Arc<dyn CartApi>>,
     settings: Option<Arc<dyn SettingsApi>>,
     pages: Option<Arc<dyn PagesApi>>,
+    quotes: Option<Arc<dyn QuotesApi>>,
+    shipping: Option<Arc<dyn ShippingApi>>,
     taxes: Option<Arc<dyn TaxesApi>>,
     orders: Option<Arc<dyn OrdersApi>>,
     order_links: Option<Arc<dyn OrderLinksApi>>,
@@ -209,6 +213,8 @@ impl Clients {
         if let Some(url) = elsewhere(ServiceName::Cart)? {
             clients.settings = Some(Arc::new(shop_settings::Http::new(&url)?));
             clients.cart = Some(Arc::new(cart_client::Http::new(&url)?));
+            clients.quotes = Some(Arc::new(cart_client::Http::new(&url)?));
+            clients.shipping = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.pages = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.taxes = Some(Arc::new(cart_client::Http::new(&url)?));
         }
@@ -248,6 +254,8 @@ impl Clients {
             demo_data: mounted(&self.demo_data),
             cart: mounted(&self.cart),
             settings: mounted(&self.settings),
+            quotes: mounted(&self.quotes),
+            shipping: mounted(&self.shipping),
             pages: mounted(&self.pages),
             taxes: mounted(&self.taxes),
             orders: mounted(&self.orders),
@@ -397,6 +405,8 @@ impl<'a> Process<'a> {
                 let asked = mounted(&self.clients.products);
                 let cart = cart::Carts::new(database, asked, tunables.cart.clone());
                 self.clients.cart.get_or_insert_with(|| cart.clone());
+                self.clients.quotes.get_or_insert_with(|| cart.clone());
+                self.clients.shipping.get_or_insert_with(|| cart.clone());
                 self.clients.pages.get_or_insert_with(|| cart.clone());
                 self.clients.taxes.get_or_insert_with(|| cart.clone());
                 self.tasks.spawn("cart", cart::background(cart.clone(), token));

@@ -24,6 +24,9 @@ pub struct CheckoutInput {
     shipping_address: Address,
     /// The billing address, if it differs from the shipping address.
     billing_address: Option<Address>,
+    /// The id of a `ShippingOption`; by default the zone's default method. If the method does not apply to this cart and
+    /// address, no order is placed and the userError is SHIPPING_METHOD_UNAVAILABLE. Ignored if nothing is shipped.
+    shipping_method_id: Option<ID>,
     /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
     /// the userError is CART_CHANGED, also if the cart is already being checked out for another total. The order never
     /// costs more; it costs less if a price has fallen.
@@ -199,6 +202,7 @@ impl OrderMutations {
                 expected_total: input.expected_total.map(|total| total.money("expected_total")).transpose()?,
                 language: scope.language(input.language)?,
                 terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
+                shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             };
             scope.clients.orders.place(&caller, order).await
         };

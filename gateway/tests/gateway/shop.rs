@@ -5,7 +5,8 @@ use std::sync::{Arc, Mutex};
 
 use async_trait::async_trait;
 use cart_client::{
-    AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, Quote, Rate, Region, UpdateItem,
+    AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, Quote, Rate, Region, SendTo,
+    UpdateItem,
 };
 use chrono::{DateTime, TimeDelta, Utc};
 use events::*;
@@ -334,7 +335,8 @@ impl CartApi for Shop {
     async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error> {
         self.called(caller, "destinations")?;
         let tax_percent = "19".parse().unwrap();
-        let rate = Rate { shipping: euros("4.90"), free_from: None, tax_percent, tax_included: true };
+        let rate =
+            Rate { shipping: euros("4.90"), free_from: None, tax_percent, tax_included: true, shipping_tax: None };
         Ok(vec![destination(Region::Country(*b"DE"), rate.clone()), destination(Region::Elsewhere, rate)])
     }
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
@@ -345,10 +347,15 @@ impl CartApi for Shop {
         self.called(caller, "remove_destination")?;
         Err(Error::not_found("destination_not_found", "there is no such destination"))
     }
-    async fn quotes(&self, caller: &Caller, region: Region, ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
+    async fn quotes(&self, caller: &Caller, to: &SendTo, ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
         self.called(caller, "quotes")?;
         let charges = Charges { shipping_total: euros("4.90"), ..Charges::none(Currency::EUR) };
-        let quote = (region != Region::Country(*b"AQ")).then(|| Quote { charges, total: euros("154.90") });
+        let quote = (to.country_code != Region::Country(*b"AQ")).then(|| Quote {
+            charges,
+            total: euros("154.90"),
+            breakdown: None,
+            item_ids: Vec::new(),
+        });
         Ok(ids.iter().map(|id| CartQuote { cart_id: *id, quote: quote.clone() }).collect())
     }
 }

@@ -55,6 +55,9 @@ impl Running {
             cart: shop.clone(),
             // Never called: settings are tested against the real service.
             settings: Arc::new(shop_settings::Http::new("http://127.0.0.1:0").unwrap()),
+            // Never called: prices and shipping methods are tested against the real service.
+            quotes: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
+            shipping: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
             // Pages are tested against the real service.
             pages: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
             taxes: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),

@@ -6,7 +6,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use cart_client::{
     AddItem, Cart, CartApi, CartList, CheckoutCart, Destination, DestinationList, InCurrency, ListActiveCarts,
-    ListCarts, ListQuotes, Quote, QuoteList, Rate, Region, SendTo, UpdateItem, WhoseCart,
+    ListCarts, Rate, Region, UpdateItem, WhoseCart,
 };
 use events::{CartCheckoutInitiated, CartId, CartItemId};
 use service::{Admin, ApiRouter, Caller, Error, ErrorBody, Json, Path, Query, SignedIn};
@@ -14,7 +14,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::Carts;
-use crate::model::{cart_not_found, destination_not_served};
+use crate::model::cart_not_found;
 
 type Service = State<Arc<Carts>>;
 
@@ -31,11 +31,11 @@ pub fn router(service: Arc<Carts>) -> OpenApiRouter {
         .public(routes!(clear_cart))
         .signed_in(routes!(adopt_cart))
         .signed_in(routes!(checkout_cart))
-        .public(routes!(quote_cart))
-        .public(routes!(list_quotes))
         .public(routes!(list_destinations))
         .admin(routes!(set_destination, remove_destination))
         .merge(crate::pages::api::router())
+        .merge(crate::quotes::api::router())
+        .merge(crate::shipping::api::router())
         .merge(crate::taxes::api::router())
         .with_state(service)
 }
@@ -162,30 +162,6 @@ async fn checkout_cart(
     Json(input): Json<CheckoutCart>,
 ) -> Result<Json<CartCheckoutInitiated>, Error> {
     Ok(Json(carts.checkout(&caller, cart_id, input).await?))
-}
-
-/// Quotes shipping, tax and total of a cart for a country.
-#[utoipa::path(get, path = "/cart/{id}/charges", tag = "cart", params(("id" = CartId, Path), SendTo),
-    responses((status = 200, body = Quote), (status = 409, body = ErrorBody)))]
-async fn quote_cart(
-    State(carts): Service,
-    caller: Caller,
-    Path(cart_id): Path<CartId>,
-    Query(to): Query<SendTo>,
-) -> Result<Json<Quote>, Error> {
-    let of_cart = carts.quotes(&caller, to.country_code, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
-    of_cart.quote.map(Json).ok_or_else(|| destination_not_served(to.country_code))
-}
-
-/// Quotes shipping, tax and total of several carts for a country, omitting carts that the caller may not see.
-#[utoipa::path(get, path = "/carts/charges", tag = "cart", params(ListQuotes),
-    responses((status = 200, body = QuoteList)))]
-async fn list_quotes(
-    State(carts): Service,
-    caller: Caller,
-    Query(wanted): Query<ListQuotes>,
-) -> Result<Json<QuoteList>, Error> {
-    Ok(Json(QuoteList { items: carts.quotes(&caller, wanted.country_code, &wanted.ids).await? }))
 }
 
 /// Lists the shipping zones with their shipping and tax rates.

@@ -5,17 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cart_client::CheckoutCart;
+use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{CartCheckoutInitiated, CartId, Draft, Money, OrderId, ProductId, ProductPrice, TraceParent, UserId};
 use service::Error;
 use service::idempotency::{self, Requests};
 use shop_settings::{CurrentShop, Shop};
 
-use crate::destinations::DestinationCache;
+use crate::discounts::{Customer, Ledger};
 use crate::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, with_payment_terms};
 use crate::repository::checkouts::NewCheckout;
-use crate::repository::destinations::Revision;
 use crate::repository::{carts, checkouts, products};
+use crate::rules::{Rules, RulesCache};
 use crate::{SERVICE, pages};
 
 /// Batcher for checkout requests.
@@ -28,6 +29,8 @@ pub struct Request {
     pub user: UserId,
     /// The user's email address. Only set if the payment method makes the order wait for the shopper.
     pub email: Option<String>,
+    /// The user, as counted by discounts with a limit per customer.
+    pub customer: Customer,
     /// The cart to check out.
     pub cart_id: CartId,
     /// Shipping address and payment method.
@@ -43,11 +46,10 @@ impl Request {
 }
 
 /// Creates the checkout batcher for this database.
-pub fn batcher(database: Database, overdue_after: Duration, shop: CurrentShop) -> Checkouts {
-    let zones = Arc::new(DestinationCache::default());
+pub fn batcher(database: Database, rules: Arc<RulesCache>, overdue_after: Duration, shop: CurrentShop) -> Checkouts {
     idempotency::batcher(database, move |tx, requests, attempt| {
-        let (zones, shop) = (Arc::clone(&zones), shop.get());
-        Box::pin(async move { check_out(tx, &requests, attempt, &zones, overdue_after, shop).await })
+        let (rules, shop) = (Arc::clone(&rules), shop.get());
+        Box::pin(async move { check_out(tx, &requests, attempt, &rules, overdue_after, shop).await })
     })
 }
 
@@ -56,17 +58,21 @@ async fn check_out(
     tx: &Transaction,
     requests: &[Request],
     attempt: Attempt,
-    zones: &DestinationCache,
+    rules: &RulesCache,
     overdue_after: Duration,
     shop: Arc<Shop>,
 ) -> BatchResults<CartCheckoutInitiated, Error> {
     let ids: Vec<CartId> = requests.iter().map(|request| request.cart_id).collect();
     let (locked, revision) = carts::lock_for_checkout(tx, &ids, attempt).await?;
     let mut carts: HashMap<CartId, StoredCart> = locked.into_iter().map(|stored| (stored.cart.id, stored)).collect();
+    // Without a cart there is no revision, and nothing to price.
+    let rules = if carts.is_empty() { Arc::default() } else { rules.at(tx, revision).await? };
     let shoppers: Vec<Shopper> = requests.iter().filter_map(Request::waiting_shopper).collect();
     let waiting = checkouts::lock_waiting(tx, &shoppers).await?;
-    let mut begun =
-        Begun { sent: zones.at(tx, revision).await?, shop, waiting, checkouts: Vec::new(), drafts: Vec::new() };
+    let (codes, customers) = discount_users(requests, &carts);
+    let ledger = Ledger::lock(tx, &rules.automatic, &codes, &customers).await?;
+    let today = Utc::now().with_timezone(&shop.time_zone).date_naive();
+    let mut begun = Begun { rules: &rules, ledger, today, shop, waiting, checkouts: Vec::new(), drafts: Vec::new() };
     let mut answers = Vec::with_capacity(requests.len());
     for request in requests {
         answers.push(match (carts.get_mut(&request.cart_id), attempt) {
@@ -76,15 +82,31 @@ async fn check_out(
             (None, Attempt::Alone) => Some(Err(cart_not_found())),
         });
     }
-    let commands = checkouts::begin(&begun.checkouts, overdue_after);
-    outbox::record_with(tx, commands.into_iter().collect(), &begun.drafts).await?;
+    let mut commands = begun.ledger.commands();
+    commands.extend(checkouts::begin(&begun.checkouts, overdue_after));
+    outbox::record_with(tx, commands, &begun.drafts).await?;
     Ok(answers)
 }
 
+/// Returns the discount codes and the customers of the requests that may start a checkout.
+fn discount_users(requests: &[Request], carts: &HashMap<CartId, StoredCart>) -> (Vec<String>, Vec<Customer>) {
+    let (mut codes, mut customers) = (Vec::new(), Vec::new());
+    for request in requests {
+        let Some(stored) = carts.get(&request.cart_id) else { continue };
+        if matches!(stored.checkout(request.user), Ok(Checkout::Begin)) {
+            codes.extend_from_slice(&stored.codes);
+            customers.push(request.customer.clone());
+        }
+    }
+    (codes, customers)
+}
+
 /// The checkouts that one batch starts.
-struct Begun {
-    /// The current shipping zones.
-    sent: Arc<Revision>,
+struct Begun<'a> {
+    rules: &'a Rules,
+    ledger: Ledger<'a>,
+    /// The date in the shop's time zone.
+    today: NaiveDate,
     shop: Arc<Shop>,
     /// One entry per unpaid order of this batch's shoppers, including the orders that the batch starts.
     waiting: Vec<Shopper>,
@@ -92,7 +114,7 @@ struct Begun {
     drafts: Vec<Draft>,
 }
 
-impl Begun {
+impl Begun<'_> {
     async fn decide(
         &mut self,
         tx: &Transaction,
@@ -113,7 +135,7 @@ impl Begun {
                 if let Some(version) = request.input.terms_version {
                     pages::check_terms(tx, version).await?;
                 }
-                let checkout = stored.snapshot(request.user, request.input.clone(), &self.sent.destinations)?;
+                let checkout = self.snapshot(stored, request)?;
                 let checkout = as_expected(tx, checkout, expected).await?;
                 let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref())?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());
@@ -121,6 +143,7 @@ impl Begun {
                     shopper.check_limit(&self.waiting, &self.shop)?;
                     self.waiting.push(shopper);
                 }
+                self.ledger.redeem(&checkout, &request.customer);
                 stored.begin_checkout(&checkout);
                 let draft = Draft::new(&checkout, stored.version, checkout.correlation_id, SERVICE);
                 tx.note_traces(request.trace.map(|trace| (draft.envelope.event_id, trace)));
@@ -129,6 +152,15 @@ impl Begun {
                 Ok(checkout)
             }
         }
+    }
+
+    /// Prices a new checkout. An unusable code refuses it, so that the price never rises silently.
+    fn snapshot(&self, stored: &StoredCart, request: &Request) -> Result<CartCheckoutInitiated, Error> {
+        let offers = self.ledger.offers(&stored.codes, Some(&request.customer), self.today);
+        if let Some((_, refusal)) = offers.refused.into_iter().next() {
+            return Err(refusal);
+        }
+        stored.snapshot(request.user, request.input.clone(), &self.rules.zones, &self.rules.taxes, &offers.discounts)
     }
 
     /// Finds a checkout started earlier in this batch, for a duplicate request.

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use axum::http::StatusCode;
 use cart_client::{
     AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate, Region,
-    UpdateItem,
+    SendTo, UpdateItem,
 };
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
@@ -16,7 +16,10 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};
 
 use crate::checkout::Request;
-use crate::model::{CatalogueProduct, StoredCart, Terms, cart_not_found, item_not_found, product_not_found};
+use crate::discounts::Customer;
+use crate::model::{
+    CatalogueProduct, StoredCart, cart_not_found, destination_not_found, item_not_found, product_not_found,
+};
 use crate::new_carts::NewCartRequest;
 use crate::repository::{carts, checkouts, destinations, products};
 use crate::{Carts, SERVICE};
@@ -193,15 +196,17 @@ impl CartApi for Carts {
             let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &asked))?;
             let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
             let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };
-            let request = Request { user, email, cart_id, input, trace: traces::current() };
-            self.checkouts.submit((operation, request)).await
+            let customer = Customer::new(user, &caller.user()?.email);
+            let request = Request { user, email, customer, cart_id, input, trace: traces::current() };
+            let submit = || self.checkouts.submit((operation.clone(), request.clone()));
+            self.with_fresh_details(caller, &[cart_id], submit).await
         })
         .await
     }
 
     async fn destinations(&self, _caller: &Caller) -> Result<Vec<Destination>, Error> {
         let db = self.database.read().await?;
-        Ok(destinations::read(&db).await?.destinations)
+        Ok(destinations::read(&db).await?.into_iter().map(|zone| zone.destination).collect())
     }
 
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
@@ -213,9 +218,6 @@ impl CartApi for Carts {
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                if region == Region::GB {
-                    destinations::delete(tx, Region::UK, rate.shipping.currency()).await?;
-                }
                 let (id, destination) = destinations::put(tx, region, &rate).await?;
                 audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
                 Ok(destination)
@@ -244,19 +246,9 @@ impl CartApi for Carts {
         .await
     }
 
-    async fn quotes(&self, caller: &Caller, region: Region, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
-        if cart_ids.len() > MAX_CARTS {
-            return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
-        }
-        let region = region.checked()?;
-        let db = self.database.read().await?;
-        let (found, sent) = try_join!(carts::read(&db, cart_ids), destinations::read(&db))?;
-        let readable = found.into_iter().filter(|stored| stored.check_readable(caller).is_ok());
-        let quote = |StoredCart { cart, .. }| {
-            let terms = Terms::of(&sent.destinations, region, cart.total.currency());
-            Ok(CartQuote { cart_id: cart.id, quote: terms.quote(cart.total)? })
-        };
-        readable.map(quote).collect()
+    async fn quotes(&self, caller: &Caller, to: &SendTo, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
+        let quotes = self.quote_each(caller, to, cart_ids).await?;
+        Ok(quotes.into_iter().map(|(cart_id, quote)| CartQuote { cart_id, quote: quote.ok() }).collect())
     }
 }
 
@@ -264,11 +256,8 @@ impl CartApi for Carts {
 fn describe_rate(region: Region, rate: &Rate) -> String {
     let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
-    format!("{region}: {}{free}, {} % tax {tax}", rate.shipping, rate.tax_percent)
-}
-
-fn destination_not_found() -> Error {
-    Error::not_found("destination_not_found", "no shipping zone exists for this country and currency")
+    let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
+    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}", rate.shipping, rate.tax_percent)
 }
 
 /// Locks a cart that the caller may use and that can be changed now.

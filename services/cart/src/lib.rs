@@ -26,6 +26,7 @@ mod quotes;
 mod repository;
 mod rules;
 pub mod settings;
+mod shipping;
 mod taxes;
 
 use std::sync::Arc;

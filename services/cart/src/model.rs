@@ -7,14 +7,19 @@ mod quote;
 
 use std::collections::HashMap;
 
-use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, Destination, MAX_QUANTITY, with_lower_prices};
+use cart_client::taxes::Place;
+use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY};
 use events::{
     CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Money, MoneyError, OrderId,
     OrderLine, ProductId, ProductPrice, UserId,
 };
+use pricing::{Discount, with_lower_prices};
 use service::{Caller, Error};
 
-pub use destinations::{Terms, Zone, destination_not_served, shipping_method_unavailable};
+use crate::discounts::code_key;
+use crate::taxes::TaxTable;
+
+pub use destinations::{Zone, destination_not_found};
 pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
 pub use quote::{Delivery, StaleDetails};
@@ -206,7 +211,7 @@ impl StoredCart {
             return Err(cart_full());
         }
         for code in &other.codes {
-            let is_known = merged.codes.iter().any(|known| known.to_lowercase() == code.to_lowercase());
+            let is_known = merged.codes.iter().any(|known| code_key(known) == code_key(code));
             if !is_known && merged.codes.len() < MAX_CODES {
                 merged.codes.push(code.clone());
             }
@@ -233,35 +238,38 @@ impl StoredCart {
 
     /// Builds the snapshot of a new checkout, which is both the response and the event.
     ///
-    /// Errors: 409 if the shop does not ship to the address.
+    /// Errors: as [`StoredCart::price_for_checkout`].
     pub fn snapshot(
         &self,
         user: UserId,
         input: CheckoutCart,
-        destinations: &[Destination],
+        zones: &[Zone],
+        taxes: &TaxTable,
+        discounts: &[&Discount],
     ) -> Result<CartCheckoutInitiated, Error> {
         let shipping_address = input.shipping_address.tidy();
-        let region = shipping_address.country_code.parse().map_err(|error: String| Error::internal(error))?;
-        let terms = Terms::of(destinations, region, self.cart.total.currency());
-        let Some(quote) = terms.quote(self.cart.total)? else {
-            return Err(destination_not_served(region));
-        };
+        let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
+        let delivery = Delivery { zones, taxes, place: &place, method_id: input.shipping_method_id };
+        let breakdown = self.price_for_checkout(discounts, delivery)?;
+        let zone = Zone::serving(zones, place.country_code, self.cart.total.currency());
         let line = |item: &CartItem| OrderLine {
             product_id: item.product_id,
             name: item.name.clone(),
             sku: item.sku.clone(),
             quantity: item.quantity.unsigned_abs(),
             unit_price: item.unit_price,
+            discount: None,
         };
-        Ok(CartCheckoutInitiated {
+        let mut checkout = CartCheckoutInitiated {
             cart_id: self.cart.id,
             order_id: OrderId::new(),
             correlation_id: CorrelationId::new(),
             user_id: user,
             lines: self.cart.items.iter().map(line).collect(),
-            total: quote.total,
-            charges: (!destinations.is_empty()).then_some(quote.charges),
-            tax_rate: terms.tax_rate(),
+            total: breakdown.total,
+            charges: zone.map(|_| breakdown.charges),
+            tax_rate: zone.map(Zone::tax_rate),
+            breakdown: None,
             payment_method: input.payment_method.trim().to_owned(),
             transfer_days: None,
             email: None,
@@ -269,7 +277,9 @@ impl StoredCart {
             billing_address: input.billing_address.map(events::Address::tidy),
             language: input.language,
             terms_version: input.terms_version,
-        })
+        };
+        pricing::attach(&mut checkout, breakdown).map_err(too_expensive)?;
+        Ok(checkout)
     }
 
     /// Starts the checkout: assigns the cart to the user and freezes it.

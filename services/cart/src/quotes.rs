@@ -1,15 +1,106 @@
 //! Quotes: the prices of carts before checkout.
 
+pub(crate) mod api;
+mod model;
+
 use std::future::Future;
 
+use async_trait::async_trait;
+use axum::http::StatusCode;
+use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
+use cart_client::{MAX_CARTS, Quote, Region, SendTo};
+use chrono::Utc;
 use events::{CartId, ProductId};
 use service::{Caller, Error};
 
 use crate::Carts;
-use crate::model::{StaleDetails, StoredCart};
+use crate::discounts::{Customer, Ledger, Offers};
+use crate::model::{Delivery, StaleDetails, StoredCart};
 use crate::repository::carts;
+use crate::rules::Rules;
+
+#[async_trait]
+impl QuotesApi for Carts {
+    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
+        self.price_each(caller, cart_ids, |stored, _, offers| model::cart_price(stored, offers)).await
+    }
+
+    async fn shipping_options(
+        &self,
+        caller: &Caller,
+        region: Region,
+        cart_ids: &[CartId],
+    ) -> Result<Vec<CartShippingOptions>, Error> {
+        let place = SendTo::country(region).place()?;
+        self.price_each(caller, cart_ids, |stored, rules, offers| {
+            let delivery = Delivery { zones: &rules.zones, taxes: &rules.taxes, place: &place, method_id: None };
+            model::shipping_options(stored, &offers.discounts, delivery)
+        })
+        .await
+    }
+}
 
 impl Carts {
+    /// Quotes each cart that the caller may see. A cart that cannot be shipped this way gets its own 409 error.
+    pub(crate) async fn quote_each(
+        &self,
+        caller: &Caller,
+        to: &SendTo,
+        cart_ids: &[CartId],
+    ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
+        let (place, method_id) = (to.place()?, to.shipping_method_id);
+        self.price_each(caller, cart_ids, |stored, rules, offers| {
+            let delivery = Delivery { zones: &rules.zones, taxes: &rules.taxes, place: &place, method_id };
+            match model::quote(stored, &offers.discounts, delivery) {
+                Err(error) if error.status != StatusCode::CONFLICT => Err(error),
+                quote => Ok((stored.cart.id, quote)),
+            }
+        })
+        .await
+    }
+
+    /// Calls `price` for each cart that the caller may see, with the current rules and the cart's usable discounts.
+    async fn price_each<T, P>(&self, caller: &Caller, cart_ids: &[CartId], price: P) -> Result<Vec<T>, Error>
+    where
+        T: Send,
+        P: Fn(&StoredCart, &Rules, &Offers<'_>) -> Result<T, Error> + Send + Sync,
+    {
+        if cart_ids.len() > MAX_CARTS {
+            return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
+        }
+        self.with_fresh_details(caller, cart_ids, || self.price_as_stored(caller, cart_ids, &price)).await
+    }
+
+    async fn price_as_stored<T, P>(&self, caller: &Caller, cart_ids: &[CartId], price: &P) -> Result<Vec<T>, Error>
+    where
+        T: Send,
+        P: Fn(&StoredCart, &Rules, &Offers<'_>) -> Result<T, Error> + Send + Sync,
+    {
+        let db = self.database.read().await?;
+        let (mut found, revision) = carts::read_for_quote(&db, cart_ids).await?;
+        found.retain(|stored| stored.check_readable(caller).is_ok());
+        if found.is_empty() {
+            return Ok(Vec::new());
+        }
+        let rules = self.rules.at(&db, revision).await?;
+        let codes: Vec<String> = found.iter().flat_map(|stored| stored.codes.clone()).collect();
+        let customer = caller.user().ok().map(|user| Customer::new(user.user_id, &user.email));
+        let ledger = Ledger::read(&db, &rules.automatic, &codes, customer.as_slice()).await?;
+        drop(db);
+        let today = Utc::now().with_timezone(&self.config.shop.get().time_zone).date_naive();
+        let mut prices = Vec::with_capacity(found.len());
+        for stored in &found {
+            // An admin who reads someone else's cart is not its customer.
+            let customer = customer.as_ref().filter(|_| stored.check_usable(caller.user_id()).is_ok());
+            prices.push(price(stored, &rules, &ledger.offers(&stored.codes, customer, today))?);
+            if prices.len() < found.len() {
+                // Many full carts with many discounts must not block the other tasks of this thread.
+                tokio::task::yield_now().await;
+            }
+        }
+        Ok(prices)
+    }
+
     /// Runs `attempt`, which prices these carts. If it meets stale product details, refreshes them and runs it once
     /// more. Do not call this inside a transaction: it may call the products service.
     pub(crate) async fn with_fresh_details<T, F>(

@@ -4,6 +4,8 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use cart_client::SendTo;
+use cart_client::taxes::Place;
 use orders_client::{PaymentMethodKind, PlaceOrder};
 use payments_client::hosted::HostedPaymentsApi;
 use service::{Caller, Error};
@@ -57,8 +59,13 @@ impl Orders {
             return Ok(());
         }
         // Without a quote the checkout itself fails, with a more specific error.
-        let Ok(region) = input.shipping_address.clone().tidy().country_code.parse() else { return Ok(()) };
-        let quotes = self.cart.quotes(caller, region, &[input.cart_id]).await?;
+        let Some(Place { country_code, region_code, postal_code, city }) =
+            Place::of(&input.shipping_address.clone().tidy())
+        else {
+            return Ok(());
+        };
+        let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id: input.shipping_method_id };
+        let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
         if quotes.into_iter().filter_map(|cart| cart.quote).any(|quote| !quote.total.is_zero()) {
             return Err(cart_client::payment_method_unavailable());
         }

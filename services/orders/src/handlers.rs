@@ -52,6 +52,7 @@ impl OrdersApi for Orders {
                 billing_address: input.billing_address,
                 expected_total: input.expected_total,
                 terms_version: input.terms_version,
+                shipping_method_id: input.shipping_method_id,
                 language,
             };
             let snapshot = self.cart.checkout(caller, input.cart_id, checkout).await?;

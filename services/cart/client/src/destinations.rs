@@ -4,11 +4,13 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{CartId, Charges, Currency, Money, Percent};
+use events::{CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Error;
 use utoipa::{IntoParams, ToSchema};
+
+use crate::taxes::Place;
 
 /// A country, or the rest of the world. Serialised as an ISO 3166-1 alpha-2 code or `*`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -96,6 +98,34 @@ pub struct Rate {
     /// Whether prices include tax. If false, tax is added to both goods and shipping.
     #[garde(skip)]
     pub tax_included: bool,
+    /// How shipping is taxed. Absent in a request, it keeps its value. Absent in a response, it is `proportional`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub shipping_tax: Option<ShippingTax>,
+}
+
+/// How a shipping zone taxes shipping.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ShippingTax {
+    /// Shipping is split among the goods' tax rates, by their net amounts.
+    #[default]
+    Proportional,
+    /// All shipping has the highest rate in the cart.
+    HighestRate,
+    /// Shipping is not taxed.
+    Untaxed,
+}
+
+impl ShippingTax {
+    /// Returns the name used in the database and in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            ShippingTax::Proportional => "proportional",
+            ShippingTax::HighestRate => "highest_rate",
+            ShippingTax::Untaxed => "untaxed",
+        }
+    }
 }
 
 fn not_negative(amount: &Money, (): &()) -> garde::Result {
@@ -139,36 +169,65 @@ pub struct InCurrency {
     pub currency: Currency,
 }
 
-/// Query that selects the country to ship to.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+/// Query for the address and shipping method of a quote. Tax rates may depend on each part of the address.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct SendTo {
     /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
     #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
     pub country_code: Region,
+    /// State or province: its code or name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 100)]
+    pub region_code: Option<String>,
+    /// Postal code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 20)]
+    pub postal_code: Option<String>,
+    /// City or town.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 100)]
+    pub city: Option<String>,
+    /// The shipping method. Defaults to the zone's default method.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_method_id: Option<ShippingMethodId>,
 }
 
-/// Query for the quotes of several carts shipped to one country.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-pub struct ListQuotes {
-    /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
-    #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
-    pub country_code: Region,
-    /// Comma-separated cart ids, at most 100.
-    #[serde(with = "service::ids")]
-    #[param(value_type = service::ids::UpTo100, inline)]
-    pub ids: Vec<CartId>,
+impl SendTo {
+    /// Selects a country and its default shipping method.
+    pub fn country(country_code: Region) -> SendTo {
+        SendTo { country_code, region_code: None, postal_code: None, city: None, shipping_method_id: None }
+    }
+
+    /// Returns the place that decides the zone and the tax. Errors: 422 for an unknown country or a text that is too long.
+    pub fn place(&self) -> Result<Place, Error> {
+        let filled =
+            |text: &Option<String>| text.as_deref().map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
+        let place = Place {
+            country_code: self.country_code.checked()?,
+            region_code: filled(&self.region_code),
+            postal_code: filled(&self.postal_code),
+            city: filled(&self.city),
+        };
+        service::validate(&place)?;
+        Ok(place)
+    }
 }
 
-/// Shipping cost, tax and grand total of a cart for one country.
+/// Shipping cost, tax and grand total of a cart for one address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Quote {
-    /// Shipping and taxes.
+    /// Shipping after discounts, and taxes.
     #[serde(flatten)]
     pub charges: Charges,
-    /// Amount to pay: the cart's total plus shipping and any tax that prices do not include.
+    /// Amount to pay: the cart's total after discounts, plus shipping and any tax that prices do not include.
     pub total: Money,
+    /// Discounts, shipping method and tax, per line. Absent only in the response of an earlier release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub breakdown: Option<PriceBreakdown>,
+    /// Ids of the cart's lines, in the order of the breakdown's lines.
+    #[serde(default)]
+    pub item_ids: Vec<CartItemId>,
 }
 
 /// The quote for one cart in a batch request.
@@ -176,7 +235,7 @@ pub struct Quote {
 pub struct CartQuote {
     /// Cart id.
     pub cart_id: CartId,
-    /// The quote. Absent if the cart cannot be shipped to the country.
+    /// The quote. Absent if the cart cannot be shipped to the country, or not with this shipping method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quote: Option<Quote>,
 }

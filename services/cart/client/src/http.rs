@@ -6,7 +6,7 @@ use service::{Caller, ConfigError, Error, Found, HttpClient};
 
 use crate::{
     AddItem, Cart, CartApi, CartList, CartQuote, CheckoutCart, Destination, DestinationList, InCurrency,
-    ListActiveCarts, ListCarts, ListQuotes, QuoteList, Rate, Region, UpdateItem, WhoseCart,
+    ListActiveCarts, ListCarts, QuoteList, Rate, Region, SendTo, UpdateItem, WhoseCart,
 };
 
 /// Calls the cart service's REST interface.
@@ -100,12 +100,12 @@ impl CartApi for Http {
         self.client.delete(caller, &format!("/destinations/{region}")).query(&InCurrency { currency }).send().await
     }
 
-    async fn quotes(&self, caller: &Caller, region: Region, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
+    async fn quotes(&self, caller: &Caller, to: &SendTo, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
         if cart_ids.is_empty() {
             return Ok(Vec::new());
         }
-        let wanted = ListQuotes { country_code: region, ids: cart_ids.to_vec() };
-        let list: QuoteList = self.client.get(caller, "/carts/charges").query(&wanted).send().await?;
+        let wanted = ListCarts { ids: cart_ids.to_vec() };
+        let list: QuoteList = self.client.get(caller, "/carts/charges").query(to).query(&wanted).send().await?;
         Ok(list.items)
     }
 }

@@ -5,7 +5,8 @@ mod destinations;
 pub mod discounts;
 mod http;
 pub mod pages;
-mod pricing;
+pub mod quotes;
+pub mod shipping;
 pub mod taxes;
 mod types;
 
@@ -14,11 +15,10 @@ use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
 use service::{Caller, Error};
 
 pub use destinations::{
-    CartQuote, Destination, DestinationList, InCurrency, ListQuotes, Quote, QuoteList, Rate, Region, SendTo,
+    CartQuote, Destination, DestinationList, InCurrency, Quote, QuoteList, Rate, Region, SendTo, ShippingTax,
 };
 pub use events::Percent;
 pub use http::Http;
-pub use pricing::with_lower_prices;
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,
     WhoseCart,
@@ -93,7 +93,8 @@ pub trait CartApi: Send + Sync + 'static {
     /// again, unless `expected_total` contradicts it. An anonymous cart is assigned to the caller.
     ///
     /// Errors: 401 if not signed in, `cart_empty` (409), `cart_changed` (409), `destination_not_served` (409),
-    /// `terms_changed` (409), `cart_not_found` (404), `cart_already_ordered` (409), `validation_failed` (422).
+    /// `shipping_method_unavailable` (409), `terms_changed` (409), `cart_not_found` (404), `cart_already_ordered` (409),
+    /// `validation_failed` (422); a 409 such as `discount_expired` if a code on the cart cannot be used.
     async fn checkout(
         &self,
         caller: &Caller,
@@ -111,9 +112,9 @@ pub trait CartApi: Send + Sync + 'static {
     /// Removes a shipping zone (admin). Errors: `destination_not_found` (404).
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error>;
 
-    /// Quotes shipping, tax and total of each cart for a region, in no particular order. Omits carts that the caller
-    /// may not see. Errors: more than [`MAX_CARTS`] ids.
-    async fn quotes(&self, caller: &Caller, region: Region, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error>;
+    /// Quotes discounts, shipping, tax and total of each cart for an address, in no particular order. Omits carts that
+    /// the caller may not see. Errors: more than [`MAX_CARTS`] ids.
+    async fn quotes(&self, caller: &Caller, to: &SendTo, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error>;
 }
 
 /// Returns the 409 error for a checkout with a payment method that the shop does not accept for it.

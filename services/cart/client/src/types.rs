@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{Address, CartId, CartItemId, Language, Money, ProductId, UserId};
+use events::{Address, CartId, CartItemId, Language, Money, ProductId, ShippingMethodId, UserId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -163,6 +163,11 @@ pub struct CheckoutCart {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub terms_version: Option<uuid::Uuid>,
+    /// The shipping method; by default the zone's default method. The request fails with 409
+    /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub shipping_method_id: Option<ShippingMethodId>,
 }
 
 /// Minimum number of digits in a card number.

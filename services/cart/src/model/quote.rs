@@ -2,11 +2,11 @@
 
 use cart_client::taxes::Place;
 use cart_client::{CartItem, ShippingTax};
-use events::{STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
+use events::{PriceBreakdown, STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
 use pricing::{Basket, Discount, Line, Priced};
 use service::Error;
 
-use super::destinations::{Terms, Zone, destination_not_served, for_pricing, shipping_method_unavailable};
+use super::destinations::{Zone, destination_not_served, for_pricing, shipping_method_unavailable};
 use super::{ProductDetails, StoredCart, too_expensive};
 use crate::taxes::TaxTable;
 
@@ -56,10 +56,13 @@ impl StoredCart {
     /// have; 422 `total_too_large`; 503 caused by [`StaleDetails`].
     pub fn price(&self, discounts: &[&Discount], delivery: Option<Delivery<'_>>) -> Result<Priced, Error> {
         let currency = self.cart.total.currency();
-        let zone = match delivery.map(|to| (Terms::of(to.zones, to.place.country_code, currency), to)) {
-            Some((Terms::At(zone), to)) => Some((zone, to)),
-            Some((Terms::Nowhere, to)) => return Err(destination_not_served(to.place.country_code)),
-            Some((Terms::Everywhere, _)) | None => None,
+        // A shop without zones ships everywhere for free and without tax.
+        let zone = match delivery.filter(|to| !to.zones.is_empty()) {
+            Some(to) => {
+                let zone = Zone::serving(to.zones, to.place.country_code, currency);
+                Some((zone.ok_or_else(|| destination_not_served(to.place.country_code))?, to))
+            }
+            None => None,
         };
         let chosen = delivery.and_then(|to| to.method_id).filter(|_| self.requires_shipping());
         let methods = zone.map_or(&[][..], |(zone, _)| zone.methods.as_slice());
@@ -92,6 +95,12 @@ impl StoredCart {
             },
         };
         pricing::price(&basket).map_err(too_expensive)
+    }
+
+    /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.
+    pub fn price_for_checkout(&self, discounts: &[&Discount], delivery: Delivery<'_>) -> Result<PriceBreakdown, Error> {
+        let priced = self.price(discounts, Some(delivery))?;
+        if priced.unavailable.is_some() { Err(shipping_method_unavailable()) } else { Ok(priced.breakdown) }
     }
 
     fn line(&self, item: &CartItem, zone: Option<(&Zone, Delivery<'_>)>) -> Line {

@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use events::Address;
+use cart_client::shipping::ShippingMethod;
+use cart_client::{Destination, Rate, Region};
+use events::{Address, Percent};
 use proptest::prelude::*;
 use uuid::Uuid;
 
@@ -32,6 +34,52 @@ fn to_london() -> CheckoutCart {
     let address = serde_json::json!({"full_name": "Ada", "line1": "Street 1", "city": "London",
         "postal_code": "SW1Y 4JH", "country_code": "GB"});
     serde_json::from_value(serde_json::json!({"payment_method": "pm_card_visa", "shipping_address": address})).unwrap()
+}
+
+/// A zone that ships for 4.90 EUR, and for free from 50 EUR.
+fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone {
+    let euros = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
+    let rate =
+        Rate { shipping: euros(490), free_from: Some(euros(5_000)), tax_percent, tax_included, shipping_tax: None };
+    let id = Uuid::now_v7();
+    let method = serde_json::json!({"id": id, "country_code": country_code, "is_default": true, "pickup": false,
+        "price": rate.shipping, "free_from": rate.free_from});
+    let method: ShippingMethod = serde_json::from_value(method).unwrap();
+    Zone { id, destination: Destination { country_code, rate, updated_at: chrono::Utc::now() }, methods: vec![method] }
+}
+
+/// Returns shipping, added tax, included tax and total of a cart with one unit, shipped to London.
+fn due(zone: Zone, minor: i64) -> Result<[String; 4], Error> {
+    let checkout =
+        cart_of(&[(1, minor, 1)]).snapshot(UserId::new(), to_london(), &[zone], &TaxTable::default(), &[])?;
+    let due = checkout.due();
+    Ok([due.shipping_total, due.tax_total, due.included_tax, checkout.total].map(Money::amount))
+}
+
+#[test]
+fn a_zone_charges_shipping_and_tax() {
+    let due = |percent: &str, included, minor| due(zone(Region::GB, percent.parse().unwrap(), included), minor);
+    assert_eq!(due("0", true, 4_999).unwrap(), ["4.90", "0.00", "0.00", "54.89"]);
+    assert_eq!(due("0", true, 5_000).unwrap(), ["0.00", "0.00", "0.00", "50.00"]);
+    assert_eq!(due("19", true, 1_414).unwrap(), ["4.90", "0.00", "3.04", "19.04"]);
+    assert_eq!(due("8.875", false, 1_000).unwrap(), ["4.90", "1.32", "0.00", "16.22"]);
+    assert_eq!(due("50", false, 11).unwrap(), ["4.90", "2.51", "0.00", "7.52"], "half a cent is rounded up");
+    assert_eq!(due("19", false, Money::MAX_MINOR).unwrap_err().code, "total_too_large");
+}
+
+#[test]
+fn a_stored_uk_zone_serves_gb() {
+    assert!(due(zone(Region::UK, Percent::ZERO, true), 100).is_ok());
+    let elsewhere = due(zone(Region::Country(*b"IE"), Percent::ZERO, true), 100);
+    assert_eq!(elsewhere.unwrap_err().code, "destination_not_served");
+}
+
+#[test]
+fn merging_keeps_each_code_once_up_to_the_limit() {
+    let with =
+        |codes: &[&str]| StoredCart { codes: codes.iter().map(|&code| code.to_owned()).collect(), ..cart_of(&[]) };
+    let merged = with(&["A", "B", "C"]).merged_with(&with(&["a", "D", "E", "F"])).unwrap();
+    assert_eq!(merged.codes, ["A", "B", "C", "D", "E"]);
 }
 
 fn check_sums(cart: &Cart) {
@@ -88,16 +136,16 @@ proptest! {
     #[test]
     fn lower_prices_never_raise_an_amount_and_the_amounts_add_up(
         lines in prop::collection::btree_map(0..6_u8, (0..5_000_i64, 0..5_000_i64, 1..4_i32), 1..6),
-        thousandths in 0..30_000_i64,
+        thousandths in 0..30_000_u32,
         tax_included: bool,
         has_rate: bool,
     ) {
         let euros = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
-        let tax_percent = cart_client::Percent::from_decimal(rust_decimal::Decimal::new(thousandths, 3)).unwrap();
-        let rate = cart_client::Rate { shipping: euros(490), free_from: Some(euros(5_000)), tax_percent, tax_included };
-        let zone = Destination { country_code: "*".parse().unwrap(), rate, updated_at: chrono::Utc::now() };
+        let tax_percent = Percent::from_thousandths(thousandths).unwrap();
+        let zones = [zone(Region::Elsewhere, tax_percent, tax_included)];
         let cart = cart_of(&Vec::from_iter(lines.iter().map(|(number, line)| (*number, line.0, line.2))));
-        let mut agreed = cart.snapshot(UserId::new(), to_london(), &[zone]).unwrap();
+        let mut agreed = cart.snapshot(UserId::new(), to_london(), &zones, &TaxTable::default(), &[]).unwrap();
+        prop_assert_eq!(&agreed.breakdown, &None, "a plain checkout has the fields of earlier releases");
         let rate = agreed.tax_rate.unwrap();
         agreed.tax_rate = has_rate.then_some(rate);
         let price = |(number, line): (&u8, &(i64, i64, i32))| {
@@ -113,9 +161,10 @@ proptest! {
         prop_assert_eq!(due.shipping_total, agreed.due().shipping_total);
         prop_assert_eq!(lowered.total.minor(), subtotal + due.shipping_total.minor() + due.tax_total.minor());
         prop_assert!(lowered.total.minor() <= agreed.total.minor());
-        let exact = cart_client::Quote::new(euros(subtotal), due.shipping_total, rate).unwrap().charges;
-        let tax = |charges: events::Charges| charges.tax_total.minor() + charges.included_tax.minor();
-        prop_assert!((tax(due) - tax(exact)).abs() <= i64::from(!has_rate));
+        let (base, rate) = (subtotal + due.shipping_total.minor(), i64::from(thousandths));
+        let whole = if tax_included { 100_000 + rate } else { 100_000 };
+        let exact = (2 * base * rate + whole) / (2 * whole);
+        prop_assert!((due.tax_total.minor() + due.included_tax.minor() - exact).abs() <= i64::from(!has_rate));
     }
 
     #[test]

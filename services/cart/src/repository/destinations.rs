@@ -1,60 +1,84 @@
 //! SQL for shipping zones.
 
-use cart_client::{Destination, Percent, Rate, Region};
+use cart_client::shipping::{ShippingMethod, ShippingTerms};
+use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Connection, Row, Transaction};
-use events::{Currency, Money};
+use events::{Currency, Money, ShippingMethodId};
 use service::Error;
 use uuid::Uuid;
 
+use crate::model::Zone;
+use crate::rules;
+
 database::statements! {
-    /// Returns at least one row once a revision exists, even without zones.
-    READ = "SELECT revision, country_code, currency, shipping, free_from, tax_percent, tax_included, updated_at
-         FROM destination_revisions LEFT JOIN destinations ON true
-         ORDER BY country_code = '*', country_code COLLATE \"C\", currency";
-    REVISE = "INSERT INTO destination_revisions (revision) VALUES ($1)
-         ON CONFLICT (latest) DO UPDATE SET revision = excluded.revision";
-    PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included)
-         VALUES ($1, $2, $3, $4, $5, $6, $7)
+    /// One row per method, with its zone. The first branch is each zone's default method, which may have no row.
+    READ = "SELECT d.id, country_code, currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
+             listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
+             coalesce(m.price, shipping) AS price,
+             CASE WHEN listed.method_id = d.id THEN d.free_from ELSE m.free_from END AS method_free_from,
+             m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days
+         FROM (SELECT id AS zone_id, id AS method_id FROM destinations
+               UNION SELECT destination_id, id FROM shipping_methods) AS listed
+         JOIN destinations d ON d.id = listed.zone_id
+         LEFT JOIN shipping_methods m ON m.id = listed.method_id
+         ORDER BY country_code = '*', country_code COLLATE \"C\", currency, listed.method_id <> d.id, listed.method_id";
+    PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'))
          ON CONFLICT (country_code, currency) DO UPDATE
          SET shipping = excluded.shipping, free_from = excluded.free_from, tax_percent = excluded.tax_percent,
-             tax_included = excluded.tax_included, updated_at = now()
-         RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, updated_at";
+             tax_included = excluded.tax_included, shipping_tax = coalesce($8::text, destinations.shipping_tax),
+             updated_at = now()
+         RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax, updated_at";
+    RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
+         AND NOT EXISTS (SELECT 1 FROM destinations WHERE country_code = 'GB' AND currency = $1)";
     DELETE = "DELETE FROM destinations WHERE country_code = $1 AND currency = $2 RETURNING id";
 }
 
-/// A snapshot of all shipping zones.
-#[derive(Debug, Default)]
-pub struct Revision {
-    /// Revision id, replaced on every change. `None` before the first change.
-    pub id: Option<Uuid>,
-    /// Zones sorted by country and currency, with the rest of the world last.
-    pub destinations: Vec<Destination>,
+/// Reads all shipping zones with their methods, sorted by country and currency, with the rest of the world last.
+pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
+    let mut zones: Vec<Zone> = Vec::new();
+    for row in db.query(READ, &[]).await? {
+        let id: Uuid = row.get("id");
+        if zones.last().is_none_or(|zone| zone.id != id) {
+            zones.push(Zone { id, destination: destination(&row)?, methods: Vec::new() });
+        }
+        let Some(zone) = zones.last_mut() else { continue };
+        let method = method(&row, zone)?;
+        zone.methods.push(method);
+    }
+    Ok(zones)
 }
 
-/// Reads all shipping zones and their revision.
-pub async fn read(db: &Connection) -> Result<Revision, Error> {
-    let rows = db.query(READ, &[]).await?;
-    let is_one = |row: &&Row| row.get::<_, Option<&str>>("country_code").is_some();
-    let destinations = rows.iter().filter(is_one).map(destination).collect::<Result<_, _>>()?;
-    Ok(Revision { id: rows.first().map(|row| row.get("revision")), destinations })
-}
-
-/// Creates or updates a shipping zone and returns it with its row id.
+/// Creates or updates a shipping zone and returns it with its row id. A zone for `GB` replaces one stored as `UK`, and
+/// keeps its methods.
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
-    let Rate { shipping, free_from, tax_percent, tax_included } = rate;
+    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
+    rules::revise(tx).await?;
+    if region == Region::GB {
+        tx.execute(RENAME_UK, &[&currency]).await?;
+        tx.query_opt(DELETE, &[&"UK", &currency]).await?;
+    }
     let (shipping, free_from) = (shipping.decimal(), free_from.map(Money::decimal));
-    let params: [&(dyn database::ToSql + Sync); 7] =
-        [&Uuid::now_v7(), &country, &currency, &shipping, &free_from, &tax_percent.decimal(), tax_included];
+    let shipping_tax = shipping_tax.map(ShippingTax::as_str);
+    let params: [&(dyn database::ToSql + Sync); 8] = [
+        &Uuid::now_v7(),
+        &country,
+        &currency,
+        &shipping,
+        &free_from,
+        &tax_percent.decimal(),
+        tax_included,
+        &shipping_tax,
+    ];
     let row = tx.query_one(PUT, &params).await?;
-    tx.execute(REVISE, &[&Uuid::new_v4()]).await?;
     Ok((row.get("id"), destination(&row)?))
 }
 
-/// Deletes a shipping zone. Returns its row id if it existed.
+/// Deletes a shipping zone with its methods. Returns its row id if it existed.
 pub async fn delete(tx: &Transaction, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
+    rules::revise(tx).await?;
     let deleted = tx.query_opt(DELETE, &[&region.to_string(), &currency.code()]).await?;
-    tx.execute(REVISE, &[&Uuid::new_v4()]).await?;
     Ok(deleted.map(|row| row.get("id")))
 }
 
@@ -62,6 +86,7 @@ fn destination(row: &Row) -> Result<Destination, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
     let money = |amount| Money::from_decimal(amount, currency).map_err(Error::internal);
     let tax_percent = Percent::from_decimal(row.get("tax_percent"));
+    let shipping_tax: &str = row.get("shipping_tax");
     Ok(Destination {
         country_code: row.get::<_, &str>("country_code").parse().map_err(|error: String| Error::internal(error))?,
         rate: Rate {
@@ -69,7 +94,32 @@ fn destination(row: &Row) -> Result<Destination, Error> {
             free_from: row.get::<_, Option<_>>("free_from").map(money).transpose()?,
             tax_percent: tax_percent.ok_or_else(|| Error::internal("a stored tax rate is not a valid percentage"))?,
             tax_included: row.get("tax_included"),
+            // The default is left out, because released clients refuse unknown fields.
+            shipping_tax: [ShippingTax::HighestRate, ShippingTax::Untaxed]
+                .into_iter()
+                .find(|rule| rule.as_str() == shipping_tax),
         },
         updated_at: row.get("updated_at"),
     })
+}
+
+fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
+    let currency = zone.destination.rate.shipping.currency();
+    let money = |amount| Money::from_decimal(amount, currency).map_err(Error::internal);
+    let optional = |column: &str| row.get::<_, Option<_>>(column).map(money).transpose();
+    let id: ShippingMethodId = row.get("method_id");
+    let terms = ShippingTerms {
+        name: row.get("name"),
+        pickup: row.get("pickup"),
+        description: row.get("description"),
+        price: money(row.get("price"))?,
+        free_from: optional("method_free_from")?,
+        min_weight_grams: row.get("min_weight_grams"),
+        max_weight_grams: row.get("max_weight_grams"),
+        min_subtotal: optional("min_subtotal")?,
+        max_subtotal: optional("max_subtotal")?,
+        min_days: row.get("min_days"),
+        max_days: row.get("max_days"),
+    };
+    Ok(ShippingMethod { id, country_code: zone.destination.country_code, is_default: id.uuid() == zone.id, terms })
 }

@@ -18,6 +18,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         crate::pruning::ALL,
         crate::rules::ALL,
         crate::settings::repository::ALL,
+        crate::shipping::repository::ALL,
         crate::taxes::repository::ALL,
     ]
     .concat()

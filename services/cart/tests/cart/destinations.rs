@@ -1,6 +1,6 @@
 //! Tests of shipping zones, quotes and taxes.
 
-use cart_client::{Cart, CartApi, CartStatus, CheckoutCart, Rate, Region};
+use cart_client::{Cart, CartApi, CartStatus, CheckoutCart, Rate, Region, SendTo};
 use events::{CartCheckoutInitiated, CartId, Charges, Currency, Money};
 use futures_util::future::join_all;
 use service::{Caller, Error, Role};
@@ -12,7 +12,7 @@ const GERMANY: Region = Region::Country(*b"DE");
 /// A rate with free shipping from 50 EUR.
 fn rate(shipping: &str, tax_percent: &str, tax_included: bool) -> Rate {
     let tax_percent = tax_percent.parse().expect("a percentage");
-    Rate { shipping: eur(shipping), free_from: Some(eur("50.00")), tax_percent, tax_included }
+    Rate { shipping: eur(shipping), free_from: Some(eur("50.00")), tax_percent, tax_included, shipping_tax: None }
 }
 
 fn to(country: &str) -> CheckoutCart {
@@ -54,7 +54,7 @@ async fn a_checkout_costs_what_was_quoted_for_its_country() {
     ] {
         let cart = cart_of(&shop, &ada, price).await;
         let region = country.parse().expect("a country");
-        let quoted = http.quotes(&ada, region, &[cart.id, CartId::new()]).await.expect("quoted");
+        let quoted = http.quotes(&ada, &SendTo::country(region), &[cart.id, CartId::new()]).await.expect("quoted");
         let [of_cart] = quoted.as_slice() else { panic!("{quoted:?}") };
         let quote = of_cart.quote.clone().expect("sent there");
         let order = CheckoutCart { expected_total: Some(quote.total), ..to(country) };
@@ -71,7 +71,7 @@ async fn a_shop_without_destinations_sends_everywhere_for_nothing() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let cart = cart_of(&shop, &ada, "9.00").await;
-    let quoted = shop.carts.quotes(&ada, GERMANY, &[cart.id]).await.expect("quoted");
+    let quoted = shop.carts.quotes(&ada, &SendTo::country(GERMANY), &[cart.id]).await.expect("quoted");
     assert_eq!(quoted[0].quote.as_ref().map(|quote| quote.total), Some(eur("9.00")));
     let begun = shop.carts.checkout(&ada, cart.id, to("DE")).await.expect("begun");
     assert_eq!((begun.charges, begun.total), (None, eur("9.00")));
@@ -87,7 +87,10 @@ async fn nothing_is_sent_to_where_there_is_no_destination() {
     assert_eq!((refused.code.as_ref(), refused.status.as_u16()), ("destination_not_served", 409));
     assert!(refused.message.contains("AT"), "{}", refused.message);
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Active);
-    assert_eq!(shop.carts.quotes(&ada, Region::Country(*b"AT"), &[cart.id]).await.expect("asked")[0].quote, None);
+    assert_eq!(
+        shop.carts.quotes(&ada, &SendTo::country(Region::Country(*b"AT")), &[cart.id]).await.expect("asked")[0].quote,
+        None
+    );
 
     let dollars =
         Rate { shipping: Money::parse("5", "USD".parse().unwrap()).unwrap(), free_from: None, ..rate("1", "0", true) };
@@ -106,7 +109,7 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
 
     let unknown = Region::Country(*b"XX");
     assert_eq!(refusal(shop.carts.set_destination(&admin, unknown, rate("1", "0", true)).await), "validation_failed");
-    assert_eq!(refusal(shop.carts.quotes(&ada, unknown, &[cart.id]).await), "validation_failed");
+    assert_eq!(refusal(shop.carts.quotes(&ada, &SendTo::country(unknown), &[cart.id]).await), "validation_failed");
     let wrong = events::Address { postal_code: "hello".to_owned(), ..to("AU").shipping_address };
     let order = CheckoutCart { billing_address: Some(wrong), ..to("UK") };
     let refused = shop.carts.checkout(&ada, cart.id, order).await.expect_err("refused");

@@ -217,6 +217,7 @@ pub fn checkout() -> CheckoutCart {
         expected_total: None,
         language: None,
         terms_version: None,
+        shipping_method_id: None,
     }
 }
 

@@ -38,6 +38,10 @@ pub struct PlaceOrder {
     /// current version of the published terms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
+    /// The shipping method; by default the zone's default method. The request fails with 409
+    /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_method_id: Option<events::ShippingMethodId>,
 }
 
 /// Request to cancel an order.

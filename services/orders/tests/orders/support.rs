@@ -59,7 +59,7 @@ impl OtherCarts {
             let wanted = checkouts.values().filter(|it| uri.to_string().contains(&it.cart_id.to_string()));
             let quote = |it: &CartCheckoutInitiated| CartQuote {
                 cart_id: it.cart_id,
-                quote: Some(Quote { charges: it.due(), total: it.total }),
+                quote: Some(Quote { charges: it.due(), total: it.total, breakdown: None, item_ids: Vec::new() }),
             };
             Json(QuoteList { items: wanted.map(quote).collect() })
         }
@@ -489,6 +489,7 @@ impl Checkout {
             expected_total: None,
             language: None,
             terms_version: None,
+            shipping_method_id: None,
         }
     }
 

@@ -1,0 +1,143 @@
+//! Prices of carts before the address is complete: their discounts, and their shipping options.
+
+use async_trait::async_trait;
+use events::{AppliedDiscount, CartId, Money};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::{IntoParams, ToSchema};
+
+use crate::shipping::ShippingMethod;
+use crate::{Http, ListCarts, Region};
+
+/// The price of a cart's goods, without shipping and added tax.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CartPrice {
+    /// Cart id.
+    pub cart_id: CartId,
+    /// Sum of the product and order discounts.
+    pub discount_total: Money,
+    /// Sum of the lines after discounts.
+    pub subtotal: Money,
+    /// The product and order discounts, in the order in which they apply.
+    pub discounts: Vec<AppliedDiscount>,
+    /// The codes on the cart, in the order in which they were entered.
+    pub discount_codes: Vec<CodeStatus>,
+    /// Whether any line is shipped.
+    pub requires_shipping: bool,
+}
+
+/// The effect of a discount code on its cart.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CodeStatus {
+    /// The code.
+    pub code: String,
+    /// True if the code must be removed before checkout, for example because it has expired.
+    pub blocks_checkout: bool,
+    /// Why the code does not apply, as an error code; null if it applies.
+    pub problem_code: Option<String>,
+    /// Why the code does not apply, in English; null if it applies.
+    pub problem: Option<String>,
+    /// The minimum subtotal that the cart misses.
+    pub min_subtotal: Option<Money>,
+    /// The minimum quantity that the cart misses.
+    pub min_quantity: Option<u32>,
+}
+
+/// The prices of several carts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CartPriceList {
+    /// The prices, in no particular order.
+    pub items: Vec<CartPrice>,
+}
+
+/// A limit of a shipping method.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ShippingLimit {
+    /// The cart is too light.
+    MinWeight,
+    /// The cart is too heavy.
+    MaxWeight,
+    /// The subtotal is too low.
+    MinSubtotal,
+    /// The subtotal is too high.
+    MaxSubtotal,
+}
+
+/// A shipping method with its price for one cart.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingOption {
+    /// The method.
+    pub method: ShippingMethod,
+    /// The price after the free shipping threshold and shipping discounts.
+    pub price: Money,
+    /// The limit that the cart violates; null if the method is available.
+    pub unavailable_reason: Option<ShippingLimit>,
+}
+
+/// The shipping options of one cart.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CartShippingOptions {
+    /// Cart id.
+    pub cart_id: CartId,
+    /// The options, the default first. Empty if no zone applies or nothing is shipped.
+    pub options: Vec<ShippingOption>,
+}
+
+/// The shipping options of several carts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingOptionList {
+    /// One entry per cart, in no particular order.
+    pub items: Vec<CartShippingOptions>,
+}
+
+/// Query that selects the country to ship to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct ToCountry {
+    /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
+    #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
+    pub country_code: Region,
+}
+
+/// Prices carts. Carts that the caller may not see are omitted. Errors: more than [`crate::MAX_CARTS`] ids.
+#[async_trait]
+pub trait QuotesApi: Send + Sync {
+    /// Prices the goods of each cart.
+    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error>;
+
+    /// Prices each shipping method of a country for each cart.
+    async fn shipping_options(
+        &self,
+        caller: &Caller,
+        region: Region,
+        cart_ids: &[CartId],
+    ) -> Result<Vec<CartShippingOptions>, Error>;
+}
+
+#[async_trait]
+impl QuotesApi for Http {
+    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
+        if cart_ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let carts = ListCarts { ids: cart_ids.to_vec() };
+        let list: CartPriceList = self.client.get(caller, "/carts/prices").query(&carts).send().await?;
+        Ok(list.items)
+    }
+
+    async fn shipping_options(
+        &self,
+        caller: &Caller,
+        region: Region,
+        cart_ids: &[CartId],
+    ) -> Result<Vec<CartShippingOptions>, Error> {
+        if cart_ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (to, carts) = (ToCountry { country_code: region }, ListCarts { ids: cart_ids.to_vec() });
+        let request = self.client.get(caller, "/carts/shipping-options").query(&to).query(&carts);
+        let list: ShippingOptionList = request.send().await?;
+        Ok(list.items)
+    }
+}

@@ -1,0 +1,215 @@
+//! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
+
+use async_trait::async_trait;
+use events::{Money, ShippingMethodId};
+use serde::{Deserialize, Deserializer, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{Http, Region};
+
+/// Maximum number of shipping methods in a zone, including its default.
+pub const MAX_METHODS: usize = 20;
+/// Maximum length of a name, in characters.
+pub const MAX_NAME_CHARS: usize = 100;
+/// Maximum length of a description, in characters.
+pub const MAX_DESCRIPTION_CHARS: usize = 500;
+/// Maximum weight limit, in grams.
+pub const MAX_WEIGHT_GRAMS: i32 = 1_000_000_000;
+/// Maximum delivery estimate, in business days.
+pub const MAX_DAYS: i32 = 365;
+
+/// The name, price and limits of a shipping method. All limits are inclusive.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingTerms {
+    /// Name shown to the shopper. Only a zone's default method may have none.
+    pub name: Option<String>,
+    /// True if the shopper collects the order.
+    pub pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    pub description: Option<String>,
+    /// The price, in the zone's currency.
+    pub price: Money,
+    /// Subtotal after discounts from which the method is free.
+    pub free_from: Option<Money>,
+    /// Minimum weight of the shipped lines, in grams.
+    pub min_weight_grams: Option<i32>,
+    /// Maximum weight of the shipped lines, in grams.
+    pub max_weight_grams: Option<i32>,
+    /// Minimum subtotal after discounts.
+    pub min_subtotal: Option<Money>,
+    /// Maximum subtotal after discounts.
+    pub max_subtotal: Option<Money>,
+    /// Shortest estimated delivery time, in business days.
+    pub min_days: Option<i32>,
+    /// Longest estimated delivery time, in business days.
+    pub max_days: Option<i32>,
+}
+
+/// A shipping method.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingMethod {
+    /// Method id.
+    pub id: ShippingMethodId,
+    /// The zone's ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
+    #[schema(value_type = String, pattern = r"^([A-Z]{2}|\*)$", examples("DE"))]
+    pub country_code: Region,
+    /// True for the method that applies if a checkout names none.
+    pub is_default: bool,
+    /// Name, price and limits.
+    #[serde(flatten)]
+    pub terms: ShippingTerms,
+}
+
+/// All shipping methods of the shop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ShippingMethodList {
+    /// The methods, sorted like their zones. Each zone's default comes first, then the oldest.
+    pub items: Vec<ShippingMethod>,
+}
+
+/// Request to add a shipping method to the zone with this country and the price's currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CreateShippingMethod {
+    /// The zone's ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
+    #[schema(value_type = String, pattern = "^([A-Za-z]{2}|[*])$", examples("DE"))]
+    pub country_code: Region,
+    /// Name shown to the shopper.
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// True if the shopper collects the order. Defaults to false.
+    #[serde(default)]
+    pub pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    #[schema(max_length = 500)]
+    pub description: Option<String>,
+    /// The price.
+    pub price: Money,
+    /// Subtotal after discounts from which the method is free.
+    pub free_from: Option<Money>,
+    /// Minimum weight of the shipped lines, in grams.
+    #[schema(minimum = 0, maximum = 1000000000)]
+    pub min_weight_grams: Option<i32>,
+    /// Maximum weight of the shipped lines, in grams.
+    #[schema(minimum = 0, maximum = 1000000000)]
+    pub max_weight_grams: Option<i32>,
+    /// Minimum subtotal after discounts.
+    pub min_subtotal: Option<Money>,
+    /// Maximum subtotal after discounts.
+    pub max_subtotal: Option<Money>,
+    /// Shortest estimated delivery time, in business days.
+    #[schema(minimum = 0, maximum = 365)]
+    pub min_days: Option<i32>,
+    /// Longest estimated delivery time, in business days.
+    #[schema(minimum = 0, maximum = 365)]
+    pub max_days: Option<i32>,
+}
+
+/// Request to change a shipping method. An absent field keeps its value, and null clears it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UpdateShippingMethod {
+    /// Name shown to the shopper. Only that of a zone's default method can be cleared.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<String>, max_length = 100)]
+    pub name: Option<Option<String>>,
+    /// True if the shopper collects the order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pickup: Option<bool>,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<String>, max_length = 500)]
+    pub description: Option<Option<String>>,
+    /// The price, in the zone's currency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
+    /// Subtotal after discounts from which the method is free.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<Money>)]
+    pub free_from: Option<Option<Money>>,
+    /// Minimum weight of the shipped lines, in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
+    pub min_weight_grams: Option<Option<i32>>,
+    /// Maximum weight of the shipped lines, in grams.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
+    pub max_weight_grams: Option<Option<i32>>,
+    /// Minimum subtotal after discounts.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<Money>)]
+    pub min_subtotal: Option<Option<Money>>,
+    /// Maximum subtotal after discounts.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<Money>)]
+    pub max_subtotal: Option<Option<Money>>,
+    /// Shortest estimated delivery time, in business days.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
+    pub min_days: Option<Option<i32>>,
+    /// Longest estimated delivery time, in business days.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
+    pub max_days: Option<Option<i32>>,
+}
+
+/// Reads a field that is present as `Some`, even if it is null.
+fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(deserializer).map(Some)
+}
+
+/// Reads and edits shipping methods.
+#[async_trait]
+pub trait ShippingApi: Send + Sync {
+    /// Lists the methods of all zones (public).
+    async fn shipping_methods(&self, caller: &Caller) -> Result<Vec<ShippingMethod>, Error>;
+
+    /// Adds a method to a zone (admin). Errors: `destination_not_found` (404), `too_many_shipping_methods` (409).
+    async fn create_shipping_method(
+        &self,
+        caller: &Caller,
+        input: CreateShippingMethod,
+    ) -> Result<ShippingMethod, Error>;
+
+    /// Changes a method (admin). The price of a default method is its zone's shipping rate.
+    /// Errors: `shipping_method_not_found` (404).
+    async fn update_shipping_method(
+        &self,
+        caller: &Caller,
+        id: ShippingMethodId,
+        changes: UpdateShippingMethod,
+    ) -> Result<ShippingMethod, Error>;
+
+    /// Deletes a method (admin). Errors: `shipping_method_not_found` (404), `shipping_method_is_default` (409).
+    async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error>;
+}
+
+#[async_trait]
+impl ShippingApi for Http {
+    async fn shipping_methods(&self, caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
+        let list: ShippingMethodList = self.client.get(caller, "/shipping-methods").send().await?;
+        Ok(list.items)
+    }
+
+    async fn create_shipping_method(
+        &self,
+        caller: &Caller,
+        input: CreateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        self.client.post(caller, "/shipping-methods").json(&input).send().await
+    }
+
+    async fn update_shipping_method(
+        &self,
+        caller: &Caller,
+        id: ShippingMethodId,
+        changes: UpdateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        self.client.patch(caller, &format!("/shipping-methods/{id}")).json(&changes).send().await
+    }
+
+    async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
+        self.client.delete(caller, &format!("/shipping-methods/{id}")).send().await
+    }
+}

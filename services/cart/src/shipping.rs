@@ -1,0 +1,106 @@
+//! Shipping methods: the implementation of [`ShippingApi`]. Each change first revises the pricing rules, which locks
+//! them, so changes to zones and methods run one at a time.
+
+pub(crate) mod api;
+mod model;
+pub(crate) mod repository;
+
+use async_trait::async_trait;
+use axum::http::StatusCode;
+use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
+use database::Transaction;
+use database::audit::{self, Action, Operator, Subject};
+use events::ShippingMethodId;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error};
+
+use crate::model::Zone;
+use crate::repository::destinations;
+use crate::{Carts, SERVICE, rules};
+
+const CREATE: Action = Action::named("shipping_method.create");
+const UPDATE: Action = Action::named("shipping_method.update");
+const DELETE: Action = Action::named("shipping_method.delete");
+
+#[async_trait]
+impl ShippingApi for Carts {
+    async fn shipping_methods(&self, _caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
+        let db = self.database.read().await?;
+        Ok(destinations::read(&db).await?.into_iter().flat_map(|zone| zone.methods).collect())
+    }
+
+    async fn create_shipping_method(
+        &self,
+        caller: &Caller,
+        input: CreateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        caller.admin()?;
+        let operation = Operation::new(SERVICE, "POST /shipping-methods", StatusCode::CREATED, caller, None, &input)?;
+        let mut method = model::new_method(input)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let zone = model::zone_for(&zones, &method)?;
+                method.country_code = zone.destination.country_code;
+                repository::save(tx, zone.id, &method).await?;
+                record(tx, operator, CREATE, &method).await?;
+                Ok(method)
+            })
+        })
+        .await
+    }
+
+    async fn update_shipping_method(
+        &self,
+        caller: &Caller,
+        id: ShippingMethodId,
+        changes: UpdateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        caller.admin()?;
+        let action = "PATCH /shipping-methods/{id}";
+        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &changes))?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let (zone, method) = model::find(&zones, id)?;
+                let method = model::changed(method.clone(), changes)?;
+                repository::save(tx, zone.id, &method).await?;
+                record(tx, operator, UPDATE, &method).await?;
+                Ok(method)
+            })
+        })
+        .await
+    }
+
+    async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
+        caller.admin()?;
+        let action = "DELETE /shipping-methods/{id}";
+        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let (_, method) = model::find(&zones, id)?;
+                model::check_deletable(method)?;
+                repository::delete(tx, id).await?;
+                record(tx, operator, DELETE, method).await
+            })
+        })
+        .await
+    }
+}
+
+async fn lock_zones(tx: &Transaction) -> Result<Vec<Zone>, Error> {
+    rules::revise(tx).await?;
+    destinations::read(tx).await
+}
+
+async fn record(tx: &Transaction, operator: Operator, action: Action, method: &ShippingMethod) -> Result<(), Error> {
+    let name = method.terms.name.as_deref().unwrap_or("default");
+    let reason = format!("{}: {name}, {}", method.country_code, method.terms.price);
+    let operator = Operator { reason: Some(reason), ..operator };
+    audit::record(tx, &operator, action, &[Subject::new(method.id.uuid())], audit::Outcome::Done).await?;
+    Ok(())
+}
