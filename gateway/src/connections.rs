@@ -4,6 +4,7 @@ use async_graphql::{Context, OutputType, SimpleObject};
 use service::pagination::{DEFAULT_LIMIT, MAX_LIMIT};
 use service::{Error, Page, PageQuery};
 
+use crate::discounts::{Discount, DiscountCode};
 use crate::orders::Order;
 use crate::products::{Product, StockChange};
 use crate::taxes::TaxRate;
@@ -13,6 +14,8 @@ use crate::withdrawals::Withdrawal;
 /// One page of a list.
 #[derive(Debug, Clone, SimpleObject)]
 #[graphql(concrete(name = "StockChangeConnection", params(StockChange)))]
+#[graphql(concrete(name = "DiscountConnection", params(Discount)))]
+#[graphql(concrete(name = "DiscountCodeConnection", params(DiscountCode)))]
 #[graphql(concrete(name = "OrderConnection", params(Order)))]
 #[graphql(concrete(name = "UserConnection", params(User)))]
 #[graphql(concrete(name = "TaxRateConnection", params(TaxRate)))]
@@ -31,6 +34,8 @@ where
 #[derive(Debug, Clone, SimpleObject)]
 #[graphql(concrete(name = "ProductEdge", params(Product)))]
 #[graphql(concrete(name = "StockChangeEdge", params(StockChange)))]
+#[graphql(concrete(name = "DiscountEdge", params(Discount)))]
+#[graphql(concrete(name = "DiscountCodeEdge", params(DiscountCode)))]
 #[graphql(concrete(name = "OrderEdge", params(Order)))]
 #[graphql(concrete(name = "UserEdge", params(User)))]
 #[graphql(concrete(name = "TaxRateEdge", params(TaxRate)))]

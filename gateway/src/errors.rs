@@ -49,6 +49,7 @@ fn field_of(code: &str) -> Option<&'static str> {
         "sku_already_exists" => Some("sku"),
         "slug_already_exists" => Some("slug"),
         "page_exists" => Some("slug"),
+        "discount_code_taken" => Some("code"),
         "variant_already_exists" => Some("options"),
         "category_name_already_exists" => Some("name"),
         "quantity_too_large" => Some("quantity"),

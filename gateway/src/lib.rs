@@ -9,6 +9,7 @@ mod cart;
 mod connections;
 mod demo;
 mod destinations;
+mod discounts;
 mod document;
 mod errors;
 mod execution;
@@ -58,6 +59,7 @@ use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::routing::{get, post, put};
 use cart_client::CartApi;
+use cart_client::discounts::DiscountsApi;
 use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
@@ -120,6 +122,8 @@ pub struct Clients {
     pub settings: Arc<dyn SettingsApi>,
     /// Content pages.
     pub pages: Arc<dyn PagesApi>,
+    /// Discounts and their codes.
+    pub discounts: Arc<dyn DiscountsApi>,
     /// Tax rates.
     pub taxes: Arc<dyn TaxesApi>,
     /// Orders.

@@ -9,6 +9,7 @@ mod queries;
 mod stock;
 mod types;
 
+pub use details::converted;
 pub use groups::{GroupMutations, GroupQueries, ProductGroup};
 pub use mutations::ProductMutations;
 pub use queries::ProductQueries;

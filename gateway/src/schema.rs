@@ -10,6 +10,7 @@ use crate::address::CountryQueries;
 use crate::cart::{CartMutations, CartQueries};
 use crate::demo::{DemoMutations, DemoQueries};
 use crate::destinations::{DestinationMutations, DestinationQueries};
+use crate::discounts::{DiscountMutations, DiscountQueries};
 use crate::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
 use crate::imports::{ImportMutations, ImportQueries};
 use crate::operations::{OperationMutations, OperationQueries};
@@ -37,6 +38,7 @@ pub struct Query(
     ImportQueries,
     CartQueries,
     DestinationQueries,
+    DiscountQueries,
     ShippingQueries,
     PageQueries,
     TaxQueries,
@@ -67,6 +69,7 @@ pub struct Mutation(
     ImportMutations,
     CartMutations,
     DestinationMutations,
+    DiscountMutations,
     ShippingMutations,
     PageMutations,
     TaxMutations,

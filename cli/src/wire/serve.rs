@@ -6,6 +6,7 @@ use std::time::Duration;
 use analytics_client::AnalyticsApi;
 use axum::Router;
 use cart_client::CartApi;
+use cart_client::discounts::DiscountsApi;
 use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
@@ -177,6 +178,7 @@ struct Clients {
     cart: Option<Arc<dyn CartApi>>,
     settings: Option<Arc<dyn SettingsApi>>,
     pages: Option<Arc<dyn PagesApi>>,
+    discounts: Option<Arc<dyn DiscountsApi>>,
     quotes: Option<Arc<dyn QuotesApi>>,
     shipping: Option<Arc<dyn ShippingApi>>,
     taxes: Option<Arc<dyn TaxesApi>>,
@@ -216,6 +218,7 @@ impl Clients {
             clients.quotes = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.shipping = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.pages = Some(Arc::new(cart_client::Http::new(&url)?));
+            clients.discounts = Some(Arc::new(cart_client::Http::new(&url)?));
             clients.taxes = Some(Arc::new(cart_client::Http::new(&url)?));
         }
         if let Some(url) = elsewhere(ServiceName::Orders)? {
@@ -257,6 +260,7 @@ impl Clients {
             quotes: mounted(&self.quotes),
             shipping: mounted(&self.shipping),
             pages: mounted(&self.pages),
+            discounts: mounted(&self.discounts),
             taxes: mounted(&self.taxes),
             orders: mounted(&self.orders),
             order_links: mounted(&self.order_links),
@@ -408,6 +412,7 @@ impl<'a> Process<'a> {
                 self.clients.quotes.get_or_insert_with(|| cart.clone());
                 self.clients.shipping.get_or_insert_with(|| cart.clone());
                 self.clients.pages.get_or_insert_with(|| cart.clone());
+                self.clients.discounts.get_or_insert_with(|| cart.clone());
                 self.clients.taxes.get_or_insert_with(|| cart.clone());
                 self.tasks.spawn("cart", cart::background(cart.clone(), token));
                 (cart::router(cart.clone()).merge(cart::settings::router(settings)), cart::consumers(&cart))

@@ -35,6 +35,7 @@ pub static SHOP: LazyLock<Shop> = LazyLock::new(|| {
         imports: products,
         cart: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         pages: Arc::new(cart_client::Http::new(&url).expect("a URL")),
+        discounts: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         taxes: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         settings: Arc::new(shop_settings::Http::new(&url).expect("a URL")),
         orders: Arc::new(orders_client::Http::new(&url).expect("a URL")),

@@ -60,6 +60,7 @@ impl Running {
             shipping: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
             // Pages are tested against the real service.
             pages: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
+            discounts: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
             taxes: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
             orders: shop.clone(),
             // Never called: links are tested against the real service.

@@ -33,6 +33,7 @@ pub fn router(service: Arc<Carts>) -> OpenApiRouter {
         .signed_in(routes!(checkout_cart))
         .public(routes!(list_destinations))
         .admin(routes!(set_destination, remove_destination))
+        .merge(crate::discounts::api::router())
         .merge(crate::pages::api::router())
         .merge(crate::quotes::api::router())
         .merge(crate::shipping::api::router())

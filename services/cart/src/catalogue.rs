@@ -6,7 +6,7 @@ use std::time::Duration;
 use database::{Connection, Database, Lookup};
 use events::{CorrelationId, ProductId};
 use moka::sync::Cache;
-use products_client::{MAX_IDS, Product, ProductsApi};
+use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
 use uuid::Uuid;
 
@@ -59,6 +59,11 @@ impl Catalogue {
         let copy = Arc::new(copy);
         self.cache.insert(copy.id, Arc::clone(&copy));
         copy
+    }
+
+    /// Fetches all categories from the products service. Do not call this inside a transaction.
+    pub async fn categories(&self, caller: &Caller) -> Result<Vec<Category>, Error> {
+        self.api.all_categories(caller).await
     }
 
     /// Evicts these products from the in-memory cache.

@@ -261,7 +261,7 @@ fn describe_rate(region: Region, rate: &Rate) -> String {
 }
 
 /// Locks a cart that the caller may use and that can be changed now.
-async fn lock_for_change(tx: &Transaction, caller: &Caller, cart_id: CartId) -> Result<StoredCart, Error> {
+pub(crate) async fn lock_for_change(tx: &Transaction, caller: &Caller, cart_id: CartId) -> Result<StoredCart, Error> {
     let mut stored = carts::lock(tx, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
     stored.check_usable(caller.user_id())?;
     stored.reopen_for_change()?;
@@ -277,7 +277,12 @@ async fn lock_by_item(tx: &Transaction, caller: &Caller, item_id: CartItemId) ->
 }
 
 /// Stores a changed cart, the given lines and the events. The statements are pipelined.
-async fn store(tx: &Transaction, stored: &mut StoredCart, items: &[CartItem], drafts: &[Draft]) -> Result<(), Error> {
+pub(crate) async fn store(
+    tx: &Transaction,
+    stored: &mut StoredCart,
+    items: &[CartItem],
+    drafts: &[Draft],
+) -> Result<(), Error> {
     let put = async {
         match items {
             [] => Ok(()),

@@ -100,6 +100,10 @@ pub struct CartConfig {
     pub checkout_overdue_after: Duration,
     /// Days to keep finished checkouts and abandoned carts.
     pub kept_days: i32,
+    /// Number of unknown discount codes that one client address may enter per `wrong_codes_window`.
+    pub wrong_codes: u32,
+    /// Length of that window, which starts with the first unknown code.
+    pub wrong_codes_window: Duration,
 }
 
 impl Default for CartConfig {
@@ -110,6 +114,8 @@ impl Default for CartConfig {
             sweep_every: Duration::from_secs(60),
             checkout_overdue_after: Duration::from_secs(60 * 60),
             kept_days: 30,
+            wrong_codes: 10,
+            wrong_codes_window: Duration::from_secs(60),
         }
     }
 }
@@ -171,6 +177,7 @@ impl Carts {
             metrics::counter!("carts_abandoned_total").increment(abandoned);
         }
         self.prune_abandoned().await?;
+        discounts::wrong_codes::prune(&self.database).await?;
         let overdue = self.overdue_checkouts().await?;
         if overdue > 0 {
             tracing::warn!(overdue, "checkouts have been pending for too long; see `prost saga list`");
@@ -183,7 +190,8 @@ impl Carts {
 /// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
 pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
     let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
-    tokio::join!(sweep(&service, &shutdown), backfill(&service, &shutdown), prune);
+    let categories = discounts::follow_categories(&service, &shutdown);
+    tokio::join!(sweep(&service, &shutdown), categories, backfill(&service, &shutdown), prune);
 }
 
 async fn backfill(service: &Carts, shutdown: &CancellationToken) {

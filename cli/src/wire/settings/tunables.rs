@@ -144,6 +144,8 @@ fn cart(env: &Env, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
         sweep_every: seconds(env, "CART_SWEEP_S", default.sweep_every)?,
         checkout_overdue_after: seconds(env, "CART_CHECKOUT_OVERDUE_S", default.checkout_overdue_after)?,
         kept_days: whole(env, "CART_KEPT_DAYS", default.kept_days, 1)?,
+        wrong_codes: whole(env, "CART_WRONG_CODES", default.wrong_codes, 1)?,
+        wrong_codes_window: seconds(env, "CART_WRONG_CODES_WINDOW_S", default.wrong_codes_window)?,
     })
 }
 

@@ -78,6 +78,12 @@ pub const OPERATORS_TYPES: &[&str] = &[
     "DeadLetter",
     "DeadLetterList",
     "Delivery",
+    "Discount",
+    "DiscountCode",
+    "DiscountCodeConnection",
+    "DiscountCodeEdge",
+    "DiscountConnection",
+    "DiscountEdge",
     "Findings",
     "Funnel",
     "HandledDeadLetters",
@@ -157,7 +163,7 @@ fn of_session(rule: FieldRule) -> FieldRule {
 
 /// Returns the rules for all fields.
 pub fn rules() -> Vec<FieldRule> {
-    [catalogue(), imports(), accounts(), shopping(), pages(), taxes(), operators()].concat()
+    [catalogue(), imports(), accounts(), shopping(), discounts(), pages(), taxes(), operators()].concat()
 }
 
 fn catalogue() -> Vec<FieldRule> {
@@ -311,6 +317,25 @@ fn taxes() -> Vec<FieldRule> {
         change("Mutation.setTaxRate", ADMIN, json!({"countryCode": "IS", "taxClass": "$unique", "percent": "11"})),
         change("Mutation.removeTaxRate", ADMIN, json!({"id": "$tax_rate"})),
         change("Mutation.importTaxRates", ADMIN, json!({"file": "IS,,,,11,VSK,1,0,1,books"})),
+    ]
+}
+
+fn discounts() -> Vec<FieldRule> {
+    let discount = json!({"target": "ORDER", "percent": "10", "code": "$unique", "name": "Sale", "usageLimit": 5});
+    let code = json!({"cartId": "$cart", "code": "$discount_code"});
+    vec![
+        field("Query.discounts", ADMIN, json!({"first": 5, "search": "$discount_code"})),
+        field("Query.discount", ADMIN, json!({"id": "$discount"})),
+        change("Mutation.createDiscount", ADMIN, discount),
+        change("Mutation.updateDiscount", ADMIN, json!({"id": "$discount", "name": "Sale", "priority": 1})),
+        change("Mutation.disableDiscount", ADMIN, json!({"id": "$discount"})),
+        change(
+            "Mutation.generateDiscountCodes",
+            ADMIN,
+            json!({"discountId": "$discount", "count": 2, "prefix": "VIP-"}),
+        ),
+        change("Mutation.applyDiscountCode", CART_CHANGED, code.clone()),
+        change("Mutation.removeDiscountCode", CART_CHANGED, code),
     ]
 }
 

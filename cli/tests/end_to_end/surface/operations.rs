@@ -135,7 +135,20 @@ fn delete(service: &'static str, path: &'static str, access: Access) -> Rule {
 
 /// Returns the rules for all operations. The first matching rule applies.
 pub fn rules() -> Vec<Rule> {
-    [users(), products(), imports(), carts(), pages(), taxes(), orders(), payments(), analytics(), operators()].concat()
+    [
+        users(),
+        products(),
+        imports(),
+        carts(),
+        discounts(),
+        pages(),
+        taxes(),
+        orders(),
+        payments(),
+        analytics(),
+        operators(),
+    ]
+    .concat()
 }
 
 fn users() -> Vec<Rule> {
@@ -291,6 +304,27 @@ fn taxes() -> Vec<Rule> {
         post("cart", "/tax-rate-imports", ADMIN).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
         get("cart", "/tax-classes", ADMIN),
         post("cart", "/tax-comparisons", SIGNED_IN).body(comparison),
+    ]
+}
+
+fn discounts() -> Vec<Rule> {
+    let discount = json!({"target": "order", "percent": "10", "code": "$unique", "name": "Sale", "usage_limit": 5});
+    vec![
+        get("cart", "/discounts", ADMIN).at("/discounts?limit=5&search=$discount_code"),
+        post("cart", "/discounts", ADMIN).body(discount).answers(201),
+        get("cart", "/discounts/{id}", ADMIN).at("/discounts/$discount"),
+        patch("cart", "/discounts/{id}", ADMIN).at("/discounts/$discount").body(json!({"name": "Sale", "priority": 1})),
+        get("cart", "/discounts/{id}/codes", ADMIN).at("/discounts/$discount/codes?limit=5"),
+        post("cart", "/discounts/{id}/codes", ADMIN)
+            .at("/discounts/$discount/codes")
+            .body(json!({"count": 2, "prefix": "VIP-"}))
+            .answers(201),
+        post("cart", "/cart/{id}/discount-codes", CART_CHANGED)
+            .at("/cart/$cart/discount-codes")
+            .body(json!({"code": "$discount_code"})),
+        delete("cart", "/cart/{id}/discount-codes", CART_CHANGED)
+            .at("/cart/$cart/discount-codes?code=$discount_code")
+            .answers(200),
     ]
 }
 

@@ -54,6 +54,7 @@ impl<'a> Things<'a> {
             "page",
             "page_version",
             "terms",
+            "discount_code",
         ];
         let own = self.made.iter().filter(|(name, _)| !public.contains(&name.as_str()));
         let address = address();
@@ -111,6 +112,7 @@ impl<'a> Things<'a> {
             "order" | "payment" => return self.order().await,
             "link" => self.link().await,
             "page" | "page_version" => return self.page().await,
+            "discount" | "discount_code" => return self.discount().await,
             "terms" => self.old_terms().await,
             "tax_rate" => self.tax_rate().await,
             "withdrawal" => self.withdrawal().await,
@@ -203,6 +205,18 @@ impl<'a> Things<'a> {
         let cart = self.world.succeed(request).await.json;
         self.made.insert("cart".to_owned(), id_of(&cart));
         self.made.insert("item".to_owned(), id_of(&cart["items"][0]));
+    }
+
+    /// A discount with a shared code and one generated code.
+    async fn discount(&mut self) {
+        let (admin, code) = (self.world.person(Role::Admin).await, Uuid::now_v7().simple().to_string());
+        let post =
+            |uri: &str, body: Value| self.world.ask("cart", Method::POST, uri).bearer_auth(&admin.token).json(&body);
+        let terms = json!({"target": "order", "percent": "10", "code": code});
+        let id = id_of(&self.world.succeed(post("/discounts", terms)).await.json);
+        self.world.succeed(post(&format!("/discounts/{id}/codes"), json!({"count": 1}))).await;
+        self.made.insert("discount".to_owned(), id);
+        self.made.insert("discount_code".to_owned(), code);
     }
 
     /// A confirmed order, and its payment.

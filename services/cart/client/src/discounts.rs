@@ -12,8 +12,6 @@ use crate::{Cart, Http};
 
 /// Maximum length of a code, in characters.
 pub const MAX_CODE_CHARS: usize = 64;
-/// Maximum number of codes on a cart.
-pub const MAX_CART_CODES: usize = 5;
 /// Maximum number of automatic discounts that are enabled and have not ended.
 pub const MAX_AUTOMATIC: i64 = 2_000;
 /// Maximum size of a page of generated codes.
@@ -80,7 +78,7 @@ pub struct DiscountTerms {
     /// Among discounts with one target, lower numbers apply first. Default: 0.
     #[serde(default)]
     #[garde(range(min = -1_000_000, max = 1_000_000))]
-    #[schema(minimum = -1_000_000, maximum = 1_000_000)]
+    #[schema(minimum = -1000000, maximum = 1000000)]
     pub priority: i32,
 }
 
@@ -118,7 +116,7 @@ impl DiscountTerms {
     }
 }
 
-/// Changes to a discount. An absent field keeps its value, and null clears it.
+/// Changes to a discount. An absent field keeps its value, null clears an optional one, and `[]` clears a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct UpdateDiscount {
@@ -185,7 +183,7 @@ pub struct UpdateDiscount {
     pub combinable: Option<bool>,
     /// Among discounts with one target, lower numbers apply first.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = -1_000_000, maximum = 1_000_000)]
+    #[schema(minimum = -1000000, maximum = 1000000)]
     pub priority: Option<i32>,
     /// True disables the discount, and false enables it.
     #[serde(skip_serializing_if = "Option::is_none")]

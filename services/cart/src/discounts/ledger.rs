@@ -25,7 +25,8 @@ pub struct Ledger<'a> {
 /// The discounts that one cart can use.
 #[derive(Debug)]
 pub struct Offers<'a> {
-    /// The usable discounts, for `pricing::price`. Those with a code carry it as their discount spells it.
+    /// The usable discounts, for `pricing::price`. Automatic ones come first. The others follow in the order of their
+    /// codes, which they carry as their discount spells them.
     pub discounts: Vec<&'a Discount>,
     /// Each unusable code, as it was given, with the reason.
     pub refused: Vec<(String, Error)>,

@@ -14,6 +14,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         products::ALL,
         crate::discounts::redemptions::ALL,
         crate::discounts::repository::ALL,
+        crate::discounts::wrong_codes::ALL,
         crate::pages::repository::ALL,
         crate::pruning::ALL,
         crate::rules::ALL,

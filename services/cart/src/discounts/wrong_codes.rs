@@ -1,0 +1,56 @@
+//! Rate limit on unknown discount codes, per client address. The count is in the database, so all processes share it.
+
+use std::time::Duration;
+
+use database::{Database, Row};
+use service::{Caller, Error, network_of};
+
+use crate::CartConfig;
+
+database::statements! {
+    /// A valid code only reads, so shoppers behind one address do not wait for each other.
+    CHECK_CODE = "SELECT coalesce((SELECT NOT disabled FROM discounts
+                WHERE id = (SELECT discount_id FROM discount_codes WHERE code = $2)), false) AS is_known,
+            (SELECT extract(epoch FROM window_ends - now())::float8 FROM wrong_codes
+             WHERE address = $1 AND attempts >= $3 AND window_ends - now() > interval '0') AS blocked_s";
+    COUNT_WRONG_CODE = "INSERT INTO wrong_codes AS counted (address, attempts, window_ends)
+        VALUES ($1, 1, now() + $2::float8 * interval '1 second')
+        ON CONFLICT (address) DO UPDATE
+        SET attempts = CASE WHEN counted.window_ends > now() THEN counted.attempts + 1 ELSE 1 END,
+            window_ends = CASE WHEN counted.window_ends > now() THEN counted.window_ends ELSE excluded.window_ends END
+        RETURNING CASE WHEN attempts > $3 THEN extract(epoch FROM window_ends - now())::float8 END AS blocked_s";
+    PRUNE_WRONG_CODES = "DELETE FROM wrong_codes WHERE ctid = ANY(ARRAY(
+        SELECT ctid FROM wrong_codes WHERE window_ends < now() LIMIT 10000))";
+}
+
+/// Counts the code with this key if it is unknown or disabled.
+///
+/// Errors: 429 once the caller's address has reached the limit. Valid codes then get it too, or guessing could go on.
+pub async fn admit(database: &Database, config: &CartConfig, caller: &Caller, key: &str) -> Result<(), Error> {
+    let address = caller.address.map(|address| network_of(address).to_string()).unwrap_or_default();
+    let (limit, window_s) = (i64::from(config.wrong_codes), config.wrong_codes_window.as_secs_f64());
+    let checked = {
+        let db = database.read().await?;
+        db.query_one(CHECK_CODE, &[&address, &key, &limit]).await?
+    };
+    check_blocked(&checked)?;
+    if checked.get::<_, bool>("is_known") {
+        return Ok(());
+    }
+    let counted = database.write_statement(move |tx| {
+        Box::pin(async move { tx.query_one(COUNT_WRONG_CODE, &[&address, &window_s, &limit]).await })
+    });
+    check_blocked(&counted.await?)
+}
+
+fn check_blocked(row: &Row) -> Result<(), Error> {
+    let Some(seconds) = row.get::<_, Option<f64>>("blocked_s") else { return Ok(()) };
+    let wait = Duration::try_from_secs_f64(seconds.ceil()).unwrap_or_default();
+    Err(Error::too_many_requests("too many invalid discount codes; try again later", wait))
+}
+
+/// Deletes a batch of addresses whose window has ended.
+pub async fn prune(database: &Database) -> Result<(), Error> {
+    database.write_statement(|tx| Box::pin(async move { tx.execute(PRUNE_WRONG_CODES, &[]).await })).await?;
+    Ok(())
+}
