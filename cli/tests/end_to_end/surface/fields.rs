@@ -40,6 +40,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "ProductGroup",
     "ProductOption",
     "Seller",
+    "ShippingMethod",
     "Shop",
     "UnitPrice",
     "UserError",
@@ -50,10 +51,14 @@ pub const PUBLIC_TYPES: &[&str] = &[
 /// Types visible only to their owner and admins, or to the holder of a guest cart.
 pub const OWNED_TYPES: &[&str] = &[
     "Address",
+    "AppliedDiscount",
     "BankTransferInstructions",
     "Cart",
+    "CartDiscountCode",
     "CartItem",
+    "ChargedLine",
     "Charges",
+    "ChosenShippingMethod",
     "Dispute",
     "LinkedOrder",
     "Order",
@@ -62,6 +67,8 @@ pub const OWNED_TYPES: &[&str] = &[
     "OrderItem",
     "Payment",
     "Refund",
+    "ShippingOption",
+    "TaxLine",
     "TimelineEntry",
     "Tracking",
     "User",
@@ -267,6 +274,8 @@ fn shopping() -> Vec<FieldRule> {
     let take_back = json!({"paymentId": "$payment", "refundId": "$booked", "reason": "the transfer was never made"});
     let checkout = json!({"cartId": "$cart", "paymentMethod": "pm_card_visa", "shippingAddress": address});
     let free = json!({"shipping": {"amount": "0.00", "currencyCode": "EUR"}, "taxPercent": "0", "taxIncluded": true});
+    let express =
+        json!({"countryCode": "$zone", "name": "Express", "price": {"amount": "9.00", "currencyCode": "CHF"}});
     let mut elsewhere = address;
     elsewhere["postalCode"] = json!("N1 9GW");
     vec![
@@ -288,6 +297,10 @@ fn shopping() -> Vec<FieldRule> {
             [Unknown, Forbidden, Forbidden, Hidden],
             json!({"countryCode": "AQ", "currencyCode": "EUR"}),
         ),
+        field("Query.shippingMethods", PUBLIC, json!({})),
+        change("Mutation.createShippingMethod", ADMIN, express),
+        change("Mutation.updateShippingMethod", ADMIN, json!({"id": "$shipping_method", "name": "Courier"})),
+        change("Mutation.deleteShippingMethod", ADMIN, json!({"id": "$shipping_method"})),
         change("Mutation.createCart", PUBLIC, json!({})),
         change("Mutation.addToCart", CART_CHANGED, add),
         change("Mutation.updateCartItem", CART_CHANGED, json!({"itemId": "$item", "quantity": 3})),

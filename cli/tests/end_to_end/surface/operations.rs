@@ -282,6 +282,16 @@ fn carts() -> Vec<Rule> {
         post("cart", "/cart/{id}/checkout", OWN).at("/cart/$cart/checkout").body(checkout),
         get("cart", "/cart/{id}/charges", CART_READ).at("/cart/$cart/charges?country_code=GB"),
         get("cart", "/carts/charges", CART_LISTED).at("/carts/charges?country_code=GB&ids=$cart"),
+        get("cart", "/carts/prices", CART_LISTED).at("/carts/prices?ids=$cart"),
+        get("cart", "/carts/shipping-options", CART_LISTED).at("/carts/shipping-options?country_code=GB&ids=$cart"),
+        get("cart", "/shipping-methods", PUBLIC),
+        post("cart", "/shipping-methods", ADMIN)
+            .body(json!({"country_code": "$zone", "name": "Express", "price": {"amount": "9.00", "currency": "CHF"}}))
+            .answers(201),
+        patch("cart", "/shipping-methods/{id}", ADMIN)
+            .at("/shipping-methods/$shipping_method")
+            .body(json!({"name": "Courier"})),
+        delete("cart", "/shipping-methods/{id}", ADMIN).at("/shipping-methods/$shipping_method"),
         get("cart", "/shop", ADMIN),
         patch("cart", "/shop", ADMIN).body(json!({"seller": {"city": "Leeds"}, "home": {"headline": "Welcome"}})),
         get("cart", "/destinations", PUBLIC),

@@ -53,6 +53,8 @@ impl<'a> Things<'a> {
             "letter",
             "page",
             "page_version",
+            "zone",
+            "shipping_method",
             "terms",
             "discount_code",
         ];
@@ -113,6 +115,8 @@ impl<'a> Things<'a> {
             "link" => self.link().await,
             "page" | "page_version" => return self.page().await,
             "discount" | "discount_code" => return self.discount().await,
+            "zone" => self.zone_with_room().await,
+            "shipping_method" => self.shipping_method().await,
             "terms" => self.old_terms().await,
             "tax_rate" => self.tax_rate().await,
             "withdrawal" => self.withdrawal().await,
@@ -308,6 +312,35 @@ impl<'a> Things<'a> {
         self.world.database.execute(sql, &[&version, &slug]).await.expect("store a page");
         self.made.insert("page".to_owned(), slug);
         self.made.insert("page_version".to_owned(), version.to_string());
+    }
+
+    /// Stores two zones in francs, and a free one for the rest of the world, so that all carts can still be shipped.
+    async fn zones(&self) {
+        let sql = "INSERT INTO cart.destinations (id, country_code, currency, shipping, tax_percent, tax_included)
+                   SELECT gen_random_uuid(), country, currency, 0, 0, true
+                   FROM (VALUES ('*', 'EUR'), ('CH', 'CHF'), ('LI', 'CHF')) AS wanted (country, currency)
+                   ON CONFLICT DO NOTHING";
+        self.world.database.execute(sql, &[]).await.expect("store zones");
+    }
+
+    /// The country of a zone in francs that has room for more shipping methods.
+    async fn zone_with_room(&self) -> String {
+        self.zones().await;
+        let sql = "DELETE FROM cart.shipping_methods
+                   WHERE destination_id IN (SELECT id FROM cart.destinations WHERE country_code = 'CH')";
+        self.world.database.execute(sql, &[]).await.expect("delete shipping methods");
+        "CH".to_owned()
+    }
+
+    /// A shipping method. It is inserted directly, because the tests need more methods than a zone may have.
+    async fn shipping_method(&self) -> String {
+        self.zones().await;
+        let id = Uuid::now_v7();
+        let sql = "INSERT INTO cart.shipping_methods (id, destination_id, name, pickup, price)
+                   SELECT $1::uuid, id, 'Express', false, 9 FROM cart.destinations
+                   WHERE country_code = 'LI' AND currency = 'CHF'";
+        self.world.database.execute(sql, &[&id]).await.expect("store a shipping method");
+        id.to_string()
     }
 
     /// A version of terms that were since deleted.

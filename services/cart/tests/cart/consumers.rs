@@ -25,6 +25,7 @@ fn confirmed(of: &CartCheckoutInitiated) -> OrderConfirmed {
         statuses: vec![OrderStatus::Confirmed],
         lines: of.lines.clone(),
         total: of.total,
+        discounts: Vec::new(),
     }
 }
 

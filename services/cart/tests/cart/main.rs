@@ -10,6 +10,7 @@ mod product_details;
 mod pruning;
 mod rest;
 mod settings;
+mod shipping;
 mod support;
 mod taxes;
 

@@ -16,6 +16,7 @@ fn confirmed(begun: &CartCheckoutInitiated) -> OrderConfirmed {
         statuses: vec![OrderStatus::Confirmed],
         lines: begun.lines.clone(),
         total: begun.total,
+        discounts: Vec::new(),
     }
 }
 
