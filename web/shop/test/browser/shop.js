@@ -46,13 +46,13 @@ export const LOOKS = [
 ]
 
 /** Starts a shop with extra settings, which may be a function of `{ origin }`. `prost('reset', '--yes')` deletes it. */
-export async function startProst(settings = {}) {
+export async function startProst(settings = {}, { empty = false } = {}) {
   const dataDir = join(env.SHOPS_DIR ?? tmpdir(), `shop-${randomUUID()}`)
   const port = await freePorts(8)
   const origin = `http://127.0.0.1:${port}`
   const extra = typeof settings === 'function' ? settings({ origin }) : settings
   const prost = (...args) => run(binary, ['--data-dir', dataDir, ...args], { env: { ...env, ...extra } })
-  await prost('up', '--detach', '--port', String(port))
+  await prost('up', '--detach', '--port', String(port), ...(empty ? ['--no-seed'] : []))
   return { prost, origin }
 }
 
@@ -61,10 +61,11 @@ export async function startProst(settings = {}) {
  *
  * With `shared`, a full run reuses the shop that run.js started. Other files use it at the same time, so the tests may add
  * their own customers, carts and orders, but must not change products, stock levels or settings, or count all orders.
+ * With `empty`, the shop has no demo data and no admin.
  */
-export async function openShop({ shared = false, settings } = {}) {
-  const running = settings ? undefined : (env.SHOP ?? (shared ? env.SHARED_SHOP : undefined))
-  const { origin, prost } = running ? { origin: running } : await startProst(settings)
+export async function openShop({ shared = false, empty = false, settings } = {}) {
+  const running = settings || empty ? undefined : (env.SHOP ?? (shared ? env.SHARED_SHOP : undefined))
+  const { origin, prost } = running ? { origin: running } : await startProst(settings, { empty })
   const reset = () => prost?.('reset', '--yes')
   try {
     const browser = await chromium.launch(CHROMIUM)
