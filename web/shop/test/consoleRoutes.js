@@ -192,6 +192,10 @@ export const consoleRoutes = [
   { name: 'console-destinations', path: '/console/destinations', prepare: showDestinations },
   { name: 'console-shipping-method', ...asks({ path: '/console/destinations', prepare: showDestinations }, 'Add shipping method') },
   { name: 'console-destination', ...asks({ path: '/console/destinations' }, 'Add shipping zone') },
+  { name: 'console-taxes', path: '/console/taxes' },
+  { name: 'console-tax-rate', ...asks({ path: '/console/taxes' }, 'Add tax rate') },
+  { name: 'console-tax-import', ...asks({ path: '/console/taxes' }, 'Import CSV') },
+  { name: 'console-tax-report', path: '/console/taxes?tab=report' },
   {
     name: 'console-settings',
     path: '/console/settings',

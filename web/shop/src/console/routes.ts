@@ -118,6 +118,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'console.destinations' },
       },
       {
+        path: 'taxes',
+        name: 'console-taxes',
+        component: () => import('./taxes/TaxesPage.vue'),
+        meta: { title: 'consoleTaxes.title' },
+      },
+      {
         path: 'settings',
         name: 'console-settings',
         component: () => import('./settings/SettingsPage.vue'),

@@ -9,7 +9,8 @@ import pages from '../pages/i18n/de.json'
 import products from '../products/i18n/de.json'
 import settings from '../settings/i18n/de.json'
 import setup from '../setup/i18n/de.json'
+import taxes from '../taxes/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...discounts, ...pages, ...withdrawals }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...discounts, ...taxes, ...pages, ...withdrawals }

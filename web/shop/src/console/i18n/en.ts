@@ -9,7 +9,8 @@ import pages from '../pages/i18n/en.json'
 import products from '../products/i18n/en.json'
 import settings from '../settings/i18n/en.json'
 import setup from '../setup/i18n/en.json'
+import taxes from '../taxes/i18n/en.json'
 import withdrawals from '../withdrawals/i18n/en.json'
 import shell from './en.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...discounts, ...pages, ...withdrawals }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...products, ...imports, ...messages, ...customers, ...destinations, ...discounts, ...taxes, ...pages, ...withdrawals }

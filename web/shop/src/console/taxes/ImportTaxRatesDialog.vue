@@ -1,0 +1,64 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useFormat } from '@/ui/useFormat'
+import ActionDialog from '../parts/ActionDialog.vue'
+import MessageList from './MessageList.vue'
+import { useTaxImport } from './useTaxImport'
+
+/** Imports a tax rate file, or lists its invalid lines. */
+const emit = defineEmits<{ done: [title: string, warnings: readonly string[]]; close: [] }>()
+const { t } = useI18n()
+const { region } = useFormat()
+const { run, pending, failure } = useTaxImport()
+
+const file = shallowRef<File>()
+const replace = ref(false)
+/** Resets the file input. A browser cannot send a file again after it was corrected on disk. */
+const attempt = ref(0)
+
+const choose = (event: Event) => (file.value = (event.target as HTMLInputElement).files?.[0])
+
+async function confirm() {
+  if (!file.value || pending.value) return
+  const result = await run(file.value, { replace: replace.value })
+  if (result) return emit('done', t('consoleTaxes.import.done', { number: result.imported.toLocaleString(region.value) }), result.warnings)
+  file.value = undefined
+  attempt.value += 1
+}
+
+function close() {
+  if (!pending.value) emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    :title="$t('consoleTaxes.import.title')"
+    :text="$t('consoleTaxes.import.text')"
+    :confirm="$t('consoleTaxes.import.action')"
+    :destructive="replace"
+    :disabled="!file"
+    :pending="pending"
+    :errors="[]"
+    @update:open="close"
+    @confirm="confirm"
+  >
+    <label class="block text-sm">
+      <span class="mb-1 block font-medium text-default">{{ $t('consoleTaxes.import.file') }}</span>
+      <input
+        :key="attempt"
+        type="file"
+        accept=".csv,.tsv,.txt"
+        class="w-full file:mr-3 file:rounded-md file:border file:border-accented file:px-2.5 file:py-1.5 file:text-highlighted"
+        @change="choose"
+      />
+    </label>
+    <UCheckbox v-model="replace" :label="$t('consoleTaxes.import.replace')" :description="$t('consoleTaxes.import.replaceText')" />
+    <div v-if="failure" class="border-l-2 border-error py-1 pl-4 text-sm">
+      <p role="alert" class="text-error">{{ failure.text }}</p>
+      <MessageList v-if="failure.lines.length > 0" :messages="failure.lines" :label="$t('consoleTaxes.import.errors')" />
+    </div>
+  </ActionDialog>
+</template>

@@ -1,0 +1,134 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SelectField from '@/ui/SelectField.vue'
+import DataTable from '../parts/DataTable.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import { useFilters } from '../parts/useFilters'
+import { usePercentText } from '../parts/usePercentText'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import { TaxRatesQuery } from './documents'
+import ImportTaxRatesDialog from './ImportTaxRatesDialog.vue'
+import MessageList from './MessageList.vue'
+import RemoveTaxRateDialog from './RemoveTaxRateDialog.vue'
+import SetTaxRateDialog from './SetTaxRateDialog.vue'
+import type { TaxRate } from './taxRateForm'
+import { useTaxNames } from './useTaxNames'
+
+/** The tax rates, with the dialogs that change them. */
+const EVERY_MS = 30_000
+
+const { t } = useI18n()
+const toast = useToast()
+const percentText = usePercentText()
+const { countries, countryOf, areaOf, nameOf } = useTaxNames()
+const { filters, withChanges, change } = useFilters('country')
+const variables = computed(() => ({ after: filters.value.after || null, countryCode: filters.value.country || null }))
+const { data, error, fetching, refresh } = usePolledQuery({ query: TaxRatesQuery, variables }, EVERY_MS)
+const rows = computed(() => data.value?.taxRates.edges.map((edge) => edge.node) ?? [])
+const pageInfo = computed(() => data.value?.taxRates.pageInfo)
+
+const countryChoices = computed(() => [
+  { value: '', text: t('consoleTaxes.allRates') },
+  { value: '*', text: t('consoleTaxes.withoutCountry') },
+  ...countries.value,
+])
+const columns = computed(() => [
+  { id: 'place', header: t('consoleTaxes.place') },
+  { id: 'taxClass', header: t('consoleTaxes.taxClass') },
+  { id: 'percent', header: t('consoleTaxes.rate'), numeric: true },
+  { id: 'name', header: t('consoleTaxes.name'), class: 'max-sm:hidden' },
+  { id: 'priority', header: t('consoleTaxes.priority'), numeric: true, class: 'max-md:hidden' },
+  { id: 'shipping', header: t('consoleTaxes.shipping'), class: 'max-md:hidden' },
+  { id: 'actions', header: t('consoleTaxes.actions'), hideHeader: true, class: 'w-0' },
+])
+
+const dialog = ref<'set' | 'remove' | 'import' | null>(null)
+const selected = shallowRef<TaxRate | null>(null)
+/** The warnings of the last change. */
+const warnings = shallowRef<readonly string[]>([])
+
+function open(name: typeof dialog.value, rate: TaxRate | null = null) {
+  selected.value = rate
+  dialog.value = name
+}
+
+function finish(title: string, newWarnings: readonly string[] = []) {
+  toast.add({ title, icon: 'i-lucide-check' })
+  warnings.value = newWarnings
+  dialog.value = null
+  void refresh()
+}
+</script>
+
+<template>
+  <div class="mb-4 flex flex-wrap items-center gap-2">
+    <SelectField
+      :model-value="filters.country"
+      :label="$t('consoleTaxes.filter')"
+      label-hidden
+      :options="countryChoices"
+      class="mr-auto w-56"
+      @update:model-value="change({ country: $event })"
+    />
+    <UButton icon="i-lucide-file-spreadsheet" color="neutral" variant="outline" @click="open('import')">
+      {{ $t('consoleTaxes.import.open') }}
+    </UButton>
+    <UButton icon="i-lucide-plus" @click="open('set')">{{ $t('consoleTaxes.new') }}</UButton>
+  </div>
+  <div role="status">
+    <div v-if="warnings.length > 0" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+      <p class="font-medium text-highlighted">{{ $t('consoleTaxes.warnings') }}</p>
+      <MessageList :messages="warnings" :label="$t('consoleTaxes.warnings')" />
+    </div>
+  </div>
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+  <template v-else>
+    <DataTable
+      :rows="rows"
+      :columns="columns"
+      :label="$t('consoleTaxes.rates')"
+      :row-key="(rate: TaxRate) => rate.id"
+      :fetching="fetching"
+      :empty="{ title: $t('consoleTaxes.empty.title'), text: $t('consoleTaxes.empty.text') }"
+    >
+      <template #place="{ row }">
+        <span class="font-medium whitespace-normal text-highlighted">{{ countryOf(row.countryCode) }}</span>
+        <span class="block whitespace-normal text-muted">{{ areaOf(row) }}</span>
+      </template>
+      <template #taxClass="{ row }">{{ row.taxClass }}</template>
+      <template #percent="{ row }">{{ percentText(row.percent) }}</template>
+      <template #name="{ row }">
+        <span class="whitespace-normal">{{ row.name ?? '–' }}</span>
+      </template>
+      <template #priority="{ row }">{{ row.priority }}</template>
+      <template #shipping="{ row }">{{ row.taxesShipping ? $t('consoleTaxes.taxed') : $t('consoleTaxes.untaxed') }}</template>
+      <template #actions="{ row }">
+        <div class="flex">
+          <UButton
+            icon="i-lucide-pencil"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            :aria-label="$t('consoleTaxes.editOf', { rate: nameOf(row) })"
+            @click="open('set', row)"
+          />
+          <UButton
+            icon="i-lucide-trash-2"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            :aria-label="$t('consoleTaxes.removeOf', { rate: nameOf(row) })"
+            @click="open('remove', row)"
+          />
+        </div>
+      </template>
+    </DataTable>
+    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+  </template>
+  <SetTaxRateDialog v-if="dialog === 'set'" :rate="selected" :country="filters.country" @done="finish" @close="dialog = null" />
+  <RemoveTaxRateDialog v-if="dialog === 'remove' && selected" :rate="selected" @done="finish" @close="dialog = null" />
+  <ImportTaxRatesDialog v-if="dialog === 'import'" @done="finish" @close="dialog = null" />
+</template>

@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { ResultOf } from '@/graphql/tada'
+import { useShop } from '@/shop/useShop'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import MoneyText from '@/ui/MoneyText.vue'
+import DayFilter from '../orders/DayFilter.vue'
+import DataTable from '../parts/DataTable.vue'
+import { save } from '../parts/download'
+import { localTime } from '../parts/localTime'
+import { useFilters } from '../parts/useFilters'
+import { usePercentText } from '../parts/usePercentText'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import { TaxReportQuery } from './documents'
+import { useTaxNames } from './useTaxNames'
+
+/** The tax of a period by country, region and rate. The period defaults to the current month. */
+type Row = ResultOf<typeof TaxReportQuery>['taxReport']['rows'][number]
+
+const EVERY_MS = 300_000
+const MAX_DAYS = 366
+const DAY_MS = 86_400_000
+
+const { t } = useI18n()
+const { shop } = useShop()
+const percentText = usePercentText()
+const { countryOf } = useTaxNames()
+const { filters, retype } = useFilters('tab', 'from', 'to')
+
+const period = computed(() => {
+  const to = filters.value.to || localTime(new Date(), shop.value.timeZone).slice(0, 10)
+  return { from: filters.value.from || `${to.slice(0, 8)}01`, to }
+})
+const isInvalid = computed(() => {
+  const days = (Date.parse(period.value.to) - Date.parse(period.value.from)) / DAY_MS + 1
+  return !(days >= 1 && days <= MAX_DAYS)
+})
+const { data, error, fetching, isAnswered, refresh } = usePolledQuery({ query: TaxReportQuery, variables: period, pause: isInvalid }, EVERY_MS)
+const report = computed(() => (isAnswered.value && !isInvalid.value ? data.value?.taxReport : undefined))
+
+const columns = computed(() => [
+  { id: 'place', header: t('consoleTaxes.place') },
+  { id: 'percent', header: t('consoleTaxes.rate'), numeric: true },
+  { id: 'orders', header: t('consoleTaxes.report.orders'), numeric: true, class: 'max-sm:hidden' },
+  { id: 'net', header: t('consoleTaxes.report.net'), numeric: true },
+  { id: 'tax', header: t('consoleTaxes.report.tax'), numeric: true },
+  { id: 'gross', header: t('consoleTaxes.report.gross'), numeric: true, class: 'max-sm:hidden' },
+])
+
+const keyOf = (row: Row) => [row.net.currencyCode, row.countryCode, row.regionCode, row.percent, row.category].join()
+const placeOf = ({ countryCode, regionCode }: Row) =>
+  [countryCode ? countryOf(countryCode) : t('consoleTaxes.report.unknown'), regionCode].filter(Boolean).join(', ')
+
+function download() {
+  if (report.value) save(`tax-report-${period.value.from}-${period.value.to}.csv`, 'text/csv', report.value.csv)
+}
+</script>
+
+<template>
+  <div class="mb-3 flex flex-wrap items-center justify-between gap-2">
+    <DayFilter :from="period.from" :to="period.to" @change="retype({ ...period, ...$event })" />
+    <UButton icon="i-lucide-download" color="neutral" variant="outline" :disabled="!report" @click="download">
+      {{ $t('consoleTaxes.report.download') }}
+    </UButton>
+  </div>
+  <p class="mb-4 text-sm text-muted">{{ $t('consoleTaxes.report.text') }}</p>
+  <p v-if="isInvalid" role="alert" class="text-sm text-error">{{ $t('consoleTaxes.report.wrongPeriod') }}</p>
+  <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
+  <DataTable
+    v-else
+    :rows="report?.rows ?? []"
+    :columns="columns"
+    :label="$t('consoleTaxes.report.title')"
+    :row-key="keyOf"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleTaxes.report.empty') }"
+  >
+    <template #place="{ row }">
+      <span class="font-medium whitespace-normal text-highlighted">{{ placeOf(row) }}</span>
+    </template>
+    <template #percent="{ row }">
+      {{ row.percent === null ? $t('consoleTaxes.report.unknown') : percentText(row.percent) }}
+      <span v-if="row.category && row.category !== 'STANDARD'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.category}`) }}</span>
+    </template>
+    <template #orders="{ row }">{{ row.orders }}</template>
+    <template #net="{ row }"><MoneyText :value="row.net" /></template>
+    <template #tax="{ row }"><MoneyText :value="row.tax" /></template>
+    <template #gross="{ row }"><MoneyText :value="row.gross" /></template>
+  </DataTable>
+</template>
