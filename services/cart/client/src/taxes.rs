@@ -107,11 +107,11 @@ pub struct SetTaxRate {
     pub region_code: Option<String>,
     /// Postal codes, prefixes (`902*`) and ranges (`90210...90215`), each up to 100 characters. Absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 5000)]
+    #[schema(max_items = 5000, max_length = 100)]
     pub postal_codes: Vec<String>,
     /// Cities, each up to 100 characters. Absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 5000)]
+    #[schema(max_items = 5000, max_length = 100)]
     pub cities: Vec<String>,
     /// The tax class. Default: `standard`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -216,7 +216,7 @@ pub struct CompareTaxes {
     pub to: Place,
     /// The tax classes to compare, each up to 100 characters. Empty means the standard class.
     #[garde(length(max = 100), inner(length(chars, max = 100)))]
-    #[schema(max_items = 100)]
+    #[schema(max_items = 100, max_length = 100)]
     pub tax_classes: Vec<String>,
     /// The currency, which selects the shipping zones.
     #[garde(skip)]
