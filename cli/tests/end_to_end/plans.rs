@@ -24,6 +24,19 @@ const ARCHIVE: &str = "
         SELECT grown.id('101', g), at, 'OrderPlaced', '{}' FROM grown.orders g;
     INSERT INTO facts (generation, id, state)
         SELECT generations.shown, grown.id('005', g), '{}' FROM grown.orders g, generations";
+/// A discount, a single-use code and a redemption for each order.
+const DISCOUNTS: &str = r#"
+    WITH numbered AS (
+        SELECT lpad(to_hex(n), 32, '0')::uuid AS id, upper(md5(n::text)) AS code
+        FROM generate_series(1, current_setting('prost.grown')::int) AS n),
+    discount AS (
+        INSERT INTO cart.discounts (id, terms)
+        SELECT id, '{"target": "order", "percent": "10", "requires_code": true}'::jsonb FROM numbered),
+    single_use AS (
+        INSERT INTO cart.discount_codes (code, discount_id, single_use) SELECT code, id, true FROM numbered)
+    INSERT INTO cart.redemptions
+        (order_id, discount_id, state, single_use_code, user_id, email_hash, currency, discounted, order_total)
+    SELECT id, id, 'confirmed', code, id, uuid_send(id), 'EUR', 1, 9 FROM numbered"#;
 
 /// What the statistics say of every table that holds a row for each order, product or user.
 const MILLION: &str = "
@@ -98,7 +111,7 @@ async fn uncounted(rows: u32) -> (TestDatabase, Client) {
     run(&owner, &INDEXES.lines().collect::<Vec<_>>()).await;
     let unknown: i64 = owner.query_one(UNKNOWN, &[]).await.expect("order lines can be counted").get(0);
     assert_eq!(unknown, 0, "what is loaded fits together");
-    run(&owner, &[ARCHIVE, UNCOUNTED]).await;
+    run(&owner, &[ARCHIVE, DISCOUNTS, UNCOUNTED]).await;
     (database, owner)
 }
 
@@ -293,6 +306,9 @@ async fn no_statement_reads_the_whole_of_a_big_table() {
     for table in ["orders.orders", "catalog.products", "users.users", "cart.carts", "payments.payments", "public.facts"]
     {
         assert!(big.contains(table), "{table} is not among what is big: {big:?}");
+    }
+    for table in ["cart.discounts", "cart.discount_codes", "cart.redemptions"] {
+        assert!(big.contains(table), "{table} is not big: {big:?}");
     }
     let mut found = BTreeSet::new();
     read_whole(&plan(&owner, KNOWN_FULL_SCAN, None).await, &big, Limited::No, &mut found);

@@ -26,7 +26,7 @@ CREATE TABLE discount_codes (
     single_use  boolean          NOT NULL
 );
 COMMENT ON COLUMN discount_codes.code IS 'In upper case';
-CREATE INDEX discount_codes_of_discount ON discount_codes (discount_id, code);
+CREATE INDEX discount_codes_of_discount ON discount_codes (discount_id, code) WHERE single_use;
 
 -- No foreign keys: a redemption outlives its cart, and a key to discounts would make every checkout lock that row.
 CREATE TABLE redemptions (

@@ -8,8 +8,8 @@ use cart_client::CheckoutCart;
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{CartCheckoutInitiated, CartId, Draft, Money, OrderId, ProductId, ProductPrice, TraceParent, UserId};
-use service::Error;
 use service::idempotency::{self, Requests};
+use service::{Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
 use crate::discounts::{Customer, Ledger};
@@ -84,7 +84,9 @@ async fn check_out(
     }
     let mut commands = begun.ledger.commands();
     commands.extend(checkouts::begin(&begun.checkouts, overdue_after));
-    outbox::record_with(tx, commands, &begun.drafts).await?;
+    // An automatic discount can get its limit after the rules were read.
+    let limited = || Error::conflict("cart_changed", "a discount has just been used up; review the new total");
+    outbox::record_with(tx, commands, &begun.drafts).await.on_constraint("discounts_within_limit", limited)?;
     Ok(answers)
 }
 

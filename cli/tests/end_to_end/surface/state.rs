@@ -23,12 +23,13 @@ const UNDER_WAY: &str = "SELECT
          UNION ALL SELECT failed_at FROM orders.outbox UNION ALL SELECT failed_at FROM payments.outbox) o
      WHERE failed_at IS NULL)";
 
-/// What changes without anybody's order: the gateway's own short-lived queues, what failed logins leave behind, and
-/// reports, which may be built anew in the background.
-const RESTLESS: [&str; 6] = [
+/// What changes without anybody's order: the gateway's own short-lived queues, the counts of failed logins and wrong
+/// discount codes, and reports, which may be built anew in the background.
+const RESTLESS: [&str; 7] = [
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",
+    "cart.wrong_codes",
     "public.facts",
     "public.generations",
     "public.reports",

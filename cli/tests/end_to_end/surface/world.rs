@@ -49,7 +49,9 @@ impl World {
 
     /// Starts a shop with extra settings.
     pub async fn with(settings: &[(&str, &str)], log: Option<File>) -> World {
-        World::of(Shop::with_settings(settings, log).await).await
+        // The input tests send many unknown discount codes from one address.
+        let settings = [settings, &[("CART_WRONG_CODES", "1000000")]].concat();
+        World::of(Shop::with_settings(&settings, log).await).await
     }
 
     /// Wraps a shop that runs in one process.

@@ -3,6 +3,7 @@
 mod checkout;
 mod consumers;
 mod destinations;
+mod discounts;
 mod items;
 mod pages;
 mod payment;
