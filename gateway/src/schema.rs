@@ -32,55 +32,44 @@ use crate::withdrawals::{WithdrawalMutations, WithdrawalQueries};
 /// The root of all queries. Fields marked "(admin)" require the ADMIN role.
 #[derive(MergedObject, Default)]
 #[graphql(name = "Query")]
-pub struct Query(
-    ProductQueries,
-    GroupQueries,
-    ImportQueries,
-    CartQueries,
-    DestinationQueries,
-    DiscountQueries,
-    ShippingQueries,
-    PageQueries,
-    TaxQueries,
-    CountryQueries,
-    ShopQueries,
-    OrderQueries,
-    OrderLinkQueries,
-    TaxReportQueries,
-    HostedPaymentQueries,
-    WithdrawalQueries,
-    UserQueries,
-    SetupQueries,
-    OperationQueries,
-    ReportQueries,
-    DemoQueries,
-);
+pub struct Query(CatalogueQueries, PricingQueries, SalesQueries, AdminQueries);
+
+// The roots are merged in groups, because the compiler limits the nesting depth of one long list.
+#[derive(MergedObject, Default)]
+struct CatalogueQueries(ProductQueries, GroupQueries, ImportQueries, PageQueries, CountryQueries, ShopQueries);
+
+#[derive(MergedObject, Default)]
+struct PricingQueries(DestinationQueries, DiscountQueries, ShippingQueries, TaxQueries, TaxReportQueries);
+
+#[derive(MergedObject, Default)]
+struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, WithdrawalQueries);
+
+#[derive(MergedObject, Default)]
+struct AdminQueries(UserQueries, SetupQueries, OperationQueries, ReportQueries, DemoQueries);
 
 /// The root of all mutations. Errors that the user can correct are returned in the payload's userErrors. Fields marked
 /// "(admin)" require the ADMIN role.
 #[derive(MergedObject, Default)]
 #[graphql(name = "Mutation")]
-pub struct Mutation(
-    UserMutations,
-    SessionMutations,
-    SetupMutations,
-    ProductMutations,
-    GroupMutations,
-    ImportMutations,
+pub struct Mutation(CatalogueMutations, PricingMutations, SalesMutations, AdminMutations);
+
+#[derive(MergedObject, Default)]
+struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
+
+#[derive(MergedObject, Default)]
+struct PricingMutations(DestinationMutations, DiscountMutations, ShippingMutations, TaxMutations);
+
+#[derive(MergedObject, Default)]
+struct SalesMutations(
     CartMutations,
-    DestinationMutations,
-    DiscountMutations,
-    ShippingMutations,
-    PageMutations,
-    TaxMutations,
-    ShopMutations,
     OrderMutations,
     WithdrawalMutations,
     StalledRefundMutations,
     HostedPaymentMutations,
-    OperationMutations,
-    DemoMutations,
 );
+
+#[derive(MergedObject, Default)]
+struct AdminMutations(UserMutations, SessionMutations, SetupMutations, OperationMutations, DemoMutations);
 
 /// The gateway's schema.
 pub type Schema = async_graphql::Schema<Query, Mutation, Subscriptions>;

@@ -199,7 +199,7 @@ impl CartApi for Carts {
             let customer = Customer::new(user, &caller.user()?.email);
             let request = Request { user, email, customer, cart_id, input, trace: traces::current() };
             let submit = || self.checkouts.submit((operation.clone(), request.clone()));
-            self.with_fresh_details(caller, &[cart_id], submit).await
+            Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
         })
         .await
     }
