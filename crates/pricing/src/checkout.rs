@@ -1,13 +1,13 @@
 //! The breakdown in a checkout's snapshot: storing it, reading it, and lowering it if a price has fallen.
 
 use events::{
-    AppliedRate, CartCheckoutInitiated, Charges, DiscountTarget, DiscountValue, Money, MoneyError, OrderLine, Percent,
-    PriceBreakdown, PricedLine, ProductPrice, TaxRate,
+    AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, DiscountTarget, DiscountValue, Money, MoneyError,
+    OrderLine, Percent, PriceBreakdown, PricedLine, ProductPrice, TaxRate,
 };
 
 use crate::arithmetic::share;
 use crate::discounts::Reductions;
-use crate::{Line, tax};
+use crate::{Discount, Line, Selection, tax};
 
 /// Writes a breakdown into a checkout, whose `lines` and `tax_rate` are set. Its `charges` are replaced unless they are
 /// `None`, which marks a shop without shipping zones.
@@ -28,6 +28,27 @@ pub fn attach(checkout: &mut CartCheckoutInitiated, breakdown: PriceBreakdown) -
 /// Returns the breakdown of any checkout. If it has none, its tax is allocated to its lines and shipping.
 pub fn breakdown_of(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, MoneyError> {
     checkout.breakdown.as_deref().cloned().map_or_else(|| derive(checkout), Ok)
+}
+
+/// Returns the discounts that a checkout got, without their conditions. They take the same amounts off the same lines.
+pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
+    let product_at = |at: &u32| Some(checkout.lines.get(usize::try_from(*at).ok()?)?.product_id);
+    let agreed = |(applied, priority): (&AppliedDiscount, i32)| Discount {
+        id: applied.id,
+        name: applied.name.clone(),
+        code: applied.code.clone(),
+        target: applied.target,
+        value: applied.percent.map_or(DiscountValue::Amount(applied.amount), DiscountValue::Percent),
+        priority,
+        combinable: true,
+        selection: (!applied.lines.is_empty()).then(|| Selection {
+            product_ids: applied.lines.iter().filter_map(product_at).collect(),
+            ..Selection::default()
+        }),
+        min_subtotal: None,
+        min_quantity: None,
+    };
+    checkout.breakdown.iter().flat_map(|breakdown| &breakdown.discounts).zip(0..).map(agreed).collect()
 }
 
 fn derive(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, MoneyError> {

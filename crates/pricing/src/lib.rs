@@ -15,7 +15,7 @@ use events::{
     AppliedRate, CategoryId, Currency, DiscountId, Money, MoneyError, PriceBreakdown, ProductGroupId, ProductId,
 };
 
-pub use checkout::{attach, breakdown_of, from_charges, with_lower_prices};
+pub use checkout::{agreed_discounts, attach, breakdown_of, from_charges, with_lower_prices};
 pub use discounts::{Discount, Selection, Skipped};
 pub use shipping::{ShippingMethod, ShippingTax, Unavailable};
 

@@ -10,13 +10,13 @@ use axum::http::StatusCode;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
-use events::{CartId, ProductId};
+use events::{CartId, OrderId, ProductId};
 use service::{Caller, Error};
 
 use crate::Carts;
 use crate::discounts::{Customer, Ledger, Offers};
 use crate::model::{Delivery, StaleDetails, StoredCart};
-use crate::repository::carts;
+use crate::repository::{carts, checkouts};
 use crate::rules::Rules;
 
 #[async_trait]
@@ -60,6 +60,7 @@ impl Carts {
     }
 
     /// Calls `price` for each cart that the caller may see, with the current rules and the cart's usable discounts.
+    /// A cart with an order keeps that order's discounts, which may have taken their last use or ended since.
     async fn price_each<T, P>(&self, caller: &Caller, cart_ids: &[CartId], price: P) -> Result<Vec<T>, Error>
     where
         T: Send,
@@ -86,13 +87,21 @@ impl Carts {
         let codes: Vec<String> = found.iter().flat_map(|stored| stored.codes.clone()).collect();
         let customer = caller.user().ok().map(|user| Customer::new(user.user_id, &user.email));
         let ledger = Ledger::read(&db, &rules.automatic, &codes, customer.as_slice()).await?;
+        let orders: Vec<OrderId> = found.iter().filter_map(|stored| stored.order_id).collect();
+        let begun = checkouts::with_breakdown(&db, &orders).await?;
         drop(db);
         let today = Utc::now().with_timezone(&self.config.shop.get().time_zone).date_naive();
         let mut prices = Vec::with_capacity(found.len());
         for stored in &found {
             // An admin who reads someone else's cart is not its customer.
             let customer = customer.as_ref().filter(|_| stored.check_usable(caller.user_id()).is_ok());
-            prices.push(price(stored, &rules, &ledger.offers(&stored.codes, customer, today))?);
+            let checkout = begun.iter().find(|checkout| stored.order_id == Some(checkout.order_id));
+            let agreed = checkout.map(pricing::agreed_discounts).unwrap_or_default();
+            let offers = match stored.order_id {
+                Some(_) => Offers { discounts: agreed.iter().collect(), refused: Vec::new() },
+                None => ledger.offers(&stored.codes, customer, today),
+            };
+            prices.push(price(stored, &rules, &offers)?);
             if prices.len() < found.len() {
                 // Many full carts with many discounts must not block the other tasks of this thread.
                 tokio::task::yield_now().await;

@@ -23,7 +23,10 @@ pub fn cart_price(stored: &StoredCart, offers: &Offers<'_>) -> Result<CartPrice,
     let requires_shipping = stored.requires_shipping();
     let skipped = |code: &str| {
         let has_code = |discount: &Discount| discount.code.as_deref().map(code_key) == Some(code_key(code));
-        let discount = offers.discounts.iter().find(|discount| has_code(discount))?;
+        // A code without an offer is refused, or the cart's order did not use it.
+        let Some(discount) = offers.discounts.iter().find(|discount| has_code(discount)) else {
+            return Some(Skipped::NothingToSave);
+        };
         let (_, reason) = priced.skipped.iter().find(|(id, _)| *id == discount.id)?;
         // Without an address, shipping has no price yet.
         let saves_later = discount.target == DiscountTarget::Shipping && requires_shipping;

@@ -35,6 +35,8 @@ database::statements! {
          UNION SELECT id, waiting_user, waiting_email FROM saga_states
          WHERE status NOT IN ('completed', 'compensated') AND waiting_email IS NOT NULL AND waiting_email = ANY($2)";
     PAYLOAD = "SELECT payload FROM saga_states WHERE order_id = $1";
+    PAYLOADS_WITH_BREAKDOWN = "SELECT payload FROM saga_states
+         WHERE order_id = ANY($1) AND payload -> 'breakdown' IS NOT NULL";
     OVERDUE = "SELECT count(*) AS overdue FROM saga_states WHERE status = 'started' AND expires_at < now()";
     /// Events for one order arrive on two queues concurrently, so both handlers take this lock first. Locks in id order
     /// and always before carts, to avoid deadlocks.
@@ -157,6 +159,15 @@ pub async fn lock_waiting(tx: &Transaction, shoppers: &[Shopper]) -> Result<Vec<
 pub async fn payload(tx: &Transaction, order_id: OrderId) -> Result<CartCheckoutInitiated, Error> {
     let Json(payload) = tx.query_one(PAYLOAD, &[&order_id]).await?.get("payload");
     Ok(payload)
+}
+
+/// Reads the snapshots of those checkouts that have a price breakdown. Sends nothing if `orders` is empty.
+pub async fn with_breakdown(db: &Connection, orders: &[OrderId]) -> Result<Vec<CartCheckoutInitiated>, Error> {
+    if orders.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = db.query(PAYLOADS_WITH_BREAKDOWN, &[&orders]).await?;
+    Ok(rows.iter().map(|row| row.get::<_, Json<CartCheckoutInitiated>>("payload").0).collect())
 }
 
 /// Counts the checkouts that have been pending for too long.

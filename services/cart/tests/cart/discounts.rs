@@ -6,11 +6,12 @@ use std::sync::{Arc, Mutex};
 use axum::routing::get;
 use axum::{Json, Router};
 use cart::{CartConfig, Carts};
-use cart_client::CartApi;
 use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes,
     UpdateDiscount,
 };
+use cart_client::quotes::QuotesApi;
+use cart_client::{CartApi, Region, SendTo};
 use chrono::Utc;
 use events::{
     CartCheckoutInitiated, CartId, CategoryId, CorrelationId, DiscountReleaseRequested, DiscountSaving, DiscountTarget,
@@ -132,6 +133,21 @@ async fn a_checkout_sent_twice_takes_the_last_use_once() {
     let again = buy(&shop.carts, &ada).await.expect("repeated");
     assert!(begun.iter().all(|checkout| checkout.order_id == again.order_id));
     assert_eq!((shop.number(USED).await, shop.number(LIVE).await), (1, 1));
+}
+
+#[tokio::test]
+async fn a_cart_with_an_order_is_quoted_with_the_discounts_of_that_order() {
+    let shop = Shop::open().await;
+    let last = create(&shop, DiscountTerms { usage_limit: Some(1), ..ten_percent("LAST") }).await;
+    let ada = buyers(&shop, 1, "LAST").await.remove(0);
+    let begun = buy(&shop.carts, &ada).await.expect("begun");
+    create(&shop, DiscountTerms { code: None, ..ten_percent("") }).await;
+
+    let quotes = shop.carts.quotes(&ada.0, &SendTo::country(Region::GB), &[ada.1]).await.expect("quoted");
+    assert_eq!(quotes[0].quote.as_ref().map(|quote| quote.total), Some(begun.total));
+    let price = shop.carts.cart_prices(&ada.0, &[ada.1]).await.expect("priced").remove(0);
+    assert_eq!(price.discounts.iter().map(|applied| applied.id).collect::<Vec<_>>(), [last.id]);
+    assert_eq!(price.discount_codes[0].problem_code, None);
 }
 
 #[tokio::test]
