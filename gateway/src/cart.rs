@@ -86,7 +86,7 @@ impl Cart {
         Ok(self.price(ctx).await?.discount_codes.iter().cloned().map(CartDiscountCode::from).collect())
     }
 
-    /// Whether any line item is shipped. If none is, the cart has no shipping cost.
+    /// Whether any line item is shipped; true for an empty cart. If false, the cart has no shipping cost.
     #[graphql(complexity = 5)]
     async fn requires_shipping(&self, ctx: &Context<'_>) -> Result<bool> {
         Ok(self.price(ctx).await?.requires_shipping)

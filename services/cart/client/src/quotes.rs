@@ -22,7 +22,7 @@ pub struct CartPrice {
     pub discounts: Vec<AppliedDiscount>,
     /// The codes on the cart, in the order in which they were entered.
     pub discount_codes: Vec<CodeStatus>,
-    /// Whether any line is shipped.
+    /// Whether any line is shipped; true for an empty cart.
     pub requires_shipping: bool,
 }
 

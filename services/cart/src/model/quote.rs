@@ -2,7 +2,7 @@
 
 use cart_client::taxes::Place;
 use cart_client::{CartItem, ShippingTax};
-use events::{PriceBreakdown, STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
+use events::{Money, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
 use pricing::{Basket, Discount, Line, Priced};
 use service::Error;
 
@@ -43,10 +43,10 @@ impl StaleDetails {
 }
 
 impl StoredCart {
-    /// Returns whether any line is shipped.
+    /// Returns whether any line is shipped. An empty cart is quoted with shipping, so it counts as shipped.
     pub fn requires_shipping(&self) -> bool {
         let is_shipped = |item: &CartItem| self.details.get(&item.product_id).is_none_or(|it| !it.needs_no_shipping);
-        self.cart.items.iter().any(is_shipped)
+        self.cart.items.is_empty() || self.cart.items.iter().any(is_shipped)
     }
 
     /// Prices the cart with the usable `discounts`. Without a `delivery` there is no shipping and no tax. The caller
@@ -79,7 +79,12 @@ impl StoredCart {
         if self.cart.items.iter().any(|item| !self.details.contains_key(&item.product_id)) && needs_details() {
             return Err(Error::unavailable(StaleDetails));
         }
-        let lines: Vec<Line> = self.cart.items.iter().map(|item| self.line(item, zone)).collect();
+        let line = |item: &CartItem| self.line(item.product_id, item.unit_price, item.quantity.unsigned_abs(), zone);
+        let mut lines: Vec<Line> = self.cart.items.iter().map(line).collect();
+        if lines.is_empty() && zone.is_some() {
+            // Shipping takes its tax rate from the lines, so an empty cart gets a free one of the standard class.
+            lines.push(self.line(ProductId::new(), Money::zero(currency), 1, zone));
+        }
         let rate = zone.map(|(zone, _)| &zone.destination.rate);
         let shipping = method.map(for_pricing);
         let basket = Basket {
@@ -94,7 +99,9 @@ impl StoredCart {
                 Some(ShippingTax::Untaxed) => pricing::ShippingTax::Untaxed,
             },
         };
-        pricing::price(&basket).map_err(too_expensive)
+        let mut priced = pricing::price(&basket).map_err(too_expensive)?;
+        priced.breakdown.lines.truncate(self.cart.items.len());
+        Ok(priced)
     }
 
     /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.
@@ -103,18 +110,24 @@ impl StoredCart {
         if priced.unavailable.is_some() { Err(shipping_method_unavailable()) } else { Ok(priced.breakdown) }
     }
 
-    fn line(&self, item: &CartItem, zone: Option<(&Zone, Delivery<'_>)>) -> Line {
-        let details: ProductDetails = self.details.get(&item.product_id).cloned().unwrap_or_default();
+    fn line(
+        &self,
+        product_id: ProductId,
+        unit_price: Money,
+        quantity: u32,
+        zone: Option<(&Zone, Delivery<'_>)>,
+    ) -> Line {
+        let details: ProductDetails = self.details.get(&product_id).cloned().unwrap_or_default();
         let tax_class = details.tax_class.as_deref().map(tax_class_key).filter(|class| class != STANDARD_TAX_CLASS);
         let rates =
             zone.map(|(zone, to)| to.taxes.rates(to.place, tax_class.as_deref(), zone.destination.rate.tax_percent));
         let (rate, shipping_rate) = rates.unzip();
         Line {
-            product_id: item.product_id,
+            product_id,
             group_id: details.group_id,
             category_ids: details.category_ids,
-            unit_price: item.unit_price,
-            quantity: item.quantity.unsigned_abs(),
+            unit_price,
+            quantity,
             weight_grams: details.weight_grams.unwrap_or(0),
             requires_shipping: !details.needs_no_shipping,
             tax_class,

@@ -236,3 +236,13 @@ async fn admins_manage_the_methods_of_a_zone() {
     http.remove_destination(&admin, Region::GB, Currency::EUR).await.expect("removed");
     assert_eq!(shop.number("SELECT count(*) FROM shipping_methods").await, 0);
 }
+
+#[tokio::test]
+async fn an_empty_cart_is_quoted_with_shipping_and_its_tax() {
+    let (shop, _, ada) = open().await;
+    let cart = shop.cart_with(&ada, shop.product("10.00").await, 1).await;
+    shop.carts.remove_item(&ada, cart.items[0].id).await.expect("removed");
+    let Quote { charges, total, breakdown, .. } = quote(&*shop.carts, &ada, cart.id, None).await.expect("served");
+    assert_eq!((charges.shipping_total, charges.included_tax, total), (eur("4.90"), eur("0.78"), eur("4.90")));
+    assert!(breakdown.expect("a breakdown").lines.is_empty());
+}
