@@ -2,11 +2,13 @@
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::discounts::{EnteredCode, GenerateCodes, UpdateDiscount};
+use cart_client::quotes::CodeStatus;
 
 use super::Discount;
 use super::inputs::{CreateDiscountInput, UpdateDiscountInput};
 use crate::cart::Cart;
 use crate::errors::{UserError, payload, settle};
+use crate::quotes::CartDiscountCode;
 use crate::scalars::id_of;
 use crate::scope::Scope;
 
@@ -78,12 +80,15 @@ payload! {
     }
 }
 
-payload! {
-    /// The result of `applyDiscountCode`.
-    ApplyDiscountCodePayload {
-        /// The updated cart; null if there are userErrors.
-        cart: Cart
-    }
+/// The result of `applyDiscountCode`.
+#[derive(SimpleObject)]
+pub struct ApplyDiscountCodePayload {
+    /// The updated cart; null if there are userErrors.
+    cart: Option<Cart>,
+    /// The refused code, with any minimum that the cart misses; null unless the error code starts with DISCOUNT_.
+    refusal: Option<CartDiscountCode>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
 }
 
 payload! {
@@ -185,7 +190,10 @@ impl DiscountMutations {
             let entered = EnteredCode { code: input.code.clone() };
             scope.clients.discounts.apply_code(&caller, id_of(&input.cart_id, "cart_id")?, entered).await
         };
-        ApplyDiscountCodePayload::new(change.await.map(Cart))
+        let result = change.await;
+        let refusal = result.as_ref().err().and_then(|error| CodeStatus::refused(input.code.trim(), error));
+        let (cart, user_errors) = settle(result.map(Cart))?;
+        Ok(ApplyDiscountCodePayload { cart, refusal: refusal.map(CartDiscountCode::from), user_errors })
     }
 
     /// Takes a discount code off a cart. A code that is not on the cart is no error.

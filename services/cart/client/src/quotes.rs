@@ -43,6 +43,38 @@ pub struct CodeStatus {
     pub min_quantity: Option<u32>,
 }
 
+impl CodeStatus {
+    /// Describes a code that was refused with this error, and is therefore not on the cart. `None` if the error is not
+    /// about the code's discount.
+    pub fn refused(code: &str, error: &Error) -> Option<CodeStatus> {
+        // An error has no place for values, so the minimum is read back from the two messages below.
+        let minimum = |of: &str| error.message.rsplit_once(AT_LEAST).filter(|_| error.code == of)?.1.split_once(' ');
+        error.code.starts_with("discount_").then(|| CodeStatus {
+            code: code.to_owned(),
+            blocks_checkout: false,
+            problem_code: Some(error.code.to_string()),
+            problem: Some(error.message.to_string()),
+            min_subtotal: minimum(MINIMUM_SUBTOTAL)
+                .and_then(|(amount, currency)| Money::parse(amount, currency.parse().ok()?).ok()),
+            min_quantity: minimum(MINIMUM_QUANTITY).and_then(|(quantity, _)| quantity.parse().ok()),
+        })
+    }
+}
+
+const MINIMUM_SUBTOTAL: &str = "discount_minimum_subtotal";
+const MINIMUM_QUANTITY: &str = "discount_minimum_quantity";
+const AT_LEAST: &str = " at least ";
+
+/// Returns the 409 error for a code whose minimum subtotal the cart misses.
+pub fn below_subtotal(code: &str, minimum: Money) -> Error {
+    Error::conflict(MINIMUM_SUBTOTAL, format!("the code {code} requires eligible items worth{AT_LEAST}{minimum}"))
+}
+
+/// Returns the 409 error for a code whose minimum quantity the cart misses.
+pub fn below_quantity(code: &str, minimum: u32) -> Error {
+    Error::conflict(MINIMUM_QUANTITY, format!("the code {code} requires{AT_LEAST}{minimum} eligible items"))
+}
+
 /// The prices of several carts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CartPriceList {
@@ -139,5 +171,21 @@ impl QuotesApi for Http {
         let request = self.client.get(caller, "/carts/shipping-options").query(&to).query(&carts);
         let list: ShippingOptionList = request.send().await?;
         Ok(list.items)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refused_code_has_the_minimum_of_its_error() {
+        let code = "BUY at least 9 MUGS";
+        let minimums = |error: Error| CodeStatus::refused(code, &error).map(|it| (it.min_subtotal, it.min_quantity));
+        let thirty = Money::parse("30.00", events::Currency::EUR).unwrap();
+        assert_eq!(minimums(below_subtotal(code, thirty)), Some((Some(thirty), None)));
+        assert_eq!(minimums(below_quantity(code, 3)), Some((None, Some(3))));
+        assert_eq!(minimums(Error::conflict("discount_expired", code)), Some((None, None)));
+        assert_eq!(minimums(Error::conflict("cart_not_active", code)), None);
     }
 }

@@ -1,6 +1,7 @@
 //! Rules for using a discount: dates, limits and the states of a redemption. No I/O.
 
 use cart_client::discounts::{DiscountStatus, DiscountTerms};
+use cart_client::quotes::{below_quantity, below_subtotal};
 use chrono::NaiveDate;
 use events::{CategoryId, DiscountId, DiscountValue, UserId};
 use pricing::{Discount, Selection, Skipped};
@@ -227,14 +228,8 @@ pub fn skipped_error(code: &str, skipped: Skipped) -> Error {
             "discount_no_eligible_products",
             format!("the code {code} does not apply to any product in the cart"),
         ),
-        Skipped::BelowSubtotal(minimum) => Error::conflict(
-            "discount_minimum_subtotal",
-            format!("the code {code} requires eligible items worth at least {minimum}"),
-        ),
-        Skipped::BelowQuantity(minimum) => Error::conflict(
-            "discount_minimum_quantity",
-            format!("the code {code} requires at least {minimum} eligible items"),
-        ),
+        Skipped::BelowSubtotal(minimum) => below_subtotal(code, minimum),
+        Skipped::BelowQuantity(minimum) => below_quantity(code, minimum),
         Skipped::NotCombinable => Error::conflict(
             "discount_not_combinable",
             format!("the code {code} cannot be combined with another discount that saves at least as much"),

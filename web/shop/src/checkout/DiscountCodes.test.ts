@@ -15,7 +15,7 @@ const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, p
 
 const stubs = { Button: { template: '<button><slot /></button>' } }
 
-function field(codes: CartCode[], userErrors: UserError[] = []) {
+function field(codes: CartCode[], userErrors: UserError[] = [], refusal: Partial<CartCode> | null = null) {
   const sent: string[] = []
   const client = new Client({
     url: 'http://shop.example/graphql',
@@ -23,7 +23,7 @@ function field(codes: CartCode[], userErrors: UserError[] = []) {
     fetch: async (_, init) => {
       const { operationName, variables } = JSON.parse(String(init?.body))
       sent.push(`${operationName} ${variables.input.code}`)
-      return Response.json({ data: { payload: { userErrors } } })
+      return Response.json({ data: { payload: { refusal, userErrors } } })
     },
   })
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: { ...en, ...cart } } as never })
@@ -32,11 +32,11 @@ function field(codes: CartCode[], userErrors: UserError[] = []) {
 }
 
 it.each([
-  ['DISCOUNT_EXPIRED', 'the code OLD has expired', 'This code has expired.'],
-  ['DISCOUNT_MINIMUM_SUBTOTAL', 'the code OLD requires eligible items worth at least 30.00 EUR', 'This code needs eligible items worth at least €30.00.'],
-  ['DISCOUNT_MINIMUM_QUANTITY', 'the code OLD requires at least 3 eligible items', 'This code needs at least 3 eligible items.'],
-])('explains %s at the field', async (code, message, text) => {
-  const { page, sent } = field([], [{ code, field: null, message }])
+  ['DISCOUNT_EXPIRED', {}, 'This code has expired.'],
+  ['DISCOUNT_MINIMUM_SUBTOTAL', { minSubtotal: { amount: '30.00', currencyCode: 'EUR' } }, 'This code needs eligible items worth at least €30.00.'],
+  ['DISCOUNT_MINIMUM_QUANTITY', { minQuantity: 3 }, 'This code needs at least 3 eligible items.'],
+])('explains %s at the field', async (code, refusal, text) => {
+  const { page, sent } = field([], [{ code, field: null, message: 'refused' }], refusal)
   await page.get('input').setValue(' old ')
   await page.get('form').trigger('submit')
   await vi.waitFor(() => expect(page.get('[role=alert]').text()).toBe(text))

@@ -282,6 +282,13 @@ export const CartDiscountsQuery = graphql(
 export const ApplyDiscountCodeMutation = graphql(`
   mutation ApplyDiscountCode($input: ApplyDiscountCodeInput!) {
     applyDiscountCode(input: $input) {
+      refusal {
+        minSubtotal {
+          amount
+          currencyCode
+        }
+        minQuantity
+      }
       userErrors {
         code
         field

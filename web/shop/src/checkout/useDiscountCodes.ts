@@ -22,15 +22,13 @@ export function blockingCodes(codes: readonly CartCode[], errors: readonly UserE
   return (named.length > 0 ? named : codes).map((code) => ({ ...code, problemCode: refusal.code, problem: refusal.message }))
 }
 
-/** A refused code is not stored on the cart, so only the error's message has its minimum. */
-export function problemOf({ code, message }: UserError): Problem {
-  const [, amount, currencyCode] = / at least ([\d.]+) ([A-Z]{3})$/.exec(message) ?? []
-  const [, quantity] = / at least (\d+) eligible items$/.exec(message) ?? []
+/** Describes a code that `applyDiscountCode` refused. */
+export function problemOf({ code, message }: UserError, refusal?: Pick<Problem, 'minSubtotal' | 'minQuantity'> | null): Problem {
   return {
     problemCode: code === 'VALIDATION_FAILED' ? 'DISCOUNT_CODE_NOT_FOUND' : code,
     problem: message,
-    minSubtotal: amount && currencyCode ? { amount, currencyCode } : null,
-    minQuantity: quantity ? Number(quantity) : null,
+    minSubtotal: refusal?.minSubtotal ?? null,
+    minQuantity: refusal?.minQuantity ?? null,
   }
 }
 
