@@ -151,7 +151,8 @@ impl SetupMutations {
 
     /// Deletes the demo logins and the demo products and categories that nobody has edited, and ends demo mode for good
     /// (admin). Orders are kept. The demo admin gets the userError OWN_ADMIN_REQUIRED. After any other error, repeat
-    /// the mutation to finish the removal.
+    /// the mutation to finish the removal. Sample discounts such as WELCOME10 are ordinary discounts and stay usable:
+    /// disable them with `disableDiscount`.
     async fn remove_demo_data(
         &self,
         ctx: &Context<'_>,
