@@ -37,6 +37,8 @@ pub static SHOP: LazyLock<Shop> = LazyLock::new(|| {
         pages: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         discounts: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         taxes: Arc::new(cart_client::Http::new(&url).expect("a URL")),
+        quotes: Arc::new(cart_client::Http::new(&url).expect("a URL")),
+        shipping: Arc::new(cart_client::Http::new(&url).expect("a URL")),
         settings: Arc::new(shop_settings::Http::new(&url).expect("a URL")),
         orders: Arc::new(orders_client::Http::new(&url).expect("a URL")),
         order_links: Arc::new(orders_client::Http::new(&url).expect("a URL")),
