@@ -1,9 +1,13 @@
+import { enableAutoUnmount } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { emptyAddress } from './address'
 import { useCheckout } from './useCheckout'
+
+// Pages that stay mounted would share the next test's session storage.
+enableAutoUnmount(afterEach)
 
 const MINUTE_MS = 60_000
 const TOTAL = { amount: '12.00', currencyCode: 'EUR' }
