@@ -198,7 +198,6 @@ pub struct AppliedDiscount {
     pub amount: Money,
     /// Positions of the eligible line items, from 0. Absent if all are eligible.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(examples(json!([0])))]
     pub lines: Vec<u32>,
 }
 
