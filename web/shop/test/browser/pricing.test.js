@@ -103,7 +103,7 @@ test('a guest enters a wrong code, then the right one, and pays 43.12', async ()
     const form = page.getByRole('form', { name: 'Add to cart' })
     for (let units = 1; units < quantity; units++) await form.getByRole('button', { name: 'Increase quantity' }).click()
     await form.getByRole('button', { name: 'Add to cart' }).first().click()
-    await form.getByRole('status').getByText(name).waitFor()
+    await page.getByRole('dialog').getByRole('link', { name }).first().waitFor()
   }
 
   await page.goto('/cart')
