@@ -2,7 +2,7 @@
 //! country.
 
 use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
-use cart_client::{Rate, Region};
+use cart_client::{Percent, Rate, Region};
 use service::Error;
 
 use crate::errors::{UserError, fault, payload, settle};
@@ -35,6 +35,11 @@ impl Destination {
     /// The tax rate in percent, e.g. "19".
     async fn tax_percent(&self) -> Decimal {
         Decimal(self.0.rate.tax_percent.to_string())
+    }
+
+    /// Whether `taxPercent`, or a tax rate that applies somewhere in the zone, is above 0.
+    async fn charges_tax(&self) -> bool {
+        self.0.rate.tax_percent != Percent::ZERO || self.0.taxed_by_rates
     }
 
     /// Whether prices include tax. If false, tax is added to the prices and to shipping.

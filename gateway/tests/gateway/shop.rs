@@ -213,7 +213,7 @@ impl Shop {
 }
 
 fn destination(country_code: Region, rate: Rate) -> Destination {
-    Destination { country_code, rate, updated_at: time() }
+    Destination { country_code, rate, taxed_by_rates: false, updated_at: time() }
 }
 
 fn order(buyer: &User, products: &[Product]) -> Order {

@@ -206,7 +206,9 @@ impl CartApi for Carts {
 
     async fn destinations(&self, _caller: &Caller) -> Result<Vec<Destination>, Error> {
         let db = self.database.read().await?;
-        Ok(destinations::read(&db).await?.into_iter().map(|zone| zone.destination).collect())
+        let zones = destinations::read(&db).await?;
+        let rules = self.rules.current(&db).await?;
+        Ok(zones.into_iter().map(|zone| rules.with_tax_status(zone.destination)).collect())
     }
 
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
@@ -216,14 +218,16 @@ impl CartApi for Carts {
         let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(region, &rate))?;
         let region = region.checked()?;
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
-        idempotency::write(&self.database, operation, move |tx| {
+        let saved: Destination = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (id, destination) = destinations::put(tx, region, &rate).await?;
                 audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
                 Ok(destination)
             })
         })
-        .await
+        .await?;
+        let db = self.database.read().await?;
+        Ok(self.rules.current(&db).await?.with_tax_status(saved))
     }
 
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {

@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, PoisonError, RwLock};
 
+use cart_client::{Destination, Percent};
 use database::{Connection, Row, Transaction};
 use service::Error;
 use uuid::Uuid;
@@ -30,6 +31,18 @@ pub struct Rules {
     pub taxes: Arc<taxes::TaxTable>,
     /// The automatic discounts.
     pub automatic: Vec<discounts::Rule>,
+}
+
+impl Rules {
+    /// Completes a stored zone with [`Destination::taxed_by_rates`].
+    pub fn with_tax_status(&self, zone: Destination) -> Destination {
+        let serves = |country| {
+            let serving = Zone::serving(&self.zones, country, zone.rate.shipping.currency());
+            serving.is_some_and(|it| it.destination.country_code == zone.country_code)
+        };
+        let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes.taxes_any(serves);
+        Destination { taxed_by_rates, ..zone }
+    }
 }
 
 /// The rules that this process read last. Callers pass the current revision, so stale rules are never used.

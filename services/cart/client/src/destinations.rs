@@ -148,6 +148,9 @@ pub struct Destination {
     pub country_code: Region,
     /// The zone's shipping and tax rates.
     pub rate: Rate,
+    /// True if `tax_percent` is 0 and a tax rate above 0 applies somewhere in the zone. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub taxed_by_rates: bool,
     /// When the zone was last updated.
     pub updated_at: DateTime<Utc>,
 }

@@ -45,7 +45,11 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
     let method = serde_json::json!({"id": id, "country_code": country_code, "is_default": true, "pickup": false,
         "price": rate.shipping, "free_from": rate.free_from});
     let method: ShippingMethod = serde_json::from_value(method).unwrap();
-    Zone { id, destination: Destination { country_code, rate, updated_at: chrono::Utc::now() }, methods: vec![method] }
+    Zone {
+        id,
+        destination: Destination { country_code, rate, taxed_by_rates: false, updated_at: chrono::Utc::now() },
+        methods: vec![method],
+    }
 }
 
 /// Returns shipping, added tax, included tax and total of a cart with one unit, shipped to London.

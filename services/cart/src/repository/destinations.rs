@@ -99,6 +99,7 @@ fn destination(row: &Row) -> Result<Destination, Error> {
                 .into_iter()
                 .find(|rule| rule.as_str() == shipping_tax),
         },
+        taxed_by_rates: false,
         updated_at: row.get("updated_at"),
     })
 }

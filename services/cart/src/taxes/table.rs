@@ -1,9 +1,10 @@
 //! The in-memory index of all tax rates, which finds the rate for an address and a tax class.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use addresses::Country;
+use cart_client::Region;
 use cart_client::taxes::{Place, TaxRate};
 use events::{AppliedRate, Percent, STANDARD_TAX_CLASS, TaxCategory, ZERO_TAX_CLASS, tax_class_key};
 
@@ -15,6 +16,8 @@ pub struct TaxTable {
     /// Oldest first.
     rates: Vec<TaxRate>,
     by_class: HashMap<String, Index>,
+    /// The countries that have a rate above 0. `None` stands for every country.
+    taxed: HashSet<Option<&'static str>>,
 }
 
 /// Entries by country (`None` for every country) and key.
@@ -46,6 +49,7 @@ impl TaxTable {
     /// Indexes rates that are sorted oldest first.
     pub fn new(rates: Vec<TaxRate>) -> TaxTable {
         let mut by_class: HashMap<String, Index> = HashMap::new();
+        let mut taxed = HashSet::new();
         for (position, rate) in rates.iter().enumerate() {
             let country = match rate.country_code.as_deref().map(addresses::country) {
                 Some(Some(country)) => Some(country.code),
@@ -53,6 +57,9 @@ impl TaxTable {
                 Some(None) => continue,
                 None => None,
             };
+            if rate.percent != Percent::ZERO {
+                taxed.insert(country);
+            }
             let index = by_class.entry(rate.tax_class.clone()).or_default();
             let mut file = |key: Key, pattern: Option<Pattern>| {
                 let entries = index.entry((country, key)).or_insert_with(|| Vec::with_capacity(1));
@@ -70,12 +77,17 @@ impl TaxTable {
                 file(Key::Region(rate.region_code.clone()), None);
             }
         }
-        TaxTable { rates, by_class }
+        TaxTable { rates, by_class, taxed }
     }
 
     /// Returns whether the shop has no tax rates.
     pub fn is_empty(&self) -> bool {
         self.rates.is_empty()
+    }
+
+    /// Returns whether a rate above 0 applies to every country, or to one that `includes` accepts.
+    pub fn taxes_any(&self, includes: impl Fn(Region) -> bool) -> bool {
+        self.taxed.iter().any(|country| country.is_none_or(|code| code.parse::<Region>().is_ok_and(&includes)))
     }
 
     /// Returns the rate of a line, and the rate of its share of shipping if that differs.

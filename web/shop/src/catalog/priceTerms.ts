@@ -3,7 +3,7 @@ import type { Money } from '@/ui/useFormat'
 
 interface Zone {
   shipping: Money
-  taxPercent: string
+  chargesTax: boolean
   taxIncluded: boolean
 }
 
@@ -11,7 +11,7 @@ interface Zone {
 export function priceTermsOf(zones: readonly Zone[], currencyCode: string) {
   const usable = zones.filter(({ shipping }) => shipping.currencyCode === currencyCode)
   if (zones.length > 0 && usable.length === 0) return null
-  const taxed = usable.filter(({ taxPercent }) => !isZero(taxPercent))
+  const taxed = usable.filter(({ chargesTax }) => chargesTax)
   const [tax = 'noTax', other] = new Set(taxed.map(({ taxIncluded }) => (taxIncluded ? 'withTax' : 'withoutTax')))
   return {
     tax: other ? 'taxVaries' : tax,

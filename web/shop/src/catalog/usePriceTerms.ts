@@ -13,7 +13,7 @@ const PriceTermsQuery = graphql(`
         amount
         currencyCode
       }
-      taxPercent
+      chargesTax
       taxIncluded
     }
   }

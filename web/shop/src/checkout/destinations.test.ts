@@ -9,6 +9,7 @@ const to = (countryCode: string | null, changes: Partial<Destination> = {}): Des
   shipping: euros('4.90'),
   freeFrom: null,
   taxPercent: '19',
+  chargesTax: true,
   taxIncluded: true,
   ...changes,
 })
@@ -46,7 +47,7 @@ describe('a cart goes', () => {
 
 describe('the tax of', () => {
   it('a destination is in the price, on top, or none', () => {
-    const kinds = [to('DE'), to('US', { taxIncluded: false }), to('AE', { taxPercent: '0.000' }), undefined].map(taxKindOf)
+    const kinds = [to('DE'), to('US', { taxIncluded: false }), to('AE', { chargesTax: false }), undefined].map(taxKindOf)
     expect(kinds).toEqual(['included', 'added', null, null])
   })
 })
@@ -70,7 +71,7 @@ describe('a cart says of shipping', () => {
   })
 
   it('and of tax, if some comes on top', () => {
-    const taxed = to('US', { taxIncluded: false })
+    const taxed = to('US', { taxPercent: '0', taxIncluded: false })
     expect(outlookOf([free, taxed], euros('20.50'))?.isTaxAdded).toBe(true)
     expect(outlookOf([free, taxed], euros('20.50'), 'DE')?.isTaxAdded).toBe(false)
   })

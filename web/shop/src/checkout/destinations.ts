@@ -40,7 +40,7 @@ export function reachOf(destinations: readonly Destination[], currencyCode: stri
 export type TaxKind = 'added' | 'included' | null
 
 export function taxKindOf(destination: Destination | undefined): TaxKind {
-  if (!destination || isZero(destination.taxPercent)) return null
+  if (!destination?.chargesTax) return null
   return destination.taxIncluded ? 'included' : 'added'
 }
 

@@ -175,6 +175,7 @@ export const DestinationFields = graphql(`
       currencyCode
     }
     taxPercent
+    chargesTax
     taxIncluded
   }
 `)

@@ -28,7 +28,7 @@ describe('a destination', () => {
   it('comes back as it was', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
-    expect(toInput(formOf(destination, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
+    expect(toInput(formOf({ ...destination, chargesTax: true }, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
   })
 
   it.each([
