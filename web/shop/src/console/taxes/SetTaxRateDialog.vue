@@ -4,11 +4,13 @@ import { useI18n } from 'vue-i18n'
 import { homeCountry } from '@/checkout/countries'
 import { useAction } from '@/graphql/useAction'
 import { useShop } from '@/shop/useShop'
+import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
+import { readPercent, typedIn } from '../parts/numbers'
 import { useTaxClasses } from '../products/useProducts'
 import { SetTaxRateMutation } from './documents'
-import { UNTAXED_CATEGORIES, formOf, isAdvanced, readPercent, readPriority, toInput } from './taxRateForm'
+import { UNTAXED_CATEGORIES, formOf, isAdvanced, readPriority, toInput } from './taxRateForm'
 import type { TaxRate } from './taxRateForm'
 import { useTaxNames } from './useTaxNames'
 
@@ -22,10 +24,10 @@ const { run, pending, userErrors, fault } = useAction(SetTaxRateMutation)
 
 const form = ref(formOf(props.rate))
 if (!props.rate && props.country !== '*') form.value.countryCode = props.country || homeCountry(shop.value)
-if (locale.value === 'de') form.value.percent = form.value.percent.replace('.', ',')
+form.value.percent = typedIn(locale.value, form.value.percent)
 const input = computed(() => toInput(form.value))
 const percent = computed(() => readPercent(form.value.percent))
-const isUntaxed = computed(() => percent.value === 0n)
+const isUntaxed = computed(() => percent.value !== null && isZero(percent.value))
 
 const classList = useId()
 const knownClasses = useTaxClasses()

@@ -1,5 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
-import { fromMinor, toMinor } from '@/ui/money'
+import { isZero } from '@/ui/money'
+import { readInteger, readPercent } from '../parts/numbers'
 import type { TaxRatesQuery } from './documents'
 
 export type TaxRate = ResultOf<typeof TaxRatesQuery>['taxRates']['edges'][number]['node']
@@ -7,8 +8,6 @@ export type TaxRate = ResultOf<typeof TaxRatesQuery>['taxRates']['edges'][number
 /** The categories of a 0 % rate. Any higher rate is STANDARD. */
 export const UNTAXED_CATEGORIES = ['ZERO', 'EXEMPT', 'EXPORT'] as const
 
-const PERCENT_DIGITS = 3
-const HIGHEST_PERCENT = 100n * 10n ** BigInt(PERCENT_DIGITS)
 const HIGHEST_PRIORITY = 10_000
 
 /** A tax rate as it is typed. */
@@ -31,13 +30,7 @@ export function formOf(rate: TaxRate | null) {
   }
 }
 
-/** Returns thousandths of a percent; null unless the text is 0 to 100. */
-export function readPercent(text: string): bigint | null {
-  const value = toMinor(text, PERCENT_DIGITS)
-  return value !== null && value >= 0n && value <= HIGHEST_PERCENT ? value : null
-}
-
-export const readPriority = (text: string) => (/^\d+$/.test(text.trim()) && Number(text) <= HIGHEST_PRIORITY ? Number(text) : null)
+export const readPriority = (text: string) => readInteger(text, 0, HIGHEST_PRIORITY)
 
 const listOf = (text: string, separator: RegExp) =>
   text
@@ -50,11 +43,11 @@ export function toInput(form: TaxRateForm) {
   const percent = readPercent(form.percent)
   const priority = readPriority(form.priority)
   if (percent === null || priority === null) return null
-  const category = percent === 0n ? UNTAXED_CATEGORIES.find((known) => known === form.category) : undefined
+  const category = isZero(percent) ? UNTAXED_CATEGORIES.find((known) => known === form.category) : undefined
   return {
     countryCode: form.countryCode || null,
     taxClass: form.taxClass,
-    percent: fromMinor(percent, PERCENT_DIGITS),
+    percent,
     name: form.name,
     regionCode: form.regionCode,
     postalCodes: listOf(form.postalCodes, /[;,\n]/),
