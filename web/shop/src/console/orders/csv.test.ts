@@ -13,6 +13,10 @@ const order: BookedOrder = {
   taxTotal: euros('0.00'),
   includedTax: euros('197115881279.32'),
   total: euros('1234567890123.10'),
+  discountTotal: euros('4.25'),
+  shippingDiscount: euros('1.00'),
+  discounts: [{ code: 'TEN' }, { code: null }, { code: 'SHIP' }],
+  shippingMethod: { name: 'Express' },
   shippingAddress: {
     ...{ fullName: 'Ada', company: 'Engines', line1: '1 Way', line2: null, city: 'Portland', regionCode: 'OR' },
     ...{ postalCode: '97201', countryCode: 'US', phone: null, formatted: [] },
@@ -29,9 +33,10 @@ it('the books get every cent, as text, and times in UTC', () => {
     '\uFEFForder,placed_at_utc,state,email,total,currency,paid,refunded,payment,' +
       'subtotal,shipping,added_tax,included_tax,number,' +
       'shipping_name,shipping_company,shipping_line1,shipping_line2,shipping_city,shipping_region,shipping_postal_code,shipping_country,' +
-      'billing_name,billing_company,billing_line1,billing_line2,billing_city,billing_region,billing_postal_code,billing_country\n' +
+      'billing_name,billing_company,billing_line1,billing_line2,billing_city,billing_region,billing_postal_code,billing_country,' +
+      'discount,shipping_discount,discount_codes,shipping_method\n' +
       'an-order,2026-11-20 22:30:00,CONFIRMED,ada@prost.example,1234567890123.10,EUR,1234567890123.10,0.30,a-payment,' +
-      '1234567890118.20,4.90,0.00,197115881279.32,P-100001,Ada,Engines,1 Way,,Portland,OR,97201,US,,,,,,,,',
+      '1234567890118.20,4.90,0.00,197115881279.32,P-100001,Ada,Engines,1 Way,,Portland,OR,97201,US,,,,,,,,,4.25,1.00,TEN SHIP,Express',
   )
 })
 
@@ -45,7 +50,7 @@ it.each([
 it('a German spreadsheet gets its own commas and semicolons', () => {
   expect(toCsv([order], 'de-DE').split('\n')[1]).toBe(
     'an-order;2026-11-20 22:30:00;CONFIRMED;ada@prost.example;1234567890123,10;EUR;1234567890123,10;0,30;a-payment;' +
-      '1234567890118,20;4,90;0,00;197115881279,32;P-100001;Ada;Engines;1 Way;;Portland;OR;97201;US;;;;;;;;',
+      '1234567890118,20;4,90;0,00;197115881279,32;P-100001;Ada;Engines;1 Way;;Portland;OR;97201;US;;;;;;;;;4,25;1,00;TEN SHIP;Express',
   )
 })
 

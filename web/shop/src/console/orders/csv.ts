@@ -17,12 +17,14 @@ const ADDRESS_COLUMNS = [
 
 /**
  * `paid` and `refunded` are what became of `total`; `payment` is what the payment provider knows it by. `total` is
- * `subtotal`, `shipping` and `added_tax`, and contains `included_tax`.
+ * `subtotal`, `shipping` and `added_tax`, and contains `included_tax`. `subtotal` is after `discount`, and `shipping`
+ * after `shipping_discount`.
  */
 const COLUMNS = [
   ...['order', 'placed_at_utc', 'state', 'email', 'total', 'currency', 'paid', 'refunded', 'payment'],
   ...['subtotal', 'shipping', 'added_tax', 'included_tax', 'number'],
   ...['shipping', 'billing'].flatMap((kind) => ADDRESS_COLUMNS.map(([column]) => `${kind}_${column}`)),
+  ...['discount', 'shipping_discount', 'discount_codes', 'shipping_method'],
 ]
 
 /** Orders as the books need them, a line for each. A shop outside UTC gets its local time as the last column. */
@@ -51,5 +53,9 @@ function lineOf({ id, createdAt, status, customer, total, payments, ...parts }: 
     parts.includedTax,
     parts.number,
     ...[parts.shippingAddress, parts.billingAddress].flatMap((address) => ADDRESS_COLUMNS.map(([, field]) => address?.[field] ?? '')),
+    parts.discountTotal,
+    parts.shippingDiscount,
+    parts.discounts.flatMap(({ code }) => code ?? []).join(' '),
+    parts.shippingMethod?.name ?? '',
   ]
 }

@@ -83,6 +83,20 @@ export const BookedOrdersQuery = graphql(
             status
             createdAt
             ...OrderSumFields
+            discountTotal {
+              amount
+              currencyCode
+            }
+            shippingDiscount {
+              amount
+              currencyCode
+            }
+            discounts {
+              code
+            }
+            shippingMethod {
+              name
+            }
             shippingAddress {
               ...AddressFields
             }
