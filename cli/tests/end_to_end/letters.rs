@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use service::Role;
 use testkit::MailServer;
 
-use crate::support::{Shop, Transport};
+use crate::support::{Client, Shop, Transport};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -63,6 +63,8 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
         failed.text
     );
 
+    assert_pickup_emails(&admin, &shopper, &mut mail, &cart, address).await;
+
     let listed: Value = serde_json::from_str(&shop.run(&["mail", "list", "--json", "--about", &order])).expect("JSON");
     let texts: Vec<&Value> =
         listed["items"].as_array().expect("a list").iter().map(|letter| &letter["template"]).collect();
@@ -70,4 +72,38 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     let findings: Value = serde_json::from_str(&shop.run(&["doctor", "--json"])).expect("JSON");
     let server = findings.as_array().expect("a list").iter().find(|finding| finding["what"] == "mail");
     assert!(server.is_some_and(|finding| finding["verdict"] == "good"), "{findings}");
+}
+
+/// Adds a book to a cart with one tea, buys it with a discount, two tax rates and pickup, and checks the emails.
+async fn assert_pickup_emails(admin: &Client, shopper: &Client, mail: &mut MailServer, cart: &str, address: Value) {
+    let euros = |amount: &str| json!({"amount": amount, "currencyCode": "EUR"});
+    let zone = json!({"countryCode": "AT", "shipping": euros("4.90"), "taxPercent": "20", "taxIncluded": false});
+    admin.mutate("SetDestination", "", zone).await;
+    let rate = json!({"countryCode": "AT", "taxClass": "books", "percent": "5.5", "name": "USt"});
+    admin.mutate("SetTaxRate", "", rate).await;
+    let pickup = json!({"countryCode": "AT", "name": "Laden", "price": euros("0.00"), "pickup": true, "description": "Graben 1"});
+    let pickup = admin.mutate("CreateShippingMethod", "shippingMethod { id }", pickup).await;
+    admin.mutate("CreateDiscount", "", json!({"name": "Aktion", "target": "ORDER", "percent": "10"})).await;
+    let book = json!({"name": "Buch", "sku": "BOOK", "price": euros("20.00"), "stockQuantity": 1, "taxClass": "books"});
+    let book = admin.mutate("CreateProduct", "product { id }", book).await;
+
+    let cart = shopper.add(Some(cart), book["product"]["id"].as_str().expect("an id"), 1).await;
+    let input = json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": address, "language": "de",
+        "shippingMethodId": pickup["shippingMethod"]["id"]});
+    let placed = shopper.mutate("Checkout", "order { id }", input).await;
+    let confirmed = mail.next_email().await.text.replace('\u{a0}', " ");
+    for line in [
+        "Aktion: -127,00 €",
+        "Abholung (Laden): 0,00 €",
+        "Steuer (20 %): 225,00 €",
+        "USt (5,5 %): 0,99 €",
+        "Gesamt: 1.368,99 €",
+        "Graben 1",
+    ] {
+        assert!(confirmed.lines().any(|found| found == line), "{line} is missing in {confirmed}");
+    }
+
+    admin.mutate("ShipOrder", "", json!({"id": placed["order"]["id"]})).await;
+    let ready = mail.next_email().await;
+    assert!(ready.subject.contains("abholbereit") && ready.text.contains("Laden\nGraben 1"), "{}", ready.text);
 }
