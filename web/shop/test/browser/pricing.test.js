@@ -37,6 +37,28 @@ async function confirm(dialog, name = 'Save') {
   await dialog.waitFor({ state: 'detached' })
 }
 
+async function fillCart(page) {
+  for (const { name, quantity } of PRODUCTS) {
+    await page.goto(`/products/${name.toLowerCase()}`)
+    const form = page.getByRole('form', { name: 'Add to cart' })
+    for (let units = 1; units < quantity; units++) await form.getByRole('button', { name: 'Increase quantity' }).click()
+    await form.getByRole('button', { name: 'Add to cart' }).first().click()
+    await page.getByRole('dialog').getByRole('link', { name }).first().waitFor()
+  }
+}
+
+/** Goes from the cart page to the shipping and payment step. */
+async function checkOutAsGuest(page) {
+  await page.getByRole('main').getByRole('link', { name: 'Check out' }).click()
+  await page.getByLabel('Contact email').fill('guest@example.com')
+  await page.getByRole('button', { name: 'Continue as guest' }).click()
+  await page.getByLabel('Full name').fill(ADDRESS.fullName)
+  await page.getByLabel('Street and house number').fill(ADDRESS.line1)
+  await page.getByLabel('Postal code').fill(ADDRESS.postalCode)
+  await page.getByLabel('City').fill(ADDRESS.city)
+  await page.getByRole('button', { name: /^Continue to/ }).click()
+}
+
 test('the merchant adds a zone with pickup, a reduced rate and two products', async () => {
   const { page, complaints } = merchant
   const dialog = page.getByRole('dialog')
@@ -98,13 +120,7 @@ test('the merchant creates a 10 % code', async () => {
 test('a guest enters a wrong code, then the right one, and pays 43.12', async () => {
   const { page, complaints, leave } = await visitor(shop, { device: 'phone', theme: 'dark' })
   const main = page.getByRole('main')
-  for (const { name, quantity } of PRODUCTS) {
-    await page.goto(`/products/${name.toLowerCase()}`)
-    const form = page.getByRole('form', { name: 'Add to cart' })
-    for (let units = 1; units < quantity; units++) await form.getByRole('button', { name: 'Increase quantity' }).click()
-    await form.getByRole('button', { name: 'Add to cart' }).first().click()
-    await page.getByRole('dialog').getByRole('link', { name }).first().waitFor()
-  }
+  await fillCart(page)
 
   await page.goto('/cart')
   await main.getByLabel('Discount code').fill('SAVE20')
@@ -115,14 +131,7 @@ test('a guest enters a wrong code, then the right one, and pays 43.12', async ()
   await shows(main, 'SAVE10', '€4.25')
   await assertAccessible(page)
 
-  await main.getByRole('link', { name: 'Check out' }).click()
-  await page.getByLabel('Contact email').fill('guest@example.com')
-  await page.getByRole('button', { name: 'Continue as guest' }).click()
-  await page.getByLabel('Full name').fill(ADDRESS.fullName)
-  await page.getByLabel('Street and house number').fill(ADDRESS.line1)
-  await page.getByLabel('Postal code').fill(ADDRESS.postalCode)
-  await page.getByLabel('City').fill(ADDRESS.city)
-  await page.getByRole('button', { name: /^Continue to/ }).click()
+  await checkOutAsGuest(page)
   await page.getByRole('radio', { name: 'Berlin store' }).click()
   await shows(main, /^\s*Total/, '€38.22')
   await assertAccessible(page)
@@ -185,4 +194,27 @@ test('the merchant generates single-use codes for one product, and downloads the
   const codes = (await readFile(await download.path(), 'utf8')).match(/^MUG-\w+/gm)
   assert.equal(new Set(codes).size, 2500)
   assert.deepEqual(complaints, [])
+})
+
+test('a code that makes the total 0.00 replaces the chosen card with no payment', async () => {
+  await merchant.page.goto('/console/discounts/new')
+  await merchant.page.getByLabel('Discount code').fill('GIFT')
+  await merchant.page.getByLabel('Percent off').fill('100')
+  await merchant.page.getByRole('button', { name: 'Save' }).click()
+  await heading(merchant.page, 'GIFT')
+
+  const { page, complaints, leave } = await visitor(shop)
+  await fillCart(page)
+  await page.goto('/cart')
+  await checkOutAsGuest(page)
+  await page.getByRole('radio', { name: 'Berlin store' }).click()
+  await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
+  await page.getByRole('button', { name: 'Review order' }).click()
+  await page.getByRole('button', { name: 'Pay now · €42.47' }).waitFor()
+  await page.getByRole('textbox', { name: 'Discount code' }).fill('GIFT')
+  await page.getByRole('button', { name: 'Apply' }).click()
+  await page.getByRole('button', { name: 'Place order · €0.00' }).click()
+  await heading(page, 'Order confirmed')
+  assert.deepEqual(complaints, [])
+  await leave()
 })
