@@ -23,7 +23,7 @@ const UNDER_WAY: &str = "SELECT
          UNION ALL SELECT failed_at FROM orders.outbox UNION ALL SELECT failed_at FROM payments.outbox) o
      WHERE failed_at IS NULL)";
 
-/// What changes without anybody's order: the gateway's own short-lived queues, the counts of failed logins and wrong
+/// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// discount codes, and reports, which may be built anew in the background.
 const RESTLESS: [&str; 7] = [
     "messaging.queues",

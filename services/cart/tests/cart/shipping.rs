@@ -209,8 +209,8 @@ async fn admins_manage_the_methods_of_a_zone() {
     let listed = http.shipping_methods(&shop.nobody()).await.expect("public");
     assert_eq!((listed.len(), listed[0].is_default, &listed[1]), (2, true, &updated));
 
-    let dearer = UpdateShippingMethod { price: Some(eur("5.90")), ..UpdateShippingMethod::default() };
-    http.update_shipping_method(&admin, listed[0].id, dearer).await.expect("updated");
+    let raised = UpdateShippingMethod { price: Some(eur("5.90")), ..UpdateShippingMethod::default() };
+    http.update_shipping_method(&admin, listed[0].id, raised).await.expect("updated");
     assert_eq!(http.destinations(&admin).await.expect("listed")[0].rate, Rate { shipping: eur("5.90"), ..rate() });
     assert_eq!(refusal(http.delete_shipping_method(&admin, listed[0].id).await), "shipping_method_is_default");
     http.delete_shipping_method(&admin, express_id).await.expect("deleted");
