@@ -112,6 +112,7 @@ async fn live(shop: &Shop) {
     change("takeBackRefund", mistaken).await;
     buy(&tea, "pm_card_chargeDeclined", "COMPENSATED").await;
     let sold_out = buy(&gone, "pm_card_visa", "COMPENSATED").await;
+    change("createDiscount", json!({"target": "ORDER", "percent": "10"})).await;
     let cancelled = buy(&tea, "pm_card_visa", "CONFIRMED").await;
     change("cancelOrder", json!({"id": cancelled, "reason": "by mistake"})).await;
     shopper.order_in(&cancelled, &["CANCELLED"], SOON).await;

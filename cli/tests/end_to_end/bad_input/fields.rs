@@ -65,7 +65,7 @@ impl<'a> Target<'a> {
         let mut shots = Vec::new();
         for place in &self.places {
             // A percentage may have more digits than money.
-            let is_amount = place.type_name == "Decimal" && !place.pointer.ends_with("Percent");
+            let is_amount = place.type_name == "Decimal" && !place.pointer.to_lowercase().ends_with("percent");
             let bad = values(place.kind).into_iter().chain(is_amount.then(amounts).into_iter().flatten());
             shots.extend(bad.map(|bad| self.shot(place, &bad)));
             let must = if place.is_required { Must::Refuse } else { Must::Survive };

@@ -11,7 +11,8 @@ use crate::surface::things::Things;
 use crate::surface::{Answer, Person, World};
 
 /// Texts of bodies that may as well be a little longer.
-const FREE: [&str; 12] = [
+const FREE: [&str; 13] = [
+    "code",
     "note",
     "title",
     "city",
