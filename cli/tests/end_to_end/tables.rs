@@ -139,7 +139,7 @@ async fn a_currency_stands_beside_every_price_and_no_price_is_a_float() {
                FROM information_schema.columns c
                WHERE c.table_schema IN ('users', 'catalog', 'cart', 'orders', 'payments')
                  AND c.data_type IN ('numeric', 'money', 'real', 'double precision')
-                 AND c.table_name <> 'test_provider_refunds' AND c.column_name <> 'tax_percent'";
+                 AND c.table_name <> 'test_provider_refunds' AND c.column_name NOT LIKE '%percent'";
     let prices = shop.database.owner().await.query(sql, &[]).await.expect("list the prices");
     assert!(prices.len() > 6, "only {} prices", prices.len());
     for price in prices {

@@ -12,6 +12,7 @@ CREATE TABLE shipping_methods (
     name             text,
     pickup           boolean       NOT NULL,
     description      text,
+    currency         char(3)       NOT NULL,
     price            numeric(19,4),
     free_from        numeric(19,4),
     min_weight_grams integer,

@@ -336,8 +336,8 @@ impl<'a> Things<'a> {
     async fn shipping_method(&self) -> String {
         self.zones().await;
         let id = Uuid::now_v7();
-        let sql = "INSERT INTO cart.shipping_methods (id, destination_id, name, pickup, price)
-                   SELECT $1::uuid, id, 'Express', false, 9 FROM cart.destinations
+        let sql = "INSERT INTO cart.shipping_methods (id, destination_id, name, pickup, price, currency)
+                   SELECT $1::uuid, id, 'Express', false, 9, currency FROM cart.destinations
                    WHERE country_code = 'LI' AND currency = 'CHF'";
         self.world.database.execute(sql, &[&id]).await.expect("store a shipping method");
         id.to_string()

@@ -12,7 +12,7 @@ use crate::rules;
 
 database::statements! {
     /// One row per method, with its zone. The first branch is each zone's default method, which may have no row.
-    READ = "SELECT d.id, country_code, currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
+    READ = "SELECT d.id, country_code, d.currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
              listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
              coalesce(m.price, shipping) AS price,
              CASE WHEN listed.method_id = d.id THEN d.free_from ELSE m.free_from END AS method_free_from,
@@ -21,7 +21,7 @@ database::statements! {
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
          JOIN destinations d ON d.id = listed.zone_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
-         ORDER BY country_code = '*', country_code COLLATE \"C\", currency, listed.method_id <> d.id, listed.method_id";
+         ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> d.id, listed.method_id";
     PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax)
          VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'))
          ON CONFLICT (country_code, currency) DO UPDATE

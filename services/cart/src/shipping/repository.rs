@@ -8,8 +8,8 @@ use uuid::Uuid;
 
 database::statements! {
     SAVE = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
-             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
          ON CONFLICT (id) DO UPDATE
          SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
              max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13";
@@ -37,7 +37,8 @@ pub(super) async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMetho
         .with(terms.min_subtotal.map(Money::decimal))
         .with(terms.max_subtotal.map(Money::decimal))
         .with(terms.min_days)
-        .with(terms.max_days);
+        .with(terms.max_days)
+        .with(terms.price.currency().code());
     tx.run(&command).await?;
     Ok(())
 }
