@@ -4164,6 +4164,18 @@ export type introspection = {
         "name": "Destination",
         "fields": [
           {
+            "name": "chargesTax",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Boolean"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "countryCode",
             "type": {
               "kind": "SCALAR",
