@@ -63,7 +63,7 @@ async fn check_out(
     shop: Arc<Shop>,
 ) -> BatchResults<CartCheckoutInitiated, Error> {
     let ids: Vec<CartId> = requests.iter().map(|request| request.cart_id).collect();
-    let (locked, revision) = carts::lock_for_checkout(tx, &ids, attempt).await?;
+    let (locked, revision) = carts::lock_with_revision(tx, &ids, attempt).await?;
     let mut carts: HashMap<CartId, StoredCart> = locked.into_iter().map(|stored| (stored.cart.id, stored)).collect();
     // Without a cart there is no revision, and nothing to price.
     let rules = if carts.is_empty() { Arc::default() } else { rules.at(tx, revision).await? };

@@ -1,7 +1,7 @@
 //! Discounts: their codes, their limits and the redemptions that count against them. See ADR 46 in `docs/adr`.
 
 pub(crate) mod api;
-mod cart_codes;
+pub(crate) mod cart_codes;
 mod categories;
 mod handlers;
 mod ledger;

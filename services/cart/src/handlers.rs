@@ -11,10 +11,11 @@ use database::{Transaction, outbox};
 use events::{
     CartChanged, CartCheckoutInitiated, CartCleared, CartId, CartItemId, Currency, Draft, Money, ProductId, UserId,
 };
-use futures_util::{join, try_join};
+use futures_util::try_join;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};
 
+use crate::additions::{self, Addition};
 use crate::checkout::Request;
 use crate::discounts::Customer;
 use crate::model::{
@@ -90,11 +91,7 @@ impl CartApi for Carts {
                 .submit((operation, NewCartRequest { cart, input, product, correlation_id, trace }))
                 .await;
         };
-        let caller = caller.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { add_to_cart(tx, &caller, cart_id, input).await })
-        })
-        .await
+        self.additions.submit((operation, additions::Request::new(caller, cart_id, Addition::Item(input)))).await
     }
 
     async fn update_item(&self, caller: &Caller, item_id: CartItemId, input: UpdateItem) -> Result<Cart, Error> {
@@ -321,17 +318,6 @@ async fn offered(tx: &Transaction, id: ProductId) -> Result<CatalogueProduct, Er
 async fn present_price(tx: &Transaction, stored: &StoredCart, item_id: CartItemId) -> Result<Money, Error> {
     let item = stored.cart.items.iter().find(|item| item.id == item_id).ok_or_else(item_not_found)?;
     Ok(offered(tx, item.product_id).await?.price)
-}
-
-async fn add_to_cart(tx: &Transaction, caller: &Caller, cart_id: CartId, input: AddItem) -> Result<Cart, Error> {
-    // `join!` rather than `try_join!`: an error must not cancel a statement that is in flight.
-    let (stored, product) = join!(lock_for_change(tx, caller, cart_id), offered(tx, input.product_id));
-    let (mut stored, product) = (stored?, product?);
-    let item = stored.add(&product, input.quantity)?;
-    let added = stored.item_added(&item, input.quantity);
-    let draft = Draft::new(&added, stored.version, caller.correlation_id, SERVICE);
-    store(tx, &mut stored, &[item], &[draft]).await?;
-    Ok(stored.cart)
 }
 
 async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId) -> Result<Cart, Error> {

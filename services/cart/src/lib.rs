@@ -8,6 +8,7 @@
 //! Names and prices come from a read model of the catalogue, projected from product events. A product missing from the
 //! read model is fetched from the products service, outside any transaction.
 
+mod additions;
 mod api;
 mod catalogue;
 mod checkout;
@@ -43,6 +44,7 @@ pub use api::router;
 pub use consumers::consumers;
 pub use repository::statements;
 
+use additions::Additions;
 use catalogue::Catalogue;
 use checkout::Checkouts;
 use new_carts::NewCarts;
@@ -127,6 +129,7 @@ pub struct Carts {
     old_checkouts: OldRows,
     checkouts: Checkouts,
     new_carts: NewCarts,
+    additions: Additions,
     rules: Arc<RulesCache>,
     config: CartConfig,
 }
@@ -139,8 +142,9 @@ impl Carts {
         let rules = Arc::new(RulesCache::default());
         let checkouts =
             checkout::batcher(database.clone(), Arc::clone(&rules), config.checkout_overdue_after, config.shop.clone());
+        let additions = additions::batcher(database.clone(), Arc::clone(&rules), config.shop.clone());
         let new_carts = new_carts::batcher(database.clone(), catalogue.clone());
-        Arc::new(Carts { database, catalogue, checkouts, new_carts, rules, old_checkouts, config })
+        Arc::new(Carts { database, catalogue, checkouts, new_carts, additions, rules, old_checkouts, config })
     }
 
     /// Marks idle carts as abandoned and returns their number.

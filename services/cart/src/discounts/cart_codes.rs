@@ -10,8 +10,7 @@ use service::{Caller, Error};
 
 use super::{Customer, Ledger, code_key, skipped_error};
 use crate::handlers::{lock_for_change, store};
-use crate::model::MAX_CODES;
-use crate::rules::RulesCache;
+use crate::model::{MAX_CODES, StoredCart};
 
 /// Trims an entered code. Errors: 422 if it cannot be a code.
 pub fn checked(entered: &str) -> Result<String, Error> {
@@ -24,39 +23,35 @@ pub fn checked(entered: &str) -> Result<String, Error> {
 
 /// Adds a code to a cart, as its discount spells it. A code that saves nothing yet is accepted, because shipping is
 /// not known before checkout.
-pub async fn apply(
-    tx: &Transaction,
-    rules: &RulesCache,
-    caller: &Caller,
-    cart_id: CartId,
-    code: String,
+pub fn apply(
+    stored: &mut StoredCart,
+    code: &str,
+    ledger: &Ledger<'_>,
+    customer: Option<&Customer>,
     today: NaiveDate,
-) -> Result<Cart, Error> {
-    let mut stored = lock_for_change(tx, caller, cart_id).await?;
-    let key = code_key(&code);
-    if !stored.codes.iter().any(|known| code_key(known) == key) {
-        if stored.codes.len() >= MAX_CODES {
-            let full = Error::conflict("too_many_discount_codes", format!("a cart can have at most {MAX_CODES} codes"));
-            return Err(full);
-        }
-        let codes: Vec<String> = stored.codes.iter().cloned().chain([code.clone()]).collect();
-        let customer = caller.claims.as_deref().map(|claims| Customer::new(claims.user_id, &claims.email));
-        let rules = rules.current(tx).await?;
-        let ledger = Ledger::read(tx, &rules.automatic, &codes, customer.as_slice()).await?;
-        let offers = ledger.offers(&codes, customer.as_ref(), today);
-        if let Some((_, error)) = offers.refused.iter().find(|(refused, _)| *refused == code) {
-            return Err(error.clone());
-        }
-        // Offers list codes last and in order, so the last one is the new code's.
-        let offered = offers.discounts.last().ok_or_else(|| Error::internal("a usable code was not offered"))?;
-        let priced = stored.price(&offers.discounts, None)?;
-        match priced.skipped.iter().find(|(id, _)| *id == offered.id) {
-            None | Some((_, Skipped::NothingToSave)) => stored.codes.push(offered.code.clone().unwrap_or(code)),
-            Some((_, skipped)) => return Err(skipped_error(&code, *skipped)),
-        }
+) -> Result<(), Error> {
+    let key = code_key(code);
+    if stored.codes.iter().any(|known| code_key(known) == key) {
+        return Ok(());
     }
-    store(tx, &mut stored, &[], &[]).await?;
-    Ok(stored.cart)
+    if stored.codes.len() >= MAX_CODES {
+        return Err(Error::conflict("too_many_discount_codes", format!("a cart can have at most {MAX_CODES} codes")));
+    }
+    let codes: Vec<String> = stored.codes.iter().cloned().chain([code.to_owned()]).collect();
+    let offers = ledger.offers(&codes, customer, today);
+    if let Some((_, error)) = offers.refused.iter().find(|(refused, _)| refused == code) {
+        return Err(error.clone());
+    }
+    // Offers list codes last and in order, so the last one is the new code's.
+    let offered = offers.discounts.last().ok_or_else(|| Error::internal("a usable code was not offered"))?;
+    let priced = stored.price(&offers.discounts, None)?;
+    match priced.skipped.iter().find(|(id, _)| *id == offered.id) {
+        None | Some((_, Skipped::NothingToSave)) => {
+            stored.codes.push(offered.code.as_deref().unwrap_or(code).to_owned())
+        }
+        Some((_, skipped)) => return Err(skipped_error(code, *skipped)),
+    }
+    Ok(())
 }
 
 /// Removes a code from a cart.

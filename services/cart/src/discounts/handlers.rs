@@ -1,7 +1,5 @@
 //! Implementation of [`DiscountsApi`].
 
-use std::sync::Arc;
-
 use async_trait::async_trait;
 use axum::http::StatusCode;
 use cart_client::Cart;
@@ -19,6 +17,8 @@ use service::{Caller, Error, Page, PageQuery, pagination, validate};
 
 use super::repository::{self, Stored};
 use super::{cart_codes, code_key, terms, wrong_codes};
+use crate::additions::{Addition, Request};
+use crate::discounts::Customer;
 use crate::{Carts, SERVICE, rules};
 
 const CREATE: Action = Action::named("discount.create");
@@ -141,13 +141,10 @@ impl DiscountsApi for Carts {
         let (action, held) = ("POST /cart/{id}/discount-codes", Some(cart_id.uuid()));
         let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &input))?;
         wrong_codes::admit(&self.database, &self.config, caller, &code_key(&code)).await?;
-        let attempt = || {
-            let (rules, caller, code, today) = (Arc::clone(&self.rules), caller.clone(), code.clone(), today(self));
-            idempotency::write(&self.database, operation.clone(), move |tx| {
-                Box::pin(async move { cart_codes::apply(tx, &rules, &caller, cart_id, code, today).await })
-            })
-        };
-        self.with_fresh_details(caller, &[cart_id], attempt).await
+        let customer = caller.claims.as_deref().map(|claims| Customer::new(claims.user_id, &claims.email));
+        let request = Request::new(caller, cart_id, Addition::Code(code, customer));
+        let attempt = || self.additions.submit((operation.clone(), request.clone()));
+        Box::pin(self.with_fresh_details(caller, &[cart_id], attempt)).await
     }
 
     async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {

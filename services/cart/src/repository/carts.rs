@@ -112,6 +112,18 @@ database::statements! {
          FROM unnest($1::uuid[], $3::uuid[], $4::int[], $5::numeric[]) AS item (id, product_id, quantity, price)
          ON CONFLICT (cart_id, product_id) DO UPDATE
          SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency, updated_at = now()";
+    /// Saves carts that gained a line or a code. A cart's codes are given as a JSON array, because their number varies.
+    SAVE_ADDITIONS = "WITH items AS (
+             INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency)
+             SELECT * FROM unnest($6::uuid[], $7::uuid[], $8::uuid[], $9::int[], $10::numeric[], $11::text[])
+             ON CONFLICT (cart_id, product_id) DO UPDATE
+             SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency, updated_at = now())
+         UPDATE carts SET status = 'active', total = changed.total, currency = changed.currency, version = changed.version,
+             discount_codes = nullif(ARRAY(SELECT json_array_elements_text(changed.codes::json)), '{}'),
+             updated_at = now(), abandoned_at = NULL
+         FROM unnest($1::uuid[], $2::numeric[], $3::text[], $4::bigint[], $5::text[])
+             AS changed (id, total, currency, version, codes)
+         WHERE carts.id = changed.id AND carts.id = ANY($1) RETURNING updated_at";
     KEEP_ITEMS = "DELETE FROM cart_items WHERE cart_id = $1 AND id <> ALL($2)";
     DELETE = "DELETE FROM carts WHERE id = $1";
     ABANDON = "UPDATE carts SET status = 'abandoned', abandoned_at = now(), version = version + 1
@@ -159,7 +171,7 @@ pub async fn lock(tx: &Transaction, ids: &[CartId]) -> Result<Vec<StoredCart>, E
 
 /// Locks and reads carts like [`lock`], and also returns the current revision of the pricing rules. A batch skips
 /// carts that another transaction has locked; a request that runs alone waits for them.
-pub async fn lock_for_checkout(
+pub async fn lock_with_revision(
     tx: &Transaction,
     ids: &[CartId],
     attempt: Attempt,
@@ -353,4 +365,36 @@ fn item(row: &Row, id: CartItemId, currency: Currency) -> Result<CartItem, Error
         unit_price,
         line_total: unit_price.times(quantity.unsigned_abs()).map_err(Error::internal)?,
     })
+}
+
+/// Stores locked carts that gained a line or a code, and the changed `items`. Sets each cart's `updated_at`.
+pub async fn save_additions(
+    tx: &Transaction,
+    changed: &mut [&mut StoredCart],
+    items: &[(CartId, CartItem)],
+) -> Result<(), Error> {
+    if changed.is_empty() {
+        return Ok(());
+    }
+    let rows = {
+        let carts: &[&mut StoredCart] = changed;
+        let command = Command::new(SAVE_ADDITIONS)
+            .column(carts, |stored| stored.cart.id)
+            .column(carts, |stored| stored.cart.total.decimal())
+            .column(carts, |stored| stored.cart.total.currency().code())
+            .column(carts, |stored| stored.version)
+            .column(carts, |stored| serde_json::json!(stored.codes).to_string())
+            .column(items, |(_, item)| item.id)
+            .column(items, |(cart_id, _)| *cart_id)
+            .column(items, |(_, item)| item.product_id)
+            .column(items, |(_, item)| item.quantity)
+            .column(items, |(_, item)| item.unit_price.decimal())
+            .column(items, |(_, item)| item.unit_price.currency().code());
+        tx.run(&command).await?
+    };
+    let saved = rows.first().ok_or_else(|| Error::internal("a locked cart no longer exists"))?;
+    for stored in changed {
+        stored.cart.updated_at = saved.get("updated_at");
+    }
+    Ok(())
 }
