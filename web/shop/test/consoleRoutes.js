@@ -238,6 +238,7 @@ async function showDestinations(page) {
     freeFrom: freeFrom && { __typename: 'Money', amount: freeFrom, currencyCode: 'EUR' },
     taxPercent,
     taxIncluded,
+    chargesTax: taxPercent !== '0',
     shippingTax: 'PROPORTIONAL',
   })
   const destinations = [
