@@ -205,7 +205,7 @@ impl CartApi for Carts {
         let db = self.database.read().await?;
         let zones = destinations::read(&db).await?;
         let rules = self.rules.current(&db).await?;
-        Ok(zones.into_iter().map(|zone| rules.with_tax_status(zone.destination)).collect())
+        Ok(zones.iter().map(|zone| rules.with_tax_status(zone.destination.clone(), &zones)).collect())
     }
 
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
@@ -215,16 +215,18 @@ impl CartApi for Carts {
         let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(region, &rate))?;
         let region = region.checked()?;
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
-        let saved: Destination = idempotency::write(&self.database, operation, move |tx| {
+        let rules = {
+            let db = self.database.read().await?;
+            self.rules.current(&db).await?
+        };
+        idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (id, destination) = destinations::put(tx, region, &rate).await?;
                 audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
-                Ok(destination)
+                Ok(rules.with_tax_status(destination, &destinations::read(tx).await?))
             })
         })
-        .await?;
-        let db = self.database.read().await?;
-        Ok(self.rules.current(&db).await?.with_tax_status(saved))
+        .await
     }
 
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {

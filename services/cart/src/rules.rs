@@ -34,10 +34,10 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Completes a stored zone with [`Destination::taxed_by_rates`].
-    pub fn with_tax_status(&self, zone: Destination) -> Destination {
+    /// Completes one of the stored `zones` with [`Destination::taxed_by_rates`].
+    pub fn with_tax_status(&self, zone: Destination, zones: &[Zone]) -> Destination {
         let serves = |country| {
-            let serving = Zone::serving(&self.zones, country, zone.rate.shipping.currency());
+            let serving = Zone::serving(zones, country, zone.rate.shipping.currency());
             serving.is_some_and(|it| it.destination.country_code == zone.country_code)
         };
         let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes.taxes_any(serves);

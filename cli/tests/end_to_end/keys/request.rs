@@ -11,7 +11,8 @@ use crate::surface::things::Things;
 use crate::surface::{Answer, Person, World};
 
 /// Texts of bodies that may as well be a little longer.
-const FREE: [&str; 13] = [
+const FREE: [&str; 14] = [
+    "tax_class",
     "code",
     "note",
     "title",
