@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
-use uuid::Uuid;
 
 use crate::{
     analytics, backup, bench, broker, completions, dlq, doctor, export, import, install, invocation, mail, migrate,
@@ -100,27 +99,13 @@ impl Arguments {
     /// Returns the data folder. Does not use clap's `env`, which would list the folder as an argument in every usage
     /// error.
     pub fn data_dir(&self) -> PathBuf {
-        self.data_dir.clone().unwrap_or_else(usual_data_dir)
+        self.data_dir.clone().unwrap_or_else(invocation::usual_data_dir)
     }
 
     /// Whether `--data-dir` was given.
     pub fn names_data_dir(&self) -> bool {
         self.data_dir.is_some()
     }
-}
-
-/// Returns the default data folder: `PROST_DATA_DIR`, else [`invocation::default_data_dir`].
-pub fn usual_data_dir() -> PathBuf {
-    let from_environment = std::env::var_os("PROST_DATA_DIR").filter(|path| !path.is_empty()).map(PathBuf::from);
-    from_environment.unwrap_or_else(invocation::default_data_dir)
-}
-
-/// Parses a UUID argument.
-///
-/// # Errors
-/// Returns a message with an example id.
-pub fn id(text: &str) -> Result<Uuid, String> {
-    text.parse().map_err(|_| "expected an id such as 01989c4e-7f3a-7c21-b5d0-2f6a4e8c9b13".to_owned())
 }
 
 #[cfg(test)]

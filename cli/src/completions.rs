@@ -1,9 +1,9 @@
 //! `prost completions`: shell completion scripts.
 
-use clap::{Args, CommandFactory};
+use clap::{Args, Command};
 use clap_complete::Shell;
 
-use crate::{arguments::Arguments, error::Result, terminal};
+use crate::{error::Result, terminal};
 
 /// Options of `completions`.
 #[derive(Debug, Args)]
@@ -12,9 +12,9 @@ pub struct Options {
     shell: Shell,
 }
 
-/// Prints the script.
-pub fn run(options: &Options) -> Result<()> {
+/// Prints the script that completes `command`.
+pub fn run(mut command: Command, options: &Options) -> Result<()> {
     let mut script = Vec::new();
-    clap_complete::generate(options.shell, &mut Arguments::command(), "prost", &mut script);
+    clap_complete::generate(options.shell, &mut command, "prost", &mut script);
     terminal::print(&String::from_utf8_lossy(&script))
 }

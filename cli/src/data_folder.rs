@@ -18,7 +18,7 @@ use servers::{FolderLock, PostgresServer, Progress, RabbitServer, RedisServer};
 use service::Env;
 
 use crate::{
-    arguments,
+    address::local_url,
     error::{Error, Result},
     invocation,
 };
@@ -76,17 +76,7 @@ pub struct Shop {
 impl Shop {
     /// Returns the gateway's URL for clients on this machine.
     pub fn url(&self) -> String {
-        url(self.host, self.port)
-    }
-}
-
-/// The URL of a listener, for clients on this machine.
-pub fn url(host: IpAddr, port: u16) -> String {
-    match host {
-        IpAddr::V4(any) if any.is_unspecified() => format!("http://127.0.0.1:{port}"),
-        IpAddr::V6(any) if any.is_unspecified() => format!("http://[::1]:{port}"),
-        IpAddr::V4(address) => format!("http://{address}:{port}"),
-        IpAddr::V6(address) => format!("http://[{address}]:{port}"),
+        local_url(self.host, self.port)
     }
 }
 
@@ -120,7 +110,7 @@ impl DataFolder {
     /// Formats a command for this shop, with `--data-dir` unless this is the default folder.
     pub fn command(&self, command: &str) -> String {
         let program = invocation::program();
-        match std::path::absolute(arguments::usual_data_dir()) {
+        match std::path::absolute(invocation::usual_data_dir()) {
             Ok(usual) if usual == self.path => format!("{program} {command}"),
             _ => format!("{program} --data-dir {} {command}", in_shell(&self.path)),
         }
@@ -311,13 +301,6 @@ mod tests {
     use std::sync::Barrier;
 
     use super::*;
-
-    #[test]
-    fn urls_are_for_clients_on_this_machine() {
-        assert_eq!(url([0, 0, 0, 0].into(), 8080), "http://127.0.0.1:8080");
-        assert_eq!(url([127, 0, 0, 1].into(), 80), "http://127.0.0.1:80");
-        assert_eq!(url(std::net::Ipv6Addr::LOCALHOST.into(), 80), "http://[::1]:80");
-    }
 
     #[test]
     fn a_path_can_be_typed_in_a_shell() {

@@ -13,7 +13,6 @@ use service::Caller;
 use uuid::Uuid;
 
 use crate::{
-    arguments,
     data_folder::DataFolder,
     error::{Error, Result},
     operator::{self, Reason, Resolution, Scope, counted, shortened, time},
@@ -51,7 +50,7 @@ enum Action {
     /// Show a dead letter with its full message
     Show {
         /// Dead letter id or event id
-        #[arg(value_parser = arguments::id)]
+        #[arg(value_parser = operator::parse_id)]
         id: Uuid,
     },
     /// Requeue dead letters with their original event ids; fix the code or data first
@@ -69,7 +68,7 @@ enum Action {
     /// Show the audit log of actions on dead letters, unpublished events and sagas, newest first
     Audit {
         /// Filter by dead letter, event or saga id
-        #[arg(long, value_name = "ID", value_parser = arguments::id)]
+        #[arg(long, value_name = "ID", value_parser = operator::parse_id)]
         about: Option<Uuid>,
         /// Maximum number of audit entries to list
         #[arg(long, value_name = "N", default_value_t = 100)]

@@ -39,8 +39,14 @@ pub fn version() -> &'static str {
     VERSION.as_str()
 }
 
+/// Returns the default data folder: `PROST_DATA_DIR`, else `default_data_dir`.
+pub fn usual_data_dir() -> PathBuf {
+    let from_environment = std::env::var_os("PROST_DATA_DIR").filter(|path| !path.is_empty()).map(PathBuf::from);
+    from_environment.unwrap_or_else(default_data_dir)
+}
+
 /// Returns the data folder to use if none is named: `.prost` if the working directory has one, else the user's own.
-pub fn default_data_dir() -> PathBuf {
+fn default_data_dir() -> PathBuf {
     let absolute = |name: &str| std::env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
     data_dir(Path::new(".prost"), absolute("XDG_DATA_HOME"), absolute("HOME"))
 }

@@ -7,7 +7,6 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::{
-    arguments,
     data_folder::DataFolder,
     error::{Error, Result},
     operator::{self, Scope, Which, counted, shortened, time},
@@ -32,7 +31,7 @@ enum Action {
         #[arg(long, value_enum)]
         status: Option<State>,
         /// Filter by the recipient's user id, or by order id
-        #[arg(long, value_name = "ID", value_parser = arguments::id)]
+        #[arg(long, value_name = "ID", value_parser = operator::parse_id)]
         about: Option<Uuid>,
         /// Maximum number of emails to list
         #[arg(long, value_name = "N", default_value_t = 100)]

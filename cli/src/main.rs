@@ -2,6 +2,7 @@
 //!
 //! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
 
+mod address;
 mod analytics;
 mod arguments;
 mod backup;
@@ -44,7 +45,7 @@ mod wire;
 use std::process::ExitCode;
 
 use arguments::{Arguments, Command};
-use clap::Parser;
+use clap::{CommandFactory, Parser};
 use data_folder::DataFolder;
 use error::{Error, Result};
 
@@ -89,7 +90,7 @@ async fn run(arguments: Arguments) -> Result<()> {
         Command::Bench(options) => bench::run(&folder, options).await,
         Command::Broker(options) => broker::run(&folder, options).await,
         Command::Asyncapi => terminal::print(asyncapi::DOCUMENT),
-        Command::Completions(options) => completions::run(&options),
+        Command::Completions(options) => completions::run(Arguments::command(), &options),
         Command::Probe(options) => probe::run(options).await,
         Command::Doctor(options) => doctor::run(folder, options).await,
         Command::Servers(options) => install::run(options).await,

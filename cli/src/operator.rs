@@ -8,7 +8,6 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::{
-    arguments,
     error::{Error, Result},
     service_name::ServiceName,
     signals,
@@ -29,7 +28,7 @@ pub struct Scope {
 #[derive(Debug, Clone, clap::Args)]
 pub struct Which {
     /// Ids to select; a dead letter can also be selected by its event id
-    #[arg(value_name = "ID", required_unless_present = "all", conflicts_with = "all", value_parser = arguments::id)]
+    #[arg(value_name = "ID", required_unless_present = "all", conflicts_with = "all", value_parser = parse_id)]
     pub ids: Vec<Uuid>,
     /// Select all instead of listing ids
     #[arg(long)]
@@ -50,6 +49,14 @@ pub enum Resolution {
     Retry,
     /// Discard, with a reason for the audit log.
     Discard(String),
+}
+
+/// Parses a UUID argument.
+///
+/// # Errors
+/// Returns a message with an example id.
+pub fn parse_id(text: &str) -> Result<Uuid, String> {
+    text.parse().map_err(|_| "expected an id such as 01989c4e-7f3a-7c21-b5d0-2f6a4e8c9b13".to_owned())
 }
 
 /// Items per request.

@@ -10,7 +10,6 @@ use service::Caller;
 use uuid::Uuid;
 
 use crate::{
-    arguments,
     data_folder::DataFolder,
     error::{Error, Result},
     operator::{self, Reason, Resolution, Scope, Which, counted, shortened, time},
@@ -37,7 +36,7 @@ enum Action {
         #[arg(long, value_enum)]
         status: Option<State>,
         /// Filter by event id, correlation id or aggregate id (e.g. an order id)
-        #[arg(long, value_name = "ID", value_parser = arguments::id)]
+        #[arg(long, value_name = "ID", value_parser = operator::parse_id)]
         about: Option<Uuid>,
         /// Maximum number of events to list
         #[arg(long, value_name = "N", default_value_t = 100)]

@@ -13,7 +13,6 @@ use users_client::UserFilter;
 use uuid::Uuid;
 
 use crate::{
-    arguments,
     data_folder::DataFolder,
     error::{Error, Result},
     operator::{self, time},
@@ -69,7 +68,7 @@ enum Wanted {
 }
 
 fn wanted(text: &str) -> Result<Wanted, String> {
-    text.parse().map(Wanted::Number).or_else(|_| arguments::id(text).map(Wanted::Id))
+    text.parse().map(Wanted::Number).or_else(|_| operator::parse_id(text).map(Wanted::Id))
 }
 
 fn status(text: &str) -> Result<String, String> {

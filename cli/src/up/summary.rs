@@ -29,7 +29,7 @@ pub(super) fn text(folder: &DataFolder, shop: &Shop, logins: &[DemoLogin], paint
     let mut text = format!(
         "{}\n\n  shop       {url}\n  console    {url}/console (for admins)\n  GraphQL    {url}/graphql (explorer: {url}/graphiql)\n  REST       {}/docs and the next five ports\n  data       {}\n",
         paint.bold(&paint.green("The shop is running.")),
-        crate::data_folder::url(shop.host, shop.port + 1),
+        crate::address::local_url(shop.host, shop.port + 1),
         folder.path().display(),
     );
     if logins.is_empty() {

@@ -303,7 +303,7 @@ impl Settings {
             return Ok(url);
         }
         let host = self.host().trim_matches(['[', ']']).parse().unwrap_or(IpAddr::from([127, 0, 0, 1]));
-        Ok(crate::data_folder::url(host, self.port(ServiceName::Gateway)?))
+        Ok(crate::address::local_url(host, self.port(ServiceName::Gateway)?))
     }
 
     /// Turns demo mode on unless `DEMO` is set. Unlike `DEMO=true`, this does not open the demo admin to the network.
