@@ -10,9 +10,9 @@ use database::migrate::{self, DEFAULT_PREFIX, MigrateError, Migrations, NO_ROLES
 use tokio_postgres::Client;
 use tokio_postgres::error::SqlState;
 
-use super::schemas::{connect, ensure_database};
-use super::settings::{same_database, same_server, schema, with_database_name};
-use super::{Error, Settings};
+use super::error::Error;
+use super::owner::{connect, ensure_database};
+use super::settings::{Settings, same_database, same_server, schema, with_database_name};
 use crate::service_name::ServiceName;
 
 /// Number of names to try for the roles and for the analytics database.

@@ -9,9 +9,11 @@ use operations::Operations;
 use orders_client::OrdersApi;
 use users_client::UsersApi;
 
+use super::error::Error;
+use super::names;
 use super::schemas::tables;
 use super::serve::{open_database, transport};
-use super::{Error, Settings};
+use super::settings::Settings;
 use crate::service_name::ServiceName;
 
 /// Opens the operations API of one service, or of every service that has a database.
@@ -65,7 +67,7 @@ fn few() -> PoolLimits {
 /// Opens a database, checking only the tables that admin commands use: they must work when the service's own are
 /// broken.
 async fn open(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
-    let login = super::login(settings, service).await?;
+    let login = names::login(settings, service).await?;
     let database = Database::connect(&login, &few())?;
     let nothing = Migrations::checked(service.as_str(), &login.schema, Vec::new())?;
     startup::check(&database, &nothing, operations::TABLES).await.map_err(|error| Error::Startup { service, error })?;

@@ -7,7 +7,8 @@ use service::{Caller, Shutdown, TokenKeys};
 use users::RevocationFeed;
 use users_client::revocations::{RevocationsApi, RevocationsQuery};
 
-use super::{Error, Settings};
+use super::error::Error;
+use super::settings::Settings;
 use crate::service_name::ServiceName;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

@@ -8,8 +8,10 @@ use tokio_postgres::Client;
 use tokio_postgres::config::SslMode;
 use tokio_postgres::error::SqlState;
 
-use super::settings::{Messages, same_database, same_server, variable, with_database_name};
-use super::{Error, Settings, names};
+use super::error::Error;
+use super::names;
+use super::owner::{connect, ensure_database};
+use super::settings::{Messages, Settings, same_database, same_server, variable, with_database_name};
 use crate::service_name::ServiceName;
 
 /// Result of checking a service's schema.
@@ -280,35 +282,4 @@ async fn declare_on_broker(settings: &Settings) -> Result<(), Error> {
         Some(broker) => Transport::rabbit(broker).declare().await.map_err(Error::Broker),
         None => Ok(()),
     }
-}
-
-/// Creates the database if it does not exist, e.g. `analytics` next to `prost`.
-pub async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error> {
-    let missing = match database::connect(url).await {
-        Ok(_) => return Ok(()),
-        Err(error) => error,
-    };
-    if !database::is_missing_database(&missing) {
-        return Err(Error::Connect(missing));
-    }
-    let config = database::parse_url(url).map_err(Error::Connect)?;
-    let name = config.get_dbname().unwrap_or("prost").to_owned();
-    let existing = if name == "prost" { "postgres".to_owned() } else { "prost".to_owned() };
-    let neighbour = match database::connect(&with_database_name(url, &existing)).await {
-        Ok(_) => with_database_name(url, &existing),
-        Err(_) => settings.owner_url()?.to_owned(),
-    };
-    let owner = connect(&neighbour).await?;
-    owner.batch_execute(&format!("CREATE DATABASE \"{}\"", name.replace('"', "\"\""))).await.map_err(Error::Connect)
-}
-
-/// One connection with the owner's rights; its driver runs until the client is dropped.
-pub async fn connect(url: &str) -> Result<Client, Error> {
-    let (client, connection) = database::connect(url).await.map_err(Error::Connect)?;
-    tokio::spawn(async move {
-        if let Err(error) = connection.await.map_err(database::Error::from) {
-            tracing::debug!(%error, "the database owner's connection closed");
-        }
-    });
-    Ok(client)
 }

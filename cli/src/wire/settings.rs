@@ -21,7 +21,7 @@ use service::{ConfigError, Env, Revocations, TokenKeys};
 use self::collector::Collector;
 pub use self::connections::QUEUE_POOL;
 use self::tunables::Tunables;
-use super::Error;
+use super::error::Error;
 use crate::service_name::ServiceName;
 
 /// Validated settings of a process.

@@ -6,9 +6,8 @@ use std::time::Duration;
 use service::{Caller, Found, Shutdown, TokenKeys};
 use shop_settings::{CurrentShop, SettingsApi, Shop};
 
-use super::serve::open_database;
-use super::{Error, Settings};
-use crate::service_name::ServiceName;
+use super::error::Error;
+use super::settings::Settings;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const POLL_TIMEOUT: Duration = Duration::from_secs(3);
@@ -50,16 +49,6 @@ impl Follower {
             }
         }
     }
-}
-
-/// Loads the settings from cart's database, for a command. Without a login for it, the defaults apply.
-pub async fn load(settings: &Settings) -> Result<(), Error> {
-    if settings.database_url(ServiceName::Cart).is_ok() {
-        let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
-        let database = open_database(settings, ServiceName::Cart).await?;
-        current.set(cart::settings::ShopSettings::new(database, defaults, current.clone()).read().await?);
-    }
-    Ok(())
 }
 
 /// Loads the settings once, if it can, and then polls for changes until `tasks` stop.

@@ -4,7 +4,10 @@ use database::{Database, Login, PoolLimits};
 use messaging::switch::{self, Forwarder};
 use messaging::{Transport, TransportError, Wakes};
 
-use super::{Error, Messages, Settings, connect, login};
+use super::error::Error;
+use super::names::login;
+use super::owner::connect;
+use super::settings::{Messages, Settings};
 use crate::service_name::ServiceName;
 
 /// Creates a pool of one connection, which is opened when it is needed.
