@@ -21,9 +21,6 @@ const TOP: &str = "WITH ours AS (
 const JOURNEYS: &str = "SELECT CASE WHEN EXISTS (SELECT FROM orders.orders) THEN (SELECT count(*) FROM orders.orders)
         ELSE (SELECT count(*) FROM cart.carts) END AS journeys";
 
-/// PostgreSQL setting that loads pg_stat_statements at the next start.
-pub const LOAD: &str = "shared_preload_libraries = 'pg_stat_statements'";
-
 /// Cost of one SQL statement.
 #[derive(Debug, Serialize)]
 pub struct Statement {

@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
+use super::load::{Load, Scenario};
 use super::profile::Statement;
 use super::statistics::{Measured, spread};
-use super::{Load, Scenario};
 use crate::data_folder::Transport;
 use crate::error::{Error, Result};
 use crate::terminal;

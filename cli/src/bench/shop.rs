@@ -10,13 +10,15 @@ use service::Env;
 use tokio::process::Command;
 use tokio_postgres::Client;
 
-use super::profile;
 use super::resources::{self, Parts};
 use crate::data_folder::{DataFolder, Transport};
 use crate::error::{Error, Result};
 use crate::session;
 use crate::terminal;
 use crate::wire::{self, Settings};
+
+/// PostgreSQL setting that loads pg_stat_statements at the next start.
+const LOAD_STATISTICS: &str = "shared_preload_libraries = 'pg_stat_statements'";
 
 /// CPU use below which a shop counts as idle, in CPU seconds per second.
 const RESTING: f64 = 0.2;
@@ -85,7 +87,7 @@ impl Shop {
             folder,
         };
         if profiling == Profiling::Statements {
-            shop.restart_with(profile::LOAD).await?;
+            shop.restart_with(LOAD_STATISTICS).await?;
         }
         Ok(shop)
     }

@@ -2,7 +2,7 @@
 
 use clap::{Arg, Command, CommandFactory};
 
-use super::cell;
+use super::markdown::cell;
 use crate::arguments::Arguments;
 
 const INTRODUCTION: &str = "\

@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::http::StatusCode;
 
-use super::{cell, source};
+use super::markdown::cell;
+use super::source;
 
 /// The text of the page. Each `$NAME` is replaced by table rows or a list.
 const TEMPLATE: &str = include_str!("errors.md");

@@ -1,8 +1,11 @@
 //! Text search in the repository's Rust sources. It relies on rustfmt's layout, and is not a parser.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use super::in_repository;
+/// Resolves a path relative to the repository's root.
+pub fn in_repository(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
+}
 
 /// Returns the text of a Rust file, or of each one below a folder, without tests and in the order of their paths.
 pub fn read(path: &str) -> Vec<String> {

@@ -8,6 +8,7 @@ use futures_util::SinkExt;
 use servers::Progress;
 use tokio_postgres::Client;
 
+use super::versions;
 use crate::{
     backup::archive::{Archive, CHUNK, Schema, Table},
     backup::{COPY_SETTINGS, TABLES, is_publisher, quoted, quoted_list},
@@ -57,7 +58,7 @@ pub async fn replace(
     for migrations in schemas {
         let (service, schema) = (migrations.service(), migrations.schema());
         progress.step(format!("restoring {service}"));
-        let saved = super::saved(&archive.manifest, migrations)?.clone();
+        let saved = versions::saved(&archive.manifest, migrations)?.clone();
         client.batch_execute(&format!("SET LOCAL search_path = {schema}")).await?;
         let (earlier, later) = migrations.list().split_at(saved.migrations.len());
         // Rebuilding takes thousands of locks, which a small server may not have.

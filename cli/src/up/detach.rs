@@ -19,9 +19,10 @@ use crate::{
 };
 
 use super::{
-    Options, Plan, Readiness,
     foreground::{own_program, private_settings},
-    readiness, summary,
+    options::{Options, Plan},
+    ready::{Readiness, readiness},
+    summary,
 };
 
 const POLL: Duration = Duration::from_millis(25);

@@ -18,10 +18,22 @@ use crate::{
     wire::{self, DemoLogin, Settings},
 };
 
-use super::{Audience, Options, Plan, ports, ready, summary};
+use super::{
+    options::{Options, Plan},
+    ports, ready, summary,
+};
 
 /// Time to wait for the shop lock, which status checks hold briefly.
 const LOCK_LIMIT: Duration = Duration::from_secs(2);
+
+/// Receiver of the startup summary.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Audience {
+    /// The user who waits at the terminal.
+    User,
+    /// The `up --detach` parent process, which reads the summary from the data folder.
+    Parent,
+}
 
 pub(super) async fn run(folder: DataFolder, options: &Options, progress: &Progress) -> Result<()> {
     let audience = if options.detached_child { Audience::Parent } else { Audience::User };

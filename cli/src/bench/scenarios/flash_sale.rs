@@ -10,7 +10,7 @@ use tokio_postgres::Client;
 use uuid::Uuid;
 
 use super::loops::Used;
-use super::{Outcome, setup_failed};
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::{Connection, Failure, TIMEOUT};
 use crate::bench::fixture::{self, Fixture};
 use crate::bench::journey::{apply_code, check_out, fill_cart};

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use super::{Outcome, journeys, setup_failed};
+use super::journeys;
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::Failure;
 use crate::bench::fixture::Fixture;
 use crate::bench::rules::Merchant;

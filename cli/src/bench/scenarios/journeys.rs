@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 
 use super::loops::{self, ClosedLoopClient, OpenLoopClient};
-use super::{Outcome, setup_failed};
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::Failure;
 use crate::bench::fixture::Fixture;
 use crate::bench::journey::Shopper;

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
-use super::Outcome;
+use super::outcome::Outcome;
 use crate::bench::connection::Failure;
 use crate::bench::resources::Parts;
 use crate::bench::shop::Shop;

@@ -13,7 +13,8 @@ use std::time::{Duration, Instant};
 use events::topology::QUEUES;
 use tokio_postgres::{Client, Row};
 
-use super::{Outcome, journeys};
+use super::journeys;
+use super::outcome::Outcome;
 use crate::bench::connection::TIMEOUT;
 use crate::bench::fixture::Fixture;
 use crate::bench::shop::Shop;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::journeys::{self, enter};
 use super::loops::{self, ClosedLoopClient};
-use super::{Outcome, setup_failed};
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::Failure;
 use crate::bench::fixture::Fixture;
 use crate::bench::journey::{Choices, Shopper};

@@ -6,7 +6,7 @@ use events::{AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, M
 use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
 
 use super::loops::Used;
-use super::{Outcome, setup_failed};
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::{Failure, failed};
 use crate::bench::shop::Shop;
 use crate::error::Result;

@@ -7,7 +7,7 @@ use hyper::body::Bytes;
 use serde_json::{Value, json};
 
 use super::loops::{self, ClosedLoopClient};
-use super::{Outcome, setup_failed};
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::{Connection, Failure, data, question};
 use crate::bench::fixture::{Buyer, Fixture};
 use crate::bench::reference::{self, StaticServer};

@@ -13,7 +13,8 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
-use super::{Outcome, journeys, setup_failed};
+use super::journeys;
+use super::outcome::{Outcome, setup_failed};
 use crate::bench::fixture::Fixture;
 use crate::bench::rules::Merchant;
 use crate::bench::shop::Shop;

@@ -1,0 +1,97 @@
+//! The benchmark scenarios by name, and the size at which one runs.
+
+use clap::ValueEnum;
+use serde::Serialize;
+
+/// A benchmark scenario.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Scenario {
+    /// Full purchases in a closed loop: add to a new cart, check out, wait for CONFIRMED
+    Checkout,
+    /// Checkouts at a fixed rate (open loop); measures the time from checkout to CONFIRMED
+    Latency,
+    /// GraphQL query for the first 20 products, compared with a static response of the same size
+    Catalog,
+    /// `catalog` for signed-in customers, who bypass the response cache
+    CatalogSignedIn,
+    /// GraphQL query for one product page
+    Product,
+    /// Add a product to a new cart
+    Cart,
+    /// All carts check out one product at once, five carts per unit; measures stock decisions per second
+    FlashSale,
+    /// Logins, including bcrypt verification
+    Login,
+    /// `checkout` with a million products, users and orders (10 GB of disk), compared with a new shop
+    Growth,
+    /// Purchases of three lines with two tax rates, a shipping method and a limited code, compared with `checkout`
+    CheckoutPriced,
+    /// `checkout-priced`, compared with the same three lines in a shop without pricing rules
+    CheckoutRules,
+    /// `checkout` with an invoice for each order, compared with `checkout` without invoices
+    CheckoutInvoiced,
+    /// `checkout` with a webhook on `order.confirmed`, compared with `checkout` without one
+    CheckoutWebhook,
+    /// `flash-sale` with one limited code on every cart, compared with `flash-sale`
+    FlashSaleCode,
+    /// The pricing function for 100 lines and 1,000 automatic discounts, compared with 100 discounts
+    Pricing,
+    /// Latency from an event's commit to its handler, at low load
+    Outbox,
+}
+
+impl Scenario {
+    /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
+    pub const ALL: [Scenario; 16] = [
+        Scenario::Checkout,
+        Scenario::Latency,
+        Scenario::Catalog,
+        Scenario::CatalogSignedIn,
+        Scenario::Product,
+        Scenario::Cart,
+        Scenario::FlashSale,
+        Scenario::Login,
+        Scenario::Growth,
+        Scenario::CheckoutPriced,
+        Scenario::CheckoutRules,
+        Scenario::CheckoutInvoiced,
+        Scenario::CheckoutWebhook,
+        Scenario::FlashSaleCode,
+        Scenario::Pricing,
+        Scenario::Outbox,
+    ];
+}
+
+/// One scenario with its size.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct Load {
+    /// The scenario to run.
+    pub scenario: Scenario,
+    /// Concurrent clients, checkouts per second, or carts, depending on the scenario.
+    pub size: u32,
+}
+
+impl std::fmt::Display for Load {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let size = self.size;
+        match self.scenario {
+            Scenario::Checkout => write!(f, "checkout, {size} clients"),
+            Scenario::Latency => write!(f, "latency at {size}/s"),
+            Scenario::Catalog => write!(f, "catalog, {size} clients"),
+            Scenario::CatalogSignedIn => write!(f, "catalog, {size} signed-in clients"),
+            Scenario::Product => write!(f, "product, {size} clients"),
+            Scenario::Cart => write!(f, "cart, {size} clients"),
+            Scenario::FlashSale => write!(f, "flash-sale, {size} carts"),
+            Scenario::Login => write!(f, "login, {size} clients"),
+            Scenario::Growth => write!(f, "growth: checkout, {size} clients"),
+            Scenario::CheckoutPriced => write!(f, "checkout-priced, {size} clients"),
+            Scenario::CheckoutRules => write!(f, "checkout-rules, {size} clients"),
+            Scenario::CheckoutInvoiced => write!(f, "checkout-invoiced, {size} clients"),
+            Scenario::CheckoutWebhook => write!(f, "checkout-webhook, {size} clients"),
+            Scenario::FlashSaleCode => write!(f, "flash-sale-code, {size} carts"),
+            Scenario::Pricing => write!(f, "pricing, {size} discounts"),
+            Scenario::Outbox => write!(f, "outbox at {size} orders/s"),
+        }
+    }
+}
