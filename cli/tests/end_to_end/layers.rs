@@ -125,3 +125,74 @@ fn dependencies_run_one_way() {
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
+
+/// Imports among the top-level modules of `cli`, found by a text search for `crate::`.
+mod cli_modules {
+    use std::collections::{BTreeMap, BTreeSet};
+    use std::fs;
+    use std::path::Path;
+
+    /// Returns the code of a Rust file, or of each one below a folder, without comment lines.
+    fn code(path: &Path) -> String {
+        if path.is_dir() {
+            fs::read_dir(path).expect("a folder").map(|entry| code(&entry.expect("an entry").path())).collect()
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            let text = fs::read_to_string(path).expect("a source file");
+            text.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("//")).collect()
+        } else {
+            String::new()
+        }
+    }
+
+    fn first_name(path: &str) -> String {
+        path.trim_start().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect()
+    }
+
+    /// Returns `a`, `b` and `d` for `crate::a::X` and `crate::{b::{c, Y}, d}`.
+    fn imported_modules(code: &str) -> BTreeSet<String> {
+        let mut names = BTreeSet::new();
+        for path in code.split("crate::").skip(1) {
+            names.insert(first_name(path));
+            let mut depth = 0;
+            for (at, character) in path.char_indices() {
+                match character {
+                    '{' => depth += 1,
+                    '}' => depth -= 1,
+                    _ => {}
+                }
+                if depth <= 0 {
+                    break;
+                }
+                if depth == 1 && matches!(character, '{' | ',') {
+                    names.insert(first_name(&path[at + 1..]));
+                }
+            }
+        }
+        names
+    }
+
+    #[test]
+    fn imports_have_no_cycle() {
+        let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src")).expect("cli/src") {
+            let path = entry.expect("an entry").path();
+            let module = path.file_stem().expect("a name").to_string_lossy().into_owned();
+            let mut others = imported_modules(&code(&path));
+            others.remove(&module);
+            imports.entry(module).or_default().extend(others);
+        }
+        assert!(imports["arguments"].contains("up"), "the search misses imports: {imports:?}");
+        // A module in a cycle both imports and is imported. Remove all others until nothing changes.
+        loop {
+            let before = imports.clone();
+            imports.retain(|module, others| {
+                others.retain(|other| before.contains_key(other));
+                !others.is_empty() && before.values().any(|imported| imported.contains(module))
+            });
+            if imports == before {
+                break;
+            }
+        }
+        assert!(imports.is_empty(), "these modules import each other in a cycle: {imports:#?}");
+    }
+}
