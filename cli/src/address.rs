@@ -17,7 +17,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn urls_are_for_clients_on_this_machine() {
+    fn local_urls_use_loopback_for_a_wildcard_address() {
         assert_eq!(local_url([0, 0, 0, 0].into(), 8080), "http://127.0.0.1:8080");
         assert_eq!(local_url([127, 0, 0, 1].into(), 80), "http://127.0.0.1:80");
         assert_eq!(local_url(std::net::Ipv6Addr::LOCALHOST.into(), 80), "http://[::1]:80");

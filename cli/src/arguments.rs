@@ -114,7 +114,7 @@ mod tests {
     use clap::CommandFactory;
 
     #[test]
-    fn the_command_line_is_consistent() {
+    fn the_clap_definitions_are_valid() {
         Arguments::command().debug_assert();
     }
 }

@@ -126,13 +126,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_service_gets_its_own_rights_and_no_password_is_told() {
+    fn definitions_limit_a_services_permissions_and_contain_no_plain_password() {
         let settings = Settings::new(Env::map([
             ("AMQP_URL", "amqp://boss:s3cret@broker:5672/shop"),
             ("CART_AMQP_URL", "amqp://prost_cart:s3same@broker:5672/shop"),
         ]))
         .expect("valid");
-        let definitions = definitions(&settings).expect("made");
+        let definitions = definitions(&settings).expect("definitions");
         assert_eq!(definitions["vhosts"], json!([{"name": "shop"}]));
         assert_eq!(definitions["users"].as_array().map(Vec::len), Some(2));
         let cart = &definitions["permissions"][1];

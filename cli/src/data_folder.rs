@@ -303,13 +303,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_can_be_typed_in_a_shell() {
+    fn paths_are_quoted_for_a_shell_if_necessary() {
         assert_eq!(in_shell(Path::new("/srv/läden/a-1.d")), "/srv/läden/a-1.d");
         assert_eq!(in_shell(Path::new("/srv/my shop's")), r"'/srv/my shop'\''s'");
     }
 
     #[test]
-    fn a_folder_with_other_files_is_refused_and_an_empty_one_is_taken() {
+    fn a_folder_with_other_files_is_refused_and_an_empty_one_is_accepted() {
         let path = std::env::temp_dir().join(format!("prost-folder-{}", servers::new_secret()));
         let folder = DataFolder::new(&path).expect("absolute");
         fs::create_dir_all(&path).expect("create");
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn many_make_a_folder_at_once() {
+    fn concurrent_creation_of_a_folder_succeeds() {
         for _ in 0..300 {
             let path = std::env::temp_dir().join(format!("prost-folder-{}", servers::new_secret()));
             let folder = DataFolder::new(&path).expect("absolute");
@@ -367,12 +367,12 @@ mod tests {
             assert_eq!(folder.last_shop().expect("read"), None);
             assert_eq!(folder.closed_shop().expect("read"), Some(shop.clone()));
         }
-        let odd = Shop { transport: Transport::Rabbitmq, ..shop.clone() };
+        let failed = Shop { transport: Transport::Rabbitmq, ..shop.clone() };
         for before in [None, Some(&shop)] {
-            folder.remember_shop(&odd).expect("remember");
+            folder.remember_shop(&failed).expect("remember");
             folder.restore_shop(before).expect("restore");
             assert_eq!(folder.last_shop().expect("read").as_ref(), before);
-            assert_eq!(folder.closed_shop().expect("read"), Some(shop.clone()), "what never opened leaves no trace");
+            assert_eq!(folder.closed_shop().expect("read"), Some(shop.clone()), "a failed start is not recorded");
         }
         fs::remove_dir_all(&path).expect("remove");
     }

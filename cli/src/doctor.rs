@@ -424,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_is_too_old_is_named() {
+    fn an_unsupported_server_version_is_reported() {
         let verdict = |version: &str, version_number| {
             let version = version.to_owned();
             server_version(&DatabaseServer { version, version_number, slots: 97, open_connections: 1 })

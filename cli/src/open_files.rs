@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_soft_limit_rises_to_what_is_needed_and_never_falls() {
+    fn the_soft_limit_is_raised_as_needed_and_never_lowered() {
         let (_, hard) = getrlimit(Resource::RLIMIT_NOFILE).expect("read it");
         let low = hard.min(2048) / 2;
         setrlimit(Resource::RLIMIT_NOFILE, low, hard).expect("lower it");

@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_reason_is_cut_between_characters() {
+    fn long_text_is_truncated_at_a_character_boundary() {
         assert_eq!(shortened("wörter  und\nzeilen", 9), "wörter u…");
         assert_eq!(shortened("kurz", 9), "kurz");
     }

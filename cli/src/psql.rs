@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn psql_finds_the_server_that_takes_writes_as_services_do() {
+    fn psql_gets_all_hosts_and_the_target_session_attributes() {
         let config = "postgresql://one:5432,two:5433?target_session_attrs=read-write".parse().expect("valid");
         let expected = [("PGHOST", "one,two"), ("PGPORT", "5432,5433"), ("PGTARGETSESSIONATTRS", "read-write")];
         assert_eq!(variables(&config), expected.map(|(name, value)| (name, value.to_owned())));

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ports_are_those_of_the_contract() {
+    fn port_offsets_follow_the_order_of_the_services() {
         for (position, service) in ServiceName::ALL.into_iter().enumerate() {
             assert_eq!(usize::from(service.port_offset()), position);
         }

@@ -156,7 +156,7 @@ mod tests {
     use super::is_decided_here;
 
     #[test]
-    fn a_foreign_database_never_leaks_into_a_private_shop() {
+    fn the_data_folder_overrides_connection_variables_but_not_other_settings() {
         for name in
             ["DATABASE_URL", "AMQP_URL", "ORDERS_DATABASE_URL", "ANALYTICS_DATABASE_URL", "CART_URL", "USERS_PORT"]
         {

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn percentiles_of_a_hundred() {
+    fn percentiles_are_in_milliseconds_and_zero_without_samples() {
         let sorted: Vec<Duration> = (1..=100).map(Duration::from_millis).collect();
         assert_eq!(percentile(&sorted, 0.99), 99.0);
         assert_eq!(percentile(&sorted, 0.0), 1.0);
@@ -57,7 +57,7 @@ mod tests {
     }
 
     #[test]
-    fn the_median_lies_between_the_extremes() {
+    fn spread_returns_the_median_minimum_and_maximum() {
         assert_eq!(spread([3.0, 1.0, 2.0].into_iter()), (2.0, 1.0, 3.0));
         assert_eq!(spread([4.0, 1.0].into_iter()), (2.5, 1.0, 4.0));
     }

@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_says_when_who_and_how_often() {
+    fn a_trace_shows_times_consumers_and_attempts() {
         let at = DateTime::UNIX_EPOCH;
         let event = |event_type: &str, after_ms: i64| RecordedEvent {
             event_id: Uuid::nil(),
@@ -92,20 +92,20 @@ mod tests {
             trace_id: None,
             payload: serde_json::Value::Null,
         };
-        let easy = Delivery { delay_ms: Some(4), ..delivery("products", DeliveryOutcome::Applied) };
-        let hard = Delivery {
+        let applied = Delivery { delay_ms: Some(4), ..delivery("products", DeliveryOutcome::Applied) };
+        let retried = Delivery {
             attempts: 3,
             delay_ms: Some(11_042),
             last_error: Some("the stock\nis locked".to_owned()),
             ..delivery("analytics", DeliveryOutcome::Applied)
         };
-        let deliveries = vec![easy, hard, delivery("payments", DeliveryOutcome::Waiting)];
+        let deliveries = vec![applied, retried, delivery("payments", DeliveryOutcome::Waiting)];
         let events = vec![
             TracedEvent { event: event("OrderPlaced", 0), published_at: Some(at), deliveries },
             TracedEvent { event: event("OrderConfirmed", 12), published_at: None, deliveries: Vec::new() },
         ];
         let trace = Trace { correlation_id: Uuid::nil(), events, unreachable: vec!["users"] };
-        let told = text(&trace, Paint::none());
+        let output = text(&trace, Paint::none());
         for expected in [
             "     +0 ms  orders OrderPlaced  00000000",
             "→ products   applied  after 4 ms\n",
@@ -115,7 +115,7 @@ mod tests {
             "still in the outbox after 2 attempts: unroutable\n",
             "could not reach users",
         ] {
-            assert!(told.contains(expected), "{expected}:\n{told}");
+            assert!(output.contains(expected), "{expected}:\n{output}");
         }
     }
 }

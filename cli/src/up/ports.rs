@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_taken_port_is_named_with_its_holder_and_a_way_out() {
+    fn the_error_for_a_port_in_use_names_the_port_the_process_and_the_fix() {
         let host: IpAddr = [127, 0, 0, 1].into();
         let listener = std::net::TcpListener::bind((host, 0)).expect("bind");
         let port = listener.local_addr().expect("address").port().min(65_529);

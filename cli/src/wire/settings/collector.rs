@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn traces_have_a_path_below_the_endpoint() {
+    fn the_traces_path_is_appended_to_the_endpoint() {
         for (endpoint, url) in [
             ("http://127.0.0.1:4318", "http://127.0.0.1:4318/v1/traces"),
             ("https://otlp.example/tenant/", "https://otlp.example/tenant/v1/traces"),
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_followed_is_refused_by_name_and_only_where_traces_are_exported() {
+    fn unsupported_values_are_refused_only_if_traces_are_exported() {
         let endpoint = ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4318");
         for (name, value) in [
             ("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc"),
@@ -188,19 +188,19 @@ mod tests {
             ("OTEL_BSP_MAX_QUEUE_SIZE", "0"),
             ("OTEL_BSP_SCHEDULE_DELAY", "soon"),
         ] {
-            assert!(collector(&[(name, value)]).unwrap().is_none(), "{name}={value} is for others");
+            assert!(collector(&[(name, value)]).unwrap().is_none(), "{name}={value} is ignored without an endpoint");
             let error = collector(&[endpoint, (name, value)]).expect_err(name);
             assert!(error.contains(name) && !error.contains("s3cret"), "{error}");
         }
     }
 
     #[test]
-    fn a_wrong_endpoint_is_refused_without_its_login() {
+    fn an_invalid_endpoint_is_refused_without_showing_its_password() {
         for endpoint in ["collector:4318", "grpc://collector", "http://me:s3cret@collector", "http://collector:4317"] {
             let error = collector(&[("OTEL_EXPORTER_OTLP_ENDPOINT", endpoint)]).expect_err(endpoint);
             assert!(error.contains("OTEL_EXPORTER_OTLP_ENDPOINT") && !error.contains("s3cret"), "{error}");
         }
-        let spoken = ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf");
-        assert!(collector(&[("OTEL_EXPORTER_OTLP_ENDPOINT", "http://collector:4317"), spoken]).unwrap().is_some());
+        let protocol = ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf");
+        assert!(collector(&[("OTEL_EXPORTER_OTLP_ENDPOINT", "http://collector:4317"), protocol]).unwrap().is_some());
     }
 }

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_looks_like_ours_is_ours() {
+    fn prosts_variables_are_recognised_by_their_prefix() {
         for name in ["ORDERS_PAYMENT_DEADLINE", "PROST_PORT", "JWT_SECRETS", "GRAPHQL_DEPTH", "CART_PORTS"] {
             assert!(is_ours(name), "{name}");
         }

@@ -23,7 +23,7 @@ fn missing(variables: &[(&str, &str)], services: &[ServiceName]) -> Option<Strin
 }
 
 #[test]
-fn a_service_over_rabbitmq_needs_no_login_but_its_own() {
+fn a_service_on_rabbitmq_needs_only_its_own_database_login() {
     use ServiceName::{Analytics, Gateway, Orders, Users};
     assert_eq!(missing(&[ORDERS, BROKER], &[Orders]), None);
     assert_eq!(missing(&[BROKER], &[Gateway]), None);
@@ -35,7 +35,7 @@ fn a_service_over_rabbitmq_needs_no_login_but_its_own() {
         (&[ORDERS], &[Orders], "AMQP_URL"),
         (&[], &[Gateway], "AMQP_URL"),
     ] {
-        let error = missing(variables, services).unwrap_or_else(|| panic!("{services:?} miss nothing"));
+        let error = missing(variables, services).unwrap_or_else(|| panic!("no error for {services:?}"));
         assert!(error.starts_with("DATABASE_URL is not set") && error.contains(named), "{error}");
     }
     let error = only(&[BROKER]).unwrap().owner_url().unwrap_err().to_string();
@@ -43,19 +43,19 @@ fn a_service_over_rabbitmq_needs_no_login_but_its_own() {
 }
 
 #[test]
-fn messages_are_reached_with_a_services_own_login() {
-    let apart = ("CART_DATABASE_URL", "postgres://prost_cart:pw@elsewhere/cart");
-    let settings = settings(&[ORDERS, apart]).unwrap();
+fn queues_use_a_services_own_login_if_it_is_for_the_same_database() {
+    let separate = ("CART_DATABASE_URL", "postgres://prost_cart:pw@elsewhere/cart");
+    let settings = settings(&[ORDERS, separate]).unwrap();
     let login = |service| settings.messages_login(service).unwrap();
     assert_eq!(login(ServiceName::Orders).url, ORDERS.1);
-    assert_eq!(login(ServiceName::Cart).url, OWNER.1, "its own leads elsewhere");
+    assert_eq!(login(ServiceName::Cart).url, OWNER.1, "cart's own login is for another database");
     assert_eq!(login(ServiceName::Gateway).service, "gateway");
     assert!(settings.shares_owner_database(ServiceName::Orders));
     assert!(!settings.shares_owner_database(ServiceName::Cart));
 }
 
 #[test]
-fn a_url_with_a_password_is_refused_by_name_alone() {
+fn the_error_for_an_invalid_url_names_the_variable_but_not_the_password() {
     for variable in ["DATABASE_URL", "ORDERS_DATABASE_URL", "GATEWAY_DATABASE_URL", "AMQP_URL", "REDIS_URL"] {
         for value in ["http://me:s3cret@host", "s3cret", "amqp://me:s3cret@host:port", "host:5672"] {
             let error = only(&[(variable, value)]).err().unwrap_or_else(|| panic!("{variable}={value} was accepted"));
@@ -66,7 +66,7 @@ fn a_url_with_a_password_is_refused_by_name_alone() {
 }
 
 #[test]
-fn another_database_of_the_same_server() {
+fn replacing_the_database_name_keeps_the_rest_of_the_url() {
     for (url, other) in [
         ("postgres://me:pw@host:5432/prost", "postgres://me:pw@host:5432/analytics"),
         ("postgres://me@host/prost?sslmode=disable", "postgres://me@host/analytics?sslmode=disable"),
@@ -77,7 +77,7 @@ fn another_database_of_the_same_server() {
 }
 
 #[test]
-fn tls_parameters_are_checked_and_do_not_make_another_database() {
+fn tls_parameters_are_validated_and_ignored_when_comparing_databases() {
     let url = "postgres://me@host/prost?sslmode=verify-full&sslrootcert=system";
     let settings = only(&[("DATABASE_URL", url), ("ORDERS_DATABASE_URL", "postgres://orders@host/prost")]).unwrap();
     assert!(settings.shares_owner_database(ServiceName::Orders));
@@ -86,7 +86,7 @@ fn tls_parameters_are_checked_and_do_not_make_another_database() {
 }
 
 #[test]
-fn payments_go_to_stripe_once_its_key_is_set_and_a_slip_ends_the_start() {
+fn a_secret_key_enables_stripe_and_invalid_stripe_settings_are_refused() {
     assert!(settings(&[]).unwrap().stripe().unwrap().is_none());
     let (key, secret) = (("STRIPE_SECRET_KEY", "sk_test_s3cret"), ("STRIPE_WEBHOOK_SECRET", "whsec_s3cret"));
     let settings_of = |variables: &[(&str, &str)]| settings(variables).map_err(|error| error.to_string());
@@ -102,7 +102,7 @@ fn payments_go_to_stripe_once_its_key_is_set_and_a_slip_ends_the_start() {
 }
 
 #[test]
-fn the_shop_writes_once_it_knows_a_mail_server_and_its_own_name() {
+fn email_needs_an_smtp_server_a_sender_and_the_shop_url() {
     let server = ("SMTP_URL", "smtps://me:s3cret@mail.example.org");
     let (from, shop) = (("MAIL_FROM", "Tea <tea@example.org>"), ("SHOP_URL", "https://example.org"));
     let none = settings(&[from, shop]).unwrap();
@@ -123,7 +123,7 @@ fn the_shop_writes_once_it_knows_a_mail_server_and_its_own_name() {
 }
 
 #[test]
-fn bad_values_are_refused_by_name() {
+fn the_error_for_an_invalid_value_names_the_variable() {
     for (variable, value) in [
         ("PORT", "http"),
         ("PORT", "0"),
@@ -155,7 +155,7 @@ fn default_pools_leave_room_for_a_second_replica() {
 }
 
 #[test]
-fn a_services_own_value_wins() {
+fn a_services_own_variable_overrides_the_shared_one() {
     let settings = settings(&[("DATABASE_POOL_MAX", "9"), ("CART_DATABASE_POOL_MAX", "3"), ("PORT", "9000")]).unwrap();
     assert_eq!(settings.pool_limits(ServiceName::Cart).unwrap().max, 3);
     assert_eq!(settings.pool_limits(ServiceName::Users).unwrap().max, 9);
@@ -172,7 +172,8 @@ fn a_service_with_its_own_login_to_the_broker_declares_its_own_queues_only() {
     };
     assert_eq!(declares(ServiceName::Cart), Some((own.1.to_owned(), Declares::OwnQueues)));
     assert_eq!(declares(ServiceName::Orders), Some((BROKER.1.to_owned(), Declares::Everything)));
-    let error = missing(&[OWNER, own], &[ServiceName::Cart, ServiceName::Orders]).expect("they would never meet");
+    let error =
+        missing(&[OWNER, own], &[ServiceName::Cart, ServiceName::Orders]).expect("mixed transports are refused");
     assert!(error.starts_with("ORDERS_AMQP_URL is not set"), "{error}");
     assert_eq!(missing(&[OWNER, own], &[ServiceName::Cart]), None);
 }
@@ -248,13 +249,13 @@ fn a_password_in_the_wrong_part_of_a_url_is_refused_and_not_shown() {
 }
 
 #[test]
-fn another_server_is_another_server() {
+fn servers_are_compared_by_host_and_port() {
     assert!(same_server("postgres://a:b@host/prost", "postgres://c@host:5432/analytics"));
     assert!(!same_server("postgres://a@host/prost", "postgres://a@host:5433/prost"));
     assert!(!same_server("postgres://a@host/prost", "postgres://a@other/prost"));
 }
 
-/// The documented variables, with their defaults. `<SERVICE>` stands for each.
+/// The documented variables, with their defaults. `<SERVICE>` is expanded to every service.
 fn documented() -> BTreeMap<String, String> {
     let text = include_str!("../../../../docs/configuration.md");
     let mut variables = BTreeMap::new();
@@ -275,25 +276,25 @@ fn documented() -> BTreeMap<String, String> {
 }
 
 #[test]
-fn the_documentation_lists_what_is_read_and_nothing_else() {
+fn the_documentation_lists_exactly_the_variables_that_are_read() {
     let settings = settings(&[]).unwrap();
     let mut read = settings.env.asked();
     read.extend(["NO_COLOR", "PROST_DATA_DIR"].map(str::to_owned)); // read by the command line and by terminals
     let documented: BTreeSet<String> = documented().into_keys().collect();
     let missing: Vec<&String> = read.difference(&documented).collect();
-    let idle: Vec<&String> = documented.difference(&read).collect();
+    let unread: Vec<&String> = documented.difference(&read).collect();
     assert!(
-        missing.is_empty() && idle.is_empty(),
-        "not in docs/configuration.md: {missing:?}; read by nobody: {idle:?}"
+        missing.is_empty() && unread.is_empty(),
+        "not in docs/configuration.md: {missing:?}; never read: {unread:?}"
     );
 }
 
 #[test]
-fn the_documented_defaults_are_the_defaults() {
-    let apart = ["RUST_LOG", "NO_COLOR", "PROST_DATA_DIR"];
+fn the_documented_defaults_match_the_code() {
+    let skipped = ["RUST_LOG", "NO_COLOR", "PROST_DATA_DIR"];
     let set: Vec<(String, String)> = documented()
         .into_iter()
-        .filter(|(name, default)| !default.is_empty() && !apart.contains(&name.as_str()))
+        .filter(|(name, default)| !default.is_empty() && !skipped.contains(&name.as_str()))
         .filter(|(name, _)| !name.ends_with("_PORT"))
         .collect();
     let variables: Vec<(&str, &str)> = set.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();

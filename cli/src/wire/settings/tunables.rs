@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn a_payment_never_outlives_the_hold() {
+    fn the_payment_deadline_must_be_shorter_than_the_stock_reservation() {
         let error = refusal(&[("ORDERS_PAYMENT_DEADLINE_S", "3600")]);
         assert_eq!(
             error,
@@ -284,20 +284,20 @@ mod tests {
         let error = refusal(&[("PRODUCTS_HOLD_S", "600")]);
         assert!(error.starts_with("ORDERS_PAYMENT_DEADLINE_S"), "{error}");
         let both = [("PRODUCTS_HOLD_S", "7200"), ("ORDERS_PAYMENT_DEADLINE_S", "3600")];
-        let tunables = Tunables::from_env(&Env::map(both)).expect("in order");
+        let tunables = Tunables::from_env(&Env::map(both)).expect("valid");
         assert_eq!(tunables.products.hold_for, Duration::from_secs(7200));
         assert_eq!(tunables.orders.payment_deadline, Duration::from_secs(3600));
     }
 
     #[test]
-    fn what_depends_on_each_other_is_checked() {
+    fn related_settings_are_checked_against_each_other() {
         assert!(refusal(&[("PAYMENTS_CALL_TIMEOUT_S", "15")]).contains("PAYMENTS_LEASE_S (15)"));
         assert!(refusal(&[("EVENTS_KEPT_DAYS", "31")]).starts_with("IDEMPOTENCY_RECORDS_KEPT_DAYS"));
         assert!(refusal(&[("ORDERS_UNDO_PATIENCE_S", "301")]).contains("ORDERS_UNDO_PATIENCE_MAX_S (300)"));
     }
 
     #[test]
-    fn answers_to_keys_are_kept_for_a_day_at_most() {
+    fn idempotency_keys_are_kept_for_at_most_a_day() {
         let error = refusal(&[("IDEMPOTENCY_KEYS_KEPT_H", "25")]);
         assert!(error.starts_with("IDEMPOTENCY_KEYS_KEPT_H=\"25\"") && error.contains("at most 24"), "{error}");
         for hours in ["24", "1"] {
@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_without_sense_are_refused() {
+    fn malformed_and_out_of_range_values_are_refused() {
         for (variable, value) in [
             ("PRODUCTS_HOLD_S", "0"),
             ("CART_ABANDONED_AFTER_S", "-1"),
