@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_hears_what_is_as_in_the_topology() {
+    fn consumers_match_the_topology() {
         for kind in [
             Kind::CheckoutInitiated,
             Kind::OrderPlaced,

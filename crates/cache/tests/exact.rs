@@ -127,12 +127,12 @@ impl Drop for PrivateRedis {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn in_process_reads_are_never_older_than_an_answer() {
+async fn in_process_reads_are_never_older_than_an_acknowledged_write() {
     race(vec![Shop::new(trusted())], 300).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn two_processes_with_one_redis_read_what_the_other_answered() {
+async fn two_processes_sharing_redis_see_each_others_acknowledged_writes() {
     let url = testkit::redis_url().await;
     let namespace = Uuid::new_v4().to_string();
     let process = || Backend::redis(&url, &namespace).unwrap();
@@ -142,7 +142,7 @@ async fn two_processes_with_one_redis_read_what_the_other_answered() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_redis_that_is_flushed_and_killed_costs_time_only() {
+async fn flushing_and_killing_redis_causes_no_stale_reads() {
     let redis = PrivateRedis::start().await;
     let url = redis.0.url().unwrap();
     let shop = Shop::new(Backend::redis(&url, "shop").unwrap());
@@ -160,7 +160,7 @@ async fn a_redis_that_is_flushed_and_killed_costs_time_only() {
 }
 
 #[tokio::test]
-async fn a_hit_asks_nobody_and_a_change_is_seen_at_once() {
+async fn a_hit_skips_the_loader_and_a_change_is_visible_at_once() {
     let redis = Backend::redis(&testkit::redis_url().await, &Uuid::new_v4().to_string()).unwrap();
     for backend in [trusted(), redis] {
         let shop = Shop::new(backend);
@@ -179,7 +179,7 @@ async fn a_hit_asks_nobody_and_a_change_is_seen_at_once() {
 }
 
 #[tokio::test]
-async fn processes_share_what_lies_in_redis() {
+async fn processes_share_entries_in_redis() {
     let (url, namespace) = (testkit::redis_url().await, Uuid::new_v4().to_string());
     let one = Shop::new(Backend::redis(&url, &namespace).unwrap());
     eventually(SOON, async || {
@@ -196,7 +196,7 @@ async fn processes_share_what_lies_in_redis() {
 }
 
 #[tokio::test]
-async fn during_a_change_readers_go_past_the_cache() {
+async fn readers_bypass_the_cache_during_a_change() {
     let shop = Shop::new(trusted());
     let change = shop.backend.changing(vec![Tag::one(shop.id)]).await;
     shop.read().await;
@@ -209,7 +209,7 @@ async fn during_a_change_readers_go_past_the_cache() {
 }
 
 #[tokio::test]
-async fn of_many_at_once_one_loads() {
+async fn concurrent_misses_load_once() {
     let shop = Arc::new(Shop::new(trusted()));
     let readers: Vec<_> = (0..50)
         .map(|_| {
@@ -226,7 +226,7 @@ async fn of_many_at_once_one_loads() {
 }
 
 #[tokio::test]
-async fn without_trust_nothing_is_cached_and_a_new_trust_starts_empty() {
+async fn an_untrusted_region_caches_nothing_and_starts_empty_when_trusted_again() {
     let shop = Shop::new(Backend::in_process());
     let loads = || shop.loads.load(Ordering::SeqCst);
     shop.read().await;
@@ -248,7 +248,7 @@ async fn without_trust_nothing_is_cached_and_a_new_trust_starts_empty() {
 }
 
 #[tokio::test]
-async fn an_error_is_not_kept() {
+async fn errors_are_not_cached() {
     let shop = Shop::new(trusted());
     let tags = [Tag::one(shop.id)];
     let failing = shop.cache.get_or_load(shop.id, &tags, async || Err::<u64, _>("away"));

@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn an_envelope_has_the_fields_that_are_promised() {
+    fn an_envelope_has_the_documented_fields() {
         let cause = draft().envelope.event_id;
         let envelope = draft().caused_by(cause).envelope;
         let sent = serde_json::to_value(&envelope).expect("JSON");
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn what_this_release_cannot_read_says_what_it_is() {
+    fn an_unknown_event_type_or_version_is_named_in_the_error() {
         let unknown = Envelope { version: "99".to_owned(), ..draft().envelope };
         let error = unknown.decode::<CartCleared>().expect_err("nobody reads it").to_string();
         assert!(error.starts_with("unknown version `99` of event `CartCleared`: this release reads 1;"), "{error}");

@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_browser_gets_the_language_it_likes_best_of_those_spoken() {
+    fn accept_language_selects_the_preferred_supported_language() {
         for (header, language) in [
             ("de-AT,de;q=0.9,en;q=0.8", Some(Language::German)),
             ("fr-FR, en;q=0.5, de;q=0.7", Some(Language::German)),
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_spoken_is_english() {
+    fn an_unsupported_language_falls_back_to_english() {
         let read = |tag: &str| serde_json::from_value::<Language>(serde_json::json!(tag)).unwrap();
         assert_eq!(["de", "DE-ch", "en", "fr", ""].map(read).map(Language::as_str), ["de", "de", "en", "en", "en"]);
         assert_eq!(serde_json::to_value(Language::German).unwrap(), "de");

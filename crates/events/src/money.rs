@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_in_place_of_money_is_told_how_money_is_written() {
+    fn a_bare_number_is_refused_with_the_expected_format() {
         let error = serde_json::from_str::<Money>("12.99").unwrap_err().to_string();
         assert!(error.contains(r#"expected money such as {"amount": "12.99", "currency": "EUR"}"#), "{error}");
     }

@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn every_binding_is_published_by_somebody() {
+    fn every_binding_has_a_publisher() {
         for queue in QUEUES {
             for key in queue.routing_keys {
                 let published =

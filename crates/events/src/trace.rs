@@ -78,7 +78,7 @@ mod tests {
     const GIVEN: &str = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
     #[test]
-    fn it_travels_as_it_came() {
+    fn a_valid_traceparent_round_trips() {
         let parsed: TraceParent = GIVEN.parse().unwrap();
         assert_eq!(parsed.to_string(), GIVEN);
         assert_eq!(parsed.trace_id(), "4bf92f3577b34da6a3ce929d0e0e4736");
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_else_is_one() {
+    fn an_invalid_traceparent_is_refused() {
         for odd in [
             "",
             "00",

@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whatever_a_message_holds_it_can_be_looked_at() {
+    fn a_dead_letter_with_any_body_can_be_inspected() {
         let id = Uuid::now_v7();
         let whole = BodyFields::extract(&format!(
             r#"{{"event_id": "{id}", "event_type": "OrderPlaced", "correlation_id": 7}}"#

@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_said_about_a_message_can_be_kept_whatever_it_quotes() {
+    fn a_failure_reason_is_storable_whatever_it_quotes() {
         assert_eq!(sanitise("unknown event `Ünknown`"), "unknown event `Ünknown`");
         assert_eq!(sanitise("a\0b"), "a\u{fffd}b");
         for endless in ["é".repeat(5_000), "\0".repeat(5_000), format!("x{}", "🫖".repeat(5_000))] {

@@ -114,13 +114,13 @@ mod tests {
     }
 
     #[test]
-    fn where_walks_are_quick_the_next_one_is_whole_at_once() {
+    fn fast_scans_are_always_full_scans() {
         let (mark, now) = after(100, QUICK, Instant::now());
         assert_eq!(mark.begin(now).from, None);
     }
 
     #[test]
-    fn where_walks_are_slow_they_begin_where_others_came_a_while_ago() {
+    fn slow_scans_start_at_a_mark_five_to_ten_seconds_old() {
         let (mark, now) = after(100, SLOW, Instant::now());
         let from = mark.begin(now).from.expect("a mark");
         let lag = (9_900 - from) / 100;
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn slow_walks_from_the_very_beginning_take_a_sixth_of_the_time() {
+    fn slow_full_scans_take_a_sixth_of_the_time() {
         let mut mark = LowWater::new(Instant::now());
         let begin = Instant::now();
         let mut whole = 0;
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn however_slow_a_walk_from_the_very_beginning_is_the_next_one_comes_soon() {
+    fn the_delay_after_a_slow_full_scan_is_capped() {
         let (mut mark, now) = after(100, QUICK, Instant::now());
         let whole = mark.begin(now);
         assert_eq!(whole.from, None);
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn after_a_walk_that_failed_the_next_one_is_whole_and_after_one_that_took_too_long_short() {
+    fn a_failed_full_scan_is_repeated_and_a_timed_out_one_is_postponed() {
         let (mut mark, now) = after(100, QUICK, Instant::now());
         let failed = mark.begin(now);
         assert_eq!((failed.from, mark.begin(now).from), (None, None));
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_walk_from_the_very_beginning_could_not_carry_is_found_by_the_next_ones() {
+    fn later_scans_resume_where_a_truncated_full_scan_ended() {
         let (mut mark, now) = after(100, QUICK, Instant::now());
         let whole = mark.begin(now);
         mark.end(whole, Found::Part(7), now + SLOW);
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_queue_in_which_nothing_was_found_is_walked_whole() {
+    fn a_queue_without_a_mark_gets_a_full_scan() {
         let begin = Instant::now();
         let mut mark = LowWater::<u64>::new(begin);
         let scan = mark.begin(begin);

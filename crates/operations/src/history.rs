@@ -161,7 +161,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_queue_of_an_applied_event_is_known_by_its_name() {
+    fn the_queue_of_an_applied_event_follows_from_its_type() {
         assert_eq!(own_queue("products", "OrderPlaced").as_deref(), Some("products.orders.events.queue"));
         assert_eq!(own_queue("users", "OrderPlaced"), None);
         assert_eq!(own_queue("products", "http:POST /products"), None);

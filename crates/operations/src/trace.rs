@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn services_are_asked_about_what_comes_to_them() {
+    fn a_service_is_queried_only_for_events_that_it_subscribes_to() {
         let events = [StockReleased::ROUTING_KEY, ProductUpdated::ROUTING_KEY].map(|routing_key| {
             let (id, nil) = (Uuid::now_v7(), Uuid::nil());
             let event = serde_json::json!({

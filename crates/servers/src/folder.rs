@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_is_kept_and_closed_to_others() {
+    fn a_secret_is_persisted_and_private() {
         let folder = std::env::temp_dir().join(format!("servers-secret-{}", new_secret()));
         create(&folder).expect("create");
         let path = folder.join("password");
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_closed_parent_keeps_strangers_out() {
+    fn a_private_parent_folder_blocks_other_users() {
         let folder = std::env::temp_dir().join(format!("servers-closed-{}", new_secret()));
         let inner = folder.join("inner");
         create(&inner).expect("create");

@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_holds_more_places_than_stay_free_for_all_others() {
+    fn no_network_takes_more_than_half_of_the_available_permits() {
         let limiter = ConcurrencyLimiter::new(100);
         let mut greedy: Vec<Permit> = std::iter::from_fn(|| limiter.take(network(0))).collect();
         assert_eq!(greedy.len(), 50);

@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_service_is_for_comes_before_what_every_process_has() {
+    fn a_services_own_tags_come_before_the_common_ones() {
         let operation = |tag: Option<&str>| match tag {
             Some(tag) => PathItem::new(HttpMethod::Get, OperationBuilder::new().tag(tag)),
             None => PathItem::new(HttpMethod::Get, OperationBuilder::new()),

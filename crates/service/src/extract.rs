@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_nul_is_found_and_what_only_looks_like_one_is_not() {
+    fn a_nul_is_detected_but_an_escaped_lookalike_is_not() {
         for json in [r#""\u0000""#, r#"{"a": "b\u0000"}"#, r#""\\\u0000""#] {
             assert!(holds_nul(json.as_bytes()), "{json}");
         }

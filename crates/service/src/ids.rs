@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ids_round_trip_and_nonsense_is_refused() {
+    fn ids_round_trip_and_invalid_ones_are_refused() {
         let query = IdsQuery { ids: vec![Uuid::now_v7(), Uuid::now_v7()] };
         let json = serde_json::to_string(&query).unwrap();
         assert_eq!(serde_json::from_str::<IdsQuery<Uuid>>(&json).unwrap(), query);

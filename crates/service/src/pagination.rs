@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn every_item_has_a_cursor_where_asked_for() {
+    fn every_item_has_a_cursor_if_requested() {
         let asked = PageQuery { with_cursors: Some(true), ..PageQuery::first(2) };
         let page = Page::new(&asked, vec![1, 2, 3], |n| *n).unwrap();
         assert_eq!(page.cursors.len(), 2);
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_are_kept() {
+    fn page_size_limits_are_enforced() {
         assert_eq!(query(None, None).limit(), Ok(20));
         for limit in [i64::MIN, -1, 0, 101, i64::MAX] {
             assert_eq!(query(Some(limit), None).limit().unwrap_err().code, "validation_failed", "{limit}");

@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stranger_is_not_believed() {
+    fn forwarding_headers_of_an_untrusted_peer_are_ignored() {
         assert_eq!(client("", "203.0.113.9", &["1.2.3.4"]), "203.0.113.9");
         assert_eq!(client("10.0.0.0/8", "203.0.113.9", &["1.2.3.4"]), "203.0.113.9");
     }
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_ends_the_search() {
+    fn an_invalid_hop_ends_the_search() {
         assert_eq!(client("10.0.0.0/8", "10.1.2.3", &["1.2.3.4, unknown"]), "10.1.2.3");
         assert_eq!(client("10.0.0.0/8", "10.1.2.3", &[]), "10.1.2.3");
     }

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn newcomers_in_a_flood_do_not_each_look_through_all_addresses() {
+    fn new_addresses_in_a_flood_do_not_each_scan_the_table() {
         let (limit, now) = (limit(1), Instant::now());
         for n in 0..u32::try_from(MAX_ADDRESSES).unwrap() {
             limit.count(IpAddr::V4(n.into()), now);

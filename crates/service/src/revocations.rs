@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_update_releases_those_who_wait_for_it() {
+    async fn an_update_wakes_its_waiters() {
         let revocations = Revocations::default();
         revocations.expect_update();
         let mut waiting = Box::pin(revocations.current());

@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn knows_what_it_waits_for() {
+    async fn lists_the_tasks_that_are_still_running() {
         let shutdown = Shutdown::new();
         let token = shutdown.token();
         shutdown.spawn("done", async {});

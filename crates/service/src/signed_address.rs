@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn what_one_of_us_says_is_believed_during_a_rotation_too() {
+    fn a_signed_address_is_accepted_during_a_key_rotation() {
         let request = CorrelationId::new();
         let said = AddressSigner::new([OLD].into_iter()).sign_address(client(), request);
         assert_eq!(heard(&AddressSigner::new([NEW, OLD].into_iter()), &said, request), Some(client()));
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_else_is() {
+    fn an_address_without_a_valid_signature_is_ignored() {
         let (address_signer, request) = (AddressSigner::new([NEW].into_iter()), CorrelationId::new());
         let said = address_signer.sign_address(client(), request);
         assert_eq!(heard(&address_signer, &said, CorrelationId::new()), None, "of another request");

@@ -42,7 +42,7 @@ async fn a_statement_that_does_not_fit_is_named() {
 
 #[tokio::test]
 #[should_panic(expected = "statements that do not fit the schema:\nALL: returns every column")]
-async fn a_statement_that_returns_whatever_a_table_has_is_named() {
+async fn a_statement_that_returns_all_columns_is_named() {
     let deploy = foundation_with("products", "catalog", "CREATE TABLE shelf (id integer)");
     let database = TestDatabase::new(&[deploy]).await;
     let statements = [
@@ -63,7 +63,7 @@ async fn a_virtual_host_is_fresh_and_gone_after_its_test() {
 }
 
 #[tokio::test]
-async fn a_private_server_comes_back_with_its_data() {
+async fn a_private_server_restarts_with_its_data() {
     let server = PrivatePostgres::start().await;
     let database = server.database(&[foundation_with("products", "catalog", "CREATE TABLE kept (id integer)")]).await;
     database.owner().await.batch_execute("INSERT INTO catalog.kept VALUES (1)").await.expect("insert");

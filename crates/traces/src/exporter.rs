@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn services_are_told_apart_whatever_they_are_called() {
+    fn services_have_distinct_names_whatever_name_is_configured() {
         assert_eq!(name_of("orders", None), "prost-orders");
         assert_eq!(name_of("orders", Some("unknown_service:prost")), "prost-orders");
         assert_eq!(name_of("orders", Some("tea")), "tea-orders");

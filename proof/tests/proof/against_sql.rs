@@ -44,7 +44,7 @@ struct Both {
 }
 
 #[tokio::test]
-async fn the_model_and_postgresql_hold_the_same_after_every_step() {
+async fn the_model_and_postgresql_agree_after_every_step() {
     let test = TestDatabase::new(&SCHEMAS.map(|(service, schema)| foundation_with(service, schema, ""))).await;
     let databases: Vec<Database> = SCHEMAS.iter().map(|(service, schema)| test.database(service, schema)).collect();
     let owner = Arc::new(test.owner().await);

@@ -10,7 +10,7 @@ const MOST_SEEDS: u64 = 2_000;
 const ONCE_BROKEN: &[u64] = &[];
 
 #[test]
-fn thousands_of_shops_end_well() {
+fn thousands_of_random_shops_keep_the_invariants() {
     let (mut sagas, mut sold, mut faults) = (0, 0, 0);
     for seed in ONCE_BROKEN.iter().copied().chain(0..8_000) {
         match simulate(seed, None) {
@@ -30,7 +30,7 @@ fn thousands_of_shops_end_well() {
 }
 
 #[test]
-fn a_seed_plays_the_same_again() {
+fn a_seed_is_reproducible() {
     assert_eq!(simulate(7, None).expect("ends well"), simulate(7, None).expect("ends well"));
 }
 
@@ -51,24 +51,24 @@ macro_rules! noticed {
 }
 
 noticed! {
-    consumers_without_records_are_noticed: NoIdempotencyRecord;
-    acknowledging_before_the_commit_is_noticed: AcknowledgeBeforeCommit;
-    failures_recorded_as_processed_are_noticed: FailureRecordedAsProcessed;
-    a_poison_that_takes_its_batch_is_noticed: PoisonTakesItsBatch;
-    deleting_before_the_confirm_is_noticed: DeleteBeforeConfirm;
-    publishing_before_the_commit_is_noticed: PublishBeforeCommit;
-    events_in_a_second_transaction_are_noticed: EventsInASecondTransaction;
-    granting_more_than_there_is_is_noticed: NoStockCondition;
-    stock_decided_without_a_lock_is_noticed: NoRowLock;
-    a_release_without_trace_is_noticed: NoStockTombstone;
-    a_refund_without_trace_is_noticed: NoPaymentTombstone;
-    charges_without_a_key_are_noticed: ChargeWithoutKey;
-    refunds_without_a_key_are_noticed: RefundWithoutKey;
-    silence_taken_for_a_decline_is_noticed: SilenceIsADecline;
-    undos_in_forward_order_are_noticed: UndoneInForwardOrder;
-    a_cancellation_without_refund_is_noticed: CancelledWithoutRefund;
-    a_cart_that_is_not_frozen_is_noticed: CartNotFrozen;
-    an_ignored_usage_limit_is_noticed: NoUsageLimit;
-    a_use_released_twice_is_noticed: UseReleasedTwice;
-    a_cancelled_order_that_keeps_its_use_is_noticed: CancelledKeepsUse;
+    a_missing_idempotency_record_is_detected: NoIdempotencyRecord;
+    acknowledging_before_the_commit_is_detected: AcknowledgeBeforeCommit;
+    failures_recorded_as_processed_are_detected: FailureRecordedAsProcessed;
+    dead_lettering_a_whole_batch_is_detected: PoisonTakesItsBatch;
+    deleting_before_the_confirm_is_detected: DeleteBeforeConfirm;
+    publishing_before_the_commit_is_detected: PublishBeforeCommit;
+    events_in_a_second_transaction_are_detected: EventsInASecondTransaction;
+    reserving_unavailable_stock_is_detected: NoStockCondition;
+    reserving_stock_without_a_lock_is_detected: NoRowLock;
+    a_release_without_a_tombstone_is_detected: NoStockTombstone;
+    a_refund_without_a_tombstone_is_detected: NoPaymentTombstone;
+    charges_without_a_key_are_detected: ChargeWithoutKey;
+    refunds_without_a_key_are_detected: RefundWithoutKey;
+    treating_a_timeout_as_a_decline_is_detected: SilenceIsADecline;
+    compensations_in_forward_order_are_detected: UndoneInForwardOrder;
+    a_cancellation_without_refund_is_detected: CancelledWithoutRefund;
+    a_cart_that_is_not_frozen_is_detected: CartNotFrozen;
+    an_ignored_usage_limit_is_detected: NoUsageLimit;
+    a_use_released_twice_is_detected: UseReleasedTwice;
+    a_cancelled_order_that_keeps_its_use_is_detected: CancelledKeepsUse;
 }

@@ -13,7 +13,7 @@ use stateright::{Checker, HasDiscoveries, Model};
 const STATES: usize = 400_000;
 
 #[test]
-fn every_promise_holds_in_every_order_of_events() {
+fn every_invariant_holds_in_every_interleaving() {
     for shop in small_shops(None) {
         let name = shop.name;
         let checked = shop.checker().threads(2).target_state_count(STATES * 5 / 8).spawn_bfs().join();
@@ -49,7 +49,7 @@ fn a_limited_code_is_correct_in_all_states_and_each_of_its_mistakes_is_found() {
 
 /// Every state is kept for it, with all ways into it: so two orders have one trouble at a time.
 #[test]
-fn from_every_state_everything_can_still_end_well() {
+fn a_valid_final_state_is_reachable_from_every_state() {
     let troubles = [
         Budget { faults: 1, deadlines: 0, commands: 0 },
         Budget { faults: 0, deadlines: 1, commands: 0 },

@@ -16,7 +16,7 @@ use serde_json::{Map, Value, json};
 
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
-fn the_committed_document_is_that_of_the_code() {
+fn the_committed_document_is_up_to_date() {
     let made = serde_json::to_string_pretty(&made::document()).unwrap() + "\n";
     if std::env::var_os("UPDATE_SCHEMA").is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/asyncapi.json");
@@ -52,7 +52,7 @@ fn the_document_is_asyncapi_3() {
 }
 
 #[test]
-fn references_lead_somewhere_and_nothing_is_left_over() {
+fn every_reference_resolves_and_no_component_is_unused() {
     fn references<'a>(value: &'a Value, found: &mut BTreeSet<&'a str>) {
         match value {
             Value::Object(fields) => {
@@ -106,7 +106,7 @@ fn every_event_key_and_queue_is_described_and_no_other() {
 /// Removes or changes the type of every field of every event. The schema must accept exactly what the code
 /// deserialises.
 #[test]
-fn schemas_take_what_the_code_takes_and_nothing_else() {
+fn schemas_accept_exactly_what_the_code_accepts() {
     let mut compared = Compared { document: committed(), values: 0 };
     visit_events(&mut compared);
     assert!(compared.values > 1_000, "only {} values were compared", compared.values);

@@ -19,7 +19,7 @@ Schemas and examples. Every message is an [Envelope](#envelope), and each event'
 
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
-fn the_committed_event_reference_is_that_of_the_code() {
+fn the_committed_event_reference_is_up_to_date() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/events.md");
     let page = page(&made::document());
     if std::env::var_os("UPDATE_SCHEMA").is_some() {

@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn the_owner_is_named_or_stands_in_for_the_roles() {
+    fn the_owner_is_named_or_replaces_the_roles() {
         assert_eq!(Roles::Unrecorded.substitute(MEMBERSHIP), NAMED_MEMBERSHIP);
         let sql = format!("{MEMBERSHIP}; TO prost_cart; a <> 'prost_gateway' OR b <> 'prost_' || found.service THEN");
         let expected = "NULL; TO pg_database_owner; a <> messaging.caller_role() OR b <> messaging.caller_role() THEN";

@@ -84,7 +84,7 @@ async fn ask_while_busy(
 }
 
 #[tokio::test]
-async fn a_caller_who_is_alone_waits_for_nobody() {
+async fn a_single_caller_is_served_without_delay() {
     let (batcher, batches) = doubling(&Arc::new(Semaphore::new(100)));
     assert_eq!(batcher.submit(1).await, Ok(2));
     assert_eq!(batcher.submit(2).await, Ok(4));
@@ -92,7 +92,7 @@ async fn a_caller_who_is_alone_waits_for_nobody() {
 }
 
 #[tokio::test]
-async fn those_who_come_meanwhile_are_the_next_batch() {
+async fn callers_that_arrive_during_a_batch_form_the_next_batch() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let answers = ask_while_busy(&batcher, &batches, &permits, &[1, 2, 3]).await;
@@ -101,7 +101,7 @@ async fn those_who_come_meanwhile_are_the_next_batch() {
 }
 
 #[tokio::test]
-async fn one_who_spoils_a_batch_fails_alone() {
+async fn an_item_that_fails_its_batch_fails_alone() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let answers = ask_while_busy(&batcher, &batches, &permits, &[1, POISON, 3]).await;
@@ -113,7 +113,7 @@ async fn one_who_spoils_a_batch_fails_alone() {
 }
 
 #[tokio::test]
-async fn in_an_outage_nobody_is_tried_twice() {
+async fn items_are_not_retried_singly_during_an_outage() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let answers = ask_while_busy(&batcher, &batches, &permits, &[1, OUTAGE, 3]).await;
@@ -122,7 +122,7 @@ async fn in_an_outage_nobody_is_tried_twice() {
 }
 
 #[tokio::test]
-async fn one_who_would_have_to_wait_keeps_nobody_waiting() {
+async fn an_item_that_would_block_runs_alone_without_delaying_its_batch() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let answers = ask_while_busy(&batcher, &batches, &permits, &[1, BUSY, 3]).await;
@@ -131,14 +131,14 @@ async fn one_who_would_have_to_wait_keeps_nobody_waiting() {
 }
 
 #[tokio::test]
-async fn work_that_panics_is_told_and_the_next_goes_on() {
+async fn a_panic_returns_an_error_and_the_next_batch_runs() {
     let (batcher, _) = doubling(&Arc::new(Semaphore::new(100)));
     assert_eq!(batcher.submit(BOMB).await, Err(Refusal::from(Error::Panicked)));
     assert_eq!(batcher.submit(4).await, Ok(8));
 }
 
 #[tokio::test]
-async fn a_caller_who_goes_away_tears_nothing() {
+async fn a_cancelled_caller_does_not_abort_its_running_batch() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let caller = batcher.clone();
@@ -153,7 +153,7 @@ async fn a_caller_who_goes_away_tears_nothing() {
 }
 
 #[tokio::test]
-async fn a_caller_who_goes_before_his_turn_is_not_served_and_the_line_has_an_end() {
+async fn the_queue_is_bounded_and_skips_cancelled_callers() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
     let first = batcher.clone();

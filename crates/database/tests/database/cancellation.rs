@@ -62,7 +62,7 @@ async fn write(database: &Database, id: i32) -> Result<(), Error> {
 }
 
 #[tokio::test]
-async fn a_read_dropped_at_any_await_leaves_a_sound_pool() {
+async fn a_read_dropped_at_any_await_leaves_the_pool_usable() {
     let (db, database) = pool_of_one().await;
     let owner = db.owner().await;
     for times in 0.. {
@@ -79,7 +79,7 @@ async fn a_read_dropped_at_any_await_leaves_a_sound_pool() {
 }
 
 #[tokio::test]
-async fn a_write_dropped_at_any_await_is_whole_or_absent() {
+async fn a_write_dropped_at_any_await_is_atomic() {
     let (db, database) = pool_of_one().await;
     let owner = db.owner().await;
     for times in 0.. {
@@ -101,7 +101,7 @@ async fn a_write_dropped_at_any_await_is_whole_or_absent() {
 
 /// Drops the write's own task at each await point, as happens when the runtime shuts down.
 #[tokio::test]
-async fn a_transaction_torn_from_inside_leaves_nothing() {
+async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
     let (db, database) = pool_of_one().await;
     let owner = db.owner().await;
     for times in 0.. {
@@ -160,7 +160,7 @@ async fn the_statement_of_a_dropped_read_ends_in_the_server_within_a_second() {
 }
 
 #[tokio::test]
-async fn the_relay_is_nudged_even_if_the_writer_is_gone() {
+async fn the_relay_is_woken_even_if_the_writer_is_dropped() {
     let (_db, database) = pool_of_one().await;
     let writer = database.clone();
     let dropped = polled(1, async move {

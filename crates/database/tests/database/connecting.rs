@@ -150,7 +150,7 @@ async fn pgbouncer_works_in_session_mode_and_is_refused_in_transaction_mode() {
 }
 
 #[tokio::test]
-async fn the_slots_of_a_server_exclude_the_reserved_ones() {
+async fn the_connection_limit_excludes_reserved_slots() {
     let db = TestDatabase::new(&[foundation_with("users", "users", "")]).await;
     let sql = "SELECT current_setting('max_connections')::int";
     let most: i32 = connect(db.owner_url()).await.query_one(sql, &[]).await.expect("ask").get(0);

@@ -31,7 +31,7 @@ async fn pending(db: &Connection) -> i64 {
 }
 
 #[tokio::test]
-async fn what_is_recorded_is_handed_over_byte_for_byte_and_nobody_else_claims_it() {
+async fn recorded_events_are_handed_over_unchanged_and_cannot_be_claimed() {
     let (_db, database, mut fresh) = with_relay().await;
     let drafts = [draft(), draft()];
     let bodies = drafts.each_ref().map(|draft| serde_json::to_string(&draft.envelope).expect("JSON"));
@@ -67,7 +67,7 @@ async fn nothing_is_handed_over_before_its_commit() {
 }
 
 #[tokio::test]
-async fn nothing_is_handed_over_of_a_transaction_that_failed() {
+async fn events_of_a_failed_transaction_are_not_handed_over() {
     let (_db, database, mut fresh) = with_relay().await;
     let failed: Result<(), Error> = database
         .write(|tx| {
@@ -82,7 +82,7 @@ async fn nothing_is_handed_over_of_a_transaction_that_failed() {
 }
 
 #[tokio::test]
-async fn nothing_is_handed_over_of_what_went_back_to_a_savepoint() {
+async fn events_rolled_back_to_a_savepoint_are_not_handed_over() {
     let (_db, database, mut fresh) = with_relay().await;
     let kept = draft();
     let id = kept.envelope.event_id;
@@ -101,7 +101,7 @@ async fn nothing_is_handed_over_of_what_went_back_to_a_savepoint() {
 }
 
 #[tokio::test]
-async fn what_is_released_is_due_at_once() {
+async fn released_events_are_due_at_once() {
     let (_db, database, mut fresh) = with_relay().await;
     let recorded = record(&database, 2).await;
     fresh.close();
@@ -115,7 +115,7 @@ async fn what_is_released_is_due_at_once() {
 }
 
 #[tokio::test]
-async fn what_its_process_did_not_send_is_due_within_five_seconds_and_its_lease_is_over() {
+async fn unsent_events_lose_their_lease_and_are_due_within_five_seconds() {
     let (db, database, mut fresh) = with_relay().await;
     let recorded = record(&database, 3).await;
     let events = handed_over(&mut fresh);
@@ -135,7 +135,7 @@ async fn what_its_process_did_not_send_is_due_within_five_seconds_and_its_lease_
 }
 
 #[tokio::test]
-async fn once_the_relay_is_gone_rows_are_due_at_once() {
+async fn rows_are_due_at_once_after_the_relay_stops() {
     let (_db, database, fresh) = with_relay().await;
     drop(fresh);
     let recorded = record(&database, 1).await;
@@ -144,7 +144,7 @@ async fn once_the_relay_is_gone_rows_are_due_at_once() {
 }
 
 #[tokio::test]
-async fn a_second_relay_takes_the_place_of_the_first() {
+async fn a_second_relay_replaces_the_first() {
     let (_db, database, mut first) = with_relay().await;
     let mut second = database.start_handover();
     let recorded = record(&database, 1).await;
@@ -154,7 +154,7 @@ async fn a_second_relay_takes_the_place_of_the_first() {
 
 /// Events that do not fit in the channel still have their outbox rows.
 #[tokio::test]
-async fn when_there_is_no_more_room_the_outbox_is_the_way() {
+async fn events_fall_back_to_the_outbox_when_the_channel_is_full() {
     const EVENTS: usize = 4_500;
     let (db, database, mut fresh) = with_relay().await;
     record(&database, EVENTS).await;

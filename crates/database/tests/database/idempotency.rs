@@ -41,7 +41,7 @@ async fn until_somebody_waits(owner: &Client) {
 }
 
 #[tokio::test]
-async fn a_second_claim_gets_nothing_and_another_service_gets_its_own() {
+async fn an_event_is_claimed_once_per_service() {
     let (_db, database) = orders().await;
     let (id, other) = (EventId::new(), EventId::new());
     let connection = database.write_autocommit().await.expect("connect");
@@ -52,14 +52,14 @@ async fn a_second_claim_gets_nothing_and_another_service_gets_its_own() {
 }
 
 #[tokio::test]
-async fn two_copies_in_one_batch_are_one() {
+async fn duplicates_in_one_batch_are_claimed_once() {
     let (_db, database) = orders().await;
     let id = EventId::new();
     assert_eq!(claim(&database.write_autocommit().await.expect("connect"), &[id, id, id]).await, [id]);
 }
 
 #[tokio::test]
-async fn a_copy_that_another_replica_handles_is_waited_for() {
+async fn a_claim_waits_for_a_replica_that_handles_the_same_event() {
     for (end, expected) in [("COMMIT", 0), ("ROLLBACK", 1)] {
         let (db, database) = orders().await;
         let owner = db.owner().await;

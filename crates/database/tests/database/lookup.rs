@@ -61,7 +61,7 @@ impl Prices {
 }
 
 #[tokio::test]
-async fn who_ask_at_once_share_a_read_and_each_gets_its_own() {
+async fn concurrent_lookups_share_a_read_and_get_their_own_rows() {
     let prices = Prices::new().await;
     let found = join_all([2, 1, 9, 2].map(|id| prices.lookup.find(id))).await;
     assert_eq!(found, [Ok(Some(200)), Ok(Some(100)), Ok(None), Ok(Some(200))]);
@@ -69,7 +69,7 @@ async fn who_ask_at_once_share_a_read_and_each_gets_its_own() {
 }
 
 #[tokio::test]
-async fn a_read_that_hangs_neither_answers_nor_holds_up_who_asks_later() {
+async fn a_hanging_read_neither_serves_nor_blocks_later_lookups() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
     let early = prices.ask(1);
@@ -82,7 +82,7 @@ async fn a_read_that_hangs_neither_answers_nor_holds_up_who_asks_later() {
 }
 
 #[tokio::test]
-async fn a_read_goes_on_while_one_of_its_callers_is_left() {
+async fn a_read_continues_while_one_caller_remains() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
     let (gone, patient) = (prices.ask(1), prices.ask(2));
@@ -94,7 +94,7 @@ async fn a_read_goes_on_while_one_of_its_callers_is_left() {
 }
 
 #[tokio::test]
-async fn a_read_ends_in_the_server_when_its_last_caller_has_gone() {
+async fn a_read_is_cancelled_in_the_server_when_its_last_caller_is_dropped() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
     let callers = [prices.ask(1), prices.ask(2)];

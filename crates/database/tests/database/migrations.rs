@@ -31,7 +31,7 @@ async fn versions(owner: &Client, migrations: &Migrations) -> Vec<i32> {
 }
 
 #[tokio::test]
-async fn up_applies_each_once_and_remembers_it() {
+async fn up_applies_and_records_each_migration_once() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     let users = of("users", &[A, B]);
@@ -50,7 +50,7 @@ async fn up_applies_each_once_and_remembers_it() {
 }
 
 #[tokio::test]
-async fn down_goes_to_the_version_asked_for_newest_first() {
+async fn down_reverts_to_the_target_version_newest_first() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     let users = of("users", &[A, B]);
@@ -64,7 +64,7 @@ async fn down_goes_to_the_version_asked_for_newest_first() {
 }
 
 #[tokio::test]
-async fn going_down_does_not_throw_data_away_unasked() {
+async fn a_destructive_down_needs_confirmation() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     let users = of("users", &[A, B]);
@@ -138,7 +138,7 @@ async fn a_gap_in_the_numbers_is_an_error() {
 }
 
 #[tokio::test]
-async fn a_deploy_that_fails_half_way_is_undone_newest_first() {
+async fn a_deploy_that_fails_halfway_is_reverted_newest_first() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     up(&owner, &[of("users", &[A])]).await.expect("an earlier deploy");
@@ -156,7 +156,7 @@ async fn a_deploy_that_fails_half_way_is_undone_newest_first() {
 }
 
 #[tokio::test]
-async fn a_deploy_over_two_databases_is_undone_in_both() {
+async fn a_failed_deploy_over_two_databases_is_reverted_in_both() {
     let (first, second) = (TestDatabase::empty().await, TestDatabase::empty().await);
     let (left, right) = (first.owner().await, second.owner().await);
     let a = ("a", A.1, "DROP TABLE a");
@@ -181,7 +181,7 @@ async fn a_deploy_over_two_databases_is_undone_in_both() {
 }
 
 #[tokio::test]
-async fn rights_that_cannot_be_granted_undo_the_deploy() {
+async fn a_failed_grant_reverts_the_deploy() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     let service = format!("gone_{}", uuid::Uuid::new_v4().simple());
@@ -196,7 +196,7 @@ async fn rights_that_cannot_be_granted_undo_the_deploy() {
 }
 
 #[tokio::test]
-async fn a_fault_that_can_be_seen_beforehand_applies_nothing() {
+async fn a_deploy_that_fails_validation_applies_nothing() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     up(&owner, &[of("cart", &[A])]).await.expect("up");
@@ -209,7 +209,7 @@ async fn a_fault_that_can_be_seen_beforehand_applies_nothing() {
 }
 
 #[tokio::test]
-async fn an_undo_that_fails_too_is_told() {
+async fn a_failed_revert_is_reported() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     let stuck = ("stuck", "CREATE TABLE s (id integer)", "SELECT broken_down()");
@@ -219,7 +219,7 @@ async fn an_undo_that_fails_too_is_told() {
 }
 
 #[tokio::test]
-async fn of_concurrent_deploys_one_applies_and_the_others_find_it_done() {
+async fn concurrent_deploys_apply_each_migration_once() {
     let db = TestDatabase::empty().await;
     let slow = ("slow", "CREATE TABLE slow (id integer); SELECT pg_sleep(0.2)", "DROP TABLE slow");
     let deploy = [of("users", &[slow]), of("cart", &[A])];
@@ -238,7 +238,7 @@ async fn a_service_can_use_a_new_table_before_the_next_migration_runs() {
 }
 
 #[tokio::test]
-async fn a_migration_gives_way_to_a_transaction_that_locks_in_the_opposite_order() {
+async fn a_migration_yields_to_a_transaction_that_locks_in_the_opposite_order() {
     let db = TestDatabase::empty().await;
     let (owner, service) = (db.owner().await, db.owner().await);
     let create = ("create", "CREATE TABLE a (id integer); CREATE TABLE b (id integer)", "SELECT 1");
@@ -262,7 +262,7 @@ async fn a_migration_gives_way_to_a_transaction_that_locks_in_the_opposite_order
 }
 
 #[tokio::test]
-async fn a_failed_deploy_gives_the_lock_back() {
+async fn a_failed_deploy_releases_the_lock() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     up(&owner, &[of("users", &[BROKEN])]).await.expect_err("broken");
@@ -271,7 +271,7 @@ async fn a_failed_deploy_gives_the_lock_back() {
 }
 
 #[tokio::test]
-async fn a_release_does_not_go_down_over_a_newer_ones_migration() {
+async fn down_refuses_to_pass_a_migration_of_a_newer_release() {
     let db = TestDatabase::empty().await;
     let owner = db.owner().await;
     up(&owner, &[of("users", &[A, B])]).await.expect("up");
@@ -304,7 +304,7 @@ async fn the_foundation_and_messaging_go_up_down_and_up() {
 }
 
 #[tokio::test]
-async fn one_database_by_two_names_is_locked_once() {
+async fn one_database_with_two_urls_is_locked_once() {
     let db = TestDatabase::empty().await;
     let (by_one_name, by_another) = (db.owner().await, db.owner().await);
     let (one, other) = ([of("users", &[A])], [of("cart", &[A])]);

@@ -58,7 +58,7 @@ async fn statements_fit_the_schema() {
 }
 
 #[tokio::test]
-async fn what_is_published_is_what_was_recorded_byte_for_byte() {
+async fn the_published_body_equals_the_recorded_one() {
     let (db, database) = products().await;
     let draft = draft();
     let (expected, id) = (serde_json::to_string(&draft.envelope).expect("JSON"), draft.envelope.event_id);
@@ -115,7 +115,7 @@ async fn two_relays_never_claim_the_same_row() {
 }
 
 #[tokio::test]
-async fn a_relay_that_lost_its_lease_neither_deletes_nor_puts_back() {
+async fn a_relay_that_lost_its_lease_neither_deletes_nor_releases_rows() {
     let (db, database) = products().await;
     let owner = db.owner().await;
     record(&database, 3).await;
@@ -136,7 +136,7 @@ async fn a_relay_that_lost_its_lease_neither_deletes_nor_puts_back() {
 }
 
 #[tokio::test]
-async fn a_row_that_commits_late_is_claimed_although_its_number_is_low() {
+async fn a_row_that_commits_late_is_claimed_despite_its_low_sequence_number() {
     let (_db, database) = products().await;
     let early = draft();
     let early_id = early.envelope.event_id;
@@ -181,7 +181,7 @@ async fn refusals_back_off_from_100_ms_doubling_to_30_s_and_end_in_failed() {
 }
 
 #[tokio::test]
-async fn a_broker_that_is_away_does_not_count_against_the_message() {
+async fn a_broker_outage_does_not_count_as_an_attempt() {
     let (db, database) = products().await;
     let owner = db.owner().await;
     record(&database, 1).await;
@@ -196,7 +196,7 @@ async fn a_broker_that_is_away_does_not_count_against_the_message() {
 }
 
 #[tokio::test]
-async fn a_row_is_due_again_by_itself() {
+async fn a_row_becomes_due_again_after_its_retry_delay() {
     let (_db, database) = products().await;
     let ids = record(&database, 1).await;
     let connection = database.write_autocommit().await.expect("connect");

@@ -47,7 +47,7 @@ async fn make_old_partition(owner: &Client, days_ago: i32) {
 }
 
 #[tokio::test]
-async fn partitions_are_made_a_week_ahead() {
+async fn partitions_are_created_a_week_ahead() {
     let (_db, database, owner) = users().await;
     assert_eq!(days(&owner).await, (-1..=7).collect::<Vec<_>>());
     owner
@@ -62,7 +62,7 @@ async fn partitions_are_made_a_week_ahead() {
 }
 
 #[tokio::test]
-async fn a_made_partition_has_the_indexes_and_is_open_to_the_role() {
+async fn a_new_partition_has_the_indexes_and_the_roles_privileges() {
     let (_db, database, owner) = users().await;
     let sql = "SELECT count(*) AS indexes FROM pg_indexes WHERE schemaname = 'users'
                AND tablename = 'events_' || to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD')";
@@ -73,7 +73,7 @@ async fn a_made_partition_has_the_indexes_and_is_open_to_the_role() {
 }
 
 #[tokio::test]
-async fn old_partitions_are_dropped_but_none_with_an_unsent_event() {
+async fn old_partitions_are_dropped_unless_they_hold_an_unsent_event() {
     let (_db, database, owner) = users().await;
     for days_ago in [30, 31, 40, 50] {
         make_old_partition(&owner, days_ago).await;
@@ -92,7 +92,7 @@ async fn old_partitions_are_dropped_but_none_with_an_unsent_event() {
 }
 
 #[tokio::test]
-async fn events_of_a_day_without_partition_are_kept_and_find_their_day_later() {
+async fn events_without_a_partition_are_kept_and_moved_to_it_later() {
     let (_db, database, owner) = users().await;
     owner
         .batch_execute(

@@ -37,7 +37,7 @@ async fn open(tx: &Transaction) -> Result<(), Error> {
 }
 
 #[tokio::test]
-async fn the_last_statements_take_the_commit_with_them() {
+async fn the_last_statements_are_sent_with_the_commit() {
     let (_db, database) = one_connection().await;
     let after = database
         .write_opening(|tx| {
@@ -55,7 +55,7 @@ async fn the_last_statements_take_the_commit_with_them() {
 }
 
 #[tokio::test]
-async fn one_of_the_last_statements_that_fails_takes_all_back() {
+async fn a_failing_last_statement_rolls_everything_back() {
     let (_db, database) = one_connection().await;
     for failing in [0, 1, 2] {
         let result: Result<_, Error> = database
@@ -77,7 +77,7 @@ async fn one_of_the_last_statements_that_fails_takes_all_back() {
 
 /// The unsent statement never reaches the server, which would otherwise commit the others.
 #[tokio::test]
-async fn one_of_the_last_statements_that_cannot_be_sent_takes_all_back() {
+async fn a_last_statement_that_cannot_be_sent_rolls_everything_back() {
     let (_db, database) = one_connection().await;
     for unsendable in [0, 1, 2] {
         let result: Result<_, Error> = database
@@ -98,7 +98,7 @@ async fn one_of_the_last_statements_that_cannot_be_sent_takes_all_back() {
 
 /// Batch transactions force index plans however they are opened. Other transactions keep the default planner settings.
 #[tokio::test]
-async fn only_batches_are_planned_by_the_indexes() {
+async fn only_batch_transactions_force_index_plans() {
     const ASK: &str = "SELECT current_setting('plan_cache_mode') || ' ' || current_setting('enable_seqscan') AS plans";
     let (_db, database) = one_connection().await;
     let asked = |row: database::Row| row.get::<_, String>("plans");
@@ -112,7 +112,7 @@ async fn only_batches_are_planned_by_the_indexes() {
 }
 
 #[tokio::test]
-async fn work_that_passes_over_an_error_of_its_last_statements_is_told_of_it() {
+async fn ignoring_an_error_of_the_last_statements_fails_the_transaction() {
     let (_db, database) = one_connection().await;
     let result: Result<bool, Error> = database
         .write_opening(|tx| {
@@ -127,7 +127,7 @@ async fn work_that_passes_over_an_error_of_its_last_statements_is_told_of_it() {
 }
 
 #[tokio::test]
-async fn where_something_follows_the_work_the_last_statements_leave_the_commit_to_it() {
+async fn the_last_statements_do_not_commit_in_a_plain_write() {
     let (_db, database) = one_connection().await;
     let result: Result<(), Error> = database
         .write(|tx| {
@@ -142,7 +142,7 @@ async fn where_something_follows_the_work_the_last_statements_leave_the_commit_t
 }
 
 #[tokio::test]
-async fn work_that_never_opens_its_transaction_leaves_nothing_behind() {
+async fn a_transaction_that_is_never_opened_writes_nothing() {
     let (_db, database) = one_connection().await;
     let nothing: Result<i32, Error> = database.write_opening(|_| Box::pin(async { Ok(7) })).await;
     assert_eq!(nothing.expect("nothing to commit"), 7);
@@ -150,7 +150,7 @@ async fn work_that_never_opens_its_transaction_leaves_nothing_behind() {
 }
 
 #[tokio::test]
-async fn a_part_that_more_follows_is_taken_back_with_the_rest() {
+async fn statements_in_before_more_roll_back_with_the_rest() {
     let (_db, database) = one_connection().await;
     let write = |second| {
         database.write_opening(move |tx| {
@@ -170,7 +170,7 @@ async fn a_part_that_more_follows_is_taken_back_with_the_rest() {
 
 /// PostgreSQL enables JIT by default, and compiles a statement on every call if it looks expensive.
 #[tokio::test]
-async fn no_batch_is_compiled_whatever_the_server_prefers() {
+async fn batch_transactions_disable_jit_whatever_the_server_setting() {
     let (db, database) = one_connection().await;
     let as_it_comes = "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET jit = on', current_database()); END $$";
     db.owner().await.batch_execute(as_it_comes).await.expect("the owner may");

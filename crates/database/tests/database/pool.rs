@@ -22,7 +22,7 @@ async fn backend(database: &Database) -> i32 {
 }
 
 #[tokio::test]
-async fn every_connection_runs_under_the_role_in_the_schema_with_limits() {
+async fn every_connection_has_the_role_schema_and_limits() {
     let db = users().await;
     let sql = "SELECT current_user::text AS role, current_schema()::text AS schema,
                       current_setting('statement_timeout') AS statement, current_setting('application_name') AS name,
@@ -37,7 +37,7 @@ async fn every_connection_runs_under_the_role_in_the_schema_with_limits() {
 }
 
 #[tokio::test]
-async fn no_more_connections_than_the_limit_and_no_endless_wait_for_one() {
+async fn the_pool_limits_connections_and_the_wait_for_one() {
     let db = users().await;
     let database = db.database_with("users", "users", &limits());
     let (left, right) = (database.read().await.expect("first"), database.read().await.expect("second"));
@@ -50,7 +50,7 @@ async fn no_more_connections_than_the_limit_and_no_endless_wait_for_one() {
 }
 
 #[tokio::test]
-async fn a_connection_is_used_again() {
+async fn connections_are_reused() {
     let db = users().await;
     let database = db.database_with("users", "users", &limits());
     assert_eq!(backend(&database).await, backend(&database).await);
@@ -99,7 +99,7 @@ async fn idle_connections_are_closed_down_to_the_warm_ones() {
 }
 
 #[tokio::test]
-async fn connections_end_with_the_last_user_of_the_pool() {
+async fn connections_close_when_the_pool_is_dropped() {
     let db = users().await;
     let database = db.database_with("users", "users", &PoolLimits { warm: 2, ..limits() });
     backend(&database).await;
@@ -117,7 +117,7 @@ async fn connections_end_with_the_last_user_of_the_pool() {
 }
 
 #[tokio::test]
-async fn a_server_that_comes_back_is_used_again_without_a_word_from_the_caller() {
+async fn the_pool_reconnects_after_a_server_outage() {
     let db = users().await;
     let proxy = FaultProxy::of_url(db.owner_url()).await;
     let database = db.database_through(&proxy, "users", "users");
@@ -139,7 +139,7 @@ async fn a_server_that_comes_back_is_used_again_without_a_word_from_the_caller()
 
 /// Simulates a failover: the first host is down and does not even refuse connections.
 #[tokio::test]
-async fn a_host_that_is_silent_leaves_time_for_the_next() {
+async fn an_unresponsive_host_leaves_time_to_try_the_next() {
     let db = users().await;
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.bind("127.0.0.1:0".parse().expect("an address")).expect("bind");
@@ -154,7 +154,7 @@ async fn a_host_that_is_silent_leaves_time_for_the_next() {
 }
 
 #[tokio::test]
-async fn after_a_silence_no_other_dead_connection_is_waited_for() {
+async fn after_one_connection_times_out_the_other_dead_ones_are_discarded() {
     let db = users().await;
     let proxy = FaultProxy::of_url(db.owner_url()).await;
     let database = db.database_through(&proxy, "users", "users");
@@ -169,7 +169,7 @@ async fn after_a_silence_no_other_dead_connection_is_waited_for() {
 }
 
 #[tokio::test]
-async fn errors_say_what_the_server_said() {
+async fn errors_include_the_servers_message() {
     let db = users().await;
     let database = db.database("users", "users");
     let connection = database.write_autocommit().await.expect("connect");
@@ -184,7 +184,7 @@ async fn errors_say_what_the_server_said() {
 }
 
 #[tokio::test]
-async fn a_statement_that_takes_too_long_is_no_outage() {
+async fn a_statement_timeout_is_not_an_outage() {
     let db = users().await;
     let database = db.database("users", "users");
     let connection = database.write_autocommit().await.expect("connect");
@@ -198,7 +198,7 @@ async fn a_statement_that_takes_too_long_is_no_outage() {
 }
 
 #[tokio::test]
-async fn a_swallowed_error_does_not_pass_for_a_commit() {
+async fn a_swallowed_error_fails_the_commit() {
     let db = users().await;
     let database = db.database("users", "users");
     let swallowed: Result<(), Error> = database
@@ -227,7 +227,7 @@ async fn a_swallowed_error_does_not_pass_for_a_commit() {
 }
 
 #[tokio::test]
-async fn a_panic_in_a_transaction_rolls_back_and_is_told() {
+async fn a_panic_in_a_transaction_rolls_back_and_returns_an_error() {
     let db = users().await;
     let database = db.database_with("users", "users", &PoolLimits { max: 1, ..limits() });
     let result: Result<(), Error> = database
@@ -249,7 +249,7 @@ async fn a_panic_in_a_transaction_rolls_back_and_is_told() {
 
 /// As after a failover: the old primary is a standby now, and its name leads to the new one.
 #[tokio::test]
-async fn a_connection_that_would_not_write_is_not_used_again() {
+async fn a_read_only_connection_is_discarded() {
     let db = users().await;
     let owner = db.owner().await;
     let name: String = owner.query_one("SELECT current_database()::text", &[]).await.expect("ask").get(0);

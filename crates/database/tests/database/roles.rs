@@ -56,7 +56,7 @@ async fn no_role_reaches_another_schema() {
 }
 
 #[tokio::test]
-async fn no_role_makes_or_changes_tables_or_rewrites_its_migrations() {
+async fn no_role_can_create_or_alter_tables_or_edit_its_migration_history() {
     let db = all_services().await;
     for (service, schema) in SERVICES {
         let database = db.database(service, schema);
@@ -79,7 +79,7 @@ async fn no_role_makes_or_changes_tables_or_rewrites_its_migrations() {
 }
 
 #[tokio::test]
-async fn what_is_recorded_stays_as_it_is() {
+async fn recorded_events_are_immutable() {
     let db = all_services().await;
     let parts = "SELECT relid::regclass::text AS name FROM pg_partition_tree('orders.events')";
     let rows = db.owner().await.query(parts, &[]).await.expect("list the partitions");
@@ -94,7 +94,7 @@ async fn what_is_recorded_stays_as_it_is() {
 }
 
 #[tokio::test]
-async fn tables_of_messaging_are_closed_to_every_role() {
+async fn no_role_can_access_the_messaging_tables() {
     let db = all_services().await;
     for (service, schema) in SERVICES {
         let database = db.database(service, schema);
@@ -139,7 +139,7 @@ async fn a_role_sends_anywhere_and_receives_only_from_its_own_queues() {
 }
 
 #[tokio::test]
-async fn the_role_itself_may_be_the_login_and_a_stranger_to_it_may_not() {
+async fn a_login_must_be_the_role_or_a_member_of_it() {
     let db = all_services().await;
     let owner = db.owner().await;
     let service = format!("own_{}", Uuid::new_v4().simple());
@@ -171,7 +171,7 @@ async fn the_role_itself_may_be_the_login_and_a_stranger_to_it_may_not() {
 }
 
 #[tokio::test]
-async fn the_role_counts_and_not_who_logged_in() {
+async fn privileges_follow_the_role_and_not_the_login() {
     let db = all_services().await;
     let owner = db.owner().await;
     let role = format!("login_{}", Uuid::new_v4().simple());

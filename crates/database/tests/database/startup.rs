@@ -9,7 +9,7 @@ fn migrations() -> Migrations {
 }
 
 #[tokio::test]
-async fn a_complete_schema_passes_also_when_it_is_newer() {
+async fn a_complete_or_newer_schema_passes() {
     let db = TestDatabase::new(&[migrations()]).await;
     check(&db.database("users", "users"), &migrations(), &["users"]).await.expect("complete");
     let older = foundation_with("users", "users", "");
@@ -35,7 +35,7 @@ async fn a_missing_migration_is_named() {
 }
 
 #[tokio::test]
-async fn an_unmigrated_database_is_told_as_such() {
+async fn an_unmigrated_database_is_reported() {
     let other = TestDatabase::empty().await;
     let error = check(&other.database("users", "users"), &migrations(), &["users"]).await.expect_err("no schema");
     assert!(matches!(&error, StartupError::WrongSchema { found, .. } if found.is_empty()), "{error}");
@@ -50,7 +50,7 @@ async fn a_foreign_schema_is_refused() {
 }
 
 #[tokio::test]
-async fn a_server_that_is_away_is_told_with_its_reason() {
+async fn an_unreachable_server_is_reported_with_the_reason() {
     let db = TestDatabase::new(&[migrations()]).await;
     let proxy = testkit::FaultProxy::of_url(db.owner_url()).await;
     proxy.cut();

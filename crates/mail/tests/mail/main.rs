@@ -105,7 +105,7 @@ impl Service {
 }
 
 #[tokio::test]
-async fn an_occasion_writes_once_and_in_the_language_of_whoever_reads_it() {
+async fn an_email_is_sent_once_per_occasion_in_the_recipients_language() {
     let mut server = MailServer::start().await;
     let service = Service::new(&["ada@reader.test"]).await;
     let (ada, occasion) = (service.user("ada@reader.test"), Uuid::now_v7());
@@ -162,7 +162,7 @@ async fn an_email_waits_for_the_shop_settings_and_follows_them() {
 }
 
 #[tokio::test]
-async fn letters_wait_for_a_server_that_is_away() {
+async fn emails_wait_while_the_server_is_unreachable() {
     let mut server = MailServer::start().await;
     let proxy = FaultProxy::of_url(server.url()).await;
     proxy.cut();
@@ -180,7 +180,7 @@ async fn letters_wait_for_a_server_that_is_away() {
 }
 
 #[tokio::test]
-async fn a_refused_letter_is_given_up_alone_and_sent_again_on_an_operators_word() {
+async fn a_rejected_email_fails_alone_and_an_operator_can_retry_it() {
     let mut server = MailServer::start().await;
     let service = Service::new(&["nobody@reader.test", "later@reader.test", "ada@reader.test"]).await;
     service.write_to(UserId::new(), Uuid::now_v7(), Language::English).await;
@@ -211,7 +211,7 @@ async fn a_refused_letter_is_given_up_alone_and_sent_again_on_an_operators_word(
 }
 
 #[tokio::test]
-async fn a_copy_after_a_crash_has_the_same_id() {
+async fn an_email_resent_after_a_crash_has_the_same_message_id() {
     let mut server = MailServer::start().await;
     let service = Service::new(&["silence@reader.test"]).await;
     let first = service.deliver(server.url());

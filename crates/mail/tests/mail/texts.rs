@@ -22,7 +22,7 @@ fn load(files: &[(&str, &str)]) -> Result<(), String> {
 }
 
 #[test]
-fn a_text_that_could_not_be_sent_is_refused_at_the_start() {
+fn an_invalid_template_is_refused_at_startup() {
     for (name, text, reason) in [
         ("greeting.de.txt", "Gruß\n\n{% if guests %}\n", "greeting.de.txt, line 3: "),
         ("greeting.de.txt", "Gruß\nHallo,\n{{ guest }}\n", "greeting.de.txt, line 3: "),
@@ -37,7 +37,7 @@ fn a_text_that_could_not_be_sent_is_refused_at_the_start() {
 }
 
 #[test]
-fn a_shop_replaces_single_texts_or_does_without() {
+fn a_shop_can_override_or_disable_single_templates() {
     load(&[("greeting.de.txt", "Gruß\nHallo {{ recipient }}"), ("letter.html", "{{ subject }}")]).unwrap();
     load(&[("greeting.de.txt", "")]).unwrap();
     load(&[]).unwrap();

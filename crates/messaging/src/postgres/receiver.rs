@@ -322,25 +322,25 @@ mod tests {
     }
 
     #[test]
-    fn what_was_there_before_is_leased_to_the_last_message() {
+    fn the_initial_backlog_is_leased_completely() {
         let (still, over) = (Leases::All.after_poll(true), Leases::All.after_poll(false));
         assert!(still.is_due() && !over.is_due());
     }
 
     #[test]
-    fn however_long_a_queue_is_one_batch_of_it_is_leased_and_the_rest_taken() {
+    fn a_long_queue_has_one_batch_leased_and_the_rest_dequeued() {
         assert!(!looked(true).is_due());
         assert!(!looked(true).after_poll(true).is_due());
     }
 
     #[test]
-    fn what_was_left_is_leased_as_soon_as_there_is_nothing_to_take() {
+    fn remaining_messages_are_leased_once_there_is_nothing_to_dequeue() {
         assert!(looked(true).after_draining().is_due());
         assert!(!looked(false).after_draining().is_due());
     }
 
     #[test]
-    fn a_second_later_another_batch_is_leased() {
+    fn another_batch_is_leased_after_a_second() {
         let before = Instant::now().checked_sub(SWEEP).expect("a machine runs for a second before its tests");
         assert!(Leases::NowAndThen { looked_at: before, left_some: false }.is_due());
     }

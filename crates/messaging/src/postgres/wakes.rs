@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_queue_is_forgotten_with_its_last_reader() {
+    fn a_queue_is_unregistered_with_its_last_reader() {
         let wakes = Wakes::new();
         let (reader, same) = (wakes.of("orders"), wakes.of("orders"));
         assert!(Arc::ptr_eq(&reader, &same));

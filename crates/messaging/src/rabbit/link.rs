@@ -338,7 +338,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn silent_addresses_leave_time_for_the_next() {
+    async fn unresponsive_addresses_leave_time_to_try_the_next() {
         let addresses = [1, 2, 3].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
         let last_answers = async |address: SocketAddr| match address.port() {
             1 => Err(io::ErrorKind::ConnectionRefused.into()),

@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn a_url_with_one_node_means_what_it_means_to_lapin() {
+    fn a_url_with_one_node_is_parsed_as_lapin_parses_it() {
         for url in ["amqp://", "amqp:/shop", "AMQP://host", "amqp://me:p@w,x@10.0.0.1:1/%2f", "amqp://[::1]:1/"] {
             assert_eq!(parse(url), url.parse::<AMQPUri>().map(|uri| vec![uri]), "{url}");
         }

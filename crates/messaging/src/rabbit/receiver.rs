@@ -278,14 +278,14 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_are_acknowledged_together() {
+    fn the_oldest_deliveries_are_acknowledged_together() {
         let (told, left) = acknowledged(&[3, 4, 5, 6], &[3, 4, 5]);
         assert_eq!(told, Acknowledgements { up_to: Some(5), single: vec![] });
         assert_eq!(left, [6]);
     }
 
     #[test]
-    fn what_has_an_older_one_before_it_is_acknowledged_alone() {
+    fn deliveries_behind_an_unsettled_one_are_acknowledged_singly() {
         let (told, left) = acknowledged(&[3, 4, 5, 6], &[3, 5, 6]);
         assert_eq!(told, Acknowledgements { up_to: Some(3), single: vec![5, 6] });
         assert_eq!(left, [4]);
@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_is_done_with_nothing_is_told() {
+    fn nothing_is_acknowledged_if_nothing_is_settled() {
         let (told, left) = acknowledged(&[3], &[]);
         assert_eq!(told, Acknowledgements { up_to: None, single: vec![] });
         assert_eq!(left, [3]);

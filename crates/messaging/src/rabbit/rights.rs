@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_service_that_neither_publishes_nor_consumes_may_do_nothing() {
+    fn a_service_that_neither_publishes_nor_consumes_has_no_permissions() {
         assert_eq!(rights("users"), Rights { configure: "^$".into(), write: "^$".into(), read: "^$".into() });
     }
 

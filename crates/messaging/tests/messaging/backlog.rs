@@ -74,7 +74,7 @@ async fn relay(tx: &Transaction) -> Result<(), Error> {
 }
 
 #[tokio::test]
-async fn a_consumer_reads_little_of_a_million_messages() {
+async fn a_consumer_reads_few_rows_of_a_million_messages() {
     let shop = Harness::new(Kind::Apart).await;
     shop.owner.batch_execute(MESSAGES).await.expect("fill the queue");
     let database = shop.db.database("orders", "orders");
@@ -86,7 +86,7 @@ async fn a_consumer_reads_little_of_a_million_messages() {
 }
 
 #[tokio::test]
-async fn a_relay_reads_little_of_a_million_unsent_events() {
+async fn a_relay_reads_few_rows_of_a_million_unsent_events() {
     let shop = Harness::new(Kind::Apart).await;
     shop.owner.batch_execute(UNSENT).await.expect("fill the outbox");
     for _ in 0..ROUNDS {

@@ -64,7 +64,7 @@ pub async fn duplicates_change_nothing_in(shop: Harness) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-pub async fn of_a_batch_with_one_poison_message_only_that_is_parked(kind: Kind) {
+pub async fn only_the_poison_message_of_a_batch_is_dead_lettered(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(50);
     let poison = batch[20].envelope.event_id;
@@ -82,7 +82,7 @@ pub async fn of_a_batch_with_one_poison_message_only_that_is_parked(kind: Kind) 
     assert_eq!(records, 0, "a failure is never recorded as processed");
 }
 
-pub async fn of_a_thousand_messages_every_hundredth_is_parked(kind: Kind) {
+pub async fn ten_poison_messages_among_a_thousand_are_dead_lettered(kind: Kind) {
     let shop = Harness::new(kind).await;
     let all = drafts(1_000);
     let (poison, healthy): (Vec<_>, Vec<_>) = all.iter().enumerate().partition(|(index, _)| index % 100 == 50);
@@ -106,7 +106,7 @@ pub async fn of_a_thousand_messages_every_hundredth_is_parked(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 10);
 }
 
-pub async fn what_cannot_be_read_is_parked_and_the_rest_passes(kind: Kind) {
+pub async fn unreadable_messages_are_dead_lettered_and_the_rest_applied(kind: Kind) {
     let shop = Harness::new(kind).await;
     let exchanges = [
         (Exchange::Products, "product.stock_released"),
@@ -165,7 +165,7 @@ pub async fn what_cannot_be_read_is_parked_and_the_rest_passes(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 0, "in that consumer's dead letters alone");
 }
 
-pub async fn a_retry_comes_later_and_holds_up_nobody(kind: Kind) {
+pub async fn a_retry_is_delayed_and_blocks_no_other_message(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(20);
     let late = batch[0].envelope.event_id;
@@ -182,7 +182,7 @@ pub async fn a_retry_comes_later_and_holds_up_nobody(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-pub async fn after_the_last_tier_a_message_is_parked(kind: Kind) {
+pub async fn a_message_is_dead_lettered_after_the_last_retry_tier(kind: Kind) {
     let shop = Harness::new(kind).await;
     let one = drafts(1);
     let id = one[0].envelope.event_id;
@@ -201,15 +201,15 @@ pub async fn after_the_last_tier_a_message_is_parked(kind: Kind) {
     assert_eq!(shop.effects("orders", &[id]).await, [0]);
 }
 
-pub async fn a_panic_is_an_attempt(kind: Kind) {
+pub async fn a_panic_counts_as_an_attempt(kind: Kind) {
     it_is_an_attempt(kind, Act::Panic).await;
 }
 
-pub async fn a_statement_that_takes_too_long_is_an_attempt(kind: Kind) {
+pub async fn a_statement_timeout_counts_as_an_attempt(kind: Kind) {
     it_is_an_attempt(kind, Act::Dawdle).await;
 }
 
-pub async fn who_waits_for_a_lock_is_never_parked(kind: Kind) {
+pub async fn a_message_that_waits_for_a_lock_is_never_dead_lettered(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(5);
     let locked_out = batch[2].envelope.event_id;
@@ -251,7 +251,7 @@ async fn it_is_an_attempt(kind: Kind, act: Act) {
     assert_eq!(shop.effects("orders", &[bug]).await, [0]);
 }
 
-pub async fn an_unroutable_event_is_never_taken_for_sent(kind: Kind) {
+pub async fn an_unroutable_event_is_never_marked_as_sent(kind: Kind) {
     let shop = Harness::new(kind).await;
     let mut batch = drafts(10);
     batch[4].routing_key = "nobody.wants.this";
@@ -301,7 +301,7 @@ async fn next(tap: &mut Tap) -> Tapped {
     tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap tells something")
 }
 
-pub async fn a_tap_tells_events_and_gaps(kind: Kind) {
+pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = shop.proxy().await;
     let mut tap = shop.gateway_transport(&proxy).tap(&[Exchange::Products]).await;
@@ -344,7 +344,7 @@ pub async fn a_tap_tells_events_and_gaps(kind: Kind) {
     }
 }
 
-pub async fn the_depths_tell_what_waits_where(kind: Kind) {
+pub async fn depths_count_the_waiting_messages_of_each_queue(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(4);
     let [poison, late] = [batch[0].envelope.event_id, batch[1].envelope.event_id];

@@ -35,7 +35,7 @@ fn names(letters: &[DeadLetter]) -> Vec<Uuid> {
     letters.iter().map(|letter| letter.id).collect()
 }
 
-pub async fn looking_at_dead_letters_changes_nothing(kind: Kind) {
+pub async fn listing_dead_letters_changes_nothing(kind: Kind) {
     let (shop, poison, transport) = with_parked(kind, 25).await;
     let letters = all(&transport).await;
     let events: HashSet<Uuid> = letters.iter().filter_map(|letter| letter.event_id).collect();
@@ -71,7 +71,7 @@ pub async fn looking_at_dead_letters_changes_nothing(kind: Kind) {
     shop.until_dead(orders(), 25).await;
 }
 
-pub async fn a_replay_is_one_effect_in_its_own_queue(kind: Kind) {
+pub async fn a_replay_has_one_effect_and_only_in_its_own_queue(kind: Kind) {
     let (shop, poison, transport) = with_parked(kind, 20).await;
     let (chosen, others) = {
         let letters = names(&all(&transport).await);
@@ -101,7 +101,7 @@ pub async fn a_replay_is_one_effect_in_its_own_queue(kind: Kind) {
     assert_eq!(cart.ready, 20, "one of each, from the first publication");
 }
 
-pub async fn a_replayed_message_has_all_its_tries_again(kind: Kind) {
+pub async fn a_replay_resets_the_attempts(kind: Kind) {
     let shop = Harness::new(kind).await;
     let stubborn = drafts(1);
     shop.record(&stubborn).await;
@@ -131,7 +131,7 @@ pub async fn a_replayed_message_has_all_its_tries_again(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-pub async fn two_operators_at_once_handle_each_letter_once(kind: Kind) {
+pub async fn concurrent_operators_handle_each_dead_letter_once(kind: Kind) {
     let (shop, poison, first) = with_parked(kind, 30).await;
     let second = shop.transport(&shop.db.database("orders", "orders"), "orders");
     let letters = names(&all(&first).await);
@@ -148,7 +148,7 @@ pub async fn two_operators_at_once_handle_each_letter_once(kind: Kind) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-pub async fn what_is_discarded_is_gone_and_nothing_else(kind: Kind) {
+pub async fn discarding_removes_only_the_selected_dead_letters(kind: Kind) {
     let shop = Harness::new(kind).await;
     let consumer = shop.consumer(orders(), Probe::new());
     shop.until_declared().await;

@@ -51,7 +51,7 @@ impl Deadly {
     }
 }
 
-pub async fn who_takes_its_consumer_down_is_parked_and_nobody_else(kind: Kind) {
+pub async fn only_the_message_that_crashes_its_consumer_is_dead_lettered(kind: Kind) {
     let deadly = Deadly::queue(kind).await;
     let shop = &deadly.shop;
     let mut deaths = 0;
@@ -76,7 +76,7 @@ pub async fn who_takes_its_consumer_down_is_parked_and_nobody_else(kind: Kind) {
     deadly.is_parked_alone_after(deaths).await;
 }
 
-pub async fn who_aborts_its_process_is_parked_and_nobody_else(kind: Kind) {
+pub async fn only_the_message_that_aborts_its_process_is_dead_lettered(kind: Kind) {
     if let Ok(given) = std::env::var(CHILD) {
         return consume_until_it_aborts(kind, &given).await;
     }
@@ -103,7 +103,7 @@ fn start(kind: Kind, given: &str) -> Child {
         Kind::Apart => "apart",
         Kind::Rabbit => "rabbit",
     };
-    let name = format!("{module}::who_aborts_its_process_is_parked_and_nobody_else");
+    let name = format!("{module}::only_the_message_that_aborts_its_process_is_dead_lettered");
     Command::new(std::env::current_exe().expect("this binary"))
         .args(["--exact", &name])
         .env(CHILD, given)

@@ -15,7 +15,7 @@ async fn permit(semaphore: &Semaphore) {
     tokio::time::timeout(LIMIT, semaphore.acquire()).await.expect("in time").expect("open").forget();
 }
 
-pub async fn a_consumer_that_dies_half_way_leaves_its_messages_to_the_next(kind: Kind) {
+pub async fn messages_of_a_crashed_consumer_go_to_the_next(kind: Kind) {
     a_consumer_that_dies_half_way_in(Harness::new(kind).await, LIMIT).await;
 }
 
@@ -34,7 +34,7 @@ pub async fn a_consumer_that_dies_half_way_in(shop: Harness, limit: Duration) {
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-pub async fn shutdown_finishes_what_is_begun_and_leaves_the_rest_at_once(kind: Kind) {
+pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(3);
     let [poison, begun, rest] = [0, 1, 2].map(|index| batch[index].envelope.event_id);
@@ -72,7 +72,7 @@ pub async fn shutdown_finishes_what_is_begun_and_leaves_the_rest_at_once(kind: K
     assert_eq!(backlog.pending, 0, "the relay empties what is there before it ends");
 }
 
-pub async fn what_is_committed_is_told_although_it_could_not_be_acknowledged(kind: Kind) {
+pub async fn the_after_commit_callback_runs_even_if_the_acknowledgement_fails(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = shop.proxy().await;
     let (receiver, receiving) = shop.through(&proxy, "orders");
@@ -100,7 +100,7 @@ pub async fn what_is_committed_is_told_although_it_could_not_be_acknowledged(kin
     assert_eq!(probe.committed(id), 1, "once");
 }
 
-pub async fn while_the_broker_is_away_events_wait_and_then_drain(kind: Kind) {
+pub async fn events_wait_during_a_broker_outage_and_then_drain(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = shop.proxy().await;
     let (products, sending) = shop.through(&proxy, "products");
@@ -141,7 +141,7 @@ pub async fn while_the_broker_is_away_events_wait_and_then_drain(kind: Kind) {
     assert_eq!((backlog.pending, backlog.failed), (0, 0), "and fails no event");
 }
 
-pub async fn a_stall_in_the_middle_doubles_nothing(kind: Kind) {
+pub async fn a_stalled_consumer_duplicates_no_effect(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = shop.proxy().await;
     let (receiver, receiving) = shop.through(&proxy, "orders");
@@ -162,7 +162,7 @@ pub async fn a_stall_in_the_middle_doubles_nothing(kind: Kind) {
     other.stop().await;
 }
 
-pub async fn a_paused_relay_doubles_nothing(kind: Kind) {
+pub async fn a_paused_relay_duplicates_no_effect(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = shop.proxy().await;
     let (products, sending) = shop.through(&proxy, "products");
@@ -188,7 +188,7 @@ pub async fn a_paused_relay_doubles_nothing(kind: Kind) {
 }
 
 /// Ids are assigned on insert, so a transaction with lower ids may commit after many others.
-pub async fn what_commits_late_is_applied_like_all_the_rest(kind: Kind) {
+pub async fn an_event_that_commits_late_is_applied(kind: Kind) {
     let shop = Harness::new(kind).await;
     let _running = (shop.relay(), shop.consumer(orders(), Probe::new()));
     let early = drafts(3);
@@ -205,7 +205,7 @@ pub async fn what_commits_late_is_applied_like_all_the_rest(kind: Kind) {
 }
 
 /// One replica handles a message while another receives a duplicate.
-pub async fn two_copies_at_once_in_two_replicas_are_one_effect(kind: Kind) {
+pub async fn concurrent_duplicates_in_two_replicas_have_one_effect(kind: Kind) {
     let shop = Harness::new(kind).await;
     let one = drafts(1);
     let id = one[0].envelope.event_id;
@@ -237,7 +237,7 @@ pub async fn two_copies_at_once_in_two_replicas_are_one_effect(kind: Kind) {
 /// Number of failed database calls to wait for. Far more than the attempts that a message gets before it is delayed.
 const IN_VAIN: usize = 6;
 
-pub async fn while_its_database_is_away_a_consumer_parks_nothing(kind: Kind) {
+pub async fn a_consumer_dead_letters_nothing_during_a_database_outage(kind: Kind) {
     let shop = Harness::new(kind).await;
     let proxy = FaultProxy::of_url(shop.db.owner_url()).await;
     let database = shop.db.database_through(&proxy, "orders", "orders");

@@ -26,7 +26,7 @@ impl Handler for Unhurried {
 }
 
 #[tokio::test]
-async fn what_nobody_waits_for_shares_a_transaction_with_what_comes_next() {
+async fn a_low_priority_message_shares_a_transaction_with_the_next() {
     let shop = Harness::new(Kind::Rabbit).await;
     let (relay, probe) = (shop.relay(), Probe::new());
     let consumer = shop.consumer(orders(), Arc::new(Unhurried(Arc::clone(&probe))));

@@ -41,7 +41,7 @@ impl<'a> MakeWriter<'a> for Log {
 }
 
 #[tokio::test]
-async fn a_message_that_is_retried_or_parked_is_named() {
+async fn logs_identify_a_retried_or_dead_lettered_message() {
     let log = Log::default();
     let subscriber = tracing_subscriber::fmt().with_writer(log.clone()).with_ansi(false).finish();
     let _logging = tracing::subscriber::set_default(subscriber);

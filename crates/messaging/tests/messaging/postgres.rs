@@ -16,7 +16,7 @@ use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, deploy, drafts, ids, 
 use crate::probe::{Act, Probe};
 
 #[tokio::test]
-async fn a_retry_comes_back_however_busy_the_queue_is() {
+async fn a_retry_is_redelivered_even_on_a_busy_queue() {
     let shop = Harness::new(Kind::Apart).await;
     let late = drafts(1);
     let probe = Probe::with(Act::Apply, [(late[0].envelope.event_id, Act::Retry(2))]);
@@ -42,7 +42,7 @@ fn login(db: &TestDatabase) -> Login {
 }
 
 #[tokio::test]
-async fn another_process_hears_of_a_message_at_once() {
+async fn another_process_is_notified_of_a_message_at_once() {
     let shop = Harness::new(Kind::Apart).await;
     let _relay = shop.relay();
     let shutdown = CancellationToken::new();
@@ -75,7 +75,7 @@ fn consume_in_another_process(shop: &Harness, shutdown: &CancellationToken) {
 }
 
 #[tokio::test]
-async fn the_queue_of_a_tap_that_nobody_reads_goes_and_the_tap_says_gap() {
+async fn an_unread_tap_loses_its_queue_and_reports_a_gap() {
     let shop = Harness::new(Kind::Apart).await;
     let gateway = shop.db.database("gateway", "messaging");
     let mut tap = shop.db.transport(&gateway).tap(&[Exchange::Products]).await;
@@ -102,7 +102,7 @@ async fn the_queue_of_a_tap_that_nobody_reads_goes_and_the_tap_says_gap() {
 
 /// The transaction routed its events before the tap existed, and they stay invisible until it commits.
 #[tokio::test]
-async fn what_was_not_committed_when_a_tap_came_is_a_gap_of_its_own() {
+async fn a_transaction_that_is_open_when_a_tap_starts_causes_a_gap() {
     let shop = Harness::new(Kind::Apart).await;
     let gateway = shop.db.database("gateway", "messaging");
     shop.owner.batch_execute("BEGIN; SELECT pg_current_xact_id()").await.expect("begun");
@@ -116,7 +116,7 @@ async fn what_was_not_committed_when_a_tap_came_is_a_gap_of_its_own() {
 }
 
 #[tokio::test]
-async fn the_messages_of_a_forgotten_queue_go_without_a_look_at_others() {
+async fn deleting_a_forgotten_queues_messages_scans_no_other_queue() {
     let shop = Harness::new(Kind::Apart).await;
     let fill = "INSERT INTO messaging.queues (name, service, transient, last_seen_at)
                     VALUES ('gateway.gone', 'gateway', true, now() - interval '2 minutes');
@@ -145,7 +145,7 @@ async fn the_messages_of_a_forgotten_queue_go_without_a_look_at_others() {
 }
 
 #[tokio::test]
-async fn the_shutdown_breaks_off_no_receiving() {
+async fn shutdown_does_not_interrupt_a_receive() {
     let shop = Harness::new(Kind::Apart).await;
     // Sequences keep what a rollback takes back.
     shop.owner
@@ -197,7 +197,7 @@ async fn recorded(db: &TestDatabase) -> Vec<EventId> {
 }
 
 #[tokio::test]
-async fn after_kill_9_of_the_server_nothing_is_lost_or_doubled() {
+async fn after_kill_9_of_the_server_no_effect_is_lost_or_duplicated() {
     let server = PrivatePostgres::start().await;
     let db = server.database(&deploy()).await;
     let shutdown = CancellationToken::new();
@@ -240,7 +240,7 @@ async fn after_kill_9_of_the_server_nothing_is_lost_or_doubled() {
 /// A mutant: the idempotency record is lost. The suite has to notice, or it proves nothing.
 #[tokio::test]
 #[should_panic(expected = "an effect was doubled")]
-async fn the_suite_notices_a_forgotten_idempotency_record() {
+async fn the_suite_detects_a_missing_idempotency_record() {
     let shop = Harness::new(Kind::Apart).await;
     shop.owner
         .batch_execute(
@@ -257,7 +257,7 @@ async fn the_suite_notices_a_forgotten_idempotency_record() {
 /// A mutant: messages are acknowledged without holding the lease, and before the effect commits.
 #[tokio::test]
 #[should_panic(expected = "events not applied")]
-async fn the_suite_notices_an_acknowledgement_before_the_commit() {
+async fn the_suite_detects_an_acknowledgement_before_the_commit() {
     let shop = Harness::new(Kind::Apart).await;
     shop.owner
         .batch_execute(
@@ -276,7 +276,7 @@ async fn the_suite_notices_an_acknowledgement_before_the_commit() {
 
 /// Only directly enqueued messages are dequeued transactionally. Duplicates are leased, and may arrive first.
 #[tokio::test]
-async fn what_is_taken_after_its_copy_changes_nothing() {
+async fn a_message_dequeued_after_its_duplicate_has_no_effect() {
     let shop = Harness::new(Kind::Straight).await;
     let probe = Probe::new();
     let _orders = shop.consumer(orders(), probe.clone());
@@ -293,7 +293,7 @@ async fn what_is_taken_after_its_copy_changes_nothing() {
 }
 
 #[tokio::test]
-async fn messages_are_taken_in_the_transaction_of_their_effect_or_not_at_all() {
+async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
     let shop = Harness::new(Kind::Straight).await;
     shop.record(&drafts(3)).await;
     let taken = "SELECT count(*) AS taken FROM messaging.take('orders.products.events.queue', 10, 0)";
@@ -319,7 +319,7 @@ async fn messages_are_taken_in_the_transaction_of_their_effect_or_not_at_all() {
 }
 
 #[tokio::test]
-async fn another_process_hears_at_once_of_what_was_sent_straight() {
+async fn another_process_is_notified_of_a_direct_enqueue_at_once() {
     let shop = Harness::new(Kind::Apart).await;
     let shutdown = CancellationToken::new();
     let here = Wakes::listening(login(&shop.db), shutdown.clone());
@@ -331,7 +331,7 @@ async fn another_process_hears_at_once_of_what_was_sent_straight() {
 }
 
 #[tokio::test]
-async fn dead_letters_of_another_service_are_out_of_reach() {
+async fn dead_letters_of_another_service_are_inaccessible() {
     let shop = Harness::new(Kind::Apart).await;
     let cart = shop.transport(&shop.db.database("cart", "cart"), "cart");
     let id = [uuid::Uuid::now_v7()];
@@ -352,7 +352,7 @@ const PASSING: Duration = Duration::from_secs(12);
 
 /// Covers both directly enqueued messages, which are dequeued transactionally, and leased ones.
 #[tokio::test]
-async fn what_commits_long_after_all_others_is_found_all_the_same() {
+async fn a_message_that_commits_behind_the_low_water_mark_is_delivered() {
     let shop = Harness::new(Kind::Straight).await;
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_declared().await;

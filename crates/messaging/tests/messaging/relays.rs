@@ -12,12 +12,12 @@ use crate::harness::{Harness, Kind, LIMIT, drafts, ids, orders, record_in};
 use crate::probe::Probe;
 
 #[tokio::test]
-async fn five_relays_stalled_beyond_their_leases_double_and_delete_nothing_over_postgres() {
+async fn five_relays_stalled_beyond_their_leases_duplicate_and_lose_nothing_over_postgres() {
     five_relays_stalled_beyond_their_leases(Kind::Apart).await;
 }
 
 #[tokio::test]
-async fn five_relays_stalled_beyond_their_leases_double_and_delete_nothing_over_rabbitmq() {
+async fn five_relays_stalled_beyond_their_leases_duplicate_and_lose_nothing_over_rabbitmq() {
     five_relays_stalled_beyond_their_leases(Kind::Rabbit).await;
 }
 
@@ -63,12 +63,12 @@ async fn five_relays_stalled_beyond_their_leases(kind: Kind) {
 }
 
 #[tokio::test]
-async fn a_relay_killed_between_confirm_and_delete_is_followed_by_one_that_sends_again_over_postgres() {
+async fn events_are_resent_if_a_relay_is_killed_between_confirm_and_delete_over_postgres() {
     a_relay_killed_between_confirm_and_delete(Kind::Apart).await;
 }
 
 #[tokio::test]
-async fn a_relay_killed_between_confirm_and_delete_is_followed_by_one_that_sends_again_over_rabbitmq() {
+async fn events_are_resent_if_a_relay_is_killed_between_confirm_and_delete_over_rabbitmq() {
     a_relay_killed_between_confirm_and_delete(Kind::Rabbit).await;
 }
 
@@ -113,19 +113,19 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
 }
 
 #[tokio::test]
-async fn what_commits_late_is_sent_however_far_the_relay_has_come_over_postgres() {
-    what_commits_late_is_sent_however_far_the_relay_has_come(Kind::Apart).await;
+async fn an_event_that_commits_behind_the_relays_position_is_sent_over_postgres() {
+    an_event_that_commits_behind_the_relays_position_is_sent(Kind::Apart).await;
 }
 
 #[tokio::test]
-async fn what_commits_late_is_sent_however_far_the_relay_has_come_over_rabbitmq() {
-    what_commits_late_is_sent_however_far_the_relay_has_come(Kind::Rabbit).await;
+async fn an_event_that_commits_behind_the_relays_position_is_sent_over_rabbitmq() {
+    an_event_that_commits_behind_the_relays_position_is_sent(Kind::Rabbit).await;
 }
 
 /// Two full batches. The relay resumes where the first ended, far past the row that commits late.
 const BACKLOG: usize = 400;
 
-async fn what_commits_late_is_sent_however_far_the_relay_has_come(kind: Kind) {
+async fn an_event_that_commits_behind_the_relays_position_is_sent(kind: Kind) {
     let shop = Harness::new(kind).await;
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_declared().await;
@@ -144,12 +144,12 @@ async fn what_commits_late_is_sent_however_far_the_relay_has_come(kind: Kind) {
 }
 
 #[tokio::test]
-async fn what_a_process_recorded_and_did_not_send_is_sent_by_another_over_postgres() {
+async fn events_left_unsent_by_one_process_are_sent_by_another_over_postgres() {
     what_a_process_recorded_and_did_not_send(Kind::Apart).await;
 }
 
 #[tokio::test]
-async fn what_a_process_recorded_and_did_not_send_is_sent_by_another_over_rabbitmq() {
+async fn events_left_unsent_by_one_process_are_sent_by_another_over_rabbitmq() {
     what_a_process_recorded_and_did_not_send(Kind::Rabbit).await;
 }
 

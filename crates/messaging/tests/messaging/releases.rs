@@ -54,7 +54,7 @@ impl Former {
 }
 
 #[tokio::test]
-async fn who_walked_from_the_very_beginning_goes_on_after_walks_begin_anywhere() {
+async fn a_consumer_of_the_previous_release_works_after_the_low_water_migration() {
     let shop = Harness::new(Kind::Straight).await;
     let migrations = messaging::migrations().expect("well-formed");
     // Nothing is lost; but what is inside a function counts, too.

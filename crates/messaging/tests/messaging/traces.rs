@@ -30,7 +30,7 @@ impl Handler for Causes {
 }
 
 /// A request's trace is carried to the events that its events cause, and a retry loses nothing of it.
-pub async fn a_trace_is_carried_to_what_an_event_causes(kind: Kind) {
+pub async fn a_trace_propagates_to_caused_events(kind: Kind) {
     let shop = Harness::new(kind).await;
     let given: TraceParent = GIVEN.parse().expect("a traceparent");
     let batch = drafts(2);
@@ -53,7 +53,7 @@ pub async fn a_trace_is_carried_to_what_an_event_causes(kind: Kind) {
 
 /// One row per event that failed, however often; none for what succeeds at once. Each delivery is tried twice: with its
 /// batch, then alone, and that counts as one attempt.
-pub async fn failed_attempts_are_kept_and_nothing_else(kind: Kind) {
+pub async fn only_failed_attempts_are_recorded(kind: Kind) {
     let shop = Harness::new(kind).await;
     let batch = drafts(3);
     let [late, poison, easy] = [0, 1, 2].map(|index| batch[index].envelope.event_id);

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use crate::support::{Hands, Kind, LIMIT, Shop, body, draft, queue};
 
-async fn a_parked_message_replays_to_one_effect(kind: Kind) {
+async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     let shop = Shop::new(kind).await;
     let healthy = draft();
     let event = healthy.envelope.event_id;
@@ -54,13 +54,13 @@ async fn a_parked_message_replays_to_one_effect(kind: Kind) {
 }
 
 #[tokio::test]
-async fn a_parked_message_replays_to_one_effect_on_postgres() {
-    a_parked_message_replays_to_one_effect(Kind::Postgres).await;
+async fn a_replayed_dead_letter_has_one_effect_on_postgres() {
+    a_replayed_dead_letter_has_one_effect(Kind::Postgres).await;
 }
 
 #[tokio::test]
-async fn a_parked_message_replays_to_one_effect_on_rabbitmq() {
-    a_parked_message_replays_to_one_effect(Kind::Rabbit).await;
+async fn a_replayed_dead_letter_has_one_effect_on_rabbitmq() {
+    a_replayed_dead_letter_has_one_effect(Kind::Rabbit).await;
 }
 
 async fn poison_is_discarded_with_a_reason(kind: Kind) {
@@ -122,7 +122,7 @@ async fn poison_is_discarded_with_a_reason_on_rabbitmq() {
 }
 
 #[tokio::test]
-async fn lists_come_in_pages() {
+async fn lists_are_paginated() {
     let shop = Shop::new(Kind::Postgres).await;
     let bodies: Vec<String> = (0..7).map(|_| body(&draft())).collect();
     let letters = shop.park(&bodies).await;
@@ -139,7 +139,7 @@ async fn lists_come_in_pages() {
 }
 
 #[tokio::test]
-async fn only_admins_and_only_what_makes_sense() {
+async fn non_admins_and_invalid_requests_are_refused() {
     let shop = Shop::new(Kind::Postgres).await;
     shop.park(&["{ not json".to_owned()]).await;
     rustls::crypto::ring::default_provider().install_default().expect("the first of this process");
@@ -191,7 +191,7 @@ async fn only_admins_and_only_what_makes_sense() {
     assert!(shop.acts().await.is_empty());
 }
 
-async fn an_act_on_all_goes_in_rounds(kind: Kind) {
+async fn a_bulk_action_runs_in_rounds(kind: Kind) {
     let shop = Shop::new(kind).await;
     let fault = shop.consumer(Hands { reject: true });
     shop.publish(&vec!["{ not json".to_owned(); 250]).await;
@@ -221,11 +221,11 @@ async fn an_act_on_all_goes_in_rounds(kind: Kind) {
 }
 
 #[tokio::test]
-async fn an_act_on_all_goes_in_rounds_on_postgres() {
-    an_act_on_all_goes_in_rounds(Kind::Postgres).await;
+async fn a_bulk_action_runs_in_rounds_on_postgres() {
+    a_bulk_action_runs_in_rounds(Kind::Postgres).await;
 }
 
 #[tokio::test]
-async fn an_act_on_all_goes_in_rounds_on_rabbitmq() {
-    an_act_on_all_goes_in_rounds(Kind::Rabbit).await;
+async fn a_bulk_action_runs_in_rounds_on_rabbitmq() {
+    a_bulk_action_runs_in_rounds(Kind::Rabbit).await;
 }

@@ -40,7 +40,7 @@ impl Shop {
     }
 }
 
-async fn an_event_is_followed_from_its_record_to_its_effect(kind: Kind) {
+async fn an_event_is_traced_from_the_outbox_to_its_effect(kind: Kind) {
     let shop = Shop::new(kind).await;
     let draft = draft();
     let (event_id, saga) = (draft.envelope.event_id.uuid(), draft.envelope.correlation_id.uuid());
@@ -76,17 +76,17 @@ async fn an_event_is_followed_from_its_record_to_its_effect(kind: Kind) {
 }
 
 #[tokio::test]
-async fn an_event_is_followed_from_its_record_to_its_effect_on_postgres() {
-    an_event_is_followed_from_its_record_to_its_effect(Kind::Postgres).await;
+async fn an_event_is_traced_from_the_outbox_to_its_effect_on_postgres() {
+    an_event_is_traced_from_the_outbox_to_its_effect(Kind::Postgres).await;
 }
 
 #[tokio::test]
-async fn an_event_is_followed_from_its_record_to_its_effect_on_rabbitmq() {
-    an_event_is_followed_from_its_record_to_its_effect(Kind::Rabbit).await;
+async fn an_event_is_traced_from_the_outbox_to_its_effect_on_rabbitmq() {
+    an_event_is_traced_from_the_outbox_to_its_effect(Kind::Rabbit).await;
 }
 
 #[tokio::test]
-async fn what_an_operator_gave_up_is_skipped() {
+async fn a_discarded_event_is_shown_as_skipped() {
     let shop = Shop::new(Kind::Postgres).await;
     let draft = draft();
     shop.record(&draft).await;
@@ -98,7 +98,7 @@ async fn what_an_operator_gave_up_is_skipped() {
 }
 
 #[tokio::test]
-async fn only_admins_look_and_only_at_something() {
+async fn history_needs_an_admin_and_a_valid_filter() {
     let shop = Shop::new(Kind::Postgres).await;
     let saga = EventFilter { correlation_id: Some(Uuid::now_v7()), event_id: None };
     let user = shop.caller(Role::User);

@@ -42,7 +42,7 @@ async fn every_statement_fits_the_schema() {
     prepare_all(&shop.database, &operations::statements()).await;
 }
 
-async fn a_failed_event_is_retried_or_given_up(kind: Kind) {
+async fn a_failed_event_can_be_retried_or_discarded(kind: Kind) {
     let shop = Shop::new(kind).await;
     let (sent, given_up) = (draft(), draft());
     let message = body(&sent);
@@ -107,11 +107,11 @@ async fn a_failed_event_is_retried_or_given_up(kind: Kind) {
 }
 
 #[tokio::test]
-async fn a_failed_event_is_retried_or_given_up_on_postgres() {
-    a_failed_event_is_retried_or_given_up(Kind::Postgres).await;
+async fn a_failed_event_can_be_retried_or_discarded_on_postgres() {
+    a_failed_event_can_be_retried_or_discarded(Kind::Postgres).await;
 }
 
 #[tokio::test]
-async fn a_failed_event_is_retried_or_given_up_on_rabbitmq() {
-    a_failed_event_is_retried_or_given_up(Kind::Rabbit).await;
+async fn a_failed_event_can_be_retried_or_discarded_on_rabbitmq() {
+    a_failed_event_can_be_retried_or_discarded(Kind::Rabbit).await;
 }

@@ -23,7 +23,7 @@ async fn copies(owner: &Client, table: &str, key: &str, last: Uuid, new: NewIds)
 }
 
 #[tokio::test]
-async fn pages_of_acts_survive_writes() {
+async fn pages_of_audit_entries_survive_writes() {
     let shop = Shop::new(Kind::Postgres).await;
     let (admin, owner, letter) = (shop.caller(Role::Admin), shop.db.owner().await, Uuid::now_v7());
     let operator = Operator { actor: "shell:test".to_owned(), reason: None };
@@ -49,7 +49,7 @@ async fn pages_of_acts_survive_writes() {
 }
 
 #[tokio::test]
-async fn pages_of_events_survive_writes_sent_or_not() {
+async fn pages_of_sent_and_unsent_events_survive_writes() {
     let shop = Shop::new(Kind::Postgres).await;
     let (admin, owner, saga) = (shop.caller(Role::Admin), shop.db.owner().await, CorrelationId::new());
     let of_saga = || {

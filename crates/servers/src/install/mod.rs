@@ -129,7 +129,7 @@ mod tests {
     use super::error_line;
 
     #[test]
-    fn of_what_a_tool_prints_the_first_complaint_is_told() {
+    fn the_first_error_in_a_tools_output_is_reported() {
         let status = ExitStatus::from_raw(1 << 8);
         let pip = "WARNING: Retrying after NewConnectionError: Temporary failure in name resolution\nERROR: No matching distribution";
         assert!(error_line(pip, status).contains("name resolution"));

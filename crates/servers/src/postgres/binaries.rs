@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_are_read_whatever_stands_around_them() {
+    fn the_major_version_is_parsed_from_surrounding_text() {
         assert_eq!(major_version("postgres (PostgreSQL) 15.18 (Debian 15.18-0)"), Some(15));
         assert_eq!(major_version("postgres (PostgreSQL) 18beta1"), Some(18));
         assert_eq!(major_version("no such thing"), None);

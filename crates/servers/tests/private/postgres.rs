@@ -79,7 +79,7 @@ async fn a_copy_never_touches_the_database_of_the_original() {
 }
 
 #[tokio::test]
-async fn passwords_are_demanded_and_kept_from_others() {
+async fn passwords_are_required_and_private() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");
@@ -92,7 +92,7 @@ async fn passwords_are_demanded_and_kept_from_others() {
 }
 
 #[tokio::test]
-async fn a_database_is_made_once() {
+async fn a_database_is_created_once() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");
@@ -102,7 +102,7 @@ async fn a_database_is_made_once() {
 }
 
 #[tokio::test]
-async fn the_log_quotes_no_row_and_still_says_how_to_mend_a_start() {
+async fn the_log_omits_row_values_but_keeps_startup_hints() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");
@@ -154,7 +154,7 @@ async fn after_kill_9_with_a_busy_backend_it_starts_again_and_keeps_what_was_com
 }
 
 #[tokio::test]
-async fn a_stale_pid_file_that_names_a_living_stranger_is_no_obstacle() {
+async fn a_stale_pid_file_that_names_another_process_is_ignored() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");
@@ -172,7 +172,7 @@ async fn a_stale_pid_file_that_names_a_living_stranger_is_no_obstacle() {
 }
 
 #[tokio::test]
-async fn a_taken_port_makes_a_start_move_and_a_revival_fail() {
+async fn a_taken_port_is_replaced_on_start_but_fails_a_revival() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");
@@ -203,7 +203,7 @@ async fn two_folders_run_side_by_side_and_parallel_starts_of_one_make_one_server
 }
 
 #[tokio::test]
-async fn a_half_made_data_folder_is_made_anew() {
+async fn a_partly_initialised_data_folder_is_recreated() {
     let folder = TestFolder::new();
     for half_made in ["postgres/data.new/base", "postgres/data/base"] {
         fs::create_dir_all(folder.join(half_made)).expect("create");
@@ -224,7 +224,7 @@ async fn a_path_too_long_for_a_socket_still_works_over_tcp() {
 }
 
 #[tokio::test]
-async fn root_puts_the_data_elsewhere_when_its_folder_is_closed_and_destroy_finds_it() {
+async fn root_moves_the_data_out_of_a_private_folder_and_destroy_finds_it() {
     if !nix::unistd::geteuid().is_root() {
         return;
     }
@@ -248,7 +248,7 @@ async fn root_puts_the_data_elsewhere_when_its_folder_is_closed_and_destroy_find
 }
 
 #[tokio::test]
-async fn a_watched_server_comes_back_on_its_port() {
+async fn a_supervised_server_restarts_on_its_port() {
     let folder = TestFolder::new();
     let postgres = server(&folder);
     postgres.start(&progress()).await.expect("start");

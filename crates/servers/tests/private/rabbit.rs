@@ -4,7 +4,7 @@ use crate::support::{TestFolder, dying, progress};
 use servers::{RabbitServer, Server, Started};
 
 #[tokio::test]
-async fn a_node_lives_through_adoption_vhosts_kill_9_and_stop() {
+async fn a_node_supports_adoption_vhosts_kill_9_and_stop() {
     let folder = TestFolder::new();
     let rabbit = RabbitServer::new(folder.join("rabbitmq"));
     assert_eq!(rabbit.start(&progress()).await.expect("start"), Started::Fresh);
@@ -43,7 +43,7 @@ async fn a_node_lives_through_adoption_vhosts_kill_9_and_stop() {
 }
 
 #[tokio::test]
-async fn two_nodes_run_side_by_side_and_a_half_made_one_is_made_anew() {
+async fn two_nodes_run_side_by_side_and_a_partly_initialised_one_is_recreated() {
     let folder = TestFolder::new();
     let left = RabbitServer::new(folder.join("left"));
     let right = RabbitServer::new(folder.join("right"));

@@ -4,7 +4,7 @@ use crate::support::{TestFolder, dying, progress};
 use servers::{RedisServer, Server, Started};
 
 #[tokio::test]
-async fn a_redis_lives_through_adoption_kill_9_and_stop() {
+async fn redis_supports_adoption_kill_9_and_stop() {
     let folder = TestFolder::new();
     let redis = RedisServer::new(folder.join("redis"));
     let other = RedisServer::new(folder.join("other"));

@@ -44,7 +44,7 @@ async fn a_retry_returns_to_its_own_queue_only() {
 
 /// Acknowledgements are batched briefly, and none may be left unsent at the end.
 #[tokio::test]
-async fn what_a_consumer_handled_last_does_not_wait_for_the_next() {
+async fn the_last_message_is_acknowledged_without_waiting_for_another() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     shop.record(&drafts(3)).await;
@@ -58,7 +58,7 @@ async fn what_a_consumer_handled_last_does_not_wait_for_the_next() {
 }
 
 #[tokio::test]
-async fn a_dead_letter_says_what_it_was_and_why_it_died() {
+async fn a_dead_letter_keeps_its_message_and_the_reason() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let all = drafts(2);
@@ -88,7 +88,7 @@ async fn a_dead_letter_says_what_it_was_and_why_it_died() {
 
 /// The broker ends that subscription alone; its queue comes back, and other queues notice nothing.
 #[tokio::test]
-async fn a_deleted_queue_comes_back_with_its_consumer() {
+async fn a_deleted_queue_is_redeclared_and_consumed_again() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let _relay = shop.relaying(&transport);
@@ -152,7 +152,7 @@ async fn a_consumer_whose_channel_is_closed_subscribes_again() {
 }
 
 #[tokio::test]
-async fn a_slow_listener_is_told_that_it_missed_something() {
+async fn a_slow_tap_reports_a_gap() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let mut tap = transport.tap(&[Exchange::Payments]).await;

@@ -45,7 +45,7 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
 }
 
 #[tokio::test]
-async fn who_cannot_be_parked_under_a_memory_alarm_holds_up_nobody() {
+async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message() {
     let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
     let broker = node.broker().await;
     let transport = broker.transport();
@@ -71,7 +71,7 @@ async fn who_cannot_be_parked_under_a_memory_alarm_holds_up_nobody() {
 }
 
 #[tokio::test]
-async fn after_kill_9_and_restart_all_goes_on_within_its_limits() {
+async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
     let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
     let broker = node.broker().await;
     let transport = broker.transport();
@@ -137,7 +137,7 @@ fn losses() -> Vec<Loss> {
 }
 
 #[tokio::test]
-async fn however_often_the_broker_is_lost_the_prefetch_is_bounded() {
+async fn prefetch_stays_bounded_across_repeated_broker_losses() {
     let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
     let broker = node.broker().await;
     let transport = broker.transport();

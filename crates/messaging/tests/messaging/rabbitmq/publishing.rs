@@ -11,7 +11,7 @@ use super::broker::Operator;
 use super::shop::{LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
-async fn what_no_queue_takes_is_not_sent_and_lost_bindings_come_back() {
+async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     eventually(LIMIT, || async { transport.check().await.map_err(|error| error.to_string()) }).await;
@@ -32,7 +32,7 @@ async fn what_no_queue_takes_is_not_sent_and_lost_bindings_come_back() {
 }
 
 #[tokio::test]
-async fn in_a_batch_exactly_the_unroutable_are_refused() {
+async fn only_the_unroutable_messages_of_a_batch_are_refused() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let all = drafts(200);
@@ -50,7 +50,7 @@ async fn in_a_batch_exactly_the_unroutable_are_refused() {
 }
 
 #[tokio::test]
-async fn a_full_queue_of_somebody_else_slows_nobody() {
+async fn a_full_third_party_queue_does_not_slow_the_shop() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     eventually(LIMIT, || async { transport.check().await.map_err(|error| error.to_string()) }).await;
@@ -72,7 +72,7 @@ async fn a_full_queue_of_somebody_else_slows_nobody() {
 
 /// A message to a nonexistent exchange closes the channel for the whole batch.
 #[tokio::test]
-async fn who_closes_the_channel_is_blamed_alone() {
+async fn only_the_message_that_closes_the_channel_is_refused() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let all = drafts(20);
@@ -90,7 +90,7 @@ async fn who_closes_the_channel_is_blamed_alone() {
 }
 
 #[tokio::test]
-async fn a_silent_broker_is_not_ready_and_blames_no_message() {
+async fn an_unresponsive_broker_is_not_ready_and_costs_no_attempt() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let proxy = FaultProxy::of_url(broker.url()).await;
     let transport = broker.transport_through(&proxy);
@@ -109,7 +109,7 @@ async fn a_silent_broker_is_not_ready_and_blames_no_message() {
 }
 
 #[tokio::test]
-async fn a_silent_node_is_passed_over_for_the_next_in_the_list() {
+async fn an_unresponsive_node_is_skipped_for_the_next_in_the_list() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let first = FaultProxy::of_url(broker.url()).await;
     let through_proxy = first.rewrite(broker.url());
@@ -132,7 +132,7 @@ async fn a_silent_node_is_passed_over_for_the_next_in_the_list() {
 }
 
 #[tokio::test]
-async fn tls_is_never_left_out() {
+async fn amqps_never_falls_back_to_plaintext() {
     let broker = TestBroker::new().await;
     let url = broker.url().replacen("amqp://", "amqps://", 1);
     // This port speaks no TLS: whoever connects here spoke in clear.
@@ -143,7 +143,7 @@ async fn tls_is_never_left_out() {
 }
 
 #[tokio::test]
-async fn a_malformed_url_says_so() {
+async fn a_malformed_url_is_reported() {
     let error = Transport::rabbit(RabbitConfig { url: "http://broker".to_owned(), declares: Declares::Everything })
         .check()
         .await;

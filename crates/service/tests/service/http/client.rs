@@ -28,7 +28,7 @@ fn admin() -> Caller {
 }
 
 #[tokio::test]
-async fn who_calls_is_forwarded() {
+async fn the_caller_is_forwarded() {
     let (things, _shutdown) = things().await;
     let caller = admin();
     let who: Value = things.get(&caller, "/who").send().await.unwrap();
@@ -38,7 +38,7 @@ async fn who_calls_is_forwarded() {
 }
 
 #[tokio::test]
-async fn an_idempotency_key_goes_with_whatever_changes_something() {
+async fn an_idempotency_key_is_sent_with_every_write() {
     let (things, _shutdown) = things().await;
     let caller = admin();
     for request in [things.post(&caller, "/who"), things.patch(&caller, "/who"), things.delete(&caller, "/who")] {
@@ -48,7 +48,7 @@ async fn an_idempotency_key_goes_with_whatever_changes_something() {
 }
 
 #[tokio::test]
-async fn bodies_queries_and_pages_travel() {
+async fn bodies_queries_and_pages_round_trip() {
     let (things, shutdown) = things().await;
     let caller = admin();
     let thing = Thing { name: "glass".to_owned(), count: 2, place: Place { city: "Köln".to_owned() } };
@@ -62,7 +62,7 @@ async fn bodies_queries_and_pages_travel() {
 }
 
 #[tokio::test]
-async fn errors_come_back_as_they_were() {
+async fn errors_round_trip_unchanged() {
     let (things, _shutdown) = things().await;
     let caller = admin();
     let error = things.get(&caller, "/taken").send::<Value>().await.unwrap_err();

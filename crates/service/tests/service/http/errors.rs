@@ -45,7 +45,7 @@ async fn json_of_the_wrong_shape_names_the_field() {
 }
 
 #[tokio::test]
-async fn a_nul_is_refused_wherever_it_stands() {
+async fn a_nul_is_refused_in_any_position() {
     for body in [r#"{"name": "a\u0000b", "count": 1, "place": {"city": "x"}}"#, r#"{"\u0000": 1}"#] {
         post_json("/things", body).await.assert_error(422, "invalid_characters");
     }
@@ -85,7 +85,7 @@ async fn path_and_query_of_the_wrong_type_are_400() {
 }
 
 #[tokio::test]
-async fn first_who_then_whether_they_may_then_the_body() {
+async fn authentication_precedes_authorisation_and_then_body_validation() {
     let nonsense = |headers: &[(&str, &str)]| request(Method::POST, "/things", headers, "{");
     call(app(routes(), config()), nonsense(&[])).await.assert_error(401, "unauthenticated");
     let customer = format!("Bearer {}", token(Role::User));
@@ -94,7 +94,7 @@ async fn first_who_then_whether_they_may_then_the_body() {
 }
 
 #[tokio::test]
-async fn a_fault_says_nothing_about_its_cause() {
+async fn an_internal_error_hides_its_cause() {
     for path in ["/broken", "/panic"] {
         let answer = get_with(path, &[]).await;
         answer.assert_error(500, "internal_error");
@@ -104,7 +104,7 @@ async fn a_fault_says_nothing_about_its_cause() {
 }
 
 #[tokio::test]
-async fn domain_errors_keep_their_code_and_when_to_try_again() {
+async fn domain_errors_keep_their_code_and_retry_after() {
     get_with("/taken", &[]).await.assert_error(409, "name_already_exists");
     let answer = get_with("/often", &[]).await;
     answer.assert_error(429, "too_many_requests");
@@ -112,12 +112,12 @@ async fn domain_errors_keep_their_code_and_when_to_try_again() {
 }
 
 #[tokio::test]
-async fn an_answer_that_takes_too_long_is_503() {
+async fn a_request_timeout_is_503() {
     get_with("/slow", &[]).await.assert_error(503, "timed_out");
 }
 
 #[tokio::test]
-async fn a_key_that_is_none_is_400() {
+async fn an_invalid_idempotency_key_is_400() {
     let long = "x".repeat(256);
     for key in [" ", "", "caf\u{e9}", long.as_str()] {
         get_with("/who", &[("idempotency-key", key)]).await.assert_error(400, "invalid_idempotency_key");
@@ -127,7 +127,7 @@ async fn a_key_that_is_none_is_400() {
 }
 
 #[test]
-fn an_error_survives_the_wire() {
+fn an_error_round_trips_through_json() {
     let error = Error::invalid("quantity", "out_of_range", "quantity must be between 1 and 99");
     let json = serde_json::to_string(&error).unwrap();
     let back: Error = serde_json::from_str(&json).unwrap();

@@ -38,18 +38,18 @@ async fn seen_behind(front: AppConfig) -> String {
 }
 
 #[tokio::test]
-async fn what_one_of_us_says_is_believed_without_a_list_of_addresses() {
+async fn a_signed_address_is_accepted_without_trusted_proxies() {
     assert_eq!(seen_behind(config()).await, CLIENT);
 }
 
 #[tokio::test]
-async fn what_a_stranger_says_is_not() {
+async fn an_address_signed_with_another_secret_is_ignored() {
     let strange = TokenKeys::new("some other secret, also of 32 bytes or more", None).unwrap();
     assert_eq!(seen_behind(AppConfig::new("front", strange)).await, "127.0.0.1");
 }
 
 #[tokio::test]
-async fn a_header_by_hand_changes_nothing() {
+async fn a_forged_address_header_is_ignored() {
     let plain = get_with("/who", &[]).await.json["address"].clone();
     for headers in [[("x-forwarded-for", CLIENT)], [("x-prost-client", "203.0.113.9 1 00")]] {
         assert_eq!(get_with("/who", &headers).await.json["address"], plain);

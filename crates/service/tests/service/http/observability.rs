@@ -44,7 +44,7 @@ async fn a_correlation_id_is_adopted_if_it_is_a_uuid_and_made_otherwise() {
 }
 
 #[tokio::test]
-async fn security_headers_are_on_every_answer() {
+async fn security_headers_are_on_every_response() {
     for path in ["/who", "/nowhere", "/panic"] {
         let answer = get_with(path, &[]).await;
         assert_eq!(answer.header("x-content-type-options"), "nosniff");
@@ -101,7 +101,7 @@ async fn a_flood_from_one_address_is_429_where_a_limit_is_set() {
 }
 
 #[tokio::test]
-async fn what_faces_the_outside_compresses_what_is_large_and_no_secret() {
+async fn a_public_server_compresses_large_responses_without_secrets() {
     let text = "prost ".repeat(400);
     let page = |content_type: &'static str, length: usize| {
         let text = text[..length].to_owned();
@@ -146,7 +146,7 @@ fn settings_come_from_the_environment() {
 }
 
 #[tokio::test]
-async fn ready_while_every_dependency_is_there() {
+async fn ready_while_every_dependency_is_up() {
     let shutdown = Shutdown::new();
     for path in ["/health", "/readyz"] {
         let answer = call(standard(&shutdown, vec![up()]), request(Method::GET, path, &[], "")).await;
@@ -179,7 +179,7 @@ async fn not_ready_without_a_dependency_and_while_draining_but_alive() {
 }
 
 #[tokio::test]
-async fn the_api_describes_itself_without_the_network() {
+async fn the_api_documentation_needs_no_external_resources() {
     let shutdown = Shutdown::new();
     let answer = call(standard(&shutdown, vec![]), request(Method::GET, "/openapi.json", &[], "")).await;
     let info = &answer.json["info"];
@@ -235,7 +235,7 @@ impl<'a> MakeWriter<'a> for Lines {
 }
 
 #[tokio::test]
-async fn a_fault_is_logged_once_with_its_cause_and_correlation_id_and_no_secret() {
+async fn an_internal_error_is_logged_once_with_cause_and_correlation_id_but_no_secret() {
     let lines = Lines::default();
     let subscriber = tracing_subscriber::fmt()
         .with_writer(lines.clone())

@@ -52,7 +52,7 @@ async fn the_client_of_a_huge_body_sees_the_413() {
 }
 
 #[tokio::test]
-async fn shutdown_finishes_what_is_in_flight_and_accepts_no_more() {
+async fn shutdown_finishes_requests_in_flight_and_accepts_no_more() {
     let (entered, leave) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
     let (on_entry, on_leave) = (entered.clone(), leave.clone());
     let routes = Router::new().route(
@@ -81,7 +81,7 @@ async fn shutdown_finishes_what_is_in_flight_and_accepts_no_more() {
 }
 
 #[tokio::test]
-async fn what_is_deaf_to_the_shutdown_is_cut_at_the_deadline() {
+async fn a_request_that_ignores_shutdown_is_aborted_at_the_deadline() {
     let entered = Arc::new(Notify::new());
     let on_entry = entered.clone();
     let routes = Router::new().route(
@@ -101,7 +101,7 @@ async fn what_is_deaf_to_the_shutdown_is_cut_at_the_deadline() {
 }
 
 #[tokio::test]
-async fn the_peer_is_the_client_and_forwarded_addresses_are_not_believed() {
+async fn the_peer_is_the_client_and_forwarded_addresses_are_ignored() {
     let (address, shutdown, serving) = start(routes(), Duration::from_secs(5)).await;
     let mut stream = TcpStream::connect(address).await.unwrap();
     let head = "GET /who HTTP/1.1\r\nhost: x\r\nconnection: close\r\nx-forwarded-for: 6.6.6.6\r\n\r\n";
@@ -113,7 +113,7 @@ async fn the_peer_is_the_client_and_forwarded_addresses_are_not_believed() {
 }
 
 #[tokio::test]
-async fn a_client_that_leaves_cancels_its_read() {
+async fn a_client_that_disconnects_cancels_its_read() {
     struct Dropped(Arc<Notify>);
     impl Drop for Dropped {
         fn drop(&mut self) {

@@ -18,7 +18,7 @@ async fn with_token(path: &str, token: &str) -> Answer {
 }
 
 #[tokio::test]
-async fn a_valid_token_says_who_calls() {
+async fn a_valid_token_identifies_the_caller() {
     let answer = with_token("/who", &token(Role::User)).await;
     assert_eq!(answer.json["user"], "ann");
     let answer = get_with("/who", &[("authorization", &format!("bearer {}", token(Role::User)))]).await;
@@ -85,7 +85,7 @@ async fn a_forged_role_or_issuer_is_refused() {
 }
 
 #[tokio::test]
-async fn what_is_no_bearer_token_is_refused() {
+async fn a_malformed_authorization_header_is_refused() {
     let long = "x".repeat(10_000);
     for header in ["Bearer", "Bearer ", "Basic YTpi", "Bearer a.b.c", "Bearer \u{e9}", &format!("Bearer {long}")] {
         get_with("/who", &[("authorization", header)]).await.assert_error(401, "invalid_token");
@@ -93,7 +93,7 @@ async fn what_is_no_bearer_token_is_refused() {
 }
 
 #[tokio::test]
-async fn of_two_tokens_neither_is_believed() {
+async fn two_authorization_headers_are_refused() {
     let (user, admin) = (format!("Bearer {}", token(Role::User)), format!("Bearer {}", token(Role::Admin)));
     let both = [("authorization", user.as_str()), ("authorization", admin.as_str())];
     get_with("/who", &both).await.assert_error(401, "invalid_token");
@@ -108,7 +108,7 @@ fn short_secrets_are_refused_without_being_shown() {
 }
 
 #[test]
-fn claims_are_written_as_the_contract_names_them() {
+fn claims_have_their_documented_names() {
     let json = serde_json::to_value(claims()).unwrap();
     let names: Vec<&str> = json.as_object().unwrap().keys().map(String::as_str).collect();
     assert_eq!(names, ["email", "exp", "iat", "iss", "role", "user_id", "username"]);

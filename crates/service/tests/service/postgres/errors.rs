@@ -24,7 +24,7 @@ fn summary(error: &Error) -> (u16, &str) {
 }
 
 #[tokio::test]
-async fn the_database_decides_and_each_constraint_has_its_own_code() {
+async fn each_constraint_violation_has_its_own_error_code() {
     let (_test, database) = things().await;
     let insert = async |name: &str, price: &str| {
         let sql = "INSERT INTO things VALUES ($1, $2::text::numeric)";
@@ -41,7 +41,7 @@ async fn the_database_decides_and_each_constraint_has_its_own_code() {
 }
 
 #[tokio::test]
-async fn our_own_mistakes_are_500_and_say_nothing() {
+async fn unexpected_database_errors_are_500_without_details() {
     let (_test, database) = things().await;
     for sql in ["SELEKT", "SELECT * FROM secrets", "SELECT nothing FROM things", "INSERT INTO outbox DEFAULT VALUES"] {
         let error = fails(&database, sql).await;
@@ -70,7 +70,7 @@ async fn a_lost_connection_is_503() {
 }
 
 #[tokio::test]
-async fn a_statement_past_its_time_is_503() {
+async fn a_statement_timeout_is_503() {
     let (_test, database) = things().await;
     let connection = database.write_autocommit().await.unwrap();
     connection.batch_execute("SET statement_timeout = 1").await.unwrap();
@@ -79,7 +79,7 @@ async fn a_statement_past_its_time_is_503() {
 }
 
 #[tokio::test]
-async fn transactions_in_each_others_way_are_no_outage() {
+async fn conflicting_transactions_are_not_an_outage() {
     let (_test, database) = things().await;
     for (state, is_outage) in [("40P01", false), ("40001", false), ("55P03", false), ("57P03", true), ("53300", true)] {
         let error = fails(&database, &format!("DO $$ BEGIN RAISE SQLSTATE '{state}'; END $$")).await;

@@ -85,7 +85,7 @@ async fn statements_fit_the_schema() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_hundred_at_once_have_one_effect_and_one_answer() {
+async fn two_hundred_concurrent_duplicates_have_one_effect_and_one_response() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     let answers = join_all((0..200).map(|_| shop.make(&caller, "glass"))).await;
@@ -95,7 +95,7 @@ async fn two_hundred_at_once_have_one_effect_and_one_answer() {
 }
 
 #[tokio::test]
-async fn a_refusal_is_an_answer_and_leaves_nothing_behind() {
+async fn a_refusal_is_stored_and_its_writes_are_rolled_back() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     shop.make(&user(), "glass").await.unwrap();
@@ -144,7 +144,7 @@ async fn a_key_belongs_to_its_user_or_cart() {
 }
 
 #[tokio::test]
-async fn a_key_that_others_may_choose_too_is_refused_where_only_it_tells_callers_apart() {
+async fn a_guessable_key_is_refused_for_anonymous_callers() {
     let shop = shop().await;
     // Two shoppers behind one router.
     let shopper = Caller { address: Some([203, 0, 113, 1].into()), ..Caller::anonymous(CorrelationId::new()) };
@@ -165,7 +165,7 @@ async fn a_key_that_others_may_choose_too_is_refused_where_only_it_tells_callers
 }
 
 #[tokio::test]
-async fn an_answer_is_looked_up_without_running_anything() {
+async fn a_stored_response_is_looked_up_without_running_the_effect() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     let earlier = idempotency::StoredResponses::new(shop.database.clone());
@@ -183,7 +183,7 @@ async fn an_answer_is_looked_up_without_running_anything() {
 }
 
 #[tokio::test]
-async fn faults_and_refused_logins_are_tried_anew() {
+async fn server_errors_and_refused_logins_are_not_stored() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     let faults = [
@@ -207,7 +207,7 @@ async fn faults_and_refused_logins_are_tried_anew() {
 }
 
 #[tokio::test]
-async fn without_a_key_every_request_counts() {
+async fn without_a_key_every_request_takes_effect() {
     let shop = shop().await;
     shop.make(&user(), "glass").await.unwrap();
     assert_eq!(shop.make(&user(), "glass").await.unwrap_err().code, "name_already_exists");
@@ -215,7 +215,7 @@ async fn without_a_key_every_request_counts() {
 }
 
 #[tokio::test]
-async fn a_request_in_flight_for_five_seconds_is_409_and_then_has_its_answer() {
+async fn a_duplicate_is_409_after_five_seconds_and_later_gets_the_stored_response() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     let (entered, leave) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
@@ -241,7 +241,7 @@ async fn a_request_in_flight_for_five_seconds_is_409_and_then_has_its_answer() {
 }
 
 #[tokio::test]
-async fn an_answer_is_kept_for_a_day_and_holds_neither_key_nor_body() {
+async fn a_stored_response_lasts_a_day_and_holds_neither_key_nor_body() {
     let shop = shop().await;
     let caller = keyed(&user(), "the-key-itself");
     let first = shop.make(&caller, "glass").await.unwrap();

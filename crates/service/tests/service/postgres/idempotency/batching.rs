@@ -37,7 +37,7 @@ async fn ask(things: &Requests<String, Thing>, caller: &Caller, name: &str) -> R
 }
 
 #[tokio::test]
-async fn requests_with_different_keys_share_a_transaction_and_are_answered_alike_again() {
+async fn requests_with_different_keys_share_a_transaction_and_replay_their_responses() {
     let shop = shop().await;
     let things = batcher(&shop);
     let callers: Vec<(Caller, String)> = (0..50).map(|n| (keyed(&user(), "key"), format!("thing {n}"))).collect();
@@ -50,7 +50,7 @@ async fn requests_with_different_keys_share_a_transaction_and_are_answered_alike
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn copies_of_one_request_have_one_effect_and_one_answer() {
+async fn duplicate_requests_have_one_effect_and_one_response() {
     let shop = shop().await;
     let (things, caller) = (batcher(&shop), keyed(&user(), "key"));
     let answers = join_all((0..200).map(|_| ask(&things, &caller, "glass"))).await;
@@ -60,7 +60,7 @@ async fn copies_of_one_request_have_one_effect_and_one_answer() {
 }
 
 #[tokio::test]
-async fn each_of_a_batch_is_refused_answered_or_put_off_by_itself() {
+async fn each_request_of_a_batch_has_its_own_outcome() {
     let shop = shop().await;
     let things = batcher(&shop);
     shop.make(&user(), "glass").await.unwrap();
@@ -87,7 +87,7 @@ async fn each_of_a_batch_is_refused_answered_or_put_off_by_itself() {
 }
 
 #[tokio::test]
-async fn whoever_is_left_out_of_a_batch_goes_alone_under_the_same_key() {
+async fn a_request_left_out_of_a_batch_runs_alone_under_the_same_key() {
     let shop = shop().await;
     let (things, caller, other) = (batcher(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
     shop.make(&user(), "shy").await.unwrap();
@@ -97,7 +97,7 @@ async fn whoever_is_left_out_of_a_batch_goes_alone_under_the_same_key() {
 }
 
 #[tokio::test]
-async fn nobody_waits_for_another_ones_copy_in_flight() {
+async fn a_duplicate_in_flight_does_not_block_other_requests() {
     let shop = shop().await;
     let (things, caller, other) = (batcher(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
     let (entered, leave) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
@@ -126,7 +126,7 @@ async fn nobody_waits_for_another_ones_copy_in_flight() {
 }
 
 #[tokio::test]
-async fn an_effect_is_not_kept_without_its_answer() {
+async fn an_effect_rolls_back_if_its_response_cannot_be_stored() {
     let shop = shop().await;
     let no_answers = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
     shop.test.owner().await.batch_execute(no_answers).await.unwrap();
