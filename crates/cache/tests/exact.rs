@@ -22,21 +22,21 @@ struct Shop {
     cache: Cache<Uuid, u64>,
     id: Uuid,
     committed: Arc<AtomicU64>,
-    answered: Arc<AtomicU64>,
+    acknowledged: Arc<AtomicU64>,
     loads: AtomicU64,
 }
 
 impl Shop {
     fn new(backend: Backend) -> Shop {
         let cache = Cache::new("row", &backend, LIMITS);
-        let (committed, answered) = Default::default();
-        Shop { backend, cache, id: Uuid::now_v7(), committed, answered, loads: AtomicU64::new(0) }
+        let (committed, acknowledged) = Default::default();
+        Shop { backend, cache, id: Uuid::now_v7(), committed, acknowledged, loads: AtomicU64::new(0) }
     }
 
     /// The same rows, seen by another process.
     fn neighbour(&self, backend: Backend) -> Shop {
-        let (committed, answered) = (self.committed.clone(), self.answered.clone());
-        Shop { id: self.id, committed, answered, ..Shop::new(backend) }
+        let (committed, acknowledged) = (self.committed.clone(), self.acknowledged.clone());
+        Shop { id: self.id, committed, acknowledged, ..Shop::new(backend) }
     }
 
     async fn read(&self) -> u64 {
@@ -63,7 +63,7 @@ impl Shop {
         tokio::time::sleep(STATEMENT).await;
         self.committed.fetch_max(value, Ordering::SeqCst);
         // As soon as it is committed an event may tell of it, before the change is over.
-        self.answered.fetch_max(value, Ordering::SeqCst);
+        self.acknowledged.fetch_max(value, Ordering::SeqCst);
         tokio::time::sleep(STATEMENT).await;
         drop(change);
     }
@@ -76,10 +76,10 @@ async fn race(shops: Vec<Shop>, writes: u64) {
         let shops = shops.clone();
         tokio::spawn(async move {
             let shop = &shops[n % shops.len()];
-            while shop.answered.load(Ordering::SeqCst) < writes {
-                let answered = shop.answered.load(Ordering::SeqCst);
+            while shop.acknowledged.load(Ordering::SeqCst) < writes {
+                let acknowledged = shop.acknowledged.load(Ordering::SeqCst);
                 let read = if n % 4 < 2 { shop.read().await } else { shop.read_many().await };
-                assert!(read >= answered, "read {read} after {answered} was answered");
+                assert!(read >= acknowledged, "read {read} after {acknowledged} was answered");
                 tokio::task::yield_now().await;
             }
         })

@@ -11,16 +11,16 @@ use crate::TestDatabase;
 const MIN_POLL_INTERVAL: Duration = Duration::from_millis(10);
 const MAX_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Polls `ask` until it returns `Ok`; panics with the last `Err` after `limit`.
+/// Polls `check` until it returns `Ok`; panics with the last `Err` after `limit`.
 ///
 /// Polls less often the longer it waits, to leave the CPU to the code under test.
-pub async fn eventually<T, F>(limit: Duration, mut ask: impl FnMut() -> F) -> T
+pub async fn eventually<T, F>(limit: Duration, mut check: impl FnMut() -> F) -> T
 where
     F: Future<Output = Result<T, String>>,
 {
     let begun = Instant::now();
     loop {
-        match ask().await {
+        match check().await {
             Ok(value) => return value,
             Err(missing) => assert!(begun.elapsed() < limit, "after {limit:?} still: {missing}"),
         }

@@ -12,8 +12,8 @@
 //! The helpers panic on errors, so that a problem in the environment fails the test with its reason.
 
 mod broker;
+mod cancellation;
 mod encrypted;
-mod hang_up;
 mod idle;
 mod ids;
 mod mail;
@@ -30,8 +30,8 @@ mod test_database;
 mod tokens;
 
 pub use broker::TestBroker;
+pub use cancellation::polled;
 pub use encrypted::{Identity, TlsFront};
-pub use hang_up::polled;
 pub use idle::{drain_until_idle, eventually};
 pub use ids::id_of_days_ago;
 pub use mail::{MailServer, ReceivedEmail};

@@ -19,7 +19,7 @@ const RECEIVE_TIMEOUT: Duration = Duration::from_secs(30);
 /// email to `silence@…` without replying. All other emails are accepted.
 pub struct MailServer {
     url: String,
-    letters: Lines<BufReader<ChildStdout>>,
+    output: Lines<BufReader<ChildStdout>>,
     /// Killed on drop; also exits by itself when its stdin closes.
     _process: Child,
 }
@@ -58,9 +58,9 @@ impl MailServer {
             .kill_on_drop(true)
             .spawn()
             .expect("start python3");
-        let mut letters = BufReader::new(process.stdout.take().expect("its stdout")).lines();
-        let port = letters.next_line().await.expect("read its port").expect("aiosmtpd ended at once");
-        MailServer { url: format!("smtp://127.0.0.1:{port}"), letters, _process: process }
+        let mut output = BufReader::new(process.stdout.take().expect("its stdout")).lines();
+        let port = output.next_line().await.expect("read its port").expect("aiosmtpd ended at once");
+        MailServer { url: format!("smtp://127.0.0.1:{port}"), output, _process: process }
     }
 
     /// Returns the value for `SMTP_URL`.
@@ -70,7 +70,7 @@ impl MailServer {
 
     /// Waits for the next accepted email.
     pub async fn next_email(&mut self) -> ReceivedEmail {
-        let line = tokio::time::timeout(RECEIVE_TIMEOUT, self.letters.next_line()).await.expect("no email arrived");
+        let line = tokio::time::timeout(RECEIVE_TIMEOUT, self.output.next_line()).await.expect("no email arrived");
         let line = line.expect("read an email").expect("the mail server ended");
         serde_json::from_str(&line).expect("an email in mail.py's format")
     }

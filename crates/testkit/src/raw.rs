@@ -71,10 +71,10 @@ pub async fn park_in_rabbit(url: &str, dead_letter_queue: &str, id: Uuid, dead_a
         headers.insert(name.into(), AMQPValue::LongString(value.into()));
     }
     let properties = BasicProperties::default().with_delivery_mode(2).with_headers(headers);
-    let (straight, queue) = (ShortString::from(""), ShortString::from(dead_letter_queue));
+    let (default_exchange, queue) = (ShortString::from(""), ShortString::from(dead_letter_queue));
     let options = BasicPublishOptions { mandatory: true, ..BasicPublishOptions::default() };
     let published =
-        channel.basic_publish(straight, queue, options, body.as_bytes(), properties).await.expect("publish");
+        channel.basic_publish(default_exchange, queue, options, body.as_bytes(), properties).await.expect("publish");
     let confirmation = published.await.expect("confirm");
     assert!(matches!(confirmation, Confirmation::Ack(None)), "{dead_letter_queue}: {confirmation:?}");
     connection.close(200, "done".into()).await.expect("close the connection");
@@ -125,10 +125,10 @@ pub async fn may_publish(url: &str, exchange: &str) -> Result<(), String> {
     let (exchange, key) = (ShortString::from(exchange), ShortString::from("nobody.wants.this"));
     let published =
         channel.basic_publish(exchange, key, BasicPublishOptions::default(), b"", BasicProperties::default()).await;
-    let answered = match published {
+    let result = match published {
         Ok(confirmation) => confirmation.await.map(drop),
         Err(error) => Err(error),
     };
     connection.close(200, "asked".into()).await.expect("close the connection");
-    answered.map_err(|error| error.to_string())
+    result.map_err(|error| error.to_string())
 }

@@ -49,8 +49,8 @@ impl StripePeer {
             .kill_on_drop(true)
             .spawn()
             .expect("start python3");
-        let mut said = BufReader::new(process.stdout.take().expect("its stdout")).lines();
-        let port = said.next_line().await.expect("read its port").expect("localstripe ended at once");
+        let mut output = BufReader::new(process.stdout.take().expect("its stdout")).lines();
+        let port = output.next_line().await.expect("read its port").expect("localstripe ended at once");
         StripePeer { url: format!("http://127.0.0.1:{port}"), _process: process }
     }
 

@@ -146,7 +146,7 @@ impl Both {
             _ => {
                 let before = self.world.clone();
                 self.world.take(&self.setup, &action);
-                self.record_news(&before, None).await;
+                self.record_new_events(&before, None).await;
                 action
             }
         }
@@ -176,12 +176,12 @@ impl Both {
             && !before.tables[service as usize].handled.contains(&message);
         let is_refused = !self.tables(service).handled.contains(&message);
         if !is_refused {
-            self.record_news(&before, Some((service, self.events[&message], is_new))).await;
+            self.record_new_events(&before, Some((service, self.events[&message], is_new))).await;
         }
     }
 
     /// Writes what the model has recorded since, with the idempotency record of its cause.
-    async fn record_news(&mut self, before: &World, cause: Option<(Service, EventId, bool)>) {
+    async fn record_new_events(&mut self, before: &World, cause: Option<(Service, EventId, bool)>) {
         for service in Service::ALL {
             let known = &before.tables[service as usize].outbox;
             let new: Vec<Message> =

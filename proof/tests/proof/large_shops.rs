@@ -34,12 +34,12 @@ fn a_seed_is_reproducible() {
     assert_eq!(simulate(7, None).expect("ends well"), simulate(7, None).expect("ends well"));
 }
 
-macro_rules! noticed {
+macro_rules! detected {
     ($($test:ident: $mistake:ident;)*) => {
         $(#[test]
         fn $test() {
-            let noticed = (0..MOST_SEEDS).find_map(|seed| simulate(seed, Some(Mistake::$mistake)).err());
-            let broken = noticed.expect("nobody noticed");
+            let detected = (0..MOST_SEEDS).find_map(|seed| simulate(seed, Some(Mistake::$mistake)).err());
+            let broken = detected.expect("nobody noticed");
             println!("seed {}: {}", broken.seed, broken.violation);
         })*
 
@@ -50,7 +50,7 @@ macro_rules! noticed {
     };
 }
 
-noticed! {
+detected! {
     a_missing_idempotency_record_is_detected: NoIdempotencyRecord;
     acknowledging_before_the_commit_is_detected: AcknowledgeBeforeCommit;
     failures_recorded_as_processed_are_detected: FailureRecordedAsProcessed;

@@ -25,8 +25,8 @@ fn every_mutant_fits_the_code() {
             .args(["apply", "--check", "--unidiff-zero"])
             .arg(&mutant.file)
             .output();
-        let said = check.expect("git runs");
-        assert!(said.status.success(), "{}: {}", mutant.name, String::from_utf8_lossy(&said.stderr));
+        let output = check.expect("git runs");
+        assert!(output.status.success(), "{}: {}", mutant.name, String::from_utf8_lossy(&output.stderr));
     }
 }
 

@@ -50,15 +50,15 @@ fn a_limited_code_is_correct_in_all_states_and_each_of_its_mistakes_is_found() {
 /// Every state is kept for it, with all ways into it: so two orders have one trouble at a time.
 #[test]
 fn a_valid_final_state_is_reachable_from_every_state() {
-    let troubles = [
+    let budgets = [
         Budget { faults: 1, deadlines: 0, commands: 0 },
         Budget { faults: 0, deadlines: 1, commands: 0 },
         Budget { faults: 0, deadlines: 0, commands: 1 },
     ];
     let with = |number: usize, budget| SmallShop { budget, ..small_shops(None).swap_remove(number) };
     let one_order = with(0, Budget { faults: 1, deadlines: 1, commands: 0 });
-    let two_orders = [2, 3].into_iter().flat_map(|number| troubles.map(|budget| with(number, budget)));
-    let waiting = [5, 6].into_iter().flat_map(|number| [troubles[0], troubles[2]].map(|budget| with(number, budget)));
+    let two_orders = [2, 3].into_iter().flat_map(|number| budgets.map(|budget| with(number, budget)));
+    let waiting = [5, 6].into_iter().flat_map(|number| [budgets[0], budgets[2]].map(|budget| with(number, budget)));
     for shop in two_orders.chain([one_order]).chain(waiting) {
         let (states, dead_end) = dead_end_of(&shop);
         println!("{states} states, each with a way to a good end: {}, but {:?}", shop.name, shop.budget);
@@ -74,7 +74,7 @@ fn a_dead_end_is_found() {
 }
 
 /// What happens by itself, sooner or later, if nobody does anything and nothing goes wrong.
-fn comes_by_itself(action: &Action, before: &World, after: &World) -> bool {
+fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
     match action {
         Action::Fault(Fault::RelayPauses(..) | Fault::WorkerPauses(..)) => before.left == after.left,
         Action::Fault(_) | Action::UserCommand(..) | Action::RefundPart(_) => false,
@@ -103,7 +103,7 @@ fn dead_end_of(shop: &SmallShop) -> (usize, Option<World>) {
         let (from, _) = number_of(&world, &mut worlds, &mut came_from);
         for (action, next) in shop.next_steps(&world) {
             let (to, is_new) = number_of(&next, &mut worlds, &mut came_from);
-            if comes_by_itself(&action, &world, &next) {
+            if is_automatic(&action, &world, &next) {
                 came_from[to].push(from);
             }
             if is_new {

@@ -2,7 +2,7 @@
 //! accepts.
 
 mod channels;
-mod made;
+mod generator;
 mod messages;
 mod reference;
 mod schema;
@@ -17,12 +17,12 @@ use serde_json::{Map, Value, json};
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
 fn the_committed_document_is_up_to_date() {
-    let made = serde_json::to_string_pretty(&made::document()).unwrap() + "\n";
+    let generated = serde_json::to_string_pretty(&generator::document()).unwrap() + "\n";
     if std::env::var_os("UPDATE_SCHEMA").is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/asyncapi.json");
-        std::fs::write(path, made).unwrap();
+        std::fs::write(path, generated).unwrap();
     } else {
-        assert!(asyncapi::DOCUMENT == made, "docs/asyncapi.json is out of date; run ./prost generate");
+        assert!(asyncapi::DOCUMENT == generated, "docs/asyncapi.json is out of date; run ./prost generate");
     }
 }
 

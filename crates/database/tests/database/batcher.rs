@@ -9,7 +9,7 @@ use tokio::sync::Semaphore;
 #[derive(Debug, Clone, thiserror::Error, PartialEq)]
 pub enum Refusal {
     #[error("the server is away")]
-    Away,
+    Unavailable,
     #[error("{0} spoils every batch")]
     Poison(u32),
     #[error("{0}")]
@@ -24,7 +24,7 @@ impl From<Error> for Refusal {
 
 impl Failure for Refusal {
     fn affects_whole_batch(&self) -> bool {
-        *self == Refusal::Away
+        *self == Refusal::Unavailable
     }
 }
 
@@ -47,7 +47,7 @@ fn doubling(permits: &Arc<Semaphore>) -> (Batcher<u32, u32, Refusal>, Batches) {
             permits.acquire().await.expect("open").forget();
             assert!(!items.contains(&BOMB), "a bomb");
             if items.contains(&OUTAGE) {
-                return Err(Refusal::Away);
+                return Err(Refusal::Unavailable);
             }
             if items.contains(&POISON) {
                 return Err(Refusal::Poison(POISON));
@@ -64,7 +64,7 @@ fn seen(batches: &Batches) -> Vec<(Attempt, Vec<u32>)> {
 }
 
 /// The first item's batch blocks until permits are added, so all other items queue up behind it.
-async fn ask_while_busy(
+async fn submit_while_busy(
     batcher: &Batcher<u32, u32, Refusal>,
     batches: &Batches,
     permits: &Semaphore,
@@ -78,9 +78,9 @@ async fn ask_while_busy(
     let others = join_all(others.iter().map(|item| batcher.submit(*item)));
     let release = async { permits.add_permits(100) };
     // In this order: all others are waiting before the first is released.
-    let (answers, ()) = tokio::join!(biased; others, release);
+    let (results, ()) = tokio::join!(biased; others, release);
     assert_eq!(first.await.expect("no panic"), Ok(0));
-    answers
+    results
 }
 
 #[tokio::test]
@@ -95,8 +95,8 @@ async fn a_single_caller_is_served_without_delay() {
 async fn callers_that_arrive_during_a_batch_form_the_next_batch() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
-    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, 2, 3]).await;
-    assert_eq!(answers, [Ok(2), Ok(4), Ok(6)]);
+    let results = submit_while_busy(&batcher, &batches, &permits, &[1, 2, 3]).await;
+    assert_eq!(results, [Ok(2), Ok(4), Ok(6)]);
     assert_eq!(seen(&batches), [(Attempt::Together, vec![0]), (Attempt::Together, vec![1, 2, 3])]);
 }
 
@@ -104,8 +104,8 @@ async fn callers_that_arrive_during_a_batch_form_the_next_batch() {
 async fn an_item_that_fails_its_batch_fails_alone() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
-    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, POISON, 3]).await;
-    assert_eq!(answers, [Ok(2), Err(Refusal::Poison(POISON)), Ok(6)]);
+    let results = submit_while_busy(&batcher, &batches, &permits, &[1, POISON, 3]).await;
+    assert_eq!(results, [Ok(2), Err(Refusal::Poison(POISON)), Ok(6)]);
     let alone = seen(&batches).into_iter().filter(|(attempt, _)| *attempt == Attempt::Alone).count();
     assert_eq!(alone, 3);
     assert_eq!(batcher.submit(POISON).await, Err(Refusal::Poison(POISON)));
@@ -116,8 +116,8 @@ async fn an_item_that_fails_its_batch_fails_alone() {
 async fn items_are_not_retried_singly_during_an_outage() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
-    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, OUTAGE, 3]).await;
-    assert_eq!(answers, [Err(Refusal::Away), Err(Refusal::Away), Err(Refusal::Away)]);
+    let results = submit_while_busy(&batcher, &batches, &permits, &[1, OUTAGE, 3]).await;
+    assert_eq!(results, [Err(Refusal::Unavailable), Err(Refusal::Unavailable), Err(Refusal::Unavailable)]);
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Together, vec![1, OUTAGE, 3])));
 }
 
@@ -125,8 +125,8 @@ async fn items_are_not_retried_singly_during_an_outage() {
 async fn an_item_that_would_block_runs_alone_without_delaying_its_batch() {
     let permits = Arc::new(Semaphore::new(0));
     let (batcher, batches) = doubling(&permits);
-    let answers = ask_while_busy(&batcher, &batches, &permits, &[1, BUSY, 3]).await;
-    assert_eq!(answers, [Ok(2), Ok(88), Ok(6)]);
+    let results = submit_while_busy(&batcher, &batches, &permits, &[1, BUSY, 3]).await;
+    assert_eq!(results, [Ok(2), Ok(88), Ok(6)]);
     assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![BUSY])));
 }
 

@@ -19,7 +19,7 @@ async fn pool_of_one() -> (TestDatabase, Database) {
 }
 
 /// Asserts that no service connection is running a statement or has a transaction open.
-async fn assert_quiet(owner: &Client, after: &str) {
+async fn assert_idle(owner: &Client, after: &str) {
     eventually(LIMIT, || async {
         let sql = "SELECT count(*) AS busy FROM pg_stat_activity
                    WHERE datname = current_database() AND application_name = 'prost-users' AND state <> 'idle'";
@@ -32,7 +32,7 @@ async fn assert_quiet(owner: &Client, after: &str) {
 }
 
 /// Asserts that the pool's only connection is usable: it is outside a transaction and its writes persist.
-async fn assert_sound(database: &Database, after: &str) {
+async fn assert_usable(database: &Database, after: &str) {
     let connection = database.read().await.unwrap_or_else(|error| panic!("{after}: {error}"));
     let now = || async {
         let row = connection.query_one("SELECT now()::text AS now", &[]).await;
@@ -68,8 +68,8 @@ async fn a_read_dropped_at_any_await_leaves_the_pool_usable() {
     for times in 0.. {
         let done = polled(times, read(&database)).await;
         let after = format!("dropped after {times} polls");
-        assert_sound(&database, &after).await;
-        assert_quiet(&owner, &after).await;
+        assert_usable(&database, &after).await;
+        assert_idle(&owner, &after).await;
         if let Some(result) = done {
             result.expect("undisturbed");
             assert!(times > 4, "the read was dropped at several awaits");
@@ -86,8 +86,8 @@ async fn a_write_dropped_at_any_await_is_atomic() {
         let id = i32::try_from(times).expect("few");
         let done = polled(times, write(&database, id)).await;
         let after = format!("dropped after {times} polls");
-        assert_sound(&database, &after).await;
-        assert_quiet(&owner, &after).await;
+        assert_usable(&database, &after).await;
+        assert_idle(&owner, &after).await;
         let sql = "SELECT count(*) AS halves FROM users.pairs WHERE id = $1";
         let halves: i64 = owner.query_one(sql, &[&id]).await.expect("count").get("halves");
         let expected = if times == 0 { 0 } else { 2 };
@@ -106,7 +106,7 @@ async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
     let owner = db.owner().await;
     for times in 0.. {
         let id = i32::try_from(times).expect("few");
-        let (tell, told) = tokio::sync::oneshot::channel();
+        let (sender, receiver) = tokio::sync::oneshot::channel();
         let result: Result<bool, Error> = database
             .write(move |tx| {
                 Box::pin(async move {
@@ -115,7 +115,7 @@ async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
                         tx.execute("INSERT INTO pairs VALUES ($1, 'right')", &[&id]).await
                     };
                     let done = polled(times, halves).await;
-                    tell.send(done.is_some()).expect("listener");
+                    sender.send(done.is_some()).expect("listener");
                     match done {
                         Some(result) => result.map(|_| true),
                         // The handler gave up half-way: an error rolls back.
@@ -125,10 +125,10 @@ async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
             })
             .await;
         let after = format!("dropped after {times} polls");
-        let whole = told.await.expect("told");
+        let whole = receiver.await.expect("told");
         assert_eq!(result.is_ok(), whole, "{after}");
-        assert_sound(&database, &after).await;
-        assert_quiet(&owner, &after).await;
+        assert_usable(&database, &after).await;
+        assert_idle(&owner, &after).await;
         let sql = "SELECT count(*) AS halves FROM users.pairs WHERE id = $1";
         let halves: i64 = owner.query_one(sql, &[&id]).await.expect("count").get("halves");
         assert_eq!(halves, if whole { 2 } else { 0 }, "{after}");
@@ -155,7 +155,7 @@ async fn the_statement_of_a_dropped_read_ends_in_the_server_within_a_second() {
         if count().await == 0 { Ok(()) } else { Err("the statement runs on".to_owned()) }
     })
     .await;
-    assert_sound(&database, "aborted").await;
+    assert_usable(&database, "aborted").await;
     assert!(begun.elapsed() < Duration::from_secs(2));
 }
 

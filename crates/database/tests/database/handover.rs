@@ -13,13 +13,13 @@ use crate::outbox::{claim, draft, make_due, products, record};
 
 async fn with_relay() -> (TestDatabase, Database, HandoverReceiver) {
     let (db, database) = products().await;
-    let fresh = database.start_handover();
-    (db, database, fresh)
+    let receiver = database.start_handover();
+    (db, database, receiver)
 }
 
 /// Returns the events that are available without waiting.
-fn handed_over(fresh: &mut HandoverReceiver) -> Vec<Recorded> {
-    fresh.next(200).now_or_never().unwrap_or_default()
+fn handed_over(receiver: &mut HandoverReceiver) -> Vec<Recorded> {
+    receiver.next(200).now_or_never().unwrap_or_default()
 }
 
 fn ids(events: &[Recorded]) -> Vec<EventId> {
@@ -32,28 +32,28 @@ async fn pending(db: &Connection) -> i64 {
 
 #[tokio::test]
 async fn recorded_events_are_handed_over_unchanged_and_cannot_be_claimed() {
-    let (_db, database, mut fresh) = with_relay().await;
+    let (_db, database, mut receiver) = with_relay().await;
     let drafts = [draft(), draft()];
     let bodies = drafts.each_ref().map(|draft| serde_json::to_string(&draft.envelope).expect("JSON"));
     let recorded: Result<(), Error> =
         database.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await })).await;
     recorded.expect("record");
 
-    let events = handed_over(&mut fresh);
+    let events = handed_over(&mut receiver);
     assert_eq!(events.iter().map(|event| event.body.as_str()).collect::<Vec<_>>(), bodies);
     assert_eq!(events[0].exchange, "products.events");
     assert_eq!(events[0].routing_key, "product.stock_released");
     let connection = database.write_autocommit().await.expect("connect");
     assert!(claim(&connection, 10).await.1.is_empty(), "leased from birth");
-    assert_eq!(outbox::sent(&connection, &ids(&events), fresh.lease()).await.expect("delete"), 2);
-    assert!(handed_over(&mut fresh).is_empty(), "handed over once");
+    assert_eq!(outbox::sent(&connection, &ids(&events), receiver.lease()).await.expect("delete"), 2);
+    assert!(handed_over(&mut receiver).is_empty(), "handed over once");
 }
 
 #[tokio::test]
 async fn nothing_is_handed_over_before_its_commit() {
-    let (_db, database, fresh) = with_relay().await;
-    let fresh = Arc::new(Mutex::new(fresh));
-    let relay = Arc::clone(&fresh);
+    let (_db, database, receiver) = with_relay().await;
+    let receiver = Arc::new(Mutex::new(receiver));
+    let relay = Arc::clone(&receiver);
     let early: Result<Vec<Recorded>, Error> = database
         .write(move |tx| {
             Box::pin(async move {
@@ -63,12 +63,12 @@ async fn nothing_is_handed_over_before_its_commit() {
         })
         .await;
     assert_eq!(early.expect("record"), []);
-    assert_eq!(handed_over(&mut *fresh.lock().await).len(), 1);
+    assert_eq!(handed_over(&mut *receiver.lock().await).len(), 1);
 }
 
 #[tokio::test]
 async fn events_of_a_failed_transaction_are_not_handed_over() {
-    let (_db, database, mut fresh) = with_relay().await;
+    let (_db, database, mut receiver) = with_relay().await;
     let failed: Result<(), Error> = database
         .write(|tx| {
             Box::pin(async move {
@@ -78,12 +78,12 @@ async fn events_of_a_failed_transaction_are_not_handed_over() {
         })
         .await;
     assert!(failed.is_err());
-    assert_eq!(handed_over(&mut fresh), []);
+    assert_eq!(handed_over(&mut receiver), []);
 }
 
 #[tokio::test]
 async fn events_rolled_back_to_a_savepoint_are_not_handed_over() {
-    let (_db, database, mut fresh) = with_relay().await;
+    let (_db, database, mut receiver) = with_relay().await;
     let kept = draft();
     let id = kept.envelope.event_id;
     let recorded: Result<(), Error> = database
@@ -97,18 +97,18 @@ async fn events_rolled_back_to_a_savepoint_are_not_handed_over() {
         })
         .await;
     recorded.expect("record");
-    assert_eq!(ids(&handed_over(&mut fresh)), [id]);
+    assert_eq!(ids(&handed_over(&mut receiver)), [id]);
 }
 
 #[tokio::test]
 async fn released_events_are_due_at_once() {
-    let (_db, database, mut fresh) = with_relay().await;
+    let (_db, database, mut receiver) = with_relay().await;
     let recorded = record(&database, 2).await;
-    fresh.close();
+    receiver.close();
     let late = record(&database, 1).await;
     let connection = database.write_autocommit().await.expect("connect");
-    assert_eq!(outbox::release(&connection, fresh.lease()).await.expect("release"), 2);
-    assert_eq!(ids(&handed_over(&mut fresh)), recorded, "what is on its way still comes");
+    assert_eq!(outbox::release(&connection, receiver.lease()).await.expect("release"), 2);
+    assert_eq!(ids(&handed_over(&mut receiver)), recorded, "what is on its way still comes");
     let mut claimed = claim(&connection, 10).await.1;
     claimed.sort_unstable();
     assert_eq!(claimed, [recorded, late].concat());
@@ -116,9 +116,9 @@ async fn released_events_are_due_at_once() {
 
 #[tokio::test]
 async fn unsent_events_lose_their_lease_and_are_due_within_five_seconds() {
-    let (db, database, mut fresh) = with_relay().await;
+    let (db, database, mut receiver) = with_relay().await;
     let recorded = record(&database, 3).await;
-    let events = handed_over(&mut fresh);
+    let events = handed_over(&mut receiver);
     let owner = db.owner().await;
     let sql = "SELECT count(*) AS soon FROM catalog.outbox
                WHERE next_attempt_at BETWEEN now() AND now() + interval '5 s'";
@@ -129,15 +129,19 @@ async fn unsent_events_lose_their_lease_and_are_due_within_five_seconds() {
     let (successor, mut claimed) = claim(&connection, 10).await;
     claimed.sort_unstable();
     assert_eq!(claimed, recorded);
-    assert_eq!(outbox::sent(&connection, &ids(&events), fresh.lease()).await.expect("delete"), 0, "they are another's");
+    assert_eq!(
+        outbox::sent(&connection, &ids(&events), receiver.lease()).await.expect("delete"),
+        0,
+        "they are another's"
+    );
     assert_eq!(pending(&connection).await, 3);
     assert_eq!(outbox::sent(&connection, &claimed, successor).await.expect("delete"), 3);
 }
 
 #[tokio::test]
 async fn rows_are_due_at_once_after_the_relay_stops() {
-    let (_db, database, fresh) = with_relay().await;
-    drop(fresh);
+    let (_db, database, receiver) = with_relay().await;
+    drop(receiver);
     let recorded = record(&database, 1).await;
     let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(claim(&connection, 10).await.1, recorded);
@@ -156,11 +160,11 @@ async fn a_second_relay_replaces_the_first() {
 #[tokio::test]
 async fn events_fall_back_to_the_outbox_when_the_channel_is_full() {
     const EVENTS: usize = 4_500;
-    let (db, database, mut fresh) = with_relay().await;
+    let (db, database, mut receiver) = with_relay().await;
     record(&database, EVENTS).await;
     let mut on_their_way = 0;
     loop {
-        match handed_over(&mut fresh).len() {
+        match handed_over(&mut receiver).len() {
             0 => break,
             some => on_their_way += some,
         }

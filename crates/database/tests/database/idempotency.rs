@@ -28,7 +28,7 @@ async fn begin(database: &Database) -> Transaction {
     connection
 }
 
-async fn until_somebody_waits(owner: &Client) {
+async fn until_blocked(owner: &Client) {
     eventually(LIMIT, || async {
         let sql = "SELECT count(*) AS waiting FROM pg_stat_activity
                    WHERE datname = current_database() AND wait_event_type = 'Lock'";
@@ -69,7 +69,7 @@ async fn a_claim_waits_for_a_replica_that_handles_the_same_event() {
         let second = begin(&database).await;
         let ids = [id];
         let (fresh, ()) = tokio::join!(claim(&second, &ids), async {
-            until_somebody_waits(&owner).await;
+            until_blocked(&owner).await;
             first.batch_execute(end).await.expect(end);
         });
         assert_eq!(fresh.len(), expected, "after {end}");

@@ -40,7 +40,7 @@ impl Prices {
         Prices { lookup, reads, owner: db.owner().await, _db: db }
     }
 
-    fn ask(&self, id: i32) -> JoinHandle<Result<Option<i32>, Refusal>> {
+    fn spawn_find(&self, id: i32) -> JoinHandle<Result<Option<i32>, Refusal>> {
         let lookup = self.lookup.clone();
         tokio::spawn(async move { lookup.find(id).await })
     }
@@ -72,10 +72,10 @@ async fn concurrent_lookups_share_a_read_and_get_their_own_rows() {
 async fn a_hanging_read_neither_serves_nor_blocks_later_lookups() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
-    let early = prices.ask(1);
+    let early = prices.spawn_find(1);
     prices.until_waiting(1).await;
     prices.run("UPDATE users.prices SET cents = 150").await;
-    let late = prices.ask(1);
+    let late = prices.spawn_find(1);
     prices.until_waiting(2).await;
     prices.run(OPEN).await;
     assert_eq!((early.await.unwrap(), late.await.unwrap()), (Ok(Some(100)), Ok(Some(150))));
@@ -85,11 +85,11 @@ async fn a_hanging_read_neither_serves_nor_blocks_later_lookups() {
 async fn a_read_continues_while_one_caller_remains() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
-    let (gone, patient) = (prices.ask(1), prices.ask(2));
+    let (gone, remaining) = (prices.spawn_find(1), prices.spawn_find(2));
     prices.until_waiting(1).await;
     gone.abort();
     prices.run(OPEN).await;
-    assert_eq!(patient.await.unwrap(), Ok(Some(200)));
+    assert_eq!(remaining.await.unwrap(), Ok(Some(200)));
     assert_eq!(*prices.reads.lock().unwrap(), [[1, 2]]);
 }
 
@@ -97,7 +97,7 @@ async fn a_read_continues_while_one_caller_remains() {
 async fn a_read_is_cancelled_in_the_server_when_its_last_caller_is_dropped() {
     let prices = Prices::new().await;
     prices.run(CLOSE).await;
-    let callers = [prices.ask(1), prices.ask(2)];
+    let callers = [prices.spawn_find(1), prices.spawn_find(2)];
     prices.until_waiting(1).await;
     callers.iter().for_each(JoinHandle::abort);
     prices.until_waiting(0).await;

@@ -55,8 +55,8 @@ async fn down_reverts_to_the_target_version_newest_first() {
     let owner = db.owner().await;
     let users = of("users", &[A, B]);
     up(&owner, std::slice::from_ref(&users)).await.expect("up");
-    let undone = down(&owner, &users, 0, DataLoss::Allow).await.expect("down");
-    assert_eq!(undone.iter().map(|step| step.version).collect::<Vec<_>>(), [2, 1]);
+    let reverted = down(&owner, &users, 0, DataLoss::Allow).await.expect("down");
+    assert_eq!(reverted.iter().map(|step| step.version).collect::<Vec<_>>(), [2, 1]);
     assert_eq!(tables(&owner, "users").await, ["gone_a"]);
     assert!(versions(&owner, &users).await.is_empty());
     assert!(down(&owner, &users, 0, DataLoss::Allow).await.expect("again").is_empty());

@@ -6,7 +6,7 @@ use database::{Command, Database, Error, PoolLimits, Transaction};
 use testkit::{TestDatabase, foundation_with};
 
 const TABLES: &str = "CREATE TABLE notes (id integer PRIMARY KEY)";
-const LOOK: &str = "SELECT current_setting('transaction_deferrable') AS begun";
+const READ_DEFERRABLE: &str = "SELECT current_setting('transaction_deferrable') AS begun";
 
 database::statements! {
     NOTE = "INSERT INTO notes (id) VALUES ($1)";
@@ -31,7 +31,7 @@ async fn noted(database: &Database) -> Vec<i32> {
 
 /// Opens the transaction, and makes sure that it is open.
 async fn open(tx: &Transaction) -> Result<(), Error> {
-    let rows = tx.open_with(LOOK, &[]).await?;
+    let rows = tx.open_with(READ_DEFERRABLE, &[]).await?;
     assert_eq!(rows[0].get::<_, String>("begun"), "on", "the statement sees that BEGIN came before it");
     Ok(())
 }
@@ -99,15 +99,16 @@ async fn a_last_statement_that_cannot_be_sent_rolls_everything_back() {
 /// Batch transactions force index plans however they are opened. Other transactions keep the default planner settings.
 #[tokio::test]
 async fn only_batch_transactions_force_index_plans() {
-    const ASK: &str = "SELECT current_setting('plan_cache_mode') || ' ' || current_setting('enable_seqscan') AS plans";
+    const READ_PLANS: &str =
+        "SELECT current_setting('plan_cache_mode') || ' ' || current_setting('enable_seqscan') AS plans";
     let (_db, database) = one_connection().await;
-    let asked = |row: database::Row| row.get::<_, String>("plans");
-    let as_usual = asked(database.read().await.unwrap().query_one(ASK, &[]).await.unwrap());
-    let batch = database.write_batch(|tx| Box::pin(tx.query_one(ASK, &[]))).await.map(asked);
+    let plans_of = |row: database::Row| row.get::<_, String>("plans");
+    let as_usual = plans_of(database.read().await.unwrap().query_one(READ_PLANS, &[]).await.unwrap());
+    let batch = database.write_batch(|tx| Box::pin(tx.query_one(READ_PLANS, &[]))).await.map(plans_of);
     assert_eq!(batch.unwrap(), "force_generic_plan off");
-    let opened: Result<_, Error> = database.write_opening(|tx| Box::pin(tx.open_with(ASK, &[]))).await;
-    assert_eq!(asked(opened.unwrap().remove(0)), "force_generic_plan off");
-    let one = database.write(|tx| Box::pin(tx.query_one(ASK, &[]))).await.map(asked);
+    let opened: Result<_, Error> = database.write_opening(|tx| Box::pin(tx.open_with(READ_PLANS, &[]))).await;
+    assert_eq!(plans_of(opened.unwrap().remove(0)), "force_generic_plan off");
+    let one = database.write(|tx| Box::pin(tx.query_one(READ_PLANS, &[]))).await.map(plans_of);
     assert_eq!((one.unwrap(), as_usual), ("auto on".to_owned(), "auto on".to_owned()));
 }
 

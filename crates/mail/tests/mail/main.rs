@@ -19,16 +19,16 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
+mod overrides;
 mod smtp;
-mod texts;
 
 const TABLE: &str = include_str!("../../../../services/orders/migrations/0017_mails.up.sql");
-static LETTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/tests/letters");
+static TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/tests/templates");
 
 fn config(url: &str) -> MailConfig {
     let env =
         Env::map([("SMTP_URL", url), ("MAIL_FROM", "Teahouse <tea@shop.test>"), ("SHOP_URL", "https://shop.test/")]);
-    MailConfig::from_env(&env, &[&LETTERS]).unwrap().expect("SMTP_URL is set")
+    MailConfig::from_env(&env, &[&TEMPLATES]).unwrap().expect("SMTP_URL is set")
 }
 
 fn mailer(url: &str) -> Arc<Mailer> {
@@ -84,7 +84,7 @@ impl Service {
         self.database.write_autocommit().await.unwrap()
     }
 
-    async fn letters(&self) -> Vec<Email> {
+    async fn emails(&self) -> Vec<Email> {
         let db = self.db().await;
         mail::list(&db, &EmailFilter::default(), 100).await.unwrap()
     }
@@ -92,8 +92,8 @@ impl Service {
     async fn wait_for(&self, what: &str, is_so: impl Fn(&Email) -> bool) {
         let is_so = &is_so;
         eventually(Duration::from_secs(30), async || {
-            let letters = self.letters().await;
-            if letters.iter().any(is_so) { Ok(()) } else { Err(format!("{what}: {letters:?}")) }
+            let emails = self.emails().await;
+            if emails.iter().any(is_so) { Ok(()) } else { Err(format!("{what}: {emails:?}")) }
         })
         .await;
     }
@@ -113,21 +113,21 @@ async fn an_email_is_sent_once_per_occasion_in_the_recipients_language() {
     service.write_to(ada, occasion, Language::English).await;
     service.write_to(ada, Uuid::now_v7(), Language::German).await;
     service.deliver(server.url());
-    let letter = server.next_email().await;
-    assert_eq!((&*letter.to, &*letter.from), (&["ada@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
-    let said = "Hello Ada,\n\nBob comes, too:\nhttps://shop.test/guests\n";
-    assert_eq!((&*letter.subject, &*letter.text), ("A greeting", said));
-    assert!(letter.html.contains(r#"<a href="https://shop.test/guests">"#), "{}", letter.html);
+    let email = server.next_email().await;
+    assert_eq!((&*email.to, &*email.from), (&["ada@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
+    let text = "Hello Ada,\n\nBob comes, too:\nhttps://shop.test/guests\n";
+    assert_eq!((&*email.subject, &*email.text), ("A greeting", text));
+    assert!(email.html.contains(r#"<a href="https://shop.test/guests">"#), "{}", email.html);
 
     let next = server.next_email().await;
     assert_eq!(next.subject, "Ein Gruß", "the first occasion has written");
     assert!(next.text.starts_with("Guten Tag Ada,"), "{}", next.text);
-    assert_eq!(next.connection, letter.connection, "one connection serves for both");
-    assert_ne!(next.message_id, letter.message_id);
+    assert_eq!(next.connection, email.connection, "one connection serves for both");
+    assert_ne!(next.message_id, email.message_id);
 
-    service.wait_for("both are sent", |letter| letter.language == "de" && letter.status == EmailStatus::Sent).await;
+    service.wait_for("both are sent", |email| email.language == "de" && email.status == EmailStatus::Sent).await;
     service.write_to(ada, occasion, Language::English).await;
-    assert!(service.letters().await.iter().all(|letter| letter.status == EmailStatus::Sent), "nor does it write later");
+    assert!(service.emails().await.iter().all(|email| email.status == EmailStatus::Sent), "nor does it write later");
 }
 
 #[tokio::test]
@@ -139,7 +139,7 @@ async fn an_email_waits_for_the_shop_settings_and_follows_them() {
     mail::record(&service.db().await, &[mail]).await.unwrap();
     let env = Env::map([("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")]);
     let shop = CurrentShop::default();
-    let mailer = Mailer::new(MailConfig::from_env(&env, &[&LETTERS]).unwrap().unwrap(), shop.clone());
+    let mailer = Mailer::new(MailConfig::from_env(&env, &[&TEMPLATES]).unwrap().unwrap(), shop.clone());
     let (database, accounts) = (service.database.clone(), service.accounts.clone());
     tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()));
     tokio::time::sleep(Duration::from_millis(300)).await;
@@ -169,14 +169,14 @@ async fn emails_wait_while_the_server_is_unreachable() {
     let service = Service::new(&["ada@reader.test"]).await;
     service.deliver(&proxy.rewrite(server.url()));
     service.write_to(service.user("ada@reader.test"), Uuid::now_v7(), Language::English).await;
-    service.wait_for("it was tried", |letter| letter.last_error.is_some()).await;
-    let [letter] = &service.letters().await[..] else { panic!("one letter") };
-    assert_eq!((letter.status, letter.attempts), (EmailStatus::Pending, 0), "that is not the letter's fault");
+    service.wait_for("it was tried", |email| email.last_error.is_some()).await;
+    let [email] = &service.emails().await[..] else { panic!("one letter") };
+    assert_eq!((email.status, email.attempts), (EmailStatus::Pending, 0), "that is not the letter's fault");
 
     proxy.pass();
     service.let_time_pass().await;
     assert_eq!(server.next_email().await.subject, "A greeting");
-    service.wait_for("it is sent", |letter| letter.status == EmailStatus::Sent).await;
+    service.wait_for("it is sent", |email| email.status == EmailStatus::Sent).await;
 }
 
 #[tokio::test]
@@ -189,14 +189,14 @@ async fn a_rejected_email_fails_alone_and_an_operator_can_retry_it() {
     }
     service.deliver(server.url());
     assert_eq!(server.next_email().await.to, ["ada@reader.test"]);
-    service.wait_for("it is sent", |letter| letter.status == EmailStatus::Sent).await;
-    let letters = service.letters().await;
-    assert_eq!(letters.len(), 3, "that to a closed account is gone: {letters:?}");
-    let of = |address| letters.iter().find(|letter| letter.user_id == service.user(address)).unwrap();
+    service.wait_for("it is sent", |email| email.status == EmailStatus::Sent).await;
+    let emails = service.emails().await;
+    assert_eq!(emails.len(), 3, "that to a closed account is gone: {emails:?}");
+    let of = |address| emails.iter().find(|email| email.user_id == service.user(address)).unwrap();
     let refused = of("nobody@reader.test");
     assert_eq!((refused.status, refused.attempts), (EmailStatus::Failed, 1));
-    let said = refused.last_error.as_deref().unwrap();
-    assert!(said.contains("no such mailbox") && !said.contains("nobody@"), "{said}");
+    let text = refused.last_error.as_deref().unwrap();
+    assert!(text.contains("no such mailbox") && !text.contains("nobody@"), "{text}");
     assert_eq!(of("later@reader.test").status, EmailStatus::Pending);
     service.let_time_pass().await;
     assert_eq!(server.next_email().await.to, ["later@reader.test"]);
@@ -207,7 +207,7 @@ async fn a_rejected_email_fails_alone_and_an_operator_can_retry_it() {
         Box::pin(async move { mail::retry(tx, &operator, None).await })
     });
     assert_eq!(retried.await.unwrap(), [id]);
-    service.wait_for("it is tried again", |letter| letter.id == id && letter.status == EmailStatus::Failed).await;
+    service.wait_for("it is tried again", |email| email.id == id && email.status == EmailStatus::Failed).await;
 }
 
 #[tokio::test]
@@ -218,13 +218,13 @@ async fn an_email_resent_after_a_crash_has_the_same_message_id() {
     service.write_to(service.user("silence@reader.test"), Uuid::now_v7(), Language::English).await;
     let taken = server.next_email().await;
     first.abort();
-    assert_eq!(service.letters().await[0].status, EmailStatus::Pending, "nobody noted it");
+    assert_eq!(service.emails().await[0].status, EmailStatus::Pending, "nobody noted it");
 
     service.deliver(server.url());
     service.let_time_pass().await;
     let copy = server.next_email().await;
     assert_eq!(copy.message_id, taken.message_id);
-    service.wait_for("it is noted", |letter| letter.status == EmailStatus::Sent).await;
+    service.wait_for("it is noted", |email| email.status == EmailStatus::Sent).await;
 }
 
 #[tokio::test]

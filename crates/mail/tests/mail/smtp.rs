@@ -71,7 +71,7 @@ async fn an_email_waits_while_the_server_rejects_the_shop() {
     ] {
         reply(&mut accept_until(&listener, line).await, &format!("{code} {text}")).await;
         service.wait_for(text, |email| email.last_error.as_ref().is_some_and(|error| error.contains(text))).await;
-        assert_eq!(service.letters().await[0].status, EmailStatus::Pending, "{text}");
+        assert_eq!(service.emails().await[0].status, EmailStatus::Pending, "{text}");
         service.let_time_pass().await;
     }
     reply(&mut accept_until(&listener, ".").await, "250 queued").await;
@@ -100,7 +100,7 @@ async fn a_slow_acknowledgement_outlasts_the_lease_and_a_shutdown() {
     reply(&mut peer, "250 queued").await;
     drop(peer);
     delivery.await.unwrap();
-    let emails = service.letters().await;
+    let emails = service.emails().await;
     let sent: Vec<_> = emails.iter().filter(|email| email.status == EmailStatus::Sent).collect();
     assert!(matches!(sent[..], [email] if email.attempts == 1), "{emails:?}");
     assert_eq!(service.due().await, 1, "another process can send the second email at once");
@@ -115,7 +115,7 @@ async fn a_shutdown_releases_an_email_that_the_server_has_not_received() {
     let _silent = accept_until(&listener, "RCPT").await;
     shutdown.cancel();
     delivery.await.unwrap();
-    assert_eq!((service.due().await, service.letters().await[0].attempts), (1, 0));
+    assert_eq!((service.due().await, service.emails().await[0].attempts), (1, 0));
 }
 
 #[tokio::test]

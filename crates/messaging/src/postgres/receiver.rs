@@ -317,7 +317,7 @@ fn last_of(rows: &[Row]) -> Option<i64> {
 mod tests {
     use super::*;
 
-    fn looked(left_some: bool) -> Leases {
+    fn polled(left_some: bool) -> Leases {
         Leases::OneBatch.after_poll(left_some)
     }
 
@@ -329,14 +329,14 @@ mod tests {
 
     #[test]
     fn a_long_queue_has_one_batch_leased_and_the_rest_dequeued() {
-        assert!(!looked(true).is_due());
-        assert!(!looked(true).after_poll(true).is_due());
+        assert!(!polled(true).is_due());
+        assert!(!polled(true).after_poll(true).is_due());
     }
 
     #[test]
     fn remaining_messages_are_leased_once_there_is_nothing_to_dequeue() {
-        assert!(looked(true).after_draining().is_due());
-        assert!(!looked(false).after_draining().is_due());
+        assert!(polled(true).after_draining().is_due());
+        assert!(!polled(false).after_draining().is_due());
     }
 
     #[test]

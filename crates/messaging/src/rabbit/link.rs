@@ -340,13 +340,13 @@ mod tests {
     #[tokio::test]
     async fn unresponsive_addresses_leave_time_to_try_the_next() {
         let addresses = [1, 2, 3].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
-        let last_answers = async |address: SocketAddr| match address.port() {
+        let only_last_responds = async |address: SocketAddr| match address.port() {
             1 => Err(io::ErrorKind::ConnectionRefused.into()),
             2 => std::future::pending().await,
             port => Ok(port),
         };
-        assert_eq!(first(&addresses, last_answers).await.expect("the last one answers"), 3);
-        let failure = first(&addresses[..2], last_answers).await.expect_err("nobody answers");
+        assert_eq!(first(&addresses, only_last_responds).await.expect("the last one answers"), 3);
+        let failure = first(&addresses[..2], only_last_responds).await.expect_err("nobody answers");
         assert_eq!(failure.kind(), io::ErrorKind::TimedOut);
     }
 }

@@ -279,25 +279,25 @@ mod tests {
 
     #[test]
     fn the_oldest_deliveries_are_acknowledged_together() {
-        let (told, left) = acknowledged(&[3, 4, 5, 6], &[3, 4, 5]);
-        assert_eq!(told, Acknowledgements { up_to: Some(5), single: vec![] });
+        let (sent, left) = acknowledged(&[3, 4, 5, 6], &[3, 4, 5]);
+        assert_eq!(sent, Acknowledgements { up_to: Some(5), single: vec![] });
         assert_eq!(left, [6]);
     }
 
     #[test]
     fn deliveries_behind_an_unsettled_one_are_acknowledged_singly() {
-        let (told, left) = acknowledged(&[3, 4, 5, 6], &[3, 5, 6]);
-        assert_eq!(told, Acknowledgements { up_to: Some(3), single: vec![5, 6] });
+        let (sent, left) = acknowledged(&[3, 4, 5, 6], &[3, 5, 6]);
+        assert_eq!(sent, Acknowledgements { up_to: Some(3), single: vec![5, 6] });
         assert_eq!(left, [4]);
-        let (told, left) = acknowledged(&[3, 4], &[4]);
-        assert_eq!(told, Acknowledgements { up_to: None, single: vec![4] });
+        let (sent, left) = acknowledged(&[3, 4], &[4]);
+        assert_eq!(sent, Acknowledgements { up_to: None, single: vec![4] });
         assert_eq!(left, [3]);
     }
 
     #[test]
     fn nothing_is_acknowledged_if_nothing_is_settled() {
-        let (told, left) = acknowledged(&[3], &[]);
-        assert_eq!(told, Acknowledgements { up_to: None, single: vec![] });
+        let (sent, left) = acknowledged(&[3], &[]);
+        assert_eq!(sent, Acknowledgements { up_to: None, single: vec![] });
         assert_eq!(left, [3]);
     }
 }

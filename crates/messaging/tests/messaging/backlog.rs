@@ -37,7 +37,7 @@ async fn rows_read(tx: &Transaction) -> Result<i64, Error> {
     Ok(tx.query_one(sql, &[]).await?.get(0))
 }
 
-async fn reads_little(tx: &Transaction, round: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
+async fn assert_reads_few_rows(tx: &Transaction, round: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
     let before = rows_read(tx).await?;
     round.await?;
     let read = rows_read(tx).await? - before;
@@ -75,21 +75,21 @@ async fn relay(tx: &Transaction) -> Result<(), Error> {
 
 #[tokio::test]
 async fn a_consumer_reads_few_rows_of_a_million_messages() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     shop.owner.batch_execute(MESSAGES).await.expect("fill the queue");
     let database = shop.db.database("orders", "orders");
     for _ in 0..ROUNDS {
-        database.write_batch(|tx| Box::pin(reads_little(tx, take(tx)))).await.expect("take");
-        database.write(|tx| Box::pin(reads_little(tx, drain(tx)))).await.expect("drain");
-        database.write(|tx| Box::pin(reads_little(tx, receive(tx)))).await.expect("receive");
+        database.write_batch(|tx| Box::pin(assert_reads_few_rows(tx, take(tx)))).await.expect("take");
+        database.write(|tx| Box::pin(assert_reads_few_rows(tx, drain(tx)))).await.expect("drain");
+        database.write(|tx| Box::pin(assert_reads_few_rows(tx, receive(tx)))).await.expect("receive");
     }
 }
 
 #[tokio::test]
 async fn a_relay_reads_few_rows_of_a_million_unsent_events() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     shop.owner.batch_execute(UNSENT).await.expect("fill the outbox");
     for _ in 0..ROUNDS {
-        shop.products.write(|tx| Box::pin(reads_little(tx, relay(tx)))).await.expect("a round");
+        shop.products.write(|tx| Box::pin(assert_reads_few_rows(tx, relay(tx)))).await.expect("a round");
     }
 }

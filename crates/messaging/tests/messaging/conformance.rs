@@ -9,7 +9,7 @@ use messaging::{Tap, Tapped};
 use testkit::eventually;
 
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, draft, drafts, ids, orders, queue};
-use crate::probe::{Act, Probe};
+use crate::probe::{Behaviour, Probe};
 
 pub async fn events_are_consumed_once(kind: Kind) {
     let shop = Harness::new(kind).await;
@@ -39,7 +39,7 @@ pub async fn an_event_arrives_without_waiting_for_a_sweep(kind: Kind) {
     let shop = Harness::new(kind).await;
     let (_relay, _orders) = (shop.relay(), shop.consumer(orders(), Probe::new()));
     shop.warm_up().await;
-    shop.is_told_at_once().await;
+    shop.assert_woken_at_once().await;
 }
 
 pub async fn duplicates_change_nothing(kind: Kind) {
@@ -71,7 +71,7 @@ pub async fn only_the_poison_message_of_a_batch_is_dead_lettered(kind: Kind) {
     let healthy: Vec<_> = ids(&batch).into_iter().filter(|id| *id != poison).collect();
     shop.record(&batch).await;
     let _relay = shop.relay();
-    let _orders = shop.consumer(orders(), Probe::with(Act::Apply, [(poison, Act::Reject)]));
+    let _orders = shop.consumer(orders(), Probe::with(Behaviour::Apply, [(poison, Behaviour::Reject)]));
     shop.until_applied("orders", &healthy).await;
     let dead = shop.until_dead(orders(), 1).await;
     assert_eq!(dead, [(body(&batch[20]), format!("{poison} is poison"))]);
@@ -92,8 +92,8 @@ pub async fn ten_poison_messages_among_a_thousand_are_dead_lettered(kind: Kind) 
         shop.record(some).await;
     }
     let _relay = shop.relay();
-    let acts = ids(&poison).into_iter().map(|id| (id, Act::Reject));
-    let _orders = shop.consumer(orders(), Probe::with(Act::Apply, acts));
+    let behaviours = ids(&poison).into_iter().map(|id| (id, Behaviour::Reject));
+    let _orders = shop.consumer(orders(), Probe::with(Behaviour::Apply, behaviours));
     shop.until_applied("orders", &ids(&healthy)).await;
     let mut parked: Vec<String> = shop.until_dead(orders(), 10).await.into_iter().map(|(body, _)| body).collect();
     let mut expected: Vec<String> = poison.iter().map(|draft| body(draft)).collect();
@@ -171,7 +171,7 @@ pub async fn a_retry_is_delayed_and_blocks_no_other_message(kind: Kind) {
     let late = batch[0].envelope.event_id;
     let rest = ids(&batch[1..]);
     shop.record(&batch).await;
-    let probe = Probe::with(Act::Apply, [(late, Act::Retry(1 + 1))]); // in the batch, then alone
+    let probe = Probe::with(Behaviour::Apply, [(late, Behaviour::Retry(1 + 1))]); // in the batch, then alone
     let begun = Instant::now();
     let _running = (shop.relay(), shop.consumer(orders(), probe.clone()));
     shop.until_applied("orders", &rest).await;
@@ -187,7 +187,7 @@ pub async fn a_message_is_dead_lettered_after_the_last_retry_tier(kind: Kind) {
     let one = drafts(1);
     let id = one[0].envelope.event_id;
     shop.record(&one).await;
-    let probe = Probe::with(Act::Retry(usize::MAX), []);
+    let probe = Probe::with(Behaviour::Retry(usize::MAX), []);
     let _running = (shop.relay(), shop.consumer(orders(), probe.clone()));
     let dead = eventually(LIMIT, || async {
         shop.fast_forward().await;
@@ -202,11 +202,11 @@ pub async fn a_message_is_dead_lettered_after_the_last_retry_tier(kind: Kind) {
 }
 
 pub async fn a_panic_counts_as_an_attempt(kind: Kind) {
-    it_is_an_attempt(kind, Act::Panic).await;
+    assert_counts_as_attempt(kind, Behaviour::Panic).await;
 }
 
 pub async fn a_statement_timeout_counts_as_an_attempt(kind: Kind) {
-    it_is_an_attempt(kind, Act::Dawdle).await;
+    assert_counts_as_attempt(kind, Behaviour::TimeOut).await;
 }
 
 pub async fn a_message_that_waits_for_a_lock_is_never_dead_lettered(kind: Kind) {
@@ -216,7 +216,7 @@ pub async fn a_message_that_waits_for_a_lock_is_never_dead_lettered(kind: Kind) 
     let rest: Vec<_> = ids(&batch).into_iter().filter(|id| *id != locked_out).collect();
     shop.owner.execute("SELECT pg_advisory_lock(1)", &[]).await.expect("locked");
     shop.record(&batch).await;
-    let probe = Probe::with(Act::Apply, [(locked_out, Act::NeedLock)]);
+    let probe = Probe::with(Behaviour::Apply, [(locked_out, Behaviour::NeedLock)]);
     let _running = (shop.relay(), shop.consumer(orders(), probe.clone()));
     shop.until_applied("orders", &rest).await;
     eventually(LIMIT, || async {
@@ -235,13 +235,13 @@ pub async fn a_message_that_waits_for_a_lock_is_never_dead_lettered(kind: Kind) 
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
-async fn it_is_an_attempt(kind: Kind, act: Act) {
+async fn assert_counts_as_attempt(kind: Kind, behaviour: Behaviour) {
     let shop = Harness::new(kind).await;
     let batch = drafts(5);
     let bug = batch[2].envelope.event_id;
     let rest: Vec<_> = ids(&batch).into_iter().filter(|id| *id != bug).collect();
     shop.record(&batch).await;
-    let _running = (shop.relay(), shop.consumer(orders(), Probe::with(Act::Apply, [(bug, act)])));
+    let _running = (shop.relay(), shop.consumer(orders(), Probe::with(Behaviour::Apply, [(bug, behaviour)])));
     shop.until_applied("orders", &rest).await;
     eventually(LIMIT, || async {
         let depth = shop.depth(orders()).await;
@@ -313,13 +313,13 @@ pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
         let one = drafts(1);
         shop.record(&one).await;
         // Whoever waits for several things drops `next` again and again.
-        let told = loop {
+        let tapped = loop {
             match tokio::time::timeout(Duration::from_millis(1), tap.next()).await {
                 Ok(Tapped::Gap) | Err(_) => {}
-                Ok(told) => break told,
+                Ok(tapped) => break tapped,
             }
         };
-        assert!(matches!(&told, Tapped::Event(event) if event.event_id == one[0].envelope.event_id), "{told:?}");
+        assert!(matches!(&tapped, Tapped::Event(event) if event.event_id == one[0].envelope.event_id), "{tapped:?}");
     }
     proxy.cut();
     let missed = drafts(1);
@@ -339,8 +339,8 @@ pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
             Tapped::Event(_) | Tapped::Gap => {}
         }
     }
-    if let Ok(told) = tokio::time::timeout(Duration::from_millis(1), other.next()).await {
-        assert!(matches!(told, Tapped::Gap), "of other exchanges it tells nothing but gaps: {told:?}");
+    if let Ok(tapped) = tokio::time::timeout(Duration::from_millis(1), other.next()).await {
+        assert!(matches!(tapped, Tapped::Gap), "of other exchanges it tells nothing but gaps: {tapped:?}");
     }
 }
 
@@ -352,7 +352,7 @@ pub async fn depths_count_the_waiting_messages_of_each_queue(kind: Kind) {
     shop.record(&batch).await;
     shop.until_ready(orders(), 4).await;
     relay.stop().await;
-    let probe = Probe::with(Act::Apply, [(poison, Act::Reject), (late, Act::Retry(usize::MAX))]);
+    let probe = Probe::with(Behaviour::Apply, [(poison, Behaviour::Reject), (late, Behaviour::Retry(usize::MAX))]);
     let _orders = shop.consumer(orders(), probe);
     eventually(LIMIT, || async {
         let depth = shop.depth(orders()).await;

@@ -10,13 +10,13 @@ use testkit::eventually;
 use uuid::Uuid;
 
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders, queue};
-use crate::probe::{Act, Probe};
+use crate::probe::{Behaviour, Probe};
 
 /// Sets up a shop in which the orders service has dead-lettered `count` events.
 async fn with_parked(kind: Kind, count: usize) -> (Harness, Vec<EventId>, Transport) {
     let shop = Harness::new(kind).await;
     let poison = drafts(count);
-    let consumer = shop.consumer(orders(), Probe::with(Act::Reject, []));
+    let consumer = shop.consumer(orders(), Probe::with(Behaviour::Reject, []));
     shop.record(&poison).await;
     let relay = shop.relay();
     shop.until_declared().await;
@@ -105,7 +105,7 @@ pub async fn a_replay_resets_the_attempts(kind: Kind) {
     let shop = Harness::new(kind).await;
     let stubborn = drafts(1);
     shop.record(&stubborn).await;
-    let (relay, consumer) = (shop.relay(), shop.consumer(orders(), Probe::with(Act::Retry(usize::MAX), [])));
+    let (relay, consumer) = (shop.relay(), shop.consumer(orders(), Probe::with(Behaviour::Retry(usize::MAX), [])));
     shop.until_sent().await;
     let park = eventually(LIMIT, || async {
         shop.fast_forward().await;
@@ -118,7 +118,7 @@ pub async fn a_replay_resets_the_attempts(kind: Kind) {
     let transport = shop.transport(&shop.db.database("orders", "orders"), "orders");
     let letters = all(&transport).await;
     assert_eq!(letters[0].attempts, 4, "once, and after each of three delays");
-    let _consumer = shop.consumer(orders(), Probe::with(Act::Retry(1), []));
+    let _consumer = shop.consumer(orders(), Probe::with(Behaviour::Retry(1), []));
     transport.replay_dead_letters(orders(), &names(&letters)).await.expect("replay");
     eventually(LIMIT, || async {
         shop.fast_forward().await;

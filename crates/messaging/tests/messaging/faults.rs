@@ -7,9 +7,9 @@ use events::topology::Exchange;
 use testkit::{FaultProxy, eventually};
 use tokio::sync::Semaphore;
 
-use crate::doomed::Doomed;
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders};
-use crate::probe::{Act, Probe};
+use crate::killable::Killable;
+use crate::probe::{Behaviour, Probe};
 
 async fn permit(semaphore: &Semaphore) {
     tokio::time::timeout(LIMIT, semaphore.acquire()).await.expect("in time").expect("open").forget();
@@ -22,11 +22,11 @@ pub async fn messages_of_a_crashed_consumer_go_to_the_next(kind: Kind) {
 pub async fn a_consumer_that_dies_half_way_in(shop: Harness, limit: Duration) {
     let batch = drafts(10);
     let _relay = shop.relay();
-    let probe = Probe::with(Act::Apply, [(batch[5].envelope.event_id, Act::Pause)]);
-    let doomed = Doomed::consumer(&shop, orders(), probe.clone());
+    let probe = Probe::with(Behaviour::Apply, [(batch[5].envelope.event_id, Behaviour::Pause)]);
+    let killable = Killable::consumer(&shop, orders(), probe.clone());
     shop.record(&batch).await;
     permit(&probe.paused).await;
-    doomed.kill();
+    killable.kill();
     shop.fast_forward().await;
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_applied_within(limit, "orders", &ids(&batch)).await;
@@ -42,7 +42,7 @@ pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: K
     shop.record(&batch).await;
     shop.until_ready(orders(), 3).await;
     // The poison makes it go one by one; the second then pauses inside its transaction.
-    let probe = Probe::with(Act::Apply, [(poison, Act::Reject), (begun, Act::Pause)]);
+    let probe = Probe::with(Behaviour::Apply, [(poison, Behaviour::Reject), (begun, Behaviour::Pause)]);
     let first = shop.consumer(orders(), probe.clone());
     permit(&probe.paused).await;
     let later = drafts(5);
@@ -78,11 +78,11 @@ pub async fn the_after_commit_callback_runs_even_if_the_acknowledgement_fails(ki
     let (receiver, receiving) = shop.through(&proxy, "orders");
     let one = drafts(1);
     let id = one[0].envelope.event_id;
-    let probe = Probe::with(Act::Apply, [(id, Act::Pause)]);
+    let probe = Probe::with(Behaviour::Apply, [(id, Behaviour::Pause)]);
     let _running = (shop.relay(), shop.consumer_of(orders(), probe.clone(), receiver, receiving));
     shop.record(&one).await;
     permit(&probe.paused).await;
-    if kind != Kind::Straight {
+    if kind != Kind::Direct {
         proxy.cut(); // there it would cut the commit
     }
     probe.resume.add_permits(1);
@@ -129,7 +129,7 @@ pub async fn events_wait_during_a_broker_outage_and_then_drain(kind: Kind) {
         }
         assert_eq!(shop.effects("orders", &ids(&during)).await, [0; 100], "orders are accepted, events wait");
         all.extend(ids(&during));
-        shop.until_tried_in_vain().await;
+        shop.until_publish_failed().await;
         proxy.pass();
         shop.fast_forward_leases().await;
     }
@@ -209,7 +209,7 @@ pub async fn concurrent_duplicates_in_two_replicas_have_one_effect(kind: Kind) {
     let shop = Harness::new(kind).await;
     let one = drafts(1);
     let id = one[0].envelope.event_id;
-    let first = Probe::with(Act::Apply, [(id, Act::Pause)]);
+    let first = Probe::with(Behaviour::Apply, [(id, Behaviour::Pause)]);
     let _first = shop.consumer(orders(), first.clone());
     shop.until_declared().await;
     shop.publish_raw(Exchange::Products, PRODUCTS, &[body(&one[0])]).await;
@@ -235,7 +235,7 @@ pub async fn concurrent_duplicates_in_two_replicas_have_one_effect(kind: Kind) {
 }
 
 /// Number of failed database calls to wait for. Far more than the attempts that a message gets before it is delayed.
-const IN_VAIN: usize = 6;
+const FAILED_CALLS: usize = 6;
 
 pub async fn a_consumer_dead_letters_nothing_during_a_database_outage(kind: Kind) {
     let shop = Harness::new(kind).await;
@@ -253,7 +253,7 @@ pub async fn a_consumer_dead_letters_nothing_during_a_database_outage(kind: Kind
     shop.until_sent().await;
     eventually(LIMIT, || async {
         match proxy.connections() - before {
-            IN_VAIN.. => Ok(()),
+            FAILED_CALLS.. => Ok(()),
             few => Err(format!("asked {few} times")),
         }
     })

@@ -23,9 +23,9 @@ pub const PRODUCTS: &str = "product.stock_released";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     /// PostgreSQL queues in the services' database, with direct enqueue and transactional dequeue.
-    Straight,
+    Direct,
     /// PostgreSQL queues reached through a separate pool, with a relay and leases.
-    Apart,
+    Relayed,
     /// Over RabbitMQ.
     Rabbit,
 }
@@ -48,7 +48,7 @@ pub struct Harness {
     pub products: Database,
     broker: Option<TestBroker>,
     /// Transport for reading queue depths.
-    looking: Transport,
+    observer: Transport,
 }
 
 /// A running consumer or relay.
@@ -99,15 +99,15 @@ impl Harness {
     /// On a database that [`deploy`] migrated.
     pub async fn on(db: TestDatabase, kind: Kind) -> Harness {
         let broker = match kind {
-            Kind::Straight | Kind::Apart => None,
+            Kind::Direct | Kind::Relayed => None,
             Kind::Rabbit => Some(TestBroker::new().await),
         };
         let products = db.database("products", "catalog");
-        if kind == Kind::Straight {
-            straight(db.transport(&products), &products);
+        if kind == Kind::Direct {
+            with_direct_enqueue(db.transport(&products), &products);
         }
-        let looking = broker.as_ref().map_or_else(|| db.transport(&products), TestBroker::transport);
-        Harness { kind, owner: db.owner().await, products, db, broker, looking }
+        let observer = broker.as_ref().map_or_else(|| db.transport(&products), TestBroker::transport);
+        Harness { kind, owner: db.owner().await, products, db, broker, observer }
     }
 
     pub fn broker(&self) -> &TestBroker {
@@ -117,8 +117,8 @@ impl Harness {
     /// A service's transport.
     pub fn transport(&self, database: &Database, service: &str) -> Transport {
         match self.kind {
-            Kind::Straight => straight(self.db.transport(database), database),
-            Kind::Apart => self.db.transport(&self.db.database(service, "messaging")),
+            Kind::Direct => with_direct_enqueue(self.db.transport(database), database),
+            Kind::Relayed => self.db.transport(&self.db.database(service, "messaging")),
             Kind::Rabbit => self.broker().transport(),
         }
     }
@@ -126,7 +126,7 @@ impl Harness {
     /// Starts a fault proxy in front of the broker or queue database.
     pub async fn proxy(&self) -> FaultProxy {
         match self.kind {
-            Kind::Straight | Kind::Apart => FaultProxy::of_url(self.db.owner_url()).await,
+            Kind::Direct | Kind::Relayed => FaultProxy::of_url(self.db.owner_url()).await,
             Kind::Rabbit => FaultProxy::of_url(self.broker().url()).await,
         }
     }
@@ -134,12 +134,12 @@ impl Harness {
     /// A service's database and transport whose messages pass the proxy.
     pub fn through(&self, proxy: &FaultProxy, service: &str) -> (Database, Transport) {
         match self.kind {
-            Kind::Straight => {
+            Kind::Direct => {
                 let database = self.db.database_through(proxy, service, schema(service));
                 let transport = self.db.transport(&database);
-                (database.clone(), straight(transport, &database))
+                (database.clone(), with_direct_enqueue(transport, &database))
             }
-            Kind::Apart => {
+            Kind::Relayed => {
                 let messages = self.db.database_through(proxy, service, "messaging");
                 (self.db.database(service, schema(service)), self.db.transport(&messages))
             }
@@ -182,7 +182,7 @@ impl Harness {
     pub async fn record_and_wait(&self, database: Database, drafts: &[Draft], sql: &'static str) -> OpenTransaction {
         let drafts = drafts.to_vec();
         let (opened, is_open) = oneshot::channel();
-        let (commit, told) = oneshot::channel();
+        let (commit, commit_signal) = oneshot::channel();
         let task = tokio::spawn(async move {
             let recording = database.write(move |tx| {
                 Box::pin(async move {
@@ -190,7 +190,7 @@ impl Harness {
                     outbox::record(tx, &drafts).await?;
                     tx.batch_execute(sql).await?;
                     opened.send(()).expect("the test goes on");
-                    told.await.expect("the test goes on");
+                    commit_signal.await.expect("the test goes on");
                     Ok::<(), Error>(())
                 })
             });
@@ -203,7 +203,7 @@ impl Harness {
     /// Publishes raw message bodies, bypassing the relay.
     pub async fn publish_raw(&self, exchange: Exchange, routing_key: &str, bodies: &[String]) {
         match self.kind {
-            Kind::Straight | Kind::Apart => {
+            Kind::Direct | Kind::Relayed => {
                 for body in bodies {
                     let queues = testkit::publish_to_postgres(&self.owner, exchange.name(), routing_key, body).await;
                     assert!(queues > 0, "nobody wants {routing_key}");
@@ -219,7 +219,7 @@ impl Harness {
     /// Returns the bodies and reasons of a queue's dead letters, oldest first.
     pub async fn dead_letters(&self, queue: &Queue) -> Vec<(String, String)> {
         match self.kind {
-            Kind::Straight | Kind::Apart => {
+            Kind::Direct | Kind::Relayed => {
                 let sql =
                     "SELECT body, reason FROM messaging.dead_letters d JOIN messaging.queues q ON q.id = d.queue_id
                            WHERE q.name = $1 ORDER BY d.id";
@@ -233,7 +233,7 @@ impl Harness {
     /// Simulates the passing of time: retries become due and the leases of dead consumers expire.
     pub async fn fast_forward(&self) {
         match self.kind {
-            Kind::Straight | Kind::Apart => self
+            Kind::Direct | Kind::Relayed => self
                 .owner
                 .batch_execute(
                     "UPDATE messaging.delayed_messages SET due_at = now();
@@ -250,7 +250,7 @@ impl Harness {
     }
 
     pub async fn depth(&self, queue: &Queue) -> QueueDepth {
-        let depths = self.looking.depths().await.expect("depths");
+        let depths = self.observer.depths().await.expect("depths");
         // RabbitMQ's retry queues are shared; a test's broker has no other messages in them.
         let delayed: i64 = depths.iter().filter(|depth| depth.service == "prost").map(|depth| depth.delayed).sum();
         let mut depth = depths.into_iter().find(|depth| depth.queue == queue.name()).expect("a declared queue");
@@ -289,7 +289,7 @@ impl Harness {
 
     /// Asserts that wake-ups work. Records events one after another, and requires at least one to be applied quickly.
     /// Without wake-ups, each would wait almost a second for the next poll.
-    pub async fn is_told_at_once(&self) {
+    pub async fn assert_woken_at_once(&self) {
         let mut quickest = Duration::MAX;
         for _ in 0..20 {
             let (one, begun) = (drafts(1), Instant::now());
@@ -323,7 +323,7 @@ impl Harness {
 
     /// Waits until exchanges and queues are there to publish to.
     pub async fn until_declared(&self) {
-        eventually(LIMIT, || async { self.looking.depths().await.map(|_| ()).map_err(|error| error.to_string()) })
+        eventually(LIMIT, || async { self.observer.depths().await.map(|_| ()).map_err(|error| error.to_string()) })
             .await;
     }
 
@@ -356,7 +356,7 @@ impl Harness {
 
     /// Waits until a relay holds rows of the outbox, by lease or by the locks of its open statement.
     pub async fn until_claimed(&self) {
-        if self.kind == Kind::Straight {
+        if self.kind == Kind::Direct {
             return; // its statement is stalled before it reaches the server
         }
         eventually(LIMIT, || async {
@@ -370,8 +370,8 @@ impl Harness {
     }
 
     /// Waits until a relay has failed to publish and recorded the error.
-    pub async fn until_tried_in_vain(&self) {
-        if self.kind == Kind::Straight {
+    pub async fn until_publish_failed(&self) {
+        if self.kind == Kind::Direct {
             return; // what carries the messages is away with the outbox
         }
         eventually(LIMIT, || async {
@@ -393,19 +393,19 @@ impl Harness {
     /// The gateway's transport, through that proxy.
     pub fn gateway_transport(&self, proxy: &FaultProxy) -> Transport {
         match self.kind {
-            Kind::Straight | Kind::Apart => self.db.transport(&self.db.database_through(proxy, "gateway", "messaging")),
+            Kind::Direct | Kind::Relayed => self.db.transport(&self.db.database_through(proxy, "gateway", "messaging")),
             Kind::Rabbit => self.broker().transport_through(proxy),
         }
     }
 
     /// Waits until no messages are pending for these consumers.
     pub async fn until_idle(&self, consumers: &[&str]) {
-        testkit::drain_until_idle(&self.db, &self.looking, consumers, LIMIT).await;
+        testkit::drain_until_idle(&self.db, &self.observer, consumers, LIMIT).await;
     }
 }
 
 /// Enables direct enqueue, as production does when a service's tables and the queues share a database.
-fn straight(transport: Transport, database: &Database) -> Transport {
+fn with_direct_enqueue(transport: Transport, database: &Database) -> Transport {
     transport.enable_direct_enqueue(database);
     transport
 }

@@ -12,10 +12,10 @@ use crate::harness::{Harness, Kind, drafts, ids, orders};
 use crate::probe::Probe;
 
 /// A handler that treats all messages as low-priority.
-struct Unhurried(Arc<Probe>);
+struct LowPriority(Arc<Probe>);
 
 #[async_trait]
-impl Handler for Unhurried {
+impl Handler for LowPriority {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         self.0.handle(tx, batch).await
     }
@@ -29,7 +29,7 @@ impl Handler for Unhurried {
 async fn a_low_priority_message_shares_a_transaction_with_the_next() {
     let shop = Harness::new(Kind::Rabbit).await;
     let (relay, probe) = (shop.relay(), Probe::new());
-    let consumer = shop.consumer(orders(), Arc::new(Unhurried(Arc::clone(&probe))));
+    let consumer = shop.consumer(orders(), Arc::new(LowPriority(Arc::clone(&probe))));
     let all = drafts(500);
     shop.record(&all[..1]).await;
     shop.until_applied("orders", &ids(&all[..1])).await;

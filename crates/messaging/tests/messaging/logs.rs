@@ -8,7 +8,7 @@ use testkit::eventually;
 use tracing_subscriber::fmt::MakeWriter;
 
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, orders};
-use crate::probe::{Act, Probe};
+use crate::probe::{Behaviour, Probe};
 
 /// What was logged, as JSON lines.
 #[derive(Clone, Default)]
@@ -45,11 +45,11 @@ async fn logs_identify_a_retried_or_dead_lettered_message() {
     let log = Log::default();
     let subscriber = tracing_subscriber::fmt().with_writer(log.clone()).with_ansi(false).finish();
     let _logging = tracing::subscriber::set_default(subscriber);
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let batch = drafts(2);
     let [late, poison] = [0, 1].map(|index| &batch[index].envelope);
-    let acts = [(late.event_id, Act::Retry(usize::MAX)), (poison.event_id, Act::Reject)];
-    let _orders = shop.consumer(orders(), Probe::with(Act::Apply, acts));
+    let behaviours = [(late.event_id, Behaviour::Retry(usize::MAX)), (poison.event_id, Behaviour::Reject)];
+    let _orders = shop.consumer(orders(), Probe::with(Behaviour::Apply, behaviours));
     let unreadable = drafts(1).remove(0);
     let without_payload = body(&unreadable).replace("payload", "freight");
     let bodies = [body(&batch[0]), body(&batch[1]), without_payload, "{".to_owned()];

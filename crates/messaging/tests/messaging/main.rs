@@ -2,11 +2,11 @@
 
 mod backlog;
 mod conformance;
+mod crashes;
 mod dead_letters;
-mod deadly;
-mod doomed;
 mod faults;
 mod harness;
+mod killable;
 mod linger;
 mod logs;
 mod postgres;
@@ -20,11 +20,11 @@ mod traces;
 /// Runs each case on each transport, as a test of its own.
 macro_rules! on_every_transport {
     ($($module:ident::$case:ident,)*) => {
-        mod straight {
-            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Straight).await })*
+        mod direct {
+            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Direct).await })*
         }
-        mod apart {
-            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Apart).await })*
+        mod relayed {
+            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Relayed).await })*
         }
         mod rabbit {
             $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Rabbit).await })*
@@ -53,8 +53,8 @@ on_every_transport! {
     dead_letters::a_replay_resets_the_attempts,
     dead_letters::concurrent_operators_handle_each_dead_letter_once,
     dead_letters::discarding_removes_only_the_selected_dead_letters,
-    deadly::only_the_message_that_aborts_its_process_is_dead_lettered,
-    deadly::only_the_message_that_crashes_its_consumer_is_dead_lettered,
+    crashes::only_the_message_that_aborts_its_process_is_dead_lettered,
+    crashes::only_the_message_that_crashes_its_consumer_is_dead_lettered,
     faults::messages_of_a_crashed_consumer_go_to_the_next,
     faults::shutdown_finishes_the_current_message_and_releases_the_rest,
     faults::events_wait_during_a_broker_outage_and_then_drain,

@@ -13,13 +13,13 @@ use tokio_util::sync::CancellationToken;
 
 use crate::conformance;
 use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, deploy, drafts, ids, orders, queue};
-use crate::probe::{Act, Probe};
+use crate::probe::{Behaviour, Probe};
 
 #[tokio::test]
 async fn a_retry_is_redelivered_even_on_a_busy_queue() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let late = drafts(1);
-    let probe = Probe::with(Act::Apply, [(late[0].envelope.event_id, Act::Retry(2))]);
+    let probe = Probe::with(Behaviour::Apply, [(late[0].envelope.event_id, Behaviour::Retry(2))]);
     let _running = (shop.relay(), shop.consumer(orders(), probe));
     shop.record(&late).await;
     let done = Arc::new(AtomicBool::new(false));
@@ -43,26 +43,26 @@ fn login(db: &TestDatabase) -> Login {
 
 #[tokio::test]
 async fn another_process_is_notified_of_a_message_at_once() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let _relay = shop.relay();
     let shutdown = CancellationToken::new();
     consume_in_another_process(&shop, &shutdown);
     shop.warm_up().await;
-    shop.is_told_at_once().await;
+    shop.assert_woken_at_once().await;
     shutdown.cancel();
 }
 
 /// As when the sender has a database cluster of its own, and the consumer's tables are beside the queues.
 #[tokio::test]
 async fn a_dequeuing_consumer_receives_a_relayed_message_at_once() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let _relay = shop.relay();
     let database = shop.db.database("orders", "orders");
     let transport = shop.db.transport(&database);
     transport.enable_direct_enqueue(&database);
     let _consumer = shop.consumer_of(orders(), Probe::new(), database, transport);
     shop.warm_up().await;
-    shop.is_told_at_once().await;
+    shop.assert_woken_at_once().await;
 }
 
 /// Starts an orders consumer that is only woken the way another process would be.
@@ -76,7 +76,7 @@ fn consume_in_another_process(shop: &Harness, shutdown: &CancellationToken) {
 
 #[tokio::test]
 async fn an_unread_tap_loses_its_queue_and_reports_a_gap() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let gateway = shop.db.database("gateway", "messaging");
     let mut tap = shop.db.transport(&gateway).tap(&[Exchange::Products]).await;
     for _ in 0..2 {
@@ -87,8 +87,8 @@ async fn an_unread_tap_loses_its_queue_and_reports_a_gap() {
     let paused = "UPDATE messaging.queues SET last_seen_at = now() - interval '2 minutes' WHERE transient;
                   SELECT messaging.sweep()";
     shop.owner.batch_execute(paused).await.expect("as if the process had slept");
-    let told = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
-    assert!(matches!(told, messaging::Tapped::Gap), "{told:?}");
+    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
+    assert!(matches!(tapped, messaging::Tapped::Gap), "{tapped:?}");
     drop(tap);
     eventually(LIMIT, || async {
         shop.owner.batch_execute(paused).await.expect("a minute later");
@@ -103,7 +103,7 @@ async fn an_unread_tap_loses_its_queue_and_reports_a_gap() {
 /// The transaction routed its events before the tap existed, and they stay invisible until it commits.
 #[tokio::test]
 async fn a_transaction_that_is_open_when_a_tap_starts_causes_a_gap() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let gateway = shop.db.database("gateway", "messaging");
     shop.owner.batch_execute("BEGIN; SELECT pg_current_xact_id()").await.expect("begun");
     let mut tap = shop.db.transport(&gateway).tap(&[Exchange::Products]).await;
@@ -111,13 +111,13 @@ async fn a_transaction_that_is_open_when_a_tap_starts_causes_a_gap() {
     let early = tokio::time::timeout(Duration::from_millis(200), tap.next()).await;
     assert!(early.is_err(), "{early:?}");
     shop.owner.batch_execute("COMMIT").await.expect("committed");
-    let told = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
-    assert!(matches!(told, messaging::Tapped::Gap), "{told:?}");
+    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
+    assert!(matches!(tapped, messaging::Tapped::Gap), "{tapped:?}");
 }
 
 #[tokio::test]
 async fn deleting_a_forgotten_queues_messages_scans_no_other_queue() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let fill = "INSERT INTO messaging.queues (name, service, transient, last_seen_at)
                     VALUES ('gateway.gone', 'gateway', true, now() - interval '2 minutes');
                 INSERT INTO messaging.messages (queue_id, exchange, routing_key, body)
@@ -146,7 +146,7 @@ async fn deleting_a_forgotten_queues_messages_scans_no_other_queue() {
 
 #[tokio::test]
 async fn shutdown_does_not_interrupt_a_receive() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     // Sequences keep what a rollback takes back.
     shop.owner
         .batch_execute(
@@ -202,7 +202,7 @@ async fn after_kill_9_of_the_server_no_effect_is_lost_or_duplicated() {
     let db = server.database(&deploy()).await;
     let shutdown = CancellationToken::new();
     {
-        let mut shop = Harness::on(db, Kind::Apart).await;
+        let mut shop = Harness::on(db, Kind::Relayed).await;
         let wakes = Wakes::listening(login(&shop.db), shutdown.clone());
         let _relay = shop.relay();
         for consuming in [orders(), queue("cart", Exchange::Products)] {
@@ -241,7 +241,7 @@ async fn after_kill_9_of_the_server_no_effect_is_lost_or_duplicated() {
 #[tokio::test]
 #[should_panic(expected = "an effect was doubled")]
 async fn the_suite_detects_a_missing_idempotency_record() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     shop.owner
         .batch_execute(
             "CREATE FUNCTION forget() RETURNS trigger LANGUAGE plpgsql AS
@@ -258,7 +258,7 @@ async fn the_suite_detects_a_missing_idempotency_record() {
 #[tokio::test]
 #[should_panic(expected = "events not applied")]
 async fn the_suite_detects_an_acknowledgement_before_the_commit() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     shop.owner
         .batch_execute(
             "CREATE OR REPLACE FUNCTION messaging.receive(queue_name text, max_messages integer, new_lease uuid, lease_s float8,
@@ -277,7 +277,7 @@ async fn the_suite_detects_an_acknowledgement_before_the_commit() {
 /// Only directly enqueued messages are dequeued transactionally. Duplicates are leased, and may arrive first.
 #[tokio::test]
 async fn a_message_dequeued_after_its_duplicate_has_no_effect() {
-    let shop = Harness::new(Kind::Straight).await;
+    let shop = Harness::new(Kind::Direct).await;
     let probe = Probe::new();
     let _orders = shop.consumer(orders(), probe.clone());
     shop.until_declared().await;
@@ -294,7 +294,7 @@ async fn a_message_dequeued_after_its_duplicate_has_no_effect() {
 
 #[tokio::test]
 async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
-    let shop = Harness::new(Kind::Straight).await;
+    let shop = Harness::new(Kind::Direct).await;
     shop.record(&drafts(3)).await;
     let taken = "SELECT count(*) AS taken FROM messaging.take('orders.products.events.queue', 10, 0)";
     let orders_alone = shop.db.database("orders", "orders");
@@ -305,7 +305,7 @@ async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
     let cart = shop.db.database("cart", "cart");
     let stolen = cart.write_opening(move |tx| Box::pin(async move { tx.open_with(taken, &[]).await.map(drop) }));
     assert_eq!(stolen.await.expect_err("not cart's").sql_state().map(|state| state.code()), Some("42501"));
-    let undone: Result<(), database::Error> = orders_alone
+    let rolled_back: Result<(), database::Error> = orders_alone
         .write_opening(move |tx| {
             Box::pin(async move {
                 let rows = tx.open_with(taken, &[]).await?;
@@ -314,25 +314,25 @@ async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
             })
         })
         .await;
-    undone.expect_err("the effect failed");
+    rolled_back.expect_err("the effect failed");
     assert_eq!(shop.depth(orders()).await.ready, 3, "they are there again");
 }
 
 #[tokio::test]
 async fn another_process_is_notified_of_a_direct_enqueue_at_once() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let shutdown = CancellationToken::new();
     let here = Wakes::listening(login(&shop.db), shutdown.clone());
     Transport::postgres(shop.products.clone(), here).enable_direct_enqueue(&shop.products);
     consume_in_another_process(&shop, &shutdown);
     shop.warm_up().await;
-    shop.is_told_at_once().await;
+    shop.assert_woken_at_once().await;
     shutdown.cancel();
 }
 
 #[tokio::test]
 async fn dead_letters_of_another_service_are_inaccessible() {
-    let shop = Harness::new(Kind::Apart).await;
+    let shop = Harness::new(Kind::Relayed).await;
     let cart = shop.transport(&shop.db.database("cart", "cart"), "cart");
     let id = [uuid::Uuid::now_v7()];
     let refusals = [
@@ -353,16 +353,16 @@ const PASSING: Duration = Duration::from_secs(12);
 /// Covers both directly enqueued messages, which are dequeued transactionally, and leased ones.
 #[tokio::test]
 async fn a_message_that_commits_behind_the_low_water_mark_is_delivered() {
-    let shop = Harness::new(Kind::Straight).await;
+    let shop = Harness::new(Kind::Direct).await;
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_declared().await;
     let late = drafts(2);
     let slow = shop.db.owner().await;
     slow.batch_execute("BEGIN").await.expect("begin");
-    let (exchange, straight) = (Exchange::Products.name(), &late[0].envelope);
+    let (exchange, direct) = (Exchange::Products.name(), &late[0].envelope);
     let send = "SELECT count(*) FROM messaging.send(ARRAY[$1::uuid], ARRAY[$2::text], ARRAY[$3::text], ARRAY[$4::text],
                                                     ARRAY[$5::text], ARRAY[NULL::text])";
-    slow.query(send, &[&straight.event_id, &straight.event_type, &exchange, &PRODUCTS, &body(&late[0])])
+    slow.query(send, &[&direct.event_id, &direct.event_type, &exchange, &PRODUCTS, &body(&late[0])])
         .await
         .expect("send");
     publish_to_postgres(&slow, exchange, PRODUCTS, &body(&late[1])).await;

@@ -12,7 +12,7 @@ use tokio::sync::Semaphore;
 
 /// What to do with one event, after its effect was written.
 #[derive(Debug, Clone, Copy)]
-pub enum Act {
+pub enum Behaviour {
     Apply,
     Reject,
     /// Return `Retry` this many times, then apply.
@@ -21,7 +21,7 @@ pub enum Act {
     /// End the process at once.
     Abort,
     /// Run a statement that times out.
-    Dawdle,
+    TimeOut,
     /// Wait for a lock that another session holds.
     NeedLock,
     /// Signal the pause, then wait for a permit.
@@ -34,8 +34,8 @@ const NEED_LOCK: &str = "SET LOCAL statement_timeout = '200ms';
     SELECT pg_advisory_xact_lock(1)";
 
 pub struct Probe {
-    acts: HashMap<EventId, Act>,
-    otherwise: Act,
+    behaviours: HashMap<EventId, Behaviour>,
+    otherwise: Behaviour,
     /// Attempts per event.
     attempts: Mutex<HashMap<EventId, usize>>,
     largest: AtomicUsize,
@@ -50,12 +50,12 @@ pub struct Probe {
 impl Probe {
     /// Applies everything.
     pub fn new() -> Arc<Probe> {
-        Probe::with(Act::Apply, [])
+        Probe::with(Behaviour::Apply, [])
     }
 
-    pub fn with(otherwise: Act, acts: impl IntoIterator<Item = (EventId, Act)>) -> Arc<Probe> {
+    pub fn with(otherwise: Behaviour, behaviours: impl IntoIterator<Item = (EventId, Behaviour)>) -> Arc<Probe> {
         Arc::new(Probe {
-            acts: acts.into_iter().collect(),
+            behaviours: behaviours.into_iter().collect(),
             otherwise,
             attempts: Mutex::default(),
             largest: AtomicUsize::new(0),
@@ -97,16 +97,20 @@ impl Handler for Probe {
             let id = envelope.event_id;
             tx.execute("INSERT INTO effects (event_id) VALUES ($1)", &[&id]).await?;
             let attempt = self.count(id);
-            match self.acts.get(&id).copied().unwrap_or(self.otherwise) {
-                Act::Apply => {}
-                Act::Reject => return Err(HandlerError::Reject(format!("{id} is poison"))),
-                Act::Retry(times) if attempt <= times => return Err(HandlerError::Retry(format!("{id} is not ready"))),
-                Act::Retry(_) => {}
-                Act::Dawdle => tx.batch_execute("SET LOCAL statement_timeout = '10ms'; SELECT pg_sleep(60)").await?,
-                Act::NeedLock => tx.batch_execute(NEED_LOCK).await?,
-                Act::Panic => panic!("as a bug would"),
-                Act::Abort => std::process::abort(),
-                Act::Pause => {
+            match self.behaviours.get(&id).copied().unwrap_or(self.otherwise) {
+                Behaviour::Apply => {}
+                Behaviour::Reject => return Err(HandlerError::Reject(format!("{id} is poison"))),
+                Behaviour::Retry(times) if attempt <= times => {
+                    return Err(HandlerError::Retry(format!("{id} is not ready")));
+                }
+                Behaviour::Retry(_) => {}
+                Behaviour::TimeOut => {
+                    tx.batch_execute("SET LOCAL statement_timeout = '10ms'; SELECT pg_sleep(60)").await?
+                }
+                Behaviour::NeedLock => tx.batch_execute(NEED_LOCK).await?,
+                Behaviour::Panic => panic!("as a bug would"),
+                Behaviour::Abort => std::process::abort(),
+                Behaviour::Pause => {
                     self.paused.add_permits(1);
                     self.resume.acquire().await.expect("open").forget();
                 }

@@ -3,7 +3,7 @@
 
 mod broker;
 mod consuming;
-mod meddler;
+mod frame_proxy;
 mod outages;
 mod publishing;
 mod shop;

@@ -7,13 +7,13 @@ use database::outbox;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::doomed::Doomed;
 use crate::harness::{Harness, Kind, LIMIT, drafts, ids, orders, record_in};
+use crate::killable::Killable;
 use crate::probe::Probe;
 
 #[tokio::test]
 async fn five_relays_stalled_beyond_their_leases_duplicate_and_lose_nothing_over_postgres() {
-    five_relays_stalled_beyond_their_leases(Kind::Apart).await;
+    five_relays_stalled_beyond_their_leases(Kind::Relayed).await;
 }
 
 #[tokio::test]
@@ -64,7 +64,7 @@ async fn five_relays_stalled_beyond_their_leases(kind: Kind) {
 
 #[tokio::test]
 async fn events_are_resent_if_a_relay_is_killed_between_confirm_and_delete_over_postgres() {
-    a_relay_killed_between_confirm_and_delete(Kind::Apart).await;
+    a_relay_killed_between_confirm_and_delete(Kind::Relayed).await;
 }
 
 #[tokio::test]
@@ -85,7 +85,7 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
         .expect("hold up whoever deletes");
     let all = drafts(10);
     shop.record(&all).await;
-    let doomed = Doomed::relay(&shop);
+    let killable = Killable::relay(&shop);
     let deleting = eventually(LIMIT, || async {
         let sql = "SELECT pid FROM pg_locks JOIN pg_database d ON d.oid = database
                    WHERE locktype = 'advisory' AND NOT granted AND datname = current_database()";
@@ -93,7 +93,7 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
         row.map(|row| row.get::<_, i32>("pid")).ok_or("nobody deletes".to_owned())
     })
     .await;
-    doomed.kill();
+    killable.kill();
     shop.owner.execute("SELECT pg_terminate_backend($1, 60000)", &[&deleting]).await.expect("end its statement");
     shop.owner
         .batch_execute("SELECT pg_advisory_unlock(1); DROP TRIGGER door ON catalog.outbox")
@@ -114,7 +114,7 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
 
 #[tokio::test]
 async fn an_event_that_commits_behind_the_relays_position_is_sent_over_postgres() {
-    an_event_that_commits_behind_the_relays_position_is_sent(Kind::Apart).await;
+    an_event_that_commits_behind_the_relays_position_is_sent(Kind::Relayed).await;
 }
 
 #[tokio::test]
@@ -145,7 +145,7 @@ async fn an_event_that_commits_behind_the_relays_position_is_sent(kind: Kind) {
 
 #[tokio::test]
 async fn events_left_unsent_by_one_process_are_sent_by_another_over_postgres() {
-    what_a_process_recorded_and_did_not_send(Kind::Apart).await;
+    what_a_process_recorded_and_did_not_send(Kind::Relayed).await;
 }
 
 #[tokio::test]

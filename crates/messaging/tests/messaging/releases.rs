@@ -13,7 +13,7 @@ use crate::harness::{Harness, Kind, PRODUCTS, body, drafts, orders};
 const BEFORE_LOW_WATER: i32 = 6;
 
 /// A consumer of that release. Its statements have no start position and were prepared before the migration.
-struct Former {
+struct OldConsumer {
     client: Client,
     take: Statement,
     receive: Statement,
@@ -21,15 +21,15 @@ struct Former {
     lease: Uuid,
 }
 
-impl Former {
-    async fn start(shop: &Harness) -> Former {
+impl OldConsumer {
+    async fn start(shop: &Harness) -> OldConsumer {
         let client = connect(shop.db.owner_url()).await;
         client.batch_execute("SET ROLE prost_orders; SET search_path = orders").await.expect("as orders");
         let take = client.prepare("SELECT event_id FROM messaging.take($1, $2)").await.expect("prepare");
         let receive = "SELECT id, body, attempts, deliveries FROM messaging.receive($1, $2, $3, $4)";
         let receive = client.prepare(receive).await.expect("prepare");
         let drain = client.prepare("SELECT body FROM messaging.drain($1, $2)").await.expect("prepare");
-        Former { client, take, receive, drain, lease: Uuid::new_v4() }
+        OldConsumer { client, take, receive, drain, lease: Uuid::new_v4() }
     }
 
     async fn take(&self) -> Vec<EventId> {
@@ -55,26 +55,26 @@ impl Former {
 
 #[tokio::test]
 async fn a_consumer_of_the_previous_release_works_after_the_low_water_migration() {
-    let shop = Harness::new(Kind::Straight).await;
+    let shop = Harness::new(Kind::Direct).await;
     let migrations = messaging::migrations().expect("well-formed");
     // Nothing is lost; but what is inside a function counts, too.
     migrate::down(&shop.owner, &migrations, BEFORE_LOW_WATER, DataLoss::Allow).await.expect("down");
-    let former = Former::start(&shop).await;
-    gets_everything(&former, &shop).await;
+    let old_consumer = OldConsumer::start(&shop).await;
+    assert_receives_all(&old_consumer, &shop).await;
     migrate::up(&shop.owner, &[migrations]).await.expect("up");
-    gets_everything(&former, &shop).await;
+    assert_receives_all(&old_consumer, &shop).await;
 }
 
 /// Checks that directly enqueued messages are dequeued and published ones are leased, as in that release. The sender's
 /// statements were also prepared before the migration.
-async fn gets_everything(former: &Former, shop: &Harness) {
+async fn assert_receives_all(old_consumer: &OldConsumer, shop: &Harness) {
     let (sent, published) = (drafts(1), drafts(1));
     shop.record(&sent).await;
     shop.publish_raw(Exchange::Products, PRODUCTS, &[body(&published[0])]).await;
-    assert_eq!(former.take().await, [sent[0].envelope.event_id]);
-    assert_eq!(former.receive().await, [body(&published[0])]);
+    assert_eq!(old_consumer.take().await, [sent[0].envelope.event_id]);
+    assert_eq!(old_consumer.receive().await, [body(&published[0])]);
     let watched = drafts(1);
     shop.record(&watched).await;
-    assert_eq!(former.drain().await, [body(&watched[0])]);
-    assert_eq!((former.take().await, former.receive().await), (vec![], vec![]));
+    assert_eq!(old_consumer.drain().await, [body(&watched[0])]);
+    assert_eq!((old_consumer.take().await, old_consumer.receive().await), (vec![], vec![]));
 }

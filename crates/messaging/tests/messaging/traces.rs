@@ -9,7 +9,7 @@ use messaging::{Handler, HandlerError};
 use testkit::eventually;
 
 use crate::harness::{Harness, Kind, LIMIT, drafts, orders};
-use crate::probe::{Act, Probe};
+use crate::probe::{Behaviour, Probe};
 
 const GIVEN: &str = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
@@ -58,7 +58,8 @@ pub async fn only_failed_attempts_are_recorded(kind: Kind) {
     let batch = drafts(3);
     let [late, poison, easy] = [0, 1, 2].map(|index| batch[index].envelope.event_id);
     shop.until_declared().await;
-    let _orders = shop.consumer(orders(), Probe::with(Act::Apply, [(late, Act::Retry(4)), (poison, Act::Reject)]));
+    let _orders = shop
+        .consumer(orders(), Probe::with(Behaviour::Apply, [(late, Behaviour::Retry(4)), (poison, Behaviour::Reject)]));
     shop.record(&batch).await;
     let _relay = shop.relay();
     shop.until_dead(orders(), 1).await;

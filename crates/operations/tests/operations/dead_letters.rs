@@ -6,7 +6,7 @@ use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Hands, Kind, LIMIT, Shop, body, draft, queue};
+use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
 
 async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     let shop = Shop::new(kind).await;
@@ -25,8 +25,8 @@ async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
 
     // A dry run only tells; a key makes a repetition answer alike.
     let all = Selection { all: true, dry_run: true, ..Selection::default() };
-    let told = shop.http.replay(&admin, all.clone()).await.expect("a dry run");
-    assert_eq!((told.dry_run, told.items.as_slice()), (true, letters.as_slice()));
+    let preview = shop.http.replay(&admin, all.clone()).await.expect("a dry run");
+    assert_eq!((preview.dry_run, preview.items.as_slice()), (true, letters.as_slice()));
     assert!(shop.acts().await.is_empty());
     let keyed = admin.with_idempotency_key(Some(IdempotencyKey::new("once").expect("a key")));
     let replay = Selection { ids: Some(vec![event.uuid()]), ..Selection::default() };
@@ -36,7 +36,7 @@ async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     let second = shop.http.replay(&admin, replay).await.expect("without the key");
     assert_eq!((second.items.len(), second.missing), (0, vec![event.uuid()]));
 
-    let _mended = shop.consumer(Hands { reject: false });
+    let _mended = shop.consumer(TestHandler { reject: false });
     eventually(LIMIT, || async {
         match shop.effects(event).await {
             1 => Ok(()),
@@ -86,7 +86,7 @@ async fn poison_is_discarded_with_a_reason(kind: Kind) {
         found.items.iter().map(|letter| letter.event_id).collect::<Vec<_>>(),
         [Some(unknown.envelope.event_id.uuid())]
     );
-    let fault = shop.consumer(Hands { reject: true });
+    let fault = shop.consumer(TestHandler { reject: true });
     let (mut handled, mut until, mut more) = (0, None, true);
     while more {
         let round =
@@ -161,9 +161,9 @@ async fn non_admins_and_invalid_requests_are_refused() {
             if let Some(token) = token {
                 request = request.bearer_auth(token);
             }
-            let answer = request.body("{ not even json").send().await.expect("an answer");
-            assert_eq!(answer.status(), expected, "{method} {path}");
-            let error: Value = answer.json().await.expect("the uniform shape");
+            let response = request.body("{ not even json").send().await.expect("an answer");
+            assert_eq!(response.status(), expected, "{method} {path}");
+            let error: Value = response.json().await.expect("the uniform shape");
             assert_eq!(error["code"], expected, "{error}");
         }
     }
@@ -183,8 +183,8 @@ async fn non_admins_and_invalid_requests_are_refused() {
         ("discard", json!({"all": true, "reason": "why", "dryrun": true}), "validation_failed"),
     ] {
         let request = http.post(format!("{}/admin/dlq/{path}", shop.url)).bearer_auth(&admin);
-        let answer = request.header("content-type", "application/json").body(body.to_string()).send().await;
-        let error: Value = answer.expect("an answer").json().await.expect("JSON");
+        let response = request.header("content-type", "application/json").body(body.to_string()).send().await;
+        let error: Value = response.expect("an answer").json().await.expect("JSON");
         assert_eq!(error["error"], expected, "{path} {body}: {error}");
     }
     shop.until_listed(1).await;
@@ -193,7 +193,7 @@ async fn non_admins_and_invalid_requests_are_refused() {
 
 async fn a_bulk_action_runs_in_rounds(kind: Kind) {
     let shop = Shop::new(kind).await;
-    let fault = shop.consumer(Hands { reject: true });
+    let fault = shop.consumer(TestHandler { reject: true });
     shop.publish(&vec!["{ not json".to_owned(); 250]).await;
     eventually(LIMIT, || async {
         let depths = shop.transport.depths().await.expect("depths");

@@ -10,7 +10,7 @@ use service::{Error, PageQuery, Role};
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Hands, Kind, LIMIT, Shop, body, draft, queue};
+use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
 
 impl Shop {
     async fn record(&self, draft: &Draft) {
@@ -66,7 +66,7 @@ async fn an_event_is_traced_from_the_outbox_to_its_effect(kind: Kind) {
     let found = shop.http.dead_letters(&admin, by_its_own_id, PageQuery::first(10)).await.expect("find it");
     assert_eq!(found.items, letters);
 
-    let _mended = shop.consumer(Hands { reject: false });
+    let _mended = shop.consumer(TestHandler { reject: false });
     let replay = Selection { ids: Some(vec![event_id]), ..Selection::default() };
     shop.http.replay(&admin, replay).await.expect("replay");
     let (_, delivery) = shop.until(saga, DeliveryOutcome::Applied).await;

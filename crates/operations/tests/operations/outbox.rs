@@ -9,7 +9,7 @@ use testkit::{eventually, prepare_all};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::support::{Hands, Kind, LIMIT, Shop, body, draft};
+use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft};
 
 async fn record(shop: &Shop, drafts: Vec<Draft>) {
     let recorded: Result<(), database::Error> =
@@ -76,7 +76,7 @@ async fn a_failed_event_can_be_retried_or_discarded(kind: Kind) {
     assert!(shop.http.outbox(&admin, pending, PageQuery::default()).await.expect("outbox").items.is_empty());
 
     misroute(&shop, mended, "product.stock_released").await;
-    let _consumer = shop.consumer(Hands { reject: false });
+    let _consumer = shop.consumer(TestHandler { reject: false });
     let retried = shop.http.retry_event(&admin, mended.uuid()).await.expect("retry");
     assert_eq!((retried.status, retried.attempts), (UnsentStatus::Pending, 0));
     let reason = DiscardEvent { reason: "nobody needs it".to_owned() };

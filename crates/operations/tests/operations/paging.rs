@@ -106,14 +106,14 @@ async fn pages_of_dead_letters_survive_writes(kind: Kind) {
         let ([low, high], [before, behind]) = (new.at_the_ends, new.beside);
         let times = [&*at_once, &*at_once, "1999-01-01T00:00:00Z", "2999-01-01T00:00:00Z"];
         for (id, dead_at) in [before, behind, low, high].into_iter().zip(times) {
-            another_dies(&shop, last, id, dead_at).await;
+            add_dead_letter(&shop, last, id, dead_at).await;
         }
     })
     .await;
 }
 
 /// Parks another letter. What tables hold is changed as well; in a broker nothing can be.
-async fn another_dies(shop: &Shop, like: Uuid, id: Uuid, dead_at: &str) {
+async fn add_dead_letter(shop: &Shop, like: Uuid, id: Uuid, dead_at: &str) {
     if let Some(broker) = &shop.broker {
         park_in_rabbit(broker.url(), &queue().dead_letter_queue(), id, dead_at, &body(&draft())).await;
         return;

@@ -39,12 +39,12 @@ pub struct Shop {
 }
 
 /// Event handler that either rejects every event or records its effect.
-pub struct Hands {
+pub struct TestHandler {
     pub reject: bool,
 }
 
 #[async_trait]
-impl Handler for Hands {
+impl Handler for TestHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         for envelope in batch {
             if self.reject {
@@ -94,9 +94,9 @@ impl Shop {
     }
 
     /// Runs a consumer until the guard is dropped.
-    pub fn consumer(&self, hands: Hands) -> DropGuard {
+    pub fn consumer(&self, handler: TestHandler) -> DropGuard {
         let end = CancellationToken::new();
-        let consumer = Consumer { queue: queue(), database: self.database.clone(), handler: Arc::new(hands) };
+        let consumer = Consumer { queue: queue(), database: self.database.clone(), handler: Arc::new(handler) };
         tokio::spawn(consumer.run(self.transport.clone(), end.clone()));
         end.drop_guard()
     }
@@ -119,7 +119,7 @@ impl Shop {
 
     /// Dead-letters these message bodies, and waits until they are listed.
     pub async fn park(&self, bodies: &[String]) -> Vec<DeadLetter> {
-        let _fault = self.consumer(Hands { reject: true });
+        let _fault = self.consumer(TestHandler { reject: true });
         self.publish(bodies).await;
         self.until_listed(bodies.len()).await
     }

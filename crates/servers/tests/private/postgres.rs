@@ -231,18 +231,18 @@ async fn root_moves_the_data_out_of_a_private_folder_and_destroy_finds_it() {
     let folder = TestFolder::new();
     let closed = fs::Permissions::from_mode(0o700);
     fs::set_permissions(folder.path(), closed).expect("close");
-    let told = Arc::new(Mutex::new(Vec::new()));
-    let hear = Arc::clone(&told);
+    let steps = Arc::new(Mutex::new(Vec::new()));
+    let collected = Arc::clone(&steps);
     let listening = Progress::new(move |step| {
-        hear.lock().expect("lock").push(step.to_owned());
+        collected.lock().expect("lock").push(step.to_owned());
     });
     let postgres = server(&folder);
     postgres.start(&listening).await.expect("start");
     let data = postgres.data_folder().expect("data");
     assert!(!data.starts_with(folder.path()), "{}", data.display());
     let place = data.parent().expect("parent").to_owned();
-    let said = told.lock().expect("lock").join("\n");
-    assert!(said.contains(&*place.to_string_lossy()), "{said}");
+    let output = steps.lock().expect("lock").join("\n");
+    assert!(output.contains(&*place.to_string_lossy()), "{output}");
     postgres.destroy(&progress()).await.expect("destroy");
     assert!(!place.exists());
 }
@@ -254,13 +254,13 @@ async fn a_supervised_server_restarts_on_its_port() {
     postgres.start(&progress()).await.expect("start");
     let port = postgres.port();
     let shutdown = CancellationToken::new();
-    let (tell, mut told) = tokio::sync::mpsc::unbounded_channel();
+    let (sender, mut steps) = tokio::sync::mpsc::unbounded_channel();
     let listening = Progress::new(move |step| {
-        tell.send(step.to_owned()).unwrap_or_default();
+        sender.send(step.to_owned()).unwrap_or_default();
     });
     let watching = watch(Arc::new(postgres.clone()), listening, shutdown.clone());
     postgres.kill().expect("kill");
-    while let Some(step) = told.recv().await {
+    while let Some(step) = steps.recv().await {
         if step == "PostgreSQL is running again" {
             break;
         }

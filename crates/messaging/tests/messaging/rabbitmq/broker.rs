@@ -56,10 +56,10 @@ impl Operator {
 
     /// Counts the messages that are ready and not delivered to a consumer.
     pub async fn ready(&self, queue: &str) -> u32 {
-        self.look(queue).await.message_count()
+        self.inspect(queue).await.message_count()
     }
 
-    async fn look(&self, queue: &str) -> lapin::Queue {
+    async fn inspect(&self, queue: &str) -> lapin::Queue {
         let passive = QueueDeclareOptions { passive: true, ..QueueDeclareOptions::default() };
         self.channel.queue_declare(queue.into(), passive, FieldTable::default()).await.expect("look")
     }
@@ -68,7 +68,7 @@ impl Operator {
     pub async fn until(&self, queue: &Queue, ready: u32, consumers: u32) {
         let name = queue.name();
         eventually(LIMIT, || async {
-            let found = self.look(&name).await;
+            let found = self.inspect(&name).await;
             let seen = (found.message_count(), found.consumer_count());
             if seen == (ready, consumers) {
                 return Ok(());

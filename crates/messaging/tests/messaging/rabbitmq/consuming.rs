@@ -9,8 +9,8 @@ use messaging::{Declares, RabbitConfig, Tapped, Transport};
 use testkit::{TestBroker, eventually};
 
 use super::broker::{Operator, text};
-use super::meddler::Meddler;
-use super::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
+use super::frame_proxy::FrameProxy;
+use super::shop::{Behaviour, GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
 async fn a_retry_returns_to_its_own_queue_only() {
@@ -21,8 +21,8 @@ async fn a_retry_returns_to_its_own_queue_only() {
     shop.record(&all).await;
     shop.relay_once(&transport).await;
     // In the batch, alone, and in its second delivery.
-    let orders = Hands::new([(late, Act::RetryUntil { attempt: 3 })]);
-    let analytics = Hands::new([]);
+    let orders = GatedHandler::new([(late, Behaviour::RetryUntil { attempt: 3 })]);
+    let analytics = GatedHandler::new([]);
     let begun = Instant::now();
     let _orders = shop.consuming(queue_of("orders"), orders.clone(), &transport);
     let _analytics = shop.consuming(queue_of("analytics"), analytics.clone(), &transport);
@@ -49,7 +49,7 @@ async fn the_last_message_is_acknowledged_without_waiting_for_another() {
     let transport = broker.transport();
     shop.record(&drafts(3)).await;
     shop.relay_once(&transport).await;
-    let consumer = shop.consuming(queue_of("orders"), Hands::new([]), &transport);
+    let consumer = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
     shop.until_applied("orders", 3).await;
     drop(consumer);
     let operator = Operator::at(broker.url()).await;
@@ -65,7 +65,7 @@ async fn a_dead_letter_keeps_its_message_and_the_reason() {
     let poison = id(&all[0]);
     shop.record(&all).await;
     shop.relay_once(&transport).await;
-    let _orders = shop.consuming(queue_of("orders"), Hands::new([(poison, Act::Reject)]), &transport);
+    let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([(poison, Behaviour::Reject)]), &transport);
     let operator = Operator::at(broker.url()).await;
     let dead = eventually(LIMIT, || async {
         operator.take(&queue_of("orders").dead_letter_queue()).await.ok_or("no dead letter".to_owned())
@@ -92,8 +92,8 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     let _relay = shop.relaying(&transport);
-    let _orders = shop.consuming(queue_of("orders"), Hands::new([]), &transport);
-    let _analytics = shop.consuming(queue_of("analytics"), Hands::new([]), &transport);
+    let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
+    let _analytics = shop.consuming(queue_of("analytics"), GatedHandler::new([]), &transport);
     shop.record(&drafts(1)).await;
     shop.until_applied("orders", 1).await;
     let operator = Operator::at(broker.url()).await;
@@ -113,11 +113,11 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
 #[tokio::test]
 async fn a_consumer_whose_channel_is_closed_subscribes_again() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
-    let meddler = Meddler::before(broker.url(), queue_of("orders")).await;
-    let config = RabbitConfig { url: meddler.rewrite(broker.url()), declares: Declares::Everything };
+    let frame_proxy = FrameProxy::before(broker.url(), queue_of("orders")).await;
+    let config = RabbitConfig { url: frame_proxy.rewrite(broker.url()), declares: Declares::Everything };
     let transport = Transport::rabbit(config);
     transport.declare().await.expect("declare");
-    let (orders, analytics) = (Hands::shut(), Hands::shut());
+    let (orders, analytics) = (GatedHandler::shut(), GatedHandler::shut());
     let _relay = shop.relaying(&broker.transport());
     let _orders = shop.consuming(queue_of("orders"), orders.clone(), &transport);
     let _analytics = shop.consuming(queue_of("analytics"), analytics.clone(), &transport);
@@ -125,9 +125,9 @@ async fn a_consumer_whose_channel_is_closed_subscribes_again() {
     let operator = Operator::at(broker.url()).await;
     operator.until(queue_of("orders"), 100, 1).await;
     operator.until(queue_of("analytics"), 100, 1).await;
-    let connections = meddler.connections();
+    let connections = frame_proxy.connections();
 
-    meddler.acknowledge_the_unknown();
+    frame_proxy.acknowledge_unknown_delivery();
     operator.until(queue_of("orders"), 300, 0).await;
     operator.until(queue_of("analytics"), 100, 1).await;
     orders.open();
@@ -137,9 +137,9 @@ async fn a_consumer_whose_channel_is_closed_subscribes_again() {
     operator.until(queue_of("orders"), 0, 1).await;
 
     // Once more, while it waits for messages.
-    meddler.acknowledge_the_unknown();
+    frame_proxy.acknowledge_unknown_delivery();
     eventually(LIMIT, || async {
-        match meddler.subscriptions() {
+        match frame_proxy.subscriptions() {
             3 => Ok(()),
             other => Err(format!("{other} subscriptions")),
         }
@@ -147,7 +147,7 @@ async fn a_consumer_whose_channel_is_closed_subscribes_again() {
     .await;
     shop.record(&drafts(50)).await;
     shop.until_applied("orders", 350).await;
-    assert_eq!(meddler.connections(), connections, "no connection was lost");
+    assert_eq!(frame_proxy.connections(), connections, "no connection was lost");
     assert_eq!(operator.ready(&queue_of("orders").dead_letter_queue()).await, 0);
 }
 
@@ -169,15 +169,15 @@ async fn a_slow_tap_reports_a_gap() {
     })
     .await;
     let last = drafts(1);
-    let mut told = 0;
+    let mut tapped = 0;
     while let Tapped::Event(_) = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap tells something") {
-        told += 1;
+        tapped += 1;
     }
-    assert!(told < 3_000, "it held {told} events for a listener that did not listen");
+    assert!(tapped < 3_000, "it held {tapped} events for a listener that did not listen");
     shop.record(&last).await;
     loop {
-        let told = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
-        if matches!(&told, Tapped::Event(event) if event.event_id == id(&last[0])) {
+        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
+        if matches!(&tapped, Tapped::Event(event) if event.event_id == id(&last[0])) {
             break;
         }
     }

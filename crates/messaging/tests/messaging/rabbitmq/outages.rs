@@ -7,7 +7,7 @@ use messaging::{Tap, Tapped};
 use testkit::{PrivateRabbit, eventually};
 
 use super::broker::Operator;
-use super::shop::{Act, Hands, LIMIT, Shop, drafts, id, queue_of};
+use super::shop::{Behaviour, GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 
 /// Messages that a consumer may hold unsettled.
 const PREFETCH: u32 = 200;
@@ -17,7 +17,7 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
     let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
     let broker = node.broker().await;
     let transport = broker.transport();
-    let _orders = shop.consuming(queue_of("orders"), Hands::new([]), &transport);
+    let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
     shop.record(&drafts(5)).await;
     shop.relay_once(&transport).await;
     shop.until_applied("orders", 5).await;
@@ -56,7 +56,7 @@ async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message() {
     shop.until_sent().await;
 
     node.raise_memory_alarm().await;
-    let _orders = shop.consuming(queue, Hands::new([(id(&batch[0]), Act::Reject)]), &transport);
+    let _orders = shop.consuming(queue, GatedHandler::new([(id(&batch[0]), Behaviour::Reject)]), &transport);
     shop.until_applied("orders", 9).await;
     assert_eq!(Operator::at(broker.url()).await.ready(&queue.dead_letter_queue()).await, 0);
 
@@ -77,9 +77,9 @@ async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
     let transport = broker.transport();
     let mut tap = transport.tap(&[Exchange::Payments]).await;
     gap(&mut tap).await;
-    let hands = Hands::shut();
+    let handler = GatedHandler::shut();
     let _relay = shop.relaying(&transport);
-    let _orders = shop.consuming(queue_of("orders"), hands.clone(), &transport);
+    let _orders = shop.consuming(queue_of("orders"), handler.clone(), &transport);
     shop.record(&drafts(500)).await;
     let operator = Operator::at(broker.url()).await;
     operator.until(queue_of("orders"), 500 - PREFETCH, 1).await;
@@ -89,15 +89,15 @@ async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
     shop.record(&drafts(100)).await;
     eventually(LIMIT, || async {
         let unsent = shop.unsent().await;
-        let told = unsent.len() == 100 && unsent.iter().any(|row| !row.error.is_empty());
-        if told { Ok(()) } else { Err(format!("{} unsent", unsent.len())) }
+        let tapped = unsent.len() == 100 && unsent.iter().any(|row| !row.error.is_empty());
+        if tapped { Ok(()) } else { Err(format!("{} unsent", unsent.len())) }
     })
     .await;
     assert!(shop.unsent().await.iter().all(|row| row.attempts == 0), "no message is to blame");
     node.revive().await;
 
     // The batch in hand commits, cannot be acknowledged, and so comes again: then it is a duplicate.
-    hands.let_through(1);
+    handler.let_through(1);
     let operator = Operator::at(broker.url()).await;
     eventually(LIMIT, || async {
         let (ready, applied) = (operator.ready(&queue_of("orders").name()).await, shop.applied("orders").await);
@@ -106,14 +106,14 @@ async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
         if held { Ok(()) } else { Err(format!("{ready} ready, {applied} applied")) }
     })
     .await;
-    hands.let_through(600);
+    handler.let_through(600);
     shop.until_applied("orders", 600).await;
     gap(&mut tap).await;
     let after = drafts(1);
     shop.record(&after).await;
     loop {
-        let told = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
-        if matches!(&told, Tapped::Event(event) if event.event_id == id(&after[0])) {
+        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
+        if matches!(&tapped, Tapped::Event(event) if event.event_id == id(&after[0])) {
             break;
         }
     }
@@ -142,15 +142,15 @@ async fn prefetch_stays_bounded_across_repeated_broker_losses() {
     let broker = node.broker().await;
     let transport = broker.transport();
     transport.declare().await.expect("declare");
-    let (queue, hands) = (queue_of("orders"), Hands::shut());
+    let (queue, handler) = (queue_of("orders"), GatedHandler::shut());
     let _relay = shop.relaying(&transport);
     let mut lost = 0;
     // A consumer pauses longer after each loss; a new one on the same connections begins with a short pause.
     for few in losses().chunks(4) {
-        let consumer = shop.consuming(queue, hands.clone(), &transport);
+        let consumer = shop.consuming(queue, handler.clone(), &transport);
         for loss in few {
             lost += 1;
-            lose_and_recover(&shop, &node, broker.url(), &hands, *loss, lost).await;
+            lose_and_recover(&shop, &node, broker.url(), &handler, *loss, lost).await;
         }
         drop(consumer);
         Operator::at(broker.url()).await.until(queue, 0, 0).await;
@@ -159,7 +159,14 @@ async fn prefetch_stays_bounded_across_repeated_broker_losses() {
 }
 
 /// Causes loss number `number` while one consumer has a full prefetch window, then waits for recovery.
-async fn lose_and_recover(shop: &Shop, node: &PrivateRabbit, url: &str, hands: &Hands, loss: Loss, number: usize) {
+async fn lose_and_recover(
+    shop: &Shop,
+    node: &PrivateRabbit,
+    url: &str,
+    handler: &GatedHandler,
+    loss: Loss,
+    number: usize,
+) {
     const MORE: u32 = PREFETCH + 50;
     let queue = queue_of("orders");
     shop.record(&drafts(MORE as usize)).await;
@@ -175,10 +182,10 @@ async fn lose_and_recover(shop: &Shop, node: &PrivateRabbit, url: &str, hands: &
     let operator = Operator::at(url).await;
     // All unacknowledged messages are requeued, and their consumer is blocked in its handler.
     operator.until(queue, MORE, 0).await;
-    hands.open();
+    handler.open();
     shop.until_applied("orders", number * MORE as usize).await;
     operator.until(queue, 0, 1).await;
-    hands.close();
+    handler.close();
 }
 
 /// Waits for the next gap.

@@ -64,7 +64,7 @@ impl Shop {
     }
 
     /// Runs a consumer until the guard is dropped.
-    pub fn consuming(&self, queue: &'static Queue, handler: Arc<Hands>, transport: &Transport) -> DropGuard {
+    pub fn consuming(&self, queue: &'static Queue, handler: Arc<GatedHandler>, transport: &Transport) -> DropGuard {
         let end = CancellationToken::new();
         let database = self.db.database(queue.service, queue.service);
         tokio::spawn(Consumer { queue, database, handler }.run(transport.clone(), end.clone()));
@@ -150,33 +150,33 @@ pub fn queue_of(service: &str) -> &'static Queue {
 
 /// What to do with an event, after its effect was written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Act {
+pub enum Behaviour {
     Reject,
     RetryUntil { attempt: usize },
 }
 
 /// A handler that writes an effect per event, when its gate lets it.
-pub struct Hands {
-    acts: HashMap<EventId, Act>,
+pub struct GatedHandler {
+    behaviours: HashMap<EventId, Behaviour>,
     seen: Mutex<HashMap<EventId, usize>>,
     /// One permit per batch.
     gate: Semaphore,
 }
 
-impl Hands {
-    pub fn new(acts: impl IntoIterator<Item = (EventId, Act)>) -> Arc<Hands> {
-        Arc::new(Hands {
-            acts: acts.into_iter().collect(),
+impl GatedHandler {
+    pub fn new(behaviours: impl IntoIterator<Item = (EventId, Behaviour)>) -> Arc<GatedHandler> {
+        Arc::new(GatedHandler {
+            behaviours: behaviours.into_iter().collect(),
             seen: Mutex::default(),
             gate: Semaphore::new(Semaphore::MAX_PERMITS),
         })
     }
 
-    /// Creates a handler that applies nothing until [`Hands::let_through`].
-    pub fn shut() -> Arc<Hands> {
-        let hands = Hands::new([]);
-        hands.close();
-        hands
+    /// Creates a handler that applies nothing until [`GatedHandler::let_through`].
+    pub fn shut() -> Arc<GatedHandler> {
+        let handler = GatedHandler::new([]);
+        handler.close();
+        handler
     }
 
     /// Lets `batches` batches through.
@@ -184,7 +184,7 @@ impl Hands {
         self.gate.add_permits(batches);
     }
 
-    /// Lets every batch through until [`Hands::close`].
+    /// Lets every batch through until [`GatedHandler::close`].
     pub fn open(&self) {
         self.let_through(1_000_000);
     }
@@ -207,7 +207,7 @@ impl Hands {
 }
 
 #[async_trait]
-impl Handler for Hands {
+impl Handler for GatedHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let permit = self.gate.acquire().await.expect("the gate is ours");
         // PostgreSQL ends a transaction that waits at the gate for over 20 s. The permit then goes to the next batch.
@@ -217,12 +217,12 @@ impl Handler for Hands {
             let event = envelope.event_id;
             tx.execute("INSERT INTO effects (event_id) VALUES ($1)", &[&event]).await?;
             let attempt = self.see(event);
-            match self.acts.get(&event) {
-                Some(Act::Reject) => return Err(HandlerError::Reject("it is poison".to_owned())),
-                Some(Act::RetryUntil { attempt: enough }) if attempt < *enough => {
+            match self.behaviours.get(&event) {
+                Some(Behaviour::Reject) => return Err(HandlerError::Reject("it is poison".to_owned())),
+                Some(Behaviour::RetryUntil { attempt: enough }) if attempt < *enough => {
                     return Err(HandlerError::Retry("not yet".to_owned()));
                 }
-                Some(Act::RetryUntil { .. }) | None => {}
+                Some(Behaviour::RetryUntil { .. }) | None => {}
             }
         }
         Ok(())

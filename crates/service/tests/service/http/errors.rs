@@ -12,9 +12,9 @@ use super::support::{call, config, get_with, post_json, request, routes, token};
 #[tokio::test]
 async fn an_unknown_path_is_404_and_a_wrong_method_405() {
     get_with("/nowhere", &[]).await.assert_error(404, "not_found");
-    let answer = call(app(routes(), config()), request(Method::DELETE, "/mine", &[], "")).await;
-    answer.assert_error(405, "method_not_allowed");
-    assert_eq!(answer.header("allow"), "GET,HEAD");
+    let response = call(app(routes(), config()), request(Method::DELETE, "/mine", &[], "")).await;
+    response.assert_error(405, "method_not_allowed");
+    assert_eq!(response.header("allow"), "GET,HEAD");
 }
 
 #[tokio::test]
@@ -37,10 +37,10 @@ async fn json_of_the_wrong_shape_names_the_field() {
         (json!("text"), "", "invalid"),
     ];
     for (body, field, code) in cases {
-        let answer = post_json("/things", &body.to_string()).await;
-        answer.assert_error(422, "validation_failed");
-        assert_eq!(answer.json["fields"][0]["field"], field, "{}", answer.json);
-        assert_eq!(answer.json["fields"][0]["code"], code, "{}", answer.json);
+        let response = post_json("/things", &body.to_string()).await;
+        response.assert_error(422, "validation_failed");
+        assert_eq!(response.json["fields"][0]["field"], field, "{}", response.json);
+        assert_eq!(response.json["fields"][0]["code"], code, "{}", response.json);
     }
 }
 
@@ -56,8 +56,8 @@ async fn another_content_type_is_415() {
     let authorization = format!("Bearer {}", token(Role::Admin));
     for content_type in ["text/plain", "application/x-www-form-urlencoded", "application/jsonx", ""] {
         let headers = [("authorization", authorization.as_str()), ("content-type", content_type)];
-        let answer = call(app(routes(), config()), request(Method::POST, "/things", &headers, "{}")).await;
-        answer.assert_error(415, "unsupported_media_type");
+        let response = call(app(routes(), config()), request(Method::POST, "/things", &headers, "{}")).await;
+        response.assert_error(415, "unsupported_media_type");
     }
 }
 
@@ -69,8 +69,8 @@ async fn a_body_above_the_limit_is_413() {
 
 #[tokio::test]
 async fn an_optional_body_may_be_absent_but_not_wrong() {
-    let answer = call(app(routes(), config()), request(Method::POST, "/maybe", &[], axum::body::Body::empty())).await;
-    assert_eq!((answer.status.as_u16(), answer.json), (200, json!(null)));
+    let response = call(app(routes(), config()), request(Method::POST, "/maybe", &[], axum::body::Body::empty())).await;
+    assert_eq!((response.status.as_u16(), response.json), (200, json!(null)));
     post_json("/maybe", "{").await.assert_error(400, "malformed_json");
 }
 
@@ -89,16 +89,16 @@ async fn authentication_precedes_authorisation_and_then_body_validation() {
     let nonsense = |headers: &[(&str, &str)]| request(Method::POST, "/things", headers, "{");
     call(app(routes(), config()), nonsense(&[])).await.assert_error(401, "unauthenticated");
     let customer = format!("Bearer {}", token(Role::User));
-    let answer = call(app(routes(), config()), nonsense(&[("authorization", &customer)])).await;
-    answer.assert_error(403, "forbidden");
+    let response = call(app(routes(), config()), nonsense(&[("authorization", &customer)])).await;
+    response.assert_error(403, "forbidden");
 }
 
 #[tokio::test]
 async fn an_internal_error_hides_its_cause() {
     for path in ["/broken", "/panic"] {
-        let answer = get_with(path, &[]).await;
-        answer.assert_error(500, "internal_error");
-        let text = answer.json.to_string();
+        let response = get_with(path, &[]).await;
+        response.assert_error(500, "internal_error");
+        let text = response.json.to_string();
         assert!(!text.contains("exist") && !text.contains("secret"), "{text}");
     }
 }
@@ -106,9 +106,9 @@ async fn an_internal_error_hides_its_cause() {
 #[tokio::test]
 async fn domain_errors_keep_their_code_and_retry_after() {
     get_with("/taken", &[]).await.assert_error(409, "name_already_exists");
-    let answer = get_with("/often", &[]).await;
-    answer.assert_error(429, "too_many_requests");
-    assert_eq!(answer.header("retry-after"), "90");
+    let response = get_with("/often", &[]).await;
+    response.assert_error(429, "too_many_requests");
+    assert_eq!(response.header("retry-after"), "90");
 }
 
 #[tokio::test]

@@ -27,13 +27,13 @@ async fn listen(router: Router, shutdown: &Shutdown) -> String {
 async fn seen_behind(front: AppConfig) -> String {
     let shutdown = Shutdown::new();
     let behind = HttpClient::new("things", &listen(app(routes(), config()), &shutdown).await).unwrap();
-    let ask = async move |caller: Caller| -> Result<Json<Value>, Error> {
+    let forward = async move |caller: Caller| -> Result<Json<Value>, Error> {
         let caller = Caller { address: CLIENT.parse::<IpAddr>().ok(), ..caller };
         behind.get(&caller, "/who").send().await.map(Json)
     };
-    let front = listen(app(Router::new().route("/ask", get(ask)), front), &shutdown).await;
-    let asking = HttpClient::new("front", &front).unwrap();
-    let who: Value = asking.get(&Caller::anonymous(CorrelationId::new()), "/ask").send().await.unwrap();
+    let front = listen(app(Router::new().route("/ask", get(forward)), front), &shutdown).await;
+    let client_of_front = HttpClient::new("front", &front).unwrap();
+    let who: Value = client_of_front.get(&Caller::anonymous(CorrelationId::new()), "/ask").send().await.unwrap();
     who["address"].as_str().unwrap().to_owned()
 }
 

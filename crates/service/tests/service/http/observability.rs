@@ -34,24 +34,27 @@ fn down() -> Check {
 #[tokio::test]
 async fn a_correlation_id_is_adopted_if_it_is_a_uuid_and_made_otherwise() {
     let given = a_correlation_id();
-    let answer = get_with("/who", &[("x-correlation-id", &given)]).await;
-    assert_eq!((answer.header("x-correlation-id"), &answer.json["correlation_id"]), (given.as_str(), &json!(given)));
+    let response = get_with("/who", &[("x-correlation-id", &given)]).await;
+    assert_eq!(
+        (response.header("x-correlation-id"), &response.json["correlation_id"]),
+        (given.as_str(), &json!(given))
+    );
     for headers in [&[("x-correlation-id", "'; DROP TABLE x")] as &[(&str, &str)], &[]] {
-        let answer = get_with("/who", headers).await;
-        uuid::Uuid::parse_str(answer.header("x-correlation-id")).unwrap();
-        assert_eq!(answer.json["correlation_id"], answer.header("x-correlation-id"));
+        let response = get_with("/who", headers).await;
+        uuid::Uuid::parse_str(response.header("x-correlation-id")).unwrap();
+        assert_eq!(response.json["correlation_id"], response.header("x-correlation-id"));
     }
 }
 
 #[tokio::test]
 async fn security_headers_are_on_every_response() {
     for path in ["/who", "/nowhere", "/panic"] {
-        let answer = get_with(path, &[]).await;
-        assert_eq!(answer.header("x-content-type-options"), "nosniff");
-        assert_eq!(answer.header("x-frame-options"), "DENY");
-        assert_eq!(answer.header("referrer-policy"), "no-referrer");
-        assert_eq!(answer.header("cache-control"), "no-store");
-        assert_eq!(answer.header("content-security-policy"), "default-src 'none'; frame-ancestors 'none'");
+        let response = get_with(path, &[]).await;
+        assert_eq!(response.header("x-content-type-options"), "nosniff");
+        assert_eq!(response.header("x-frame-options"), "DENY");
+        assert_eq!(response.header("referrer-policy"), "no-referrer");
+        assert_eq!(response.header("cache-control"), "no-store");
+        assert_eq!(response.header("content-security-policy"), "default-src 'none'; frame-ancestors 'none'");
     }
 }
 
@@ -88,14 +91,14 @@ async fn a_flood_from_one_address_is_429_where_a_limit_is_set() {
         call(router.clone(), request)
     };
     for left in ["1", "0"] {
-        let answer = from([203, 0, 113, 1]).await;
-        assert_eq!(answer.status.as_u16(), 200);
-        assert_eq!(answer.header("ratelimit"), format!("\"address\";r={left};t=60"));
-        assert_eq!(answer.header("ratelimit-policy"), "\"address\";q=2;w=60");
+        let response = from([203, 0, 113, 1]).await;
+        assert_eq!(response.status.as_u16(), 200);
+        assert_eq!(response.header("ratelimit"), format!("\"address\";r={left};t=60"));
+        assert_eq!(response.header("ratelimit-policy"), "\"address\";q=2;w=60");
     }
-    let answer = from([203, 0, 113, 1]).await;
-    answer.assert_error(429, "too_many_requests");
-    assert_eq!(answer.header("retry-after"), "60");
+    let response = from([203, 0, 113, 1]).await;
+    response.assert_error(429, "too_many_requests");
+    assert_eq!(response.header("retry-after"), "60");
     assert_eq!(from([203, 0, 113, 2]).await.status.as_u16(), 200);
     assert!(config().facing_outside(&Env::map([("RATE_LIMIT_PER_ADDRESS", "0")])).is_err());
 }
@@ -117,8 +120,8 @@ async fn a_public_server_compresses_large_responses_without_secrets() {
         .route("/token", get(async || (Extension(HoldsToken), "token ".repeat(400))));
     let router = app(routes, config().facing_outside(&Env::map::<&str, &str>([])).unwrap());
     let encoding = async |path: &str, accepted: &str| {
-        let answer = call(router.clone(), request(Method::GET, path, &[("accept-encoding", accepted)], "")).await;
-        answer.headers.get(CONTENT_ENCODING).map(|value| value.to_str().unwrap().to_owned())
+        let response = call(router.clone(), request(Method::GET, path, &[("accept-encoding", accepted)], "")).await;
+        response.headers.get(CONTENT_ENCODING).map(|value| value.to_str().unwrap().to_owned())
     };
     for path in ["/json", "/drawing"] {
         assert_eq!(encoding(path, "gzip, br").await.as_deref(), Some("gzip"), "{path}");
@@ -149,11 +152,11 @@ fn settings_come_from_the_environment() {
 async fn ready_while_every_dependency_is_up() {
     let shutdown = Shutdown::new();
     for path in ["/health", "/readyz"] {
-        let answer = call(standard(&shutdown, vec![up()]), request(Method::GET, path, &[], "")).await;
-        assert_eq!(answer.status.as_u16(), 200);
+        let response = call(standard(&shutdown, vec![up()]), request(Method::GET, path, &[], "")).await;
+        assert_eq!(response.status.as_u16(), 200);
         let expected =
             json!({"service": "things", "version": "1.2.3", "status": "ready", "dependencies": {"database": "up"}});
-        assert_eq!(answer.json, expected);
+        assert_eq!(response.json, expected);
     }
 }
 
@@ -161,36 +164,36 @@ async fn ready_while_every_dependency_is_up() {
 async fn not_ready_without_a_dependency_and_while_draining_but_alive() {
     let shutdown = Shutdown::new();
     let ready = || request(Method::GET, "/readyz", &[], "");
-    let answer = call(standard(&shutdown, vec![up(), down()]), ready()).await;
-    assert_eq!((answer.status.as_u16(), &answer.json["status"]), (503, &json!("not_ready")));
-    assert_eq!(answer.json["dependencies"], json!({"database": "up", "broker": "down"}));
-    assert_eq!((&answer.json["error"], &answer.json["code"]), (&json!("not_ready"), &json!(503)));
-    assert!(!answer.json.to_string().contains("password"));
+    let response = call(standard(&shutdown, vec![up(), down()]), ready()).await;
+    assert_eq!((response.status.as_u16(), &response.json["status"]), (503, &json!("not_ready")));
+    assert_eq!(response.json["dependencies"], json!({"database": "up", "broker": "down"}));
+    assert_eq!((&response.json["error"], &response.json["code"]), (&json!("not_ready"), &json!(503)));
+    assert!(!response.json.to_string().contains("password"));
     let (dispensable, health) = (|| vec![up(), down().dispensable()], request(Method::GET, "/health", &[], ""));
-    let answer = call(standard(&shutdown, dispensable()), ready()).await;
-    assert_eq!((answer.status.as_u16(), &answer.json["dependencies"]), (200, &json!({"database": "up"})));
-    let answer = call(standard(&shutdown, dispensable()), health).await;
-    assert_eq!((answer.status.as_u16(), &answer.json["dependencies"]["broker"]), (503, &json!("down")));
+    let response = call(standard(&shutdown, dispensable()), ready()).await;
+    assert_eq!((response.status.as_u16(), &response.json["dependencies"]), (200, &json!({"database": "up"})));
+    let response = call(standard(&shutdown, dispensable()), health).await;
+    assert_eq!((response.status.as_u16(), &response.json["dependencies"]["broker"]), (503, &json!("down")));
     shutdown.begin();
-    let answer = call(standard(&shutdown, vec![up()]), ready()).await;
-    assert_eq!((answer.status.as_u16(), &answer.json["status"]), (503, &json!("draining")));
-    let answer = call(standard(&shutdown, vec![down()]), request(Method::GET, "/livez", &[], "")).await;
-    assert_eq!(answer.status.as_u16(), 200);
+    let response = call(standard(&shutdown, vec![up()]), ready()).await;
+    assert_eq!((response.status.as_u16(), &response.json["status"]), (503, &json!("draining")));
+    let response = call(standard(&shutdown, vec![down()]), request(Method::GET, "/livez", &[], "")).await;
+    assert_eq!(response.status.as_u16(), 200);
 }
 
 #[tokio::test]
 async fn the_api_documentation_needs_no_external_resources() {
     let shutdown = Shutdown::new();
-    let answer = call(standard(&shutdown, vec![]), request(Method::GET, "/openapi.json", &[], "")).await;
-    let info = &answer.json["info"];
+    let response = call(standard(&shutdown, vec![]), request(Method::GET, "/openapi.json", &[], "")).await;
+    let info = &response.json["info"];
     assert_eq!((&info["title"], &info["version"]), (&json!("Prost: things"), &json!("1.2.3")));
     assert_eq!((&info["license"]["name"], &info["contact"]), (&json!("Apache-2.0"), &json!(null)), "of others: {info}");
     assert!(info["description"].as_str().is_some_and(|text| text.contains("POST /login")), "{info}");
-    assert_eq!(answer.json["tags"], json!([{"name": "process"}]));
-    assert_eq!(answer.json["components"]["securitySchemes"]["bearer"]["scheme"], "bearer");
-    assert!(answer.json["components"]["schemas"]["ErrorBody"]["properties"]["error"].is_object());
-    assert!(answer.json["components"]["schemas"]["FieldError"].is_object());
-    assert!(answer.json["paths"]["/readyz"]["get"]["responses"]["503"].is_object());
+    assert_eq!(response.json["tags"], json!([{"name": "process"}]));
+    assert_eq!(response.json["components"]["securitySchemes"]["bearer"]["scheme"], "bearer");
+    assert!(response.json["components"]["schemas"]["ErrorBody"]["properties"]["error"].is_object());
+    assert!(response.json["components"]["schemas"]["FieldError"].is_object());
+    assert!(response.json["paths"]["/readyz"]["get"]["responses"]["503"].is_object());
     let page = call(standard(&shutdown, vec![]), request(Method::GET, "/docs/", &[], "")).await;
     assert_eq!(page.status.as_u16(), 200);
     let script = call(standard(&shutdown, vec![]), request(Method::GET, "/docs/swagger-ui-bundle.js", &[], "")).await;
@@ -245,7 +248,7 @@ async fn an_internal_error_is_logged_once_with_cause_and_correlation_id_but_no_s
     let token = token(Role::Admin);
     let authorization = format!("Bearer {token}");
     let guard = tracing::subscriber::set_default(subscriber);
-    let answer = get_with(
+    let response = get_with(
         "/broken?token=in-the-query",
         &[("authorization", &authorization), ("idempotency-key", "my-key"), ("traceparent", TRACE)],
     )
@@ -254,7 +257,7 @@ async fn an_internal_error_is_logged_once_with_cause_and_correlation_id_but_no_s
     let text = String::from_utf8(lines.0.lock().unwrap().clone()).unwrap();
     let faults: Vec<&str> = text.lines().filter(|line| line.contains("ERROR")).collect();
     assert_eq!(faults.len(), 1, "{text}");
-    assert!(faults[0].contains("does not exist") && faults[0].contains(answer.header("x-correlation-id")), "{text}");
+    assert!(faults[0].contains("does not exist") && faults[0].contains(response.header("x-correlation-id")), "{text}");
     assert!(faults[0].contains("trace_id=\"4bf92f3577b34da6a3ce929d0e0e4736\""), "{text}");
     for secret in [token.as_str(), "in-the-query", "my-key"] {
         assert!(!text.contains(secret), "{text}");

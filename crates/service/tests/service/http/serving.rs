@@ -23,7 +23,7 @@ async fn start(router: Router, drain: Duration) -> (SocketAddr, Shutdown, JoinHa
     (address, shutdown, serving)
 }
 
-async fn answer(mut stream: TcpStream) -> String {
+async fn read_response(mut stream: TcpStream) -> String {
     let mut text = String::new();
     stream.read_to_string(&mut text).await.unwrap();
     text
@@ -43,7 +43,7 @@ async fn the_client_of_a_huge_body_sees_the_413() {
         );
         stream.write_all(head.as_bytes()).await.unwrap();
         stream.write_all(&vec![b' '; body_bytes]).await.unwrap(); // no reset while sending
-        let text = answer(stream).await;
+        let text = read_response(stream).await;
         assert!(text.starts_with(&format!("HTTP/1.1 {status}")), "{text}");
         assert!(text.contains("correlation_id"), "{text}");
     }
@@ -72,10 +72,10 @@ async fn shutdown_finishes_requests_in_flight_and_accepts_no_more() {
     stream.write_all(b"GET /wait HTTP/1.1\r\nhost: x\r\n\r\n").await.unwrap();
     entered.notified().await;
     shutdown.begin();
-    assert_eq!(answer(idle).await, "", "an idle connection is closed at once");
+    assert_eq!(read_response(idle).await, "", "an idle connection is closed at once");
     assert!(TcpStream::connect(address).await.is_err());
     leave.notify_one();
-    let text = answer(stream).await;
+    let text = read_response(stream).await;
     assert!(text.starts_with("HTTP/1.1 200") && text.ends_with("done"), "{text}");
     serving.await.unwrap().unwrap();
 }
@@ -97,7 +97,7 @@ async fn a_request_that_ignores_shutdown_is_aborted_at_the_deadline() {
     entered.notified().await;
     shutdown.begin();
     serving.await.unwrap().unwrap();
-    assert_eq!(answer(stream).await, "");
+    assert_eq!(read_response(stream).await, "");
 }
 
 #[tokio::test]
@@ -106,7 +106,7 @@ async fn the_peer_is_the_client_and_forwarded_addresses_are_ignored() {
     let mut stream = TcpStream::connect(address).await.unwrap();
     let head = "GET /who HTTP/1.1\r\nhost: x\r\nconnection: close\r\nx-forwarded-for: 6.6.6.6\r\n\r\n";
     stream.write_all(head.as_bytes()).await.unwrap();
-    let text = answer(stream).await;
+    let text = read_response(stream).await;
     assert!(text.contains(r#""address":"127.0.0.1""#), "{text}");
     shutdown.begin();
     serving.await.unwrap().unwrap();
@@ -136,8 +136,8 @@ async fn a_client_that_disconnects_cancels_its_read() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let shutdown = Shutdown::new();
-    let patient = service::server::AppConfig { request_timeout: Duration::from_secs(600), ..config() };
-    let serving = tokio::spawn(serve(listener, app(routes, patient), shutdown.token(), Duration::from_secs(5)));
+    let long_timeout = service::server::AppConfig { request_timeout: Duration::from_secs(600), ..config() };
+    let serving = tokio::spawn(serve(listener, app(routes, long_timeout), shutdown.token(), Duration::from_secs(5)));
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(b"GET /read HTTP/1.1\r\nhost: x\r\n\r\n").await.unwrap();
     entered.notified().await;

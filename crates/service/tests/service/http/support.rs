@@ -80,13 +80,13 @@ async fn list(Query(page): Query<PageQuery>) -> Result<Json<Page<u32>>, Error> {
     Page::new(&page, (after..10).take(rows as usize).collect(), |n| *n).map(Json)
 }
 
-pub struct Answer {
+pub struct TestResponse {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub json: Value,
 }
 
-impl Answer {
+impl TestResponse {
     /// What every error looks like, whoever made it.
     #[track_caller]
     pub fn assert_error(&self, status: u16, code: &str) {
@@ -113,19 +113,19 @@ pub fn request(method: Method, path: &str, headers: &[(&str, &str)], body: impl 
     request.body(body.into()).unwrap()
 }
 
-pub async fn call(router: Router, request: Request<Body>) -> Answer {
+pub async fn call(router: Router, request: Request<Body>) -> TestResponse {
     let (parts, body) = router.oneshot(request).await.unwrap().into_parts();
     let bytes = body.collect().await.unwrap().to_bytes();
     let json = serde_json::from_slice(&bytes).unwrap_or(Value::Null);
-    Answer { status: parts.status, headers: parts.headers, json }
+    TestResponse { status: parts.status, headers: parts.headers, json }
 }
 
-pub async fn get_with(path: &str, headers: &[(&str, &str)]) -> Answer {
+pub async fn get_with(path: &str, headers: &[(&str, &str)]) -> TestResponse {
     call(app(routes(), config()), request(Method::GET, path, headers, "")).await
 }
 
 /// POSTs JSON as an admin.
-pub async fn post_json(path: &str, body: &str) -> Answer {
+pub async fn post_json(path: &str, body: &str) -> TestResponse {
     let authorization = format!("Bearer {}", token(Role::Admin));
     let headers = [("authorization", authorization.as_str()), ("content-type", "application/json")];
     call(app(routes(), config()), request(Method::POST, path, &headers, body.to_owned())).await

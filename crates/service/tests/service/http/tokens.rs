@@ -7,36 +7,36 @@ use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};
 use testkit::{HmacAlgorithm as Algorithm, signed_token as signed};
 
-use super::support::{Answer, PREVIOUS, SECRET, get_with, token};
+use super::support::{PREVIOUS, SECRET, TestResponse, get_with, token};
 
 fn claims() -> Claims {
     Claims::new(UserId::new(), "ann@example.com", "ann", Role::User)
 }
 
-async fn with_token(path: &str, token: &str) -> Answer {
+async fn with_token(path: &str, token: &str) -> TestResponse {
     get_with(path, &[("authorization", &format!("Bearer {token}"))]).await
 }
 
 #[tokio::test]
 async fn a_valid_token_identifies_the_caller() {
-    let answer = with_token("/who", &token(Role::User)).await;
-    assert_eq!(answer.json["user"], "ann");
-    let answer = get_with("/who", &[("authorization", &format!("bearer {}", token(Role::User)))]).await;
-    assert_eq!(answer.json["user"], "ann");
+    let response = with_token("/who", &token(Role::User)).await;
+    assert_eq!(response.json["user"], "ann");
+    let response = get_with("/who", &[("authorization", &format!("bearer {}", token(Role::User)))]).await;
+    assert_eq!(response.json["user"], "ann");
 }
 
 #[tokio::test]
 async fn no_token_is_anonymous_where_that_is_allowed() {
     assert_eq!(get_with("/who", &[]).await.json["user"], Value::Null);
-    let answer = get_with("/mine", &[]).await;
-    answer.assert_error(401, "unauthenticated");
-    assert_eq!(answer.header("www-authenticate"), "Bearer");
+    let response = get_with("/mine", &[]).await;
+    response.assert_error(401, "unauthenticated");
+    assert_eq!(response.header("www-authenticate"), "Bearer");
 }
 
 #[tokio::test]
 async fn the_previous_secret_still_verifies_but_another_does_not() {
-    let answer = with_token("/who", &signed(Algorithm::HS256, PREVIOUS, &claims())).await;
-    assert_eq!(answer.json["user"], "ann");
+    let response = with_token("/who", &signed(Algorithm::HS256, PREVIOUS, &claims())).await;
+    assert_eq!(response.json["user"], "ann");
     let foreign = signed(Algorithm::HS256, "somebody else's secret, 32 bytes or more", &claims());
     with_token("/who", &foreign).await.assert_error(401, "invalid_token");
     let now = TokenKeys::new(SECRET, Some(PREVIOUS)).unwrap().sign(&claims()).unwrap();
@@ -47,9 +47,9 @@ async fn the_previous_secret_still_verifies_but_another_does_not() {
 async fn an_expired_token_is_refused_to_the_second() {
     let now = chrono::Utc::now().timestamp();
     for exp in [now - 1, now - 86_400] {
-        let answer = with_token("/mine", &signed(Algorithm::HS256, SECRET, &Claims { exp, ..claims() })).await;
-        answer.assert_error(401, "token_expired");
-        assert_eq!(answer.header("www-authenticate"), "Bearer error=\"invalid_token\"");
+        let response = with_token("/mine", &signed(Algorithm::HS256, SECRET, &Claims { exp, ..claims() })).await;
+        response.assert_error(401, "token_expired");
+        assert_eq!(response.header("www-authenticate"), "Bearer error=\"invalid_token\"");
     }
 }
 

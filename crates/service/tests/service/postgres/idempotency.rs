@@ -88,9 +88,9 @@ async fn statements_fit_the_schema() {
 async fn two_hundred_concurrent_duplicates_have_one_effect_and_one_response() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
-    let answers = join_all((0..200).map(|_| shop.make(&caller, "glass"))).await;
-    let first = answers[0].clone().unwrap();
-    assert!(answers.iter().all(|answer| answer.as_ref() == Ok(&first)));
+    let responses = join_all((0..200).map(|_| shop.make(&caller, "glass"))).await;
+    let first = responses[0].clone().unwrap();
+    assert!(responses.iter().all(|response| response.as_ref() == Ok(&first)));
     assert_eq!((shop.runs(), shop.count("things").await, shop.count("idempotency_records").await), (1, 1, 1));
 }
 
@@ -160,8 +160,8 @@ async fn a_guessable_key_is_refused_for_anonymous_callers() {
     }
     shop.make(&keyed(&shopper, RANDOM), "glass").await.unwrap();
     let other = new(RANDOM, "POST /x").unwrap();
-    let answer = idempotency::write(&shop.database, other, |tx| insert(tx, "cup".to_owned())).await;
-    assert_eq!(answer.unwrap().name, "cup", "of each operation a key of its own");
+    let response = idempotency::write(&shop.database, other, |tx| insert(tx, "cup".to_owned())).await;
+    assert_eq!(response.unwrap().name, "cup", "of each operation a key of its own");
 }
 
 #[tokio::test]
@@ -169,11 +169,11 @@ async fn a_stored_response_is_looked_up_without_running_the_effect() {
     let shop = shop().await;
     let caller = keyed(&user(), "key");
     let earlier = idempotency::StoredResponses::new(shop.database.clone());
-    let answered = async |name: &str| earlier.to::<Thing>(&operation(&caller, name)).await;
-    assert_eq!(answered("glass").await, Ok(None));
+    let stored = async |name: &str| earlier.to::<Thing>(&operation(&caller, name)).await;
+    assert_eq!(stored("glass").await, Ok(None));
     let made = shop.make(&caller, "glass").await.unwrap();
-    assert_eq!(answered("glass").await, Ok(Some(Ok(made))));
-    assert_eq!(answered("cup").await.unwrap_err().code, "idempotency_key_reused");
+    assert_eq!(stored("glass").await, Ok(Some(Ok(made))));
+    assert_eq!(stored("cup").await.unwrap_err().code, "idempotency_key_reused");
     let refused = keyed(&user(), "key");
     let error = shop.make(&refused, "glass").await.unwrap_err();
     let again = earlier.to::<Thing>(&operation(&refused, "glass")).await;
@@ -235,8 +235,8 @@ async fn a_duplicate_is_409_after_five_seconds_and_later_gets_the_stored_respons
     let error = shop.make(&caller, "glass").await.unwrap_err();
     assert_eq!((error.status.as_u16(), error.code.as_ref()), (409, "request_in_flight"));
     leave.notify_one();
-    let answer = first.await.unwrap().unwrap();
-    assert_eq!(shop.make(&caller, "glass").await, Ok(answer));
+    let response = first.await.unwrap().unwrap();
+    assert_eq!(shop.make(&caller, "glass").await, Ok(response));
     assert_eq!(shop.runs(), 0, "the waiting ones never ran");
 }
 

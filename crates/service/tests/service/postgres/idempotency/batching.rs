@@ -21,18 +21,18 @@ fn batcher(shop: &Shop) -> Requests<String, Thing> {
             let whole: Vec<&String> = names.iter().filter(|name| *name != "cracked").collect();
             let rows = tx.last(&[Command::new(INSERT).with(whole)]).await?;
             let made: HashMap<String, i64> = rows[0].iter().map(|row| (row.get("name"), row.get("id"))).collect();
-            let answer = |name: String| match made.get(&name) {
+            let response = |name: String| match made.get(&name) {
                 Some(id) => Some(Ok(Thing { id: *id, name })),
                 None if name == "cracked" => Some(Err(Error::unavailable("out of clay"))),
                 None if name == "shy" && attempt == Attempt::Together => None,
                 None => Some(Err(Error::conflict("name_already_exists", "the name is taken"))),
             };
-            Ok(names.into_iter().map(answer).collect())
+            Ok(names.into_iter().map(response).collect())
         })
     })
 }
 
-async fn ask(things: &Requests<String, Thing>, caller: &Caller, name: &str) -> Result<Thing, Error> {
+async fn submit(things: &Requests<String, Thing>, caller: &Caller, name: &str) -> Result<Thing, Error> {
     things.submit((operation(caller, name), name.to_owned())).await
 }
 
@@ -41,7 +41,7 @@ async fn requests_with_different_keys_share_a_transaction_and_replay_their_respo
     let shop = shop().await;
     let things = batcher(&shop);
     let callers: Vec<(Caller, String)> = (0..50).map(|n| (keyed(&user(), "key"), format!("thing {n}"))).collect();
-    let all = async || join_all(callers.iter().map(|(caller, name)| ask(&things, caller, name))).await;
+    let all = async || join_all(callers.iter().map(|(caller, name)| submit(&things, caller, name))).await;
     let first = all().await;
     assert_eq!(first.iter().flatten().count(), 50, "{first:?}");
     assert_eq!((shop.runs(), shop.count("idempotency_records").await), (1, 50));
@@ -53,9 +53,9 @@ async fn requests_with_different_keys_share_a_transaction_and_replay_their_respo
 async fn duplicate_requests_have_one_effect_and_one_response() {
     let shop = shop().await;
     let (things, caller) = (batcher(&shop), keyed(&user(), "key"));
-    let answers = join_all((0..200).map(|_| ask(&things, &caller, "glass"))).await;
-    let first = answers[0].clone().unwrap();
-    assert!(answers.iter().all(|answer| answer.as_ref() == Ok(&first)), "{answers:?}");
+    let responses = join_all((0..200).map(|_| submit(&things, &caller, "glass"))).await;
+    let first = responses[0].clone().unwrap();
+    assert!(responses.iter().all(|response| response.as_ref() == Ok(&first)), "{responses:?}");
     assert_eq!((shop.runs(), shop.count("things").await, shop.count("idempotency_records").await), (1, 1, 1));
 }
 
@@ -65,23 +65,24 @@ async fn each_request_of_a_batch_has_its_own_outcome() {
     let things = batcher(&shop);
     shop.make(&user(), "glass").await.unwrap();
     let reused = keyed(&user(), "key");
-    let cup = ask(&things, &reused, "cup").await.unwrap();
+    let cup = submit(&things, &reused, "cup").await.unwrap();
     let (taken, faulty, anyone) = (keyed(&user(), "key"), keyed(&user(), "key"), user());
-    let asked = [(&taken, "glass"), (&reused, "jug"), (&faulty, "cracked"), (&reused, "cup"), (&anyone, "bowl")];
+    let requests = [(&taken, "glass"), (&reused, "jug"), (&faulty, "cracked"), (&reused, "cup"), (&anyone, "bowl")];
     let runs = shop.runs();
-    let answers = join_all(asked.map(|(caller, name)| ask(&things, caller, name))).await;
-    let told =
-        answers.iter().map(|answer| answer.as_ref().map(|thing| thing.name.as_str()).map_err(|e| e.code.as_ref()));
+    let responses = join_all(requests.map(|(caller, name)| submit(&things, caller, name))).await;
+    let outcomes = responses
+        .iter()
+        .map(|response| response.as_ref().map(|thing| thing.name.as_str()).map_err(|e| e.code.as_ref()));
     let expected =
         [Err("name_already_exists"), Err("idempotency_key_reused"), Err("unavailable"), Ok("cup"), Ok("bowl")];
-    assert_eq!(told.collect::<Vec<_>>(), expected);
-    assert_eq!((answers[3].clone(), shop.runs()), (Ok(cup), runs + 1), "one transaction for all of them");
+    assert_eq!(outcomes.collect::<Vec<_>>(), expected);
+    assert_eq!((responses[3].clone(), shop.runs()), (Ok(cup), runs + 1), "one transaction for all of them");
 
-    let refusal = answers[0].clone().unwrap_err();
+    let refusal = responses[0].clone().unwrap_err();
     assert_eq!(refusal.correlation_id, Some(taken.correlation_id));
     shop.test.owner().await.execute("DELETE FROM things.things", &[]).await.unwrap();
     let retried = Caller { correlation_id: CorrelationId::new(), ..taken };
-    assert_eq!(ask(&things, &retried, "glass").await, Err(refusal), "a refusal is an answer");
+    assert_eq!(submit(&things, &retried, "glass").await, Err(refusal), "a refusal is an answer");
     let remembered = "idempotency_records WHERE result ->> 'status' = '503'";
     assert_eq!(shop.count(remembered).await, 0, "a fault is none");
 }
@@ -91,9 +92,9 @@ async fn a_request_left_out_of_a_batch_runs_alone_under_the_same_key() {
     let shop = shop().await;
     let (things, caller, other) = (batcher(&shop), keyed(&user(), "key"), keyed(&user(), "key"));
     shop.make(&user(), "shy").await.unwrap();
-    let (shy, jug) = tokio::join!(ask(&things, &caller, "shy"), ask(&things, &other, "jug"));
+    let (shy, jug) = tokio::join!(submit(&things, &caller, "shy"), submit(&things, &other, "jug"));
     assert_eq!((shy.clone().unwrap_err().code.as_ref(), jug.unwrap().name.as_str()), ("name_already_exists", "jug"));
-    assert_eq!((ask(&things, &caller, "shy").await, shop.runs()), (shy, 3));
+    assert_eq!((submit(&things, &caller, "shy").await, shop.runs()), (shy, 3));
 }
 
 #[tokio::test]
@@ -114,9 +115,9 @@ async fn a_duplicate_in_flight_does_not_block_other_requests() {
         held.await
     });
     entered.notified().await;
-    let copy = ask(&things, &caller, "glass");
+    let copy = submit(&things, &caller, "glass");
     let others = async {
-        let jug = tokio::time::timeout(Duration::from_secs(3), ask(&things, &other, "jug")).await;
+        let jug = tokio::time::timeout(Duration::from_secs(3), submit(&things, &other, "jug")).await;
         leave.notify_one();
         jug.expect("it does not wait")
     };
@@ -128,8 +129,8 @@ async fn a_duplicate_in_flight_does_not_block_other_requests() {
 #[tokio::test]
 async fn an_effect_rolls_back_if_its_response_cannot_be_stored() {
     let shop = shop().await;
-    let no_answers = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
-    shop.test.owner().await.batch_execute(no_answers).await.unwrap();
-    ask(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
+    let no_responses = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
+    shop.test.owner().await.batch_execute(no_responses).await.unwrap();
+    submit(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
     assert_eq!(shop.count("things").await, 0);
 }

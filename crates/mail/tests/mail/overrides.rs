@@ -5,7 +5,7 @@ use std::fs;
 use super::*;
 
 fn load(files: &[(&str, &str)]) -> Result<(), String> {
-    let folder = std::env::temp_dir().join(format!("letters-{}", Uuid::new_v4()));
+    let folder = std::env::temp_dir().join(format!("templates-{}", Uuid::new_v4()));
     fs::create_dir(&folder).unwrap();
     for (name, text) in files {
         fs::write(folder.join(name), text).unwrap();
@@ -16,7 +16,7 @@ fn load(files: &[(&str, &str)]) -> Result<(), String> {
         ("SHOP_URL", "https://shop.test"),
         ("MAIL_TEMPLATES", folder.to_str().unwrap()),
     ]);
-    let loaded = MailConfig::from_env(&env, &[&LETTERS]).map(drop).map_err(|error| error.to_string());
+    let loaded = MailConfig::from_env(&env, &[&TEMPLATES]).map(drop).map_err(|error| error.to_string());
     fs::remove_dir_all(&folder).unwrap();
     loaded
 }

@@ -20,7 +20,7 @@ const BASIC_CONSUME: [u8; 4] = [0, 60, 0, 20];
 const BASIC_ACK: [u8; 4] = [0, 60, 0, 80];
 
 /// Proxy between a client and the broker. It tracks the channel on which a queue is consumed.
-pub struct Meddler {
+pub struct FrameProxy {
     address: SocketAddr,
     target: SocketAddr,
     shared: Arc<Shared>,
@@ -34,8 +34,8 @@ struct Shared {
     meddle: Notify,
 }
 
-impl Meddler {
-    pub async fn before(url: &str, queue: &Queue) -> Meddler {
+impl FrameProxy {
+    pub async fn before(url: &str, queue: &Queue) -> FrameProxy {
         let authority = url.split("://").nth(1).and_then(|rest| rest.split('/').next()).unwrap_or_default();
         let target = authority.rsplit('@').next().unwrap_or_default().parse().expect("an address and a port");
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind");
@@ -48,7 +48,7 @@ impl Meddler {
         });
         let end = CancellationToken::new();
         tokio::spawn(end.clone().run_until_cancelled_owned(accept(listener, target, Arc::clone(&shared))));
-        Meddler { address, target, shared, _end: end.drop_guard() }
+        FrameProxy { address, target, shared, _end: end.drop_guard() }
     }
 
     /// The URL with this proxy in the broker's place.
@@ -67,7 +67,7 @@ impl Meddler {
     }
 
     /// Acknowledges a nonexistent delivery on the queue's channel.
-    pub fn acknowledge_the_unknown(&self) {
+    pub fn acknowledge_unknown_delivery(&self) {
         self.shared.meddle.notify_one();
     }
 }

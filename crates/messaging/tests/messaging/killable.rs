@@ -9,30 +9,30 @@ use tokio::runtime::Runtime;
 use crate::harness::{Harness, Running};
 use crate::probe::Probe;
 
-pub struct Doomed {
+pub struct Killable {
     runtime: Option<Runtime>,
 }
 
-impl Doomed {
-    pub fn consumer(harness: &Harness, queue: &'static Queue, handler: Arc<Probe>) -> Doomed {
-        Doomed::running(|| harness.consumer(queue, handler))
+impl Killable {
+    pub fn consumer(harness: &Harness, queue: &'static Queue, handler: Arc<Probe>) -> Killable {
+        Killable::running(|| harness.consumer(queue, handler))
     }
 
     /// Products' relay, with connections of its own.
-    pub fn relay(harness: &Harness) -> Doomed {
+    pub fn relay(harness: &Harness) -> Killable {
         let database = harness.db.database("products", "catalog");
         let transport = harness.transport(&database, "products");
-        Doomed::running(|| harness.relay_of(database, transport))
+        Killable::running(|| harness.relay_of(database, transport))
     }
 
-    fn running(start: impl FnOnce() -> Running) -> Doomed {
+    fn running(start: impl FnOnce() -> Running) -> Killable {
         let runtime =
             tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
         let entered = runtime.enter();
         // Never stopped: it is killed.
         drop(start());
         drop(entered);
-        Doomed { runtime: Some(runtime) }
+        Killable { runtime: Some(runtime) }
     }
 
     pub fn kill(mut self) {
@@ -42,7 +42,7 @@ impl Doomed {
     }
 }
 
-impl Drop for Doomed {
+impl Drop for Killable {
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.take() {
             runtime.shutdown_background();

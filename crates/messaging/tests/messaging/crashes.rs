@@ -11,24 +11,24 @@ use testkit::eventually;
 use tokio::process::{Child, Command};
 use tokio_util::sync::CancellationToken;
 
-use crate::doomed::Doomed;
 use crate::harness::{Harness, Kind, LIMIT, body, drafts, ids, orders};
-use crate::probe::{Act, Probe};
+use crate::killable::Killable;
+use crate::probe::{Behaviour, Probe};
 
 /// Environment variable with the message that aborts the process, and the database and broker URLs.
 const CHILD: &str = "MESSAGING_ABORTING_CHILD";
 const SIGABRT: i32 = 6;
 
 /// Seven messages in the orders queue, one of which crashes any consumer that handles it.
-struct Deadly {
+struct CrashLoop {
     shop: Harness,
     killer: EventId,
-    letter: String,
+    killer_body: String,
     rest: Vec<EventId>,
 }
 
-impl Deadly {
-    async fn queue(kind: Kind) -> Deadly {
+impl CrashLoop {
+    async fn queue(kind: Kind) -> CrashLoop {
         let shop = Harness::new(kind).await;
         let batch = drafts(7);
         let killer = batch[3].envelope.event_id;
@@ -37,7 +37,7 @@ impl Deadly {
         shop.until_ready(orders(), 7).await;
         relay.stop().await;
         let rest = ids(&batch).into_iter().filter(|id| *id != killer).collect();
-        Deadly { shop, killer, letter: body(&batch[3]), rest }
+        CrashLoop { shop, killer, killer_body: body(&batch[3]), rest }
     }
 
     /// Checks that only the crashing message is dead-lettered, and that all others were applied by the last consumer at
@@ -46,18 +46,18 @@ impl Deadly {
         self.shop.until_applied("orders", &self.rest).await;
         assert_eq!(self.shop.effects("orders", &[self.killer]).await, [0]);
         let dead = self.shop.until_dead(orders(), 1).await;
-        assert_eq!(dead, [(self.letter.clone(), "delivered 2 times without being acknowledged".to_owned())]);
+        assert_eq!(dead, [(self.killer_body.clone(), "delivered 2 times without being acknowledged".to_owned())]);
         assert_eq!(deaths, 2 * 4, "twice in each tier");
     }
 }
 
 pub async fn only_the_message_that_crashes_its_consumer_is_dead_lettered(kind: Kind) {
-    let deadly = Deadly::queue(kind).await;
-    let shop = &deadly.shop;
+    let crash_loop = CrashLoop::queue(kind).await;
+    let shop = &crash_loop.shop;
     let mut deaths = 0;
     let _last = loop {
-        let probe = Probe::with(Act::Apply, [(deadly.killer, Act::Pause)]);
-        let doomed = Doomed::consumer(shop, orders(), probe.clone());
+        let probe = Probe::with(Behaviour::Apply, [(crash_loop.killer, Behaviour::Pause)]);
+        let consumer = Killable::consumer(shop, orders(), probe.clone());
         let parked = eventually(LIMIT, || async {
             shop.fast_forward().await;
             match (probe.paused.try_acquire(), shop.depth(orders()).await) {
@@ -68,20 +68,20 @@ pub async fn only_the_message_that_crashes_its_consumer_is_dead_lettered(kind: K
         })
         .await;
         if parked {
-            break doomed;
+            break consumer;
         }
-        doomed.kill();
+        consumer.kill();
         deaths += 1;
     };
-    deadly.is_parked_alone_after(deaths).await;
+    crash_loop.is_parked_alone_after(deaths).await;
 }
 
 pub async fn only_the_message_that_aborts_its_process_is_dead_lettered(kind: Kind) {
     if let Ok(given) = std::env::var(CHILD) {
         return consume_until_it_aborts(kind, &given).await;
     }
-    let deadly = Deadly::queue(kind).await;
-    let Deadly { shop, killer, .. } = &deadly;
+    let crash_loop = CrashLoop::queue(kind).await;
+    let CrashLoop { shop, killer, .. } = &crash_loop;
     let broker = if kind == Kind::Rabbit { shop.broker().url() } else { "" };
     let given = format!("{killer} {} {broker}", shop.db.owner_url());
     let mut deaths = 0;
@@ -93,14 +93,14 @@ pub async fn only_the_message_that_aborts_its_process_is_dead_lettered(kind: Kin
         }
         deaths += 1;
     };
-    deadly.is_parked_alone_after(deaths).await;
+    crash_loop.is_parked_alone_after(deaths).await;
     last.kill().await.expect("end the last one");
 }
 
 fn start(kind: Kind, given: &str) -> Child {
     let module = match kind {
-        Kind::Straight => "straight",
-        Kind::Apart => "apart",
+        Kind::Direct => "direct",
+        Kind::Relayed => "relayed",
         Kind::Rabbit => "rabbit",
     };
     let name = format!("{module}::only_the_message_that_aborts_its_process_is_dead_lettered");
@@ -128,13 +128,13 @@ async fn consume_until_it_aborts(kind: Kind, given: &str) {
     let login = |schema| Database::connect(&Login::of_service(url, "orders", schema), &PoolLimits::default());
     let database = login("orders").expect("a URL");
     let transport = match kind {
-        Kind::Straight => Transport::postgres(database.clone(), Wakes::new()),
-        Kind::Apart => Transport::postgres(login("messaging").expect("a URL"), Wakes::new()),
+        Kind::Direct => Transport::postgres(database.clone(), Wakes::new()),
+        Kind::Relayed => Transport::postgres(login("messaging").expect("a URL"), Wakes::new()),
         Kind::Rabbit => Transport::rabbit(RabbitConfig { url: broker.to_owned(), declares: Declares::Everything }),
     };
-    if kind == Kind::Straight {
+    if kind == Kind::Direct {
         transport.enable_direct_enqueue(&database);
     }
-    let handler = Probe::with(Act::Apply, [(killer.parse().expect("an id"), Act::Abort)]);
+    let handler = Probe::with(Behaviour::Apply, [(killer.parse().expect("an id"), Behaviour::Abort)]);
     Consumer { queue: orders(), database, handler }.run(transport, CancellationToken::new()).await;
 }
