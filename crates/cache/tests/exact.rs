@@ -43,7 +43,7 @@ impl Shop {
         let load = || async {
             self.loads.fetch_add(1, Ordering::SeqCst);
             let value = self.committed.load(Ordering::SeqCst);
-            tokio::task::yield_now().await; // the answer travels; meanwhile others commit
+            tokio::task::yield_now().await; // others commit while the result is in transit
             Ok::<_, ()>(value)
         };
         *self.cache.get_or_load(self.id, &[Tag::kind(1), Tag::one(self.id)], load).await.unwrap()
@@ -62,7 +62,7 @@ impl Shop {
         let change = self.backend.changing(vec![Tag::one(self.id), Tag::kind(1)]).await;
         tokio::time::sleep(STATEMENT).await;
         self.committed.fetch_max(value, Ordering::SeqCst);
-        // As soon as it is committed an event may tell of it, before the change is over.
+        // An event can announce the write as soon as it commits, before the change has finished.
         self.acknowledged.fetch_max(value, Ordering::SeqCst);
         tokio::time::sleep(STATEMENT).await;
         drop(change);
@@ -79,7 +79,7 @@ async fn race(shops: Vec<Shop>, writes: u64) {
             while shop.acknowledged.load(Ordering::SeqCst) < writes {
                 let acknowledged = shop.acknowledged.load(Ordering::SeqCst);
                 let read = if n % 4 < 2 { shop.read().await } else { shop.read_many().await };
-                assert!(read >= acknowledged, "read {read} after {acknowledged} was answered");
+                assert!(read >= acknowledged, "read {read} after {acknowledged} was acknowledged");
                 tokio::task::yield_now().await;
             }
         })

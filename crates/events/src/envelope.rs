@@ -229,7 +229,7 @@ mod tests {
     #[test]
     fn an_unknown_event_type_or_version_is_named_in_the_error() {
         let unknown = Envelope { version: "99".to_owned(), ..draft().envelope };
-        let error = unknown.decode::<CartCleared>().expect_err("nobody reads it").to_string();
+        let error = unknown.decode::<CartCleared>().expect_err("an unknown version").to_string();
         assert!(error.starts_with("unknown version `99` of event `CartCleared`: this release reads 1;"), "{error}");
     }
 }

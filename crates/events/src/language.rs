@@ -102,6 +102,6 @@ mod tests {
         let read = |tag: &str| serde_json::from_value::<Language>(serde_json::json!(tag)).unwrap();
         assert_eq!(["de", "DE-ch", "en", "fr", ""].map(read).map(Language::as_str), ["de", "de", "en", "en", "en"]);
         assert_eq!(serde_json::to_value(Language::German).unwrap(), "de");
-        assert!(serde_json::from_value::<Language>("de-".repeat(12).into()).is_err(), "that is no tag");
+        assert!(serde_json::from_value::<Language>("de-".repeat(12).into()).is_err(), "an invalid tag");
     }
 }

@@ -294,7 +294,7 @@ mod tests {
         ] {
             assert!(Money::parse(text, Currency::EUR).is_err(), "{text} was accepted");
         }
-        assert!("XXX".parse::<Currency>().is_err(), "a code without digits is no money");
+        assert!("XXX".parse::<Currency>().is_err(), "a currency without minor units is refused");
         assert!("eur".parse::<Currency>().is_err());
     }
 

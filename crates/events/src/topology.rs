@@ -277,7 +277,7 @@ mod tests {
             for key in queue.routing_keys {
                 let published =
                     EVENTS.iter().any(|event| event.exchange == queue.exchange && matches(key, event.routing_key));
-                assert!(published, "{} waits for {key}, which nobody publishes", queue.name());
+                assert!(published, "{} waits for {key}, which no service publishes", queue.name());
             }
         }
     }

@@ -83,7 +83,7 @@ mod tests {
         assert_eq!(parsed.to_string(), GIVEN);
         assert_eq!(parsed.trace_id(), "4bf92f3577b34da6a3ce929d0e0e4736");
         let later = format!("{}-what-comes", GIVEN.replacen("00", "01", 1));
-        assert_eq!(later.parse(), Ok(parsed), "of a later version, what is known");
+        assert_eq!(later.parse(), Ok(parsed), "the known fields of a later version are read");
     }
 
     #[test]

@@ -142,7 +142,7 @@ mod tests {
         assert_eq!((whole.event_id, whole.event_type.as_deref()), (Some(id), Some("OrderPlaced")));
         assert_eq!(whole.correlation_id, None);
         let unspeakable = BodyFields::extract(r#"{"event_type": "a\u0000b"}"#).event_type;
-        assert_eq!(unspeakable.as_deref(), Some("a\u{fffd}b"), "the trail of operators' acts can hold it");
+        assert_eq!(unspeakable.as_deref(), Some("a\u{fffd}b"), "the audit log can store it");
         for odd in ["", "{ not json", "[]", "null", "{}", r#"{"event_id": "x"}"#] {
             assert_eq!(BodyFields::extract(odd).event_id, None, "{odd}");
         }

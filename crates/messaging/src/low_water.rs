@@ -170,7 +170,7 @@ mod tests {
         let next = mark.begin(now + SLOW);
         assert_eq!(next.from, Some(7));
         mark.end(next, Found::Part(8), now + SLOW);
-        assert_eq!(mark.begin(now + SLOW).from, Some(7), "what lies behind it stays within reach");
+        assert_eq!(mark.begin(now + SLOW).from, Some(7), "the mark does not advance past unscanned rows");
     }
 
     #[test]

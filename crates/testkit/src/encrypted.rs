@@ -19,7 +19,7 @@ pub struct Identity {
 
 impl Identity {
     /// Generates a certificate for 127.0.0.1.
-    #[expect(clippy::new_without_default, reason = "each is another")]
+    #[expect(clippy::new_without_default, reason = "each certificate is different")]
     pub fn new() -> Identity {
         let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("make a certificate");
         Identity { certificate: made.cert.pem(), key: made.signing_key.serialize_pem() }

@@ -87,7 +87,7 @@ async fn unsent(owner: &Client) -> Vec<String> {
 /// Counts, per queue of these services, the published events that its service has not applied.
 async fn unapplied(owner: &Client, consumers: &[&str]) -> Vec<(String, i64)> {
     let schemas = schemas_with(owner, "idempotency_records").await;
-    assert!(!schemas.is_empty(), "no schema holds idempotency records: nobody consumes here");
+    assert!(!schemas.is_empty(), "no schema holds idempotency records, so there are no consumers");
     let union = |columns: &str, table: &str| {
         schemas
             .iter()

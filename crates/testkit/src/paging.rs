@@ -51,7 +51,7 @@ pub async fn pages_survive_writes(read: impl AsyncFn(Option<String>) -> PageOfId
 
     let stayed: Vec<Uuid> = before.iter().copied().filter(|id| after.contains(id)).collect();
     let shown: Vec<Uuid> = read_now.iter().copied().filter(|id| stayed.contains(id)).collect();
-    assert_eq!(shown, stayed, "what stayed in the list was missed, repeated or moved");
+    assert_eq!(shown, stayed, "an existing row was skipped, repeated or reordered");
     let once: HashSet<Uuid> = read_now.iter().copied().collect();
     assert_eq!(once.len(), read_now.len(), "a new row came twice: {read_now:?}");
 
@@ -59,7 +59,7 @@ pub async fn pages_survive_writes(read: impl AsyncFn(Option<String>) -> PageOfId
     let place = |id: Option<&Uuid>| after.iter().position(|other| Some(other) == id).expect("it stayed");
     let (first, last) = (place(stayed.first()), place(stayed.last()));
     for (where_, rows) in [("before", &after[..first]), ("between", &after[first..last]), ("behind", &after[last..])] {
-        assert!(rows.iter().any(is_new), "nothing was written {where_} what was there: {after:?}");
+        assert!(rows.iter().any(is_new), "no row was inserted {where_} the existing ones: {after:?}");
     }
 }
 

@@ -59,7 +59,7 @@ async fn publish_until_taken(channel: &Channel, exchange: &str, routing_key: &st
 
 /// Publishes directly to a RabbitMQ dead-letter queue, with the headers that Prost's consumers set: id, reason and
 /// `dead_at` (RFC 3339). Waits for the confirmation.
-#[expect(clippy::disallowed_methods, reason = "only the end of a message's way is made")]
+#[expect(clippy::disallowed_methods, reason = "the test writes a dead letter directly")]
 pub async fn park_in_rabbit(url: &str, dead_letter_queue: &str, id: Uuid, dead_at: &str, body: &str) {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
@@ -117,7 +117,7 @@ pub async fn may_consume(url: &str, queue: &str) -> Result<(), String> {
 /// Checks whether this user may publish to an exchange, using a message that is routed nowhere.
 ///
 /// Errors: the broker's error message.
-#[expect(clippy::disallowed_methods, reason = "the question is whether it is refused")]
+#[expect(clippy::disallowed_methods, reason = "the test only checks the permission")]
 pub async fn may_publish(url: &str, exchange: &str) -> Result<(), String> {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");

@@ -18,7 +18,7 @@ from localstripe.errors import UserError
 from localstripe.resources import Event, PaymentIntent, PaymentMethod, Refund, StripeObject
 from localstripe.webhooks import schedule_webhook
 
-# It would write all that it knows to a file in /tmp that every test shares.
+# localstripe would save its state to a file in /tmp that every test shares.
 resources.store.dump_to_disk = lambda: None
 
 # Test cards and errors
@@ -267,7 +267,7 @@ app.router.add_route("*", "/_config/pay/{id}", pay_page)
 # Idempotency keys and faults
 
 answers = {}  # by idempotency key: the request, and its response; None while it runs
-faults = []  # the forms posted to /_config/faults, one for each request to spoil
+faults = []  # the forms posted to /_config/faults, one for each request to fail
 late = []  # requests that got a 500 and have yet to run
 
 

@@ -103,15 +103,15 @@ async fn a_stall_loses_nothing_and_a_cut_breaks_old_and_new_connections() {
     proxy.stall();
     assert!(tokio::time::timeout(SILENCE, say(&mut stream, 2)).await.is_err());
     proxy.pass();
-    assert_eq!(stream.read_u8().await.expect("what was held back"), 2);
+    assert_eq!(stream.read_u8().await.expect("the stalled data"), 2);
     proxy.delay(SILENCE);
     assert!(tokio::time::timeout(SILENCE, say(&mut stream, 3)).await.is_err());
-    assert_eq!(stream.read_u8().await.expect("what came late"), 3);
+    assert_eq!(stream.read_u8().await.expect("the delayed data"), 3);
     proxy.cut();
     assert!(say(&mut stream, 4).await.is_err());
     eventually(Duration::from_secs(5), || async {
         let mut stream = TcpStream::connect(proxy.address()).await.expect("connect");
-        say(&mut stream, 5).await.err().ok_or_else(|| "a new connection lives".to_owned())
+        say(&mut stream, 5).await.err().ok_or_else(|| "a new connection was not cut".to_owned())
     })
     .await;
     proxy.pass();

@@ -19,7 +19,7 @@ use uuid::Uuid;
 
 const SEEDS: u64 = 200;
 const STEPS: usize = 30;
-/// Longer than the test: leases run out when the model says so.
+/// Longer than the test, so leases expire only when the model expires them.
 const LEASE: std::time::Duration = std::time::Duration::from_secs(3600);
 
 const SCHEMAS: [(&str, &str); 4] =
@@ -37,9 +37,9 @@ struct Both {
     every_row: Statement,
     /// The event behind a message of the model.
     events: BTreeMap<Message, EventId>,
-    /// What each relay calls its latest lease.
+    /// Each relay's latest lease id.
     leases: BTreeMap<(Service, u8), Uuid>,
-    /// Whose each lease is or was: a relay that died held one that is still to run out.
+    /// The holder of each lease, including dead relays whose leases have not expired yet.
     holders: BTreeMap<Uuid, u8>,
 }
 
@@ -96,7 +96,7 @@ impl Both {
         actions.choose(random).cloned()
     }
 
-    /// Lets it happen to both. Which row a relay claims is up to PostgreSQL.
+    /// Applies an action to the model and the database. PostgreSQL decides which row a relay claims.
     async fn take(&mut self, action: Action) -> Action {
         match action {
             Action::Claim(service, relay, _) => {
@@ -117,7 +117,7 @@ impl Both {
                 action
             }
             Action::Fault(Fault::RelayPauses(service, message)) => {
-                // Somebody else takes the lease, dies with it, and that runs out as well.
+                // Another relay takes the lease and dies, and its lease expires too.
                 let lost = "lease = gen_random_uuid(), next_attempt_at = now() - interval '1 second'";
                 self.tamper(service, message, lost).await;
                 self.world.take(&self.setup, &action);
@@ -168,7 +168,7 @@ impl Both {
         self.world.take(&self.setup, &Action::Settle(service, relay));
     }
 
-    /// The record and what follows from the message, in one transaction.
+    /// Writes the message's idempotency record and the events that it causes, in one transaction.
     async fn handle(&mut self, service: Service, message: Message, action: &Action) {
         let before = self.world.clone();
         self.world.take(&self.setup, action);
@@ -180,7 +180,7 @@ impl Both {
         }
     }
 
-    /// Writes what the model has recorded since, with the idempotency record of its cause.
+    /// Writes the events that the model has recorded since `before`, with the idempotency record of its cause.
     async fn record_new_events(&mut self, before: &World, cause: Option<(Service, EventId, bool)>) {
         for service in Service::ALL {
             let known = &before.tables[service as usize].outbox;
@@ -266,7 +266,7 @@ fn every_row() -> String {
     SCHEMAS.iter().enumerate().map(of_service).collect::<Vec<_>>().join(" UNION ALL ")
 }
 
-/// Some event: what it says is the model's business.
+/// Returns an arbitrary event; only the model knows its meaning.
 fn draft() -> Draft {
     let event = StockReleased { order_id: OrderId::new(), reservation_id: None, lines: Vec::new() };
     Draft::new(&event, 1, CorrelationId::new(), "products")

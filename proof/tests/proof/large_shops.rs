@@ -20,18 +20,18 @@ fn thousands_of_random_shops_keep_the_invariants() {
                 faults += report.faults;
             }
             Err(broken) => panic!(
-                "seed {}: {}; `cargo run -p proof -- seed {}` tells the whole story",
+                "seed {}: {}; `cargo run -p proof -- seed {}` prints every action",
                 broken.seed, broken.violation, broken.seed
             ),
         }
     }
     println!("{sagas} sagas, {sold} of them sold, {faults} faults");
-    assert!(sold * 10 > sagas && (sagas - sold) * 10 > sagas, "both ends have to be frequent");
+    assert!(sold * 10 > sagas && (sagas - sold) * 10 > sagas, "sold and unsold orders must both be frequent");
 }
 
 #[test]
 fn a_seed_is_reproducible() {
-    assert_eq!(simulate(7, None).expect("ends well"), simulate(7, None).expect("ends well"));
+    assert_eq!(simulate(7, None).expect("no violation"), simulate(7, None).expect("no violation"));
 }
 
 macro_rules! detected {
@@ -39,7 +39,7 @@ macro_rules! detected {
         $(#[test]
         fn $test() {
             let detected = (0..MOST_SEEDS).find_map(|seed| simulate(seed, Some(Mistake::$mistake)).err());
-            let broken = detected.expect("nobody noticed");
+            let broken = detected.expect("the mistake was not detected");
             println!("seed {}: {}", broken.seed, broken.violation);
         })*
 

@@ -9,7 +9,7 @@ use proof::setup::Mistake;
 use proof::world::{Budget, World};
 use stateright::{Checker, HasDiscoveries, Model};
 
-/// States that are generated of each shop, some of them more than once.
+/// Number of states to generate per shop, including repeats.
 const STATES: usize = 400_000;
 
 #[test]
@@ -47,7 +47,7 @@ fn a_limited_code_is_correct_in_all_states_and_each_of_its_mistakes_is_found() {
     }
 }
 
-/// Every state is kept for it, with all ways into it: so two orders have one trouble at a time.
+/// This keeps every state and transition in memory, so shops with two orders get one disruption at a time.
 #[test]
 fn a_valid_final_state_is_reachable_from_every_state() {
     let budgets = [
@@ -61,8 +61,8 @@ fn a_valid_final_state_is_reachable_from_every_state() {
     let waiting = [5, 6].into_iter().flat_map(|number| [budgets[0], budgets[2]].map(|budget| with(number, budget)));
     for shop in two_orders.chain([one_order]).chain(waiting) {
         let (states, dead_end) = dead_end_of(&shop);
-        println!("{states} states, each with a way to a good end: {}, but {:?}", shop.name, shop.budget);
-        assert!(dead_end.is_none(), "from here nothing ends well:\n{dead_end:#?}");
+        println!("{states} states, each can reach a valid final state: {}, with {:?}", shop.name, shop.budget);
+        assert!(dead_end.is_none(), "no valid final state is reachable from:\n{dead_end:#?}");
     }
 }
 
@@ -73,7 +73,7 @@ fn a_dead_end_is_found() {
     assert!(dead_end_of(&shop).1.is_some());
 }
 
-/// What happens by itself, sooner or later, if nobody does anything and nothing goes wrong.
+/// Whether an action eventually happens without a user command or a fault.
 fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
     match action {
         Action::Fault(Fault::RelayPauses(..) | Fault::WorkerPauses(..)) => before.left == after.left,
@@ -83,7 +83,7 @@ fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
     }
 }
 
-/// How many states there are, and one from which nothing that comes by itself leads to a good end.
+/// Returns the number of states, and one from which automatic actions reach no valid final state.
 fn dead_end_of(shop: &SmallShop) -> (usize, Option<World>) {
     let mut numbers: HashMap<World, usize> = HashMap::new();
     let mut worlds: Vec<World> = Vec::new();

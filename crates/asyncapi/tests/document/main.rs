@@ -46,8 +46,8 @@ fn the_document_is_asyncapi_3() {
         ("/components/schemas/Money/properties/amount/type", json!("money")),
     ] {
         let mut other = document.clone();
-        *other.pointer_mut(place).unwrap_or_else(|| panic!("{place} is not there")) = wrong;
-        assert!(!specification.is_valid(&other), "whatever stands at {place} is taken");
+        *other.pointer_mut(place).unwrap_or_else(|| panic!("{place} is missing")) = wrong;
+        assert!(!specification.is_valid(&other), "{place} accepts any value");
     }
 }
 

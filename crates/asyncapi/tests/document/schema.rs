@@ -25,7 +25,7 @@ fn common(schema: Value) -> Value {
     let mut common: Map<String, Value> = words.into_iter().map(|(word, value)| common_word(word, value)).collect();
     // These bounds apply to requests, which share some types with events. A consumer reads any text.
     common.retain(|word, value| !(word.ends_with("Length") || (word == "pattern" && *value == COUNTRY_PATTERN)));
-    // Beside a reference draft 7 reads nothing.
+    // Draft 7 ignores keywords beside a reference.
     if common.len() > 1
         && let Some(reference) = common.remove("$ref")
     {

@@ -8,9 +8,9 @@ use tokio::sync::Semaphore;
 
 #[derive(Debug, Clone, thiserror::Error, PartialEq)]
 pub enum Refusal {
-    #[error("the server is away")]
+    #[error("the server is unavailable")]
     Unavailable,
-    #[error("{0} spoils every batch")]
+    #[error("{0} fails every batch")]
     Poison(u32),
     #[error("{0}")]
     Database(String),
@@ -109,7 +109,7 @@ async fn an_item_that_fails_its_batch_fails_alone() {
     let alone = seen(&batches).into_iter().filter(|(attempt, _)| *attempt == Attempt::Alone).count();
     assert_eq!(alone, 3);
     assert_eq!(batcher.submit(POISON).await, Err(Refusal::Poison(POISON)));
-    assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![POISON])), "the only one has the same patience");
+    assert_eq!(seen(&batches).last(), Some(&(Attempt::Alone, vec![POISON])), "a single item is also retried alone");
 }
 
 #[tokio::test]
@@ -165,7 +165,7 @@ async fn the_queue_is_bounded_and_skips_cancelled_callers() {
     for caller in &mut gone {
         assert!(futures_util::poll!(caller).is_pending());
     }
-    assert_eq!(batcher.submit(7).await, Err(Refusal::from(Error::Overloaded)), "one more would be too many");
+    assert_eq!(batcher.submit(7).await, Err(Refusal::from(Error::Overloaded)), "the queue is full");
     drop(gone);
     permits.add_permits(100);
     assert_eq!(first.await.expect("no panic"), Ok(0));

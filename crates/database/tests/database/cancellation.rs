@@ -23,7 +23,7 @@ async fn assert_idle(owner: &Client, after: &str) {
     eventually(LIMIT, || async {
         let sql = "SELECT count(*) AS busy FROM pg_stat_activity
                    WHERE datname = current_database() AND application_name = 'prost-users' AND state <> 'idle'";
-        match owner.query_one(sql, &[]).await.expect("look").get::<_, i64>("busy") {
+        match owner.query_one(sql, &[]).await.expect("query").get::<_, i64>("busy") {
             0 => Ok(()),
             busy => Err(format!("{after}: {busy} busy connections")),
         }
@@ -38,7 +38,7 @@ async fn assert_usable(database: &Database, after: &str) {
         let row = connection.query_one("SELECT now()::text AS now", &[]).await;
         row.unwrap_or_else(|error| panic!("{after}: {error}")).get::<_, String>("now")
     };
-    assert_ne!(now().await, now().await, "{after}: time stands still in a transaction that was left open");
+    assert_ne!(now().await, now().await, "{after}: now() is constant, so a transaction was left open");
 }
 
 async fn read(database: &Database) -> Result<i64, Error> {
@@ -91,7 +91,7 @@ async fn a_write_dropped_at_any_await_is_atomic() {
         let sql = "SELECT count(*) AS halves FROM users.pairs WHERE id = $1";
         let halves: i64 = owner.query_one(sql, &[&id]).await.expect("count").get("halves");
         let expected = if times == 0 { 0 } else { 2 };
-        assert_eq!(halves, expected, "{after}: a write that was begun runs to its end");
+        assert_eq!(halves, expected, "{after}: a started write completes");
         if let Some(result) = done {
             result.expect("undisturbed");
             return;
@@ -99,7 +99,7 @@ async fn a_write_dropped_at_any_await_is_atomic() {
     }
 }
 
-/// Drops the write's own task at each await point, as happens when the runtime shuts down.
+/// Drops the statements inside a transaction at each await point.
 #[tokio::test]
 async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
     let (db, database) = pool_of_one().await;
@@ -118,14 +118,14 @@ async fn work_dropped_inside_a_transaction_leaves_no_partial_write() {
                     sender.send(done.is_some()).expect("listener");
                     match done {
                         Some(result) => result.map(|_| true),
-                        // The handler gave up half-way: an error rolls back.
+                        // The handler stopped halfway, and its error causes a rollback.
                         None => Err(Error::Panicked),
                     }
                 })
             })
             .await;
         let after = format!("dropped after {times} polls");
-        let whole = receiver.await.expect("told");
+        let whole = receiver.await.expect("receive");
         assert_eq!(result.is_ok(), whole, "{after}");
         assert_usable(&database, &after).await;
         assert_idle(&owner, &after).await;
@@ -147,12 +147,12 @@ async fn the_statement_of_a_dropped_read_ends_in_the_server_within_a_second() {
         tokio::spawn(async move { reader.read().await?.query_one("SELECT pg_sleep(20)::text AS slept", &[]).await });
     let running = "SELECT count(*) AS running FROM pg_stat_activity
                    WHERE datname = current_database() AND query LIKE '%pg_sleep(20)%' AND pid <> pg_backend_pid()";
-    let count = || async { owner.query_one(running, &[]).await.expect("look").get::<_, i64>("running") };
+    let count = || async { owner.query_one(running, &[]).await.expect("query").get::<_, i64>("running") };
     eventually(LIMIT, || async { if count().await == 1 { Ok(()) } else { Err("not begun".to_owned()) } }).await;
     reading.abort();
     let begun = Instant::now();
     eventually(Duration::from_secs(1), || async {
-        if count().await == 0 { Ok(()) } else { Err("the statement runs on".to_owned()) }
+        if count().await == 0 { Ok(()) } else { Err("the statement is still running".to_owned()) }
     })
     .await;
     assert_usable(&database, "aborted").await;

@@ -41,7 +41,7 @@ impl Drop for Folder {
 async fn is_encrypted(url: &str) -> Result<bool, String> {
     let (client, driver) = database::connect(url).await.map_err(|error| database::Error::from(error).to_string())?;
     tokio::spawn(driver);
-    Ok(client.query_one("SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()", &[]).await.expect("ask").get(0))
+    Ok(client.query_one("SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()", &[]).await.expect("query").get(0))
 }
 
 #[tokio::test]
@@ -136,7 +136,7 @@ async fn pgbouncer_works_in_session_mode_and_is_refused_in_transaction_mode() {
     let sql = "SELECT concat_ws(' ', current_user, current_schema(), current_setting('statement_timeout'))";
     for service in ["users", "cart"] {
         let database = pool(&session.url, service);
-        let row = database.read().await.expect("connect").query_one(sql, &[]).await.expect("ask");
+        let row = database.read().await.expect("connect").query_one(sql, &[]).await.expect("query");
         assert_eq!(row.get::<_, String>(0), format!("prost_{service} {service} 30s"));
         database.close();
     }
@@ -153,7 +153,7 @@ async fn pgbouncer_works_in_session_mode_and_is_refused_in_transaction_mode() {
 async fn the_connection_limit_excludes_reserved_slots() {
     let db = TestDatabase::new(&[foundation_with("users", "users", "")]).await;
     let sql = "SELECT current_setting('max_connections')::int";
-    let most: i32 = connect(db.owner_url()).await.query_one(sql, &[]).await.expect("ask").get(0);
-    let slots = db.database("users", "users").server_slots().await.expect("ask");
+    let most: i32 = connect(db.owner_url()).await.query_one(sql, &[]).await.expect("query").get(0);
+    let slots = db.database("users", "users").server_slots().await.expect("query");
     assert_eq!(slots + 3, usize::try_from(most).expect("positive"));
 }

@@ -44,7 +44,7 @@ async fn recorded_events_are_handed_over_unchanged_and_cannot_be_claimed() {
     assert_eq!(events[0].exchange, "products.events");
     assert_eq!(events[0].routing_key, "product.stock_released");
     let connection = database.write_autocommit().await.expect("connect");
-    assert!(claim(&connection, 10).await.1.is_empty(), "leased from birth");
+    assert!(claim(&connection, 10).await.1.is_empty(), "the rows are pre-leased");
     assert_eq!(outbox::sent(&connection, &ids(&events), receiver.lease()).await.expect("delete"), 2);
     assert!(handed_over(&mut receiver).is_empty(), "handed over once");
 }
@@ -108,7 +108,7 @@ async fn released_events_are_due_at_once() {
     let late = record(&database, 1).await;
     let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(outbox::release(&connection, receiver.lease()).await.expect("release"), 2);
-    assert_eq!(ids(&handed_over(&mut receiver)), recorded, "what is on its way still comes");
+    assert_eq!(ids(&handed_over(&mut receiver)), recorded, "events already in the channel still arrive");
     let mut claimed = claim(&connection, 10).await.1;
     claimed.sort_unstable();
     assert_eq!(claimed, [recorded, late].concat());
@@ -122,7 +122,7 @@ async fn unsent_events_lose_their_lease_and_are_due_within_five_seconds() {
     let owner = db.owner().await;
     let sql = "SELECT count(*) AS soon FROM catalog.outbox
                WHERE next_attempt_at BETWEEN now() AND now() + interval '5 s'";
-    assert_eq!(owner.query_one(sql, &[]).await.expect("look").get::<_, i64>("soon"), 3);
+    assert_eq!(owner.query_one(sql, &[]).await.expect("query").get::<_, i64>("soon"), 3);
 
     make_due(&owner).await;
     let connection = database.write_autocommit().await.expect("connect");
@@ -132,7 +132,7 @@ async fn unsent_events_lose_their_lease_and_are_due_within_five_seconds() {
     assert_eq!(
         outbox::sent(&connection, &ids(&events), receiver.lease()).await.expect("delete"),
         0,
-        "they are another's"
+        "another relay holds the lease"
     );
     assert_eq!(pending(&connection).await, 3);
     assert_eq!(outbox::sent(&connection, &claimed, successor).await.expect("delete"), 3);
@@ -169,7 +169,7 @@ async fn events_fall_back_to_the_outbox_when_the_channel_is_full() {
             some => on_their_way += some,
         }
     }
-    assert!(on_their_way < EVENTS, "all found room");
+    assert!(on_their_way < EVENTS, "the channel never filled");
     make_due(&db.owner().await).await;
     let connection = database.write_autocommit().await.expect("connect");
     assert_eq!(claim(&connection, 10_000).await.1.len(), EVENTS);

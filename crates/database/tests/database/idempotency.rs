@@ -32,8 +32,8 @@ async fn until_blocked(owner: &Client) {
     eventually(LIMIT, || async {
         let sql = "SELECT count(*) AS waiting FROM pg_stat_activity
                    WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        match owner.query_one(sql, &[]).await.expect("look").get::<_, i64>("waiting") {
-            0 => Err("nobody waits".to_owned()),
+        match owner.query_one(sql, &[]).await.expect("query").get::<_, i64>("waiting") {
+            0 => Err("no session is blocked".to_owned()),
             _ => Ok(()),
         }
     })

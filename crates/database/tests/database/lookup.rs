@@ -46,14 +46,14 @@ impl Prices {
     }
 
     async fn run(&self, sql: &str) {
-        self.owner.batch_execute(sql).await.expect("the owner may");
+        self.owner.batch_execute(sql).await.expect("the owner has the privilege");
     }
 
     async fn until_waiting(&self, wanted: i64) {
         let sql =
             "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'";
         eventually(Duration::from_secs(10), || async {
-            let waiting: i64 = self.owner.query_one(sql, &[]).await.expect("look").get(0);
+            let waiting: i64 = self.owner.query_one(sql, &[]).await.expect("query").get(0);
             if waiting == wanted { Ok(()) } else { Err(format!("{waiting} reads wait")) }
         })
         .await;

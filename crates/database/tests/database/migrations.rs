@@ -188,7 +188,7 @@ async fn a_failed_grant_reverts_the_deploy() {
     let drops_its_role = Migration::new(1, "odd", &format!("DROP ROLE prost_{service}"), "SELECT 1");
     let odd = Migrations::checked(&service, "odd", vec![drops_its_role]).expect("numbered");
     let users = of("users", &[A]);
-    let refusal = up(&owner, &[users.clone(), odd.clone()]).await.expect_err("nobody to grant to");
+    let refusal = up(&owner, &[users.clone(), odd.clone()]).await.expect_err("the role does not exist");
     let text = refusal.to_string();
     assert!(text.contains("odd: migration 0001_odd failed") && text.contains("does not exist"), "{text}");
     assert!(text.contains("newest first: users.0001_a"), "{text}");
@@ -310,7 +310,8 @@ async fn one_database_with_two_urls_is_locked_once() {
     let (one, other) = ([of("users", &[A])], [of("cart", &[A])]);
     let targets = [Target { owner: &by_one_name, migrations: &one }, Target { owner: &by_another, migrations: &other }];
     let deploying = up_everywhere(&targets, "nothing", Box::pin(async { Ok(()) }));
-    let applied =
-        tokio::time::timeout(std::time::Duration::from_secs(60), deploying).await.expect("it waits for itself");
+    let applied = tokio::time::timeout(std::time::Duration::from_secs(60), deploying)
+        .await
+        .expect("the deploy does not deadlock on itself");
     assert_eq!(applied.expect("applied").len(), 2);
 }

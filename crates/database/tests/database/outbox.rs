@@ -46,7 +46,7 @@ pub async fn make_due(owner: &Client) {
 
 async fn database_clock(owner: &Client) -> f64 {
     let row = owner.query_one("SELECT extract(epoch FROM clock_timestamp())::float8 AS now", &[]).await;
-    row.expect("ask").get("now")
+    row.expect("query").get("now")
 }
 
 #[tokio::test]
@@ -72,7 +72,7 @@ async fn the_published_body_equals_the_recorded_one() {
     assert_eq!(claimed[0].exchange, "products.events");
     assert_eq!(claimed[0].routing_key, "product.stock_released");
     let sql = "SELECT event_type, aggregate_type FROM catalog.events WHERE event_id = $1";
-    let row = db.owner().await.query_one(sql, &[&id]).await.expect("the audit trail");
+    let row = db.owner().await.query_one(sql, &[&id]).await.expect("the event log");
     assert_eq!(row.get::<_, String>("event_type"), "StockReleased");
     assert_eq!(row.get::<_, String>("aggregate_type"), "order");
 }
@@ -168,7 +168,7 @@ async fn refusals_back_off_from_100_ms_doubling_to_30_s_and_end_in_failed() {
                    FROM catalog.outbox";
         let row = owner.query_one(sql, &[]).await.expect("read");
         let (next, pause) = (row.get::<_, f64>("next"), (0.1 * 2_f64.powi(attempt)).min(30.0));
-        // Microseconds get lost in the floating point.
+        // Floating-point arithmetic loses microseconds.
         assert!(next > before + pause - 0.001 && next < after + pause + 0.001, "attempt {attempt}: {pause} s");
         assert_eq!(row.get::<_, i32>("attempts"), attempt + 1);
         assert!(row.get::<_, bool>("free"));

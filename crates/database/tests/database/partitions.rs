@@ -55,7 +55,7 @@ async fn partitions_are_created_a_week_ahead() {
         .await
         .expect("drop one");
     maintenance::run_once(&database, &Retention::default()).await.expect("maintenance");
-    maintenance::run_once(&database, &Retention::default()).await.expect("twice changes nothing");
+    maintenance::run_once(&database, &Retention::default()).await.expect("maintenance is idempotent");
     assert_eq!(days(&owner).await, (-1..=7).collect::<Vec<_>>());
     let today = insert_event(&owner, 0).await;
     assert!(partition_of(&owner, today).await.starts_with("users.events_2"));
@@ -105,7 +105,11 @@ async fn events_without_a_partition_are_kept_and_moved_to_it_later() {
     maintenance::run_once(&database, &Retention::default()).await.expect("maintenance");
     assert!(partition_of(&owner, caught).await.starts_with("users.events_2"));
     let left = owner.query_one("SELECT count(*) AS left_over FROM users.events WHERE event_id = $1", &[&ancient]).await;
-    assert_eq!(left.expect("count").get::<_, i64>("left_over"), 0, "what is too old goes, also from there");
+    assert_eq!(
+        left.expect("count").get::<_, i64>("left_over"),
+        0,
+        "expired events are deleted from the default partition too"
+    );
 }
 
 #[tokio::test]

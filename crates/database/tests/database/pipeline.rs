@@ -50,7 +50,7 @@ async fn the_last_statements_are_sent_with_the_commit() {
         })
         .await
         .expect("committed");
-    assert!(matches!(after, Err(Error::Ended)), "what comes later is refused: {after:?}");
+    assert!(matches!(after, Err(Error::Ended)), "later statements are refused: {after:?}");
     assert_eq!(noted(&database).await, [1, 2, 3, 4]);
 }
 
@@ -69,7 +69,7 @@ async fn a_failing_last_statement_rolls_everything_back() {
                 })
             })
             .await;
-        let error = result.expect_err("twice the same note");
+        let error = result.expect_err("a duplicate note");
         assert_eq!(error.constraint(), Some("notes_pkey"));
         assert_eq!(noted(&database).await, [0; 0]);
     }
@@ -138,7 +138,7 @@ async fn the_last_statements_do_not_commit_in_a_plain_write() {
             })
         })
         .await;
-    result.expect_err("twice the same note");
+    result.expect_err("a duplicate note");
     assert_eq!(noted(&database).await, [0; 0]);
 }
 
@@ -163,9 +163,9 @@ async fn statements_in_before_more_roll_back_with_the_rest() {
             })
         })
     };
-    write(1).await.expect_err("twice the same note");
+    write(1).await.expect_err("a duplicate note");
     assert_eq!(noted(&database).await, [0; 0]);
-    assert!(matches!(write(2).await, Ok(Err(Error::Ended))), "the very last statements have committed");
+    assert!(matches!(write(2).await, Ok(Err(Error::Ended))), "the final statements have committed");
     assert_eq!(noted(&database).await, [1, 2]);
 }
 
@@ -174,7 +174,7 @@ async fn statements_in_before_more_roll_back_with_the_rest() {
 async fn batch_transactions_disable_jit_whatever_the_server_setting() {
     let (db, database) = one_connection().await;
     let as_it_comes = "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET jit = on', current_database()); END $$";
-    db.owner().await.batch_execute(as_it_comes).await.expect("the owner may");
-    let jit = database.write_batch(|tx| Box::pin(tx.query_one("SHOW jit", &[]))).await.expect("ask");
+    db.owner().await.batch_execute(as_it_comes).await.expect("the owner has the privilege");
+    let jit = database.write_batch(|tx| Box::pin(tx.query_one("SHOW jit", &[]))).await.expect("query");
     assert_eq!(jit.get::<_, &str>("jit"), "off");
 }

@@ -18,7 +18,7 @@ async fn users() -> TestDatabase {
 
 async fn backend(database: &Database) -> i32 {
     let row = database.read().await.expect("connect").query_one("SELECT pg_backend_pid() AS pid", &[]).await;
-    row.expect("ask").get("pid")
+    row.expect("query").get("pid")
 }
 
 #[tokio::test]
@@ -28,7 +28,7 @@ async fn every_connection_has_the_role_schema_and_limits() {
                       current_setting('statement_timeout') AS statement, current_setting('application_name') AS name,
                       current_setting('idle_in_transaction_session_timeout') AS idle";
     let database = db.database("users", "users");
-    let row = database.read().await.expect("connect").query_one(sql, &[]).await.expect("ask");
+    let row = database.read().await.expect("connect").query_one(sql, &[]).await.expect("query");
     assert_eq!(row.get::<_, String>("role"), "prost_users");
     assert_eq!(row.get::<_, String>("schema"), "users");
     assert_eq!(row.get::<_, String>("statement"), "30s");
@@ -161,11 +161,11 @@ async fn after_one_connection_times_out_the_other_dead_ones_are_discarded() {
     let (one, other) = (database.read().await.expect("connect"), database.read().await.expect("connect"));
     drop((one, other));
     proxy.half_open();
-    // Takes as long as an answer may: nothing shorter tells a dead connection from a slow one.
+    // This takes the full response timeout: a dead connection cannot be distinguished from a slow one sooner.
     let error = database.read().await.expect("connected before").query_one("SELECT 1", &[]).await;
     assert!(matches!(error, Err(Error::TimedOut(_))), "{:?}", error.err());
     proxy.pass();
-    tokio::time::timeout(LIMIT, backend(&database)).await.expect("a connection that lives");
+    tokio::time::timeout(LIMIT, backend(&database)).await.expect("a live connection");
 }
 
 #[tokio::test]
@@ -191,7 +191,7 @@ async fn a_statement_timeout_is_not_an_outage() {
     let sleep = "SET statement_timeout = '10ms'; SELECT pg_sleep(60)";
     let error = connection.batch_execute(sleep).await.expect_err("too long");
     assert!(error.is_overdue() && !error.is_unavailable(), "{error}");
-    let pid: i32 = connection.query_one("SELECT pg_backend_pid() AS pid", &[]).await.expect("ask").get("pid");
+    let pid: i32 = connection.query_one("SELECT pg_backend_pid() AS pid", &[]).await.expect("query").get("pid");
     db.owner().await.execute("SELECT pg_terminate_backend($1)", &[&pid]).await.expect("end the connection");
     let error = connection.batch_execute("SELECT 1").await.expect_err("the connection is ended");
     assert!(error.is_unavailable() && !error.is_overdue(), "{error}");
@@ -221,7 +221,7 @@ async fn a_swallowed_error_fails_the_commit() {
             })
         })
         .await;
-    kept.expect("back at the savepoint all is well");
+    kept.expect("the transaction is usable after rolling back to the savepoint");
     let row = db.owner().await.query_one("SELECT array_agg(id) AS ids FROM users.things", &[]).await.expect("read");
     assert_eq!(row.get::<_, Vec<i32>>("ids"), [2]);
 }
@@ -234,7 +234,7 @@ async fn a_panic_in_a_transaction_rolls_back_and_returns_an_error() {
         .write(|tx| {
             Box::pin(async move {
                 tx.batch_execute("INSERT INTO things VALUES (1)").await?;
-                panic!("as a bug would")
+                panic!("simulated bug")
             })
         })
         .await;
@@ -252,7 +252,7 @@ async fn a_panic_in_a_transaction_rolls_back_and_returns_an_error() {
 async fn a_read_only_connection_is_discarded() {
     let db = users().await;
     let owner = db.owner().await;
-    let name: String = owner.query_one("SELECT current_database()::text", &[]).await.expect("ask").get(0);
+    let name: String = owner.query_one("SELECT current_database()::text", &[]).await.expect("query").get(0);
     let set = |value: &str| format!("ALTER DATABASE \"{name}\" SET default_transaction_read_only = {value}");
     owner.batch_execute(&set("on")).await.expect("no writing");
     let database = db.database_with("users", "users", &limits());

@@ -90,7 +90,7 @@ async fn recorded_events_are_immutable() {
         assert_denied(&orders, &format!("UPDATE {part} SET event_type = ''")).await;
         assert_denied(&orders, &format!("DELETE FROM {part}")).await;
     }
-    attempt(&orders, "SELECT FROM events").await.expect("it is there to be read");
+    attempt(&orders, "SELECT FROM events").await.expect("the role can read it");
 }
 
 #[tokio::test]
@@ -127,7 +127,9 @@ async fn a_role_sends_anywhere_and_receives_only_from_its_own_queues() {
             Uuid::now_v7()
         );
         attempt(&database, &send).await.expect("sends anywhere");
-        attempt(&database, "SELECT messaging.sweep(); SELECT messaging.depths()").await.expect("anybody may");
+        attempt(&database, "SELECT messaging.sweep(); SELECT messaging.depths()")
+            .await
+            .expect("every role has this privilege");
         assert_denied(&database, "SELECT messaging.open_tap('gateway.x', '{}', '{}')").await;
         for call in calls(own) {
             match service {
@@ -186,7 +188,7 @@ async fn privileges_follow_the_role_and_not_the_login() {
     attempt(&database, "INSERT INTO things VALUES (1)").await.expect("its own table");
     assert_denied(&database, "SELECT 1 FROM users.things").await;
     let transport = messaging::Transport::postgres(database.clone(), Wakes::new());
-    transport.depths().await.expect("may look");
+    transport.depths().await.expect("read the depths");
     let receive = format!("SELECT messaging.receive('orders.cart.events.queue', 1, '{}', 5)", Uuid::new_v4());
     attempt(&database, &receive).await.expect("its own queue");
     let foreign = receive.replace("orders.cart", "analytics.cart");

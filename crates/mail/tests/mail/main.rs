@@ -120,14 +120,17 @@ async fn an_email_is_sent_once_per_occasion_in_the_recipients_language() {
     assert!(email.html.contains(r#"<a href="https://shop.test/guests">"#), "{}", email.html);
 
     let next = server.next_email().await;
-    assert_eq!(next.subject, "Ein Gruß", "the first occasion has written");
+    assert_eq!(next.subject, "Ein Gruß", "only the first email for the occasion is sent");
     assert!(next.text.starts_with("Guten Tag Ada,"), "{}", next.text);
-    assert_eq!(next.connection, email.connection, "one connection serves for both");
+    assert_eq!(next.connection, email.connection, "both use one connection");
     assert_ne!(next.message_id, email.message_id);
 
     service.wait_for("both are sent", |email| email.language == "de" && email.status == EmailStatus::Sent).await;
     service.write_to(ada, occasion, Language::English).await;
-    assert!(service.emails().await.iter().all(|email| email.status == EmailStatus::Sent), "nor does it write later");
+    assert!(
+        service.emails().await.iter().all(|email| email.status == EmailStatus::Sent),
+        "a later repeat queues no email"
+    );
 }
 
 #[tokio::test]
@@ -170,8 +173,8 @@ async fn emails_wait_while_the_server_is_unreachable() {
     service.deliver(&proxy.rewrite(server.url()));
     service.write_to(service.user("ada@reader.test"), Uuid::now_v7(), Language::English).await;
     service.wait_for("it was tried", |email| email.last_error.is_some()).await;
-    let [email] = &service.emails().await[..] else { panic!("one letter") };
-    assert_eq!((email.status, email.attempts), (EmailStatus::Pending, 0), "that is not the letter's fault");
+    let [email] = &service.emails().await[..] else { panic!("expected one email") };
+    assert_eq!((email.status, email.attempts), (EmailStatus::Pending, 0), "an outage is not an attempt");
 
     proxy.pass();
     service.let_time_pass().await;
@@ -191,7 +194,7 @@ async fn a_rejected_email_fails_alone_and_an_operator_can_retry_it() {
     assert_eq!(server.next_email().await.to, ["ada@reader.test"]);
     service.wait_for("it is sent", |email| email.status == EmailStatus::Sent).await;
     let emails = service.emails().await;
-    assert_eq!(emails.len(), 3, "that to a closed account is gone: {emails:?}");
+    assert_eq!(emails.len(), 3, "the email to a closed account is deleted: {emails:?}");
     let of = |address| emails.iter().find(|email| email.user_id == service.user(address)).unwrap();
     let refused = of("nobody@reader.test");
     assert_eq!((refused.status, refused.attempts), (EmailStatus::Failed, 1));
@@ -218,13 +221,13 @@ async fn an_email_resent_after_a_crash_has_the_same_message_id() {
     service.write_to(service.user("silence@reader.test"), Uuid::now_v7(), Language::English).await;
     let taken = server.next_email().await;
     first.abort();
-    assert_eq!(service.emails().await[0].status, EmailStatus::Pending, "nobody noted it");
+    assert_eq!(service.emails().await[0].status, EmailStatus::Pending, "the delivery was not recorded");
 
     service.deliver(server.url());
     service.let_time_pass().await;
     let copy = server.next_email().await;
     assert_eq!(copy.message_id, taken.message_id);
-    service.wait_for("it is noted", |email| email.status == EmailStatus::Sent).await;
+    service.wait_for("the delivery is recorded", |email| email.status == EmailStatus::Sent).await;
 }
 
 #[tokio::test]

@@ -341,7 +341,7 @@ mod tests {
 
     #[test]
     fn another_batch_is_leased_after_a_second() {
-        let before = Instant::now().checked_sub(SWEEP).expect("a machine runs for a second before its tests");
+        let before = Instant::now().checked_sub(SWEEP).expect("the uptime exceeds a second");
         assert!(Leases::NowAndThen { looked_at: before, left_some: false }.is_due());
     }
 }

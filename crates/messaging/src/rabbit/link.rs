@@ -345,8 +345,8 @@ mod tests {
             2 => std::future::pending().await,
             port => Ok(port),
         };
-        assert_eq!(first(&addresses, only_last_responds).await.expect("the last one answers"), 3);
-        let failure = first(&addresses[..2], only_last_responds).await.expect_err("nobody answers");
+        assert_eq!(first(&addresses, only_last_responds).await.expect("the last address responds"), 3);
+        let failure = first(&addresses[..2], only_last_responds).await.expect_err("nothing responds");
         assert_eq!(failure.kind(), io::ErrorKind::TimedOut);
     }
 }

@@ -306,7 +306,7 @@ mod tests {
         let answers = judge(&batch, confirmed, "no confirm");
         assert_eq!(answers[0], Ok(()));
         assert!(matches!(&answers[1], Err(PublishError::Refused(why)) if why.starts_with("unroutable")), "{answers:?}");
-        assert!(matches!(&answers[2], Err(PublishError::NotKept(_))), "no message is to blame: {answers:?}");
+        assert!(matches!(&answers[2], Err(PublishError::NotKept(_))), "no message is charged an attempt: {answers:?}");
         assert_eq!(answers[3], Err(PublishError::Unreachable("no confirm".to_owned())));
     }
 }

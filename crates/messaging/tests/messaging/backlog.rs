@@ -41,7 +41,7 @@ async fn assert_reads_few_rows(tx: &Transaction, round: impl Future<Output = Res
     let before = rows_read(tx).await?;
     round.await?;
     let read = rows_read(tx).await? - before;
-    assert!((BATCH.into()..30_000).contains(&read), "a round has read {read} rows and entries of indexes");
+    assert!((BATCH.into()..30_000).contains(&read), "a round read {read} rows and index entries");
     Ok(())
 }
 

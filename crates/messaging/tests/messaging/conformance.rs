@@ -53,7 +53,7 @@ pub async fn duplicates_change_nothing_in(shop: Harness) {
     shop.until_declared().await;
     let bodies: Vec<String> = some.iter().map(body).collect();
     for _ in 0..3 {
-        // Copies in one batch, and copies that come after the first is committed.
+        // Duplicates within one batch, and duplicates that arrive after the first has committed.
         shop.publish_raw(Exchange::Products, PRODUCTS, &[&bodies[..], &bodies[..]].concat()).await;
         shop.until_applied("orders", &ids(&some)).await;
     }
@@ -122,7 +122,7 @@ pub async fn unreadable_messages_are_dead_lettered_and_the_rest_applied(kind: Ki
         unknown.event_type = "SomethingElse".to_owned();
         let mut newer = healthy.envelope.clone();
         newer.version = "99".to_owned();
-        // Known, but not as an event of this exchange; only products' own is healthy.
+        // A known event type on the wrong exchange. Only the products event is valid.
         let own = if exchange == Exchange::Products { vec![body(&healthy)] } else { vec![] };
         let named = |event_type: &str| {
             let envelope = Envelope { event_type: event_type.to_owned(), ..draft().envelope };
@@ -133,7 +133,7 @@ pub async fn unreadable_messages_are_dead_lettered_and_the_rest_applied(kind: Ki
             "{}".to_owned(),
             serde_json::to_string(&unknown).expect("JSON"),
             serde_json::to_string(&newer).expect("JSON"),
-            // The reason quotes these, and no text of PostgreSQL's holds a NUL.
+            // The reason quotes these, and PostgreSQL text cannot contain a NUL.
             named("a\0b"),
             named(&"é".repeat(50_000)),
         ];
@@ -298,7 +298,7 @@ pub async fn two_consumers_share_a_queue_without_double_effects(kind: Kind) {
 }
 
 async fn next(tap: &mut Tap) -> Tapped {
-    tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap tells something")
+    tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap yields an item")
 }
 
 pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
@@ -306,13 +306,13 @@ pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
     let proxy = shop.proxy().await;
     let mut tap = shop.gateway_transport(&proxy).tap(&[Exchange::Products]).await;
     let mut other = shop.gateway_transport(&proxy).tap(&[Exchange::Orders]).await;
-    assert!(matches!(next(&mut tap).await, Tapped::Gap), "what happened before is not told");
+    assert!(matches!(next(&mut tap).await, Tapped::Gap), "a new tap starts with a gap");
     assert!(matches!(next(&mut other).await, Tapped::Gap));
     let _relay = shop.relay();
     for _ in 0..3 {
         let one = drafts(1);
         shop.record(&one).await;
-        // Whoever waits for several things drops `next` again and again.
+        // A caller that uses `select!` drops `next` repeatedly.
         let tapped = loop {
             match tokio::time::timeout(Duration::from_millis(1), tap.next()).await {
                 Ok(Tapped::Gap) | Err(_) => {}
@@ -329,7 +329,9 @@ pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
     proxy.pass();
     match next(&mut tap).await {
         Tapped::Gap => {}
-        Tapped::Event(event) => assert_eq!(event.event_id, missed[0].envelope.event_id, "told late, but told"),
+        Tapped::Event(event) => {
+            assert_eq!(event.event_id, missed[0].envelope.event_id, "the missed event arrives late")
+        }
     }
     let after = drafts(1);
     shop.record(&after).await;
@@ -340,7 +342,7 @@ pub async fn a_tap_reports_events_and_gaps(kind: Kind) {
         }
     }
     if let Ok(tapped) = tokio::time::timeout(Duration::from_millis(1), other.next()).await {
-        assert!(matches!(tapped, Tapped::Gap), "of other exchanges it tells nothing but gaps: {tapped:?}");
+        assert!(matches!(tapped, Tapped::Gap), "a tap of another exchange yields only gaps: {tapped:?}");
     }
 }
 

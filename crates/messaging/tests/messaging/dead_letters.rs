@@ -48,7 +48,7 @@ pub async fn listing_dead_letters_changes_nothing(kind: Kind) {
     }
     assert!(letters.is_sorted_by_key(DeadLetter::place));
 
-    // Page by page it is the same, and each time.
+    // Paging returns the same list, every time.
     for _ in 0..3 {
         let (mut seen, mut filter) = (Vec::new(), DeadLetterFilter::default());
         loop {
@@ -90,13 +90,13 @@ pub async fn a_replay_has_one_effect_and_only_in_its_own_queue(kind: Kind) {
         if applied == 8 { Ok(()) } else { Err(format!("{applied} effects")) }
     })
     .await;
-    // Twice is nothing: the letters are gone.
+    // A second replay does nothing, because the dead letters are gone.
     assert_eq!(transport.replay_dead_letters(orders(), &chosen).await.expect("again"), Vec::<Uuid>::new());
 
     transport.replay_dead_letters(orders(), &others).await.expect("the rest");
     shop.until_applied("orders", &poison).await;
     assert_eq!(shop.depth(orders()).await.dead, 0);
-    // The event was published for cart and analytics, too; nobody there got it again.
+    // The event was published for cart and analytics, too; neither received it again.
     let cart = shop.depth(queue("cart", Exchange::Products)).await;
     assert_eq!(cart.ready, 20, "one of each, from the first publication");
 }
@@ -138,8 +138,8 @@ pub async fn concurrent_operators_handle_each_dead_letter_once(kind: Kind) {
     let (one, other) =
         tokio::join!(first.replay_dead_letters(orders(), &letters), second.replay_dead_letters(orders(), &letters));
     let (one, other) = (one.expect("the one"), other.expect("the other"));
-    assert!(one.iter().all(|id| !other.contains(id)), "nobody takes what the other has");
-    // Over RabbitMQ each may hold in hand what the other looks for; then it is still there.
+    assert!(one.iter().all(|id| !other.contains(id)), "no dead letter is replayed by both");
+    // On RabbitMQ, one operator can hold a message unacknowledged while the other searches, so some may remain.
     let left = all(&first).await;
     assert_eq!(one.len() + other.len() + left.len(), 30);
     first.replay_dead_letters(orders(), &names(&left)).await.expect("the rest");
@@ -161,10 +161,10 @@ pub async fn discarding_removes_only_the_selected_dead_letters(kind: Kind) {
     let letters = all(&transport).await;
     let unread: Vec<&DeadLetter> = letters.iter().filter(|letter| letter.event_id.is_none()).collect();
     assert_eq!(unread.len(), 2);
-    assert_ne!(unread[0].id, unread[1].id, "equal messages are two letters");
+    assert_ne!(unread[0].id, unread[1].id, "equal messages are two dead letters");
     assert_eq!((unread[0].body.as_str(), unread[0].event_type.as_deref()), ("{ not json", None));
 
-    // Poison stays poison: a replay in vain parks it anew.
+    // A replayed poison message is dead-lettered again.
     transport.replay_dead_letters(orders(), &[unread[0].id]).await.expect("replay");
     shop.until_dead(orders(), 3).await;
     let again = all(&transport).await;

@@ -41,7 +41,7 @@ pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: K
     let relay = shop.relay();
     shop.record(&batch).await;
     shop.until_ready(orders(), 3).await;
-    // The poison makes it go one by one; the second then pauses inside its transaction.
+    // The poison message splits the batch, and the second message then pauses inside its transaction.
     let probe = Probe::with(Behaviour::Apply, [(poison, Behaviour::Reject), (begun, Behaviour::Pause)]);
     let first = shop.consumer(orders(), probe.clone());
     permit(&probe.paused).await;
@@ -51,17 +51,17 @@ pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: K
     first.cancel();
     probe.resume.add_permits(1);
     first.ended().await;
-    assert_eq!(shop.effects("orders", &[begun]).await, [1], "what was begun is finished");
-    assert_eq!(shop.effects("orders", &ids(&later)).await, [0; 5], "and nothing else is begun");
+    assert_eq!(shop.effects("orders", &[begun]).await, [1], "the current message is finished");
+    assert_eq!(shop.effects("orders", &ids(&later)).await, [0; 5], "no other message is started");
     if kind != Kind::Rabbit {
-        assert_eq!(shop.effects("orders", &[rest]).await, [0]); // there it may be of the same batch as `begun`
+        assert_eq!(shop.effects("orders", &[rest]).await, [0]); // on RabbitMQ it can share a batch with `begun`
     }
 
     let second = shop.consumer(orders(), Probe::new());
     let rest = [&[begun, rest], &ids(&later)[..]].concat();
     tokio::time::timeout(Duration::from_secs(5), shop.until_applied("orders", &rest))
         .await
-        .expect("the rest was given back: nobody waits for a lease to end");
+        .expect("the rest was released before its leases expired");
     shop.until_idle(&["orders"]).await;
     second.stop().await;
 
@@ -69,7 +69,7 @@ pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: K
     shop.record(&last).await;
     relay.stop().await;
     let backlog = outbox::backlog(&shop.products.read().await.expect("connect")).await.expect("backlog");
-    assert_eq!(backlog.pending, 0, "the relay empties what is there before it ends");
+    assert_eq!(backlog.pending, 0, "the relay drains the outbox before it stops");
 }
 
 pub async fn the_after_commit_callback_runs_even_if_the_acknowledgement_fails(kind: Kind) {
@@ -83,13 +83,13 @@ pub async fn the_after_commit_callback_runs_even_if_the_acknowledgement_fails(ki
     shop.record(&one).await;
     permit(&probe.paused).await;
     if kind != Kind::Direct {
-        proxy.cut(); // there it would cut the commit
+        proxy.cut(); // with direct enqueue, the cut would also break the commit
     }
     probe.resume.add_permits(1);
     shop.until_applied("orders", &[id]).await;
     eventually(LIMIT, || async {
         match probe.committed(id) {
-            0 => Err("not told".to_owned()),
+            0 => Err("the callback has not run".to_owned()),
             _ => Ok(()),
         }
     })
@@ -113,7 +113,7 @@ pub async fn events_wait_during_a_broker_outage_and_then_drain(kind: Kind) {
         shop.record(&before).await;
         all.extend(ids(&before));
         if round > 0 {
-            // Once at rest, and twice in the middle of it.
+            // One outage while idle, and two while draining.
             eventually(LIMIT, || async {
                 let applied: i64 = shop.effects("orders", &all).await.iter().sum();
                 if applied > 0 { Ok(()) } else { Err("nothing yet".to_owned()) }
@@ -151,7 +151,7 @@ pub async fn a_stalled_consumer_duplicates_no_effect(kind: Kind) {
     proxy.stall();
     let all = drafts(100);
     shop.record(&all).await;
-    // Somebody else takes over, also what the stalled one holds.
+    // Another consumer takes over, including the messages that the stalled one holds.
     let other = shop.consumer(orders(), Probe::new());
     shop.fast_forward().await;
     proxy.pass();
@@ -217,12 +217,12 @@ pub async fn concurrent_duplicates_in_two_replicas_have_one_effect(kind: Kind) {
     let second = Probe::new();
     let _second = shop.consumer(orders(), second.clone());
     eventually(LIMIT, || async {
-        // Whoever is busy gets its share of copies, too.
+        // The busy replica also receives some of the duplicates.
         shop.publish_raw(Exchange::Products, PRODUCTS, &[body(&one[0])]).await;
         let sql = "SELECT count(*) AS waiting FROM pg_stat_activity
                    WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        match shop.owner.query_one(sql, &[]).await.expect("look").get::<_, i64>("waiting") {
-            0 => Err("nobody waits for the one who handles it".to_owned()),
+        match shop.owner.query_one(sql, &[]).await.expect("query").get::<_, i64>("waiting") {
+            0 => Err("no duplicate is blocked on the first delivery".to_owned()),
             _ => Ok(()),
         }
     })
@@ -230,7 +230,7 @@ pub async fn concurrent_duplicates_in_two_replicas_have_one_effect(kind: Kind) {
     first.resume.add_permits(1);
     shop.until_empty(orders()).await;
     shop.until_applied("orders", &[id]).await;
-    assert_eq!((first.attempts(id), second.attempts(id)), (1, 0), "a copy does not even reach the handler");
+    assert_eq!((first.attempts(id), second.attempts(id)), (1, 0), "a duplicate does not even reach the handler");
     assert_eq!(shop.depth(orders()).await.dead, 0);
 }
 
@@ -254,12 +254,12 @@ pub async fn a_consumer_dead_letters_nothing_during_a_database_outage(kind: Kind
     eventually(LIMIT, || async {
         match proxy.connections() - before {
             FAILED_CALLS.. => Ok(()),
-            few => Err(format!("asked {few} times")),
+            few => Err(format!("only {few} calls")),
         }
     })
     .await;
     let depth = shop.depth(orders()).await;
-    assert_eq!((depth.delayed, depth.dead), (0, 0), "it is no message's fault");
+    assert_eq!((depth.delayed, depth.dead), (0, 0), "an outage is not an attempt");
     proxy.pass();
     all.extend(during);
     shop.until_applied("orders", &ids(&all)).await;

@@ -63,7 +63,7 @@ impl Running {
         Running { task: tokio::spawn(work(shutdown.clone())), shutdown }
     }
 
-    /// Asks it to end, and waits until it has.
+    /// Requests shutdown, and waits for it.
     pub async fn stop(self) {
         self.shutdown.cancel();
         self.ended().await;
@@ -189,8 +189,8 @@ impl Harness {
                     tx.batch_execute("SET LOCAL idle_in_transaction_session_timeout = 0").await?;
                     outbox::record(tx, &drafts).await?;
                     tx.batch_execute(sql).await?;
-                    opened.send(()).expect("the test goes on");
-                    commit_signal.await.expect("the test goes on");
+                    opened.send(()).expect("the test is still running");
+                    commit_signal.await.expect("the test is still running");
                     Ok::<(), Error>(())
                 })
             });
@@ -206,7 +206,7 @@ impl Harness {
             Kind::Direct | Kind::Relayed => {
                 for body in bodies {
                     let queues = testkit::publish_to_postgres(&self.owner, exchange.name(), routing_key, body).await;
-                    assert!(queues > 0, "nobody wants {routing_key}");
+                    assert!(queues > 0, "no queue is bound to {routing_key}");
                 }
             }
             Kind::Rabbit => {
@@ -241,7 +241,7 @@ impl Harness {
                 )
                 .await
                 .expect("fast forward"),
-            // A dead consumer's messages come back with the end of its connection.
+            // A dead consumer's messages are requeued when its connection closes.
             Kind::Rabbit => {
                 self.until_declared().await;
                 rabbit_probe::end_all_delays(self.broker().url()).await;
@@ -303,7 +303,7 @@ impl Harness {
     pub async fn until_applied_within(&self, limit: Duration, service: &str, events: &[EventId]) {
         eventually(limit, || async {
             let effects = self.effects(service, events).await;
-            assert!(effects.iter().all(|count| *count <= 1), "an effect was doubled: {effects:?}");
+            assert!(effects.iter().all(|count| *count <= 1), "an effect was duplicated: {effects:?}");
             match effects.iter().filter(|count| **count == 0).count() {
                 0 => Ok(()),
                 missing => Err(format!("{service}: {missing} of {} events not applied", events.len())),
@@ -372,19 +372,19 @@ impl Harness {
     /// Waits until a relay has failed to publish and recorded the error.
     pub async fn until_publish_failed(&self) {
         if self.kind == Kind::Direct {
-            return; // what carries the messages is away with the outbox
+            return; // the queues and the outbox share the unreachable database
         }
         eventually(LIMIT, || async {
             let sql = "SELECT count(*) AS tried FROM catalog.outbox WHERE last_error IS NOT NULL";
             match self.owner.query_one(sql, &[]).await.expect("count").get::<_, i64>("tried") {
-                0 => Err("nothing was tried in vain".to_owned()),
+                0 => Err("no publish attempt has failed".to_owned()),
                 _ => Ok(()),
             }
         })
         .await;
     }
 
-    /// The leases of relays and of dead consumers end now.
+    /// Expires the leases of relays and of dead consumers.
     pub async fn fast_forward_leases(&self) {
         self.fast_forward().await;
         self.owner.execute("UPDATE catalog.outbox SET next_attempt_at = now()", &[]).await.expect("fast forward");

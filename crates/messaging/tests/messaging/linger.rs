@@ -34,13 +34,13 @@ async fn a_low_priority_message_shares_a_transaction_with_the_next() {
     shop.record(&all[..1]).await;
     shop.until_applied("orders", &ids(&all[..1])).await;
     let mut sent = 1;
-    // 10 ms apart: on a busy machine some come later than anybody waits.
+    // 10 ms apart: on a busy machine some arrive after the linger time.
     while probe.largest_batch() < 2 && sent < all.len() {
         shop.record(&all[sent..=sent]).await;
         sent += 1;
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    assert!(probe.largest_batch() > 1, "no message found company");
+    assert!(probe.largest_batch() > 1, "no messages shared a batch");
     shop.until_applied("orders", &ids(&all[..sent])).await;
     consumer.stop().await;
     relay.stop().await;

@@ -55,7 +55,7 @@ async fn logs_identify_a_retried_or_dead_lettered_message() {
     let bodies = [body(&batch[0]), body(&batch[1]), without_payload, "{".to_owned()];
     shop.publish_raw(Exchange::Products, PRODUCTS, &bodies).await;
     shop.until_dead(orders(), 3).await;
-    // The first time: it may have come again by now.
+    // Check the first delivery; it may have been retried since.
     let retried = eventually(LIMIT, || async {
         let first = log.lines_with("will be retried later").into_iter().find(|line| line.contains("attempts=1 "));
         first.map(|line| vec![line]).ok_or_else(|| "nothing was retried".to_owned())

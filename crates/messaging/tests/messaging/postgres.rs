@@ -87,7 +87,7 @@ async fn an_unread_tap_loses_its_queue_and_reports_a_gap() {
     let paused = "UPDATE messaging.queues SET last_seen_at = now() - interval '2 minutes' WHERE transient;
                   SELECT messaging.sweep()";
     shop.owner.batch_execute(paused).await.expect("as if the process had slept");
-    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
+    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("receive");
     assert!(matches!(tapped, messaging::Tapped::Gap), "{tapped:?}");
     drop(tap);
     eventually(LIMIT, || async {
@@ -111,7 +111,7 @@ async fn a_transaction_that_is_open_when_a_tap_starts_causes_a_gap() {
     let early = tokio::time::timeout(Duration::from_millis(200), tap.next()).await;
     assert!(early.is_err(), "{early:?}");
     shop.owner.batch_execute("COMMIT").await.expect("committed");
-    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("told");
+    let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("receive");
     assert!(matches!(tapped, messaging::Tapped::Gap), "{tapped:?}");
 }
 
@@ -131,7 +131,7 @@ async fn deleting_a_forgotten_queues_messages_scans_no_other_queue() {
         rows.iter().map(|row| row.get::<_, i64>(0)).collect::<Vec<_>>()
     };
     shop.owner.batch_execute("SELECT messaging.sweep()").await.expect("forget the queue");
-    assert_eq!(left().await, [3, 3], "whoever began before may still send");
+    assert_eq!(left().await, [3, 3], "an older transaction may still enqueue");
     let later = "UPDATE messaging.forgotten_queues SET forgotten_at = now() - interval '2 minutes'";
     shop.owner.batch_execute(later).await.expect("a minute later");
     for _ in 0..2 {
@@ -147,7 +147,7 @@ async fn deleting_a_forgotten_queues_messages_scans_no_other_queue() {
 #[tokio::test]
 async fn shutdown_does_not_interrupt_a_receive() {
     let shop = Harness::new(Kind::Relayed).await;
-    // Sequences keep what a rollback takes back.
+    // A sequence keeps its value after a rollback.
     shop.owner
         .batch_execute(
             "CREATE SEQUENCE messaging.begun; CREATE SEQUENCE messaging.ended; CREATE TABLE messaging.door (id integer);
@@ -167,7 +167,7 @@ async fn shutdown_does_not_interrupt_a_receive() {
         .await
         .expect("slow down");
     let doorman = shop.db.owner().await;
-    doorman.batch_execute("BEGIN; LOCK TABLE messaging.door").await.expect("close the door");
+    doorman.batch_execute("BEGIN; LOCK TABLE messaging.door").await.expect("lock the table");
     let consumer = shop.consumer(orders(), Probe::new());
     let calls = async || {
         let sql = "SELECT coalesce(pg_sequence_last_value('messaging.begun'), 0) AS begun,
@@ -181,12 +181,16 @@ async fn shutdown_does_not_interrupt_a_receive() {
     shop.record(&drafts(3)).await;
     let relay = shop.relay();
     shop.until_sent().await;
-    doorman.batch_execute("COMMIT").await.expect("open the door");
+    doorman.batch_execute("COMMIT").await.expect("release the lock");
     consumer.ended().await;
     let (begun, ended) = calls().await;
-    assert_eq!(begun, ended, "a statement that is broken off may still take leases");
+    assert_eq!(begun, ended, "an interrupted statement could still take leases");
     let sql = "SELECT count(*) AS leased FROM messaging.messages WHERE lease IS NOT NULL";
-    assert_eq!(shop.owner.query_one(sql, &[]).await.expect("count").get::<_, i64>("leased"), 0, "all are given back");
+    assert_eq!(
+        shop.owner.query_one(sql, &[]).await.expect("count").get::<_, i64>("leased"),
+        0,
+        "all leases are released"
+    );
     relay.stop().await;
 }
 
@@ -221,7 +225,7 @@ async fn after_kill_9_of_the_server_no_effect_is_lost_or_duplicated() {
             server.kill();
             server.revive().await;
             let survivors = recorded(&shop.db).await;
-            assert!(acknowledged.iter().all(|id| survivors.contains(id)), "what was acknowledged is there");
+            assert!(acknowledged.iter().all(|id| survivors.contains(id)), "acknowledged events are durable");
         }
         let all = recorded(&shop.db).await;
         shop.owner = shop.db.owner().await;
@@ -237,9 +241,9 @@ async fn after_kill_9_of_the_server_no_effect_is_lost_or_duplicated() {
     }
 }
 
-/// A mutant: the idempotency record is lost. The suite has to notice, or it proves nothing.
+/// A mutant: the idempotency record is lost. The suite must detect this.
 #[tokio::test]
-#[should_panic(expected = "an effect was doubled")]
+#[should_panic(expected = "an effect was duplicated")]
 async fn the_suite_detects_a_missing_idempotency_record() {
     let shop = Harness::new(Kind::Relayed).await;
     shop.owner
@@ -299,7 +303,7 @@ async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
     let taken = "SELECT count(*) AS taken FROM messaging.take('orders.products.events.queue', 10, 0)";
     let orders_alone = shop.db.database("orders", "orders");
     let db = orders_alone.read().await.expect("connect");
-    let refused = db.query_one(taken, &[]).await.expect_err("no BEGIN was heard");
+    let refused = db.query_one(taken, &[]).await.expect_err("no transaction is open");
     assert_eq!(refused.sql_state().map(|state| state.code()), Some("25P01"));
     drop(db);
     let cart = shop.db.database("cart", "cart");
@@ -315,7 +319,7 @@ async fn a_dequeue_commits_or_rolls_back_with_its_effect() {
         })
         .await;
     rolled_back.expect_err("the effect failed");
-    assert_eq!(shop.depth(orders()).await.ready, 3, "they are there again");
+    assert_eq!(shop.depth(orders()).await.ready, 3, "the messages are back in the queue");
 }
 
 #[tokio::test]

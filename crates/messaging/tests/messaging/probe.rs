@@ -108,7 +108,7 @@ impl Handler for Probe {
                     tx.batch_execute("SET LOCAL statement_timeout = '10ms'; SELECT pg_sleep(60)").await?
                 }
                 Behaviour::NeedLock => tx.batch_execute(NEED_LOCK).await?,
-                Behaviour::Panic => panic!("as a bug would"),
+                Behaviour::Panic => panic!("simulated bug"),
                 Behaviour::Abort => std::process::abort(),
                 Behaviour::Pause => {
                     self.paused.add_permits(1);

@@ -31,13 +31,13 @@ async fn five_relays_stalled_beyond_their_leases(kind: Kind) {
         let (products, sending) = shop.through(&proxy, "products");
         eventually(LIMIT, || async { sending.check().await.map_err(|error| error.to_string()) }).await;
         proxy.stall();
-        // The lease of the one before is over, and it does not know.
+        // The previous relay's lease expires without its knowledge.
         end_leases(&shop).await;
         products.outbox_nudge().notify_one();
         relays.push(shop.relay_of(products, sending));
         proxies.push(proxy);
         let lease = eventually(LIMIT, || async {
-            holder(&shop).await.filter(|lease| !leases.contains(lease)).ok_or("nobody new has a lease".to_owned())
+            holder(&shop).await.filter(|lease| !leases.contains(lease)).ok_or("no new relay holds a lease".to_owned())
         })
         .await;
         leases.insert(lease);
@@ -50,7 +50,7 @@ async fn five_relays_stalled_beyond_their_leases(kind: Kind) {
     for relay in relays {
         relay.stop().await;
     }
-    assert_eq!(leased(&shop, mine).await, 200, "none deletes or puts back what another leases");
+    assert_eq!(leased(&shop, mine).await, 200, "no relay deletes or releases rows that another has leased");
 
     end_leases(&shop).await;
     let successor = shop.relay();
@@ -82,15 +82,15 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
              SELECT pg_advisory_lock(1)",
         )
         .await
-        .expect("hold up whoever deletes");
+        .expect("block deletes");
     let all = drafts(10);
     shop.record(&all).await;
     let killable = Killable::relay(&shop);
     let deleting = eventually(LIMIT, || async {
         let sql = "SELECT pid FROM pg_locks JOIN pg_database d ON d.oid = database
                    WHERE locktype = 'advisory' AND NOT granted AND datname = current_database()";
-        let row = shop.owner.query_opt(sql, &[]).await.expect("look");
-        row.map(|row| row.get::<_, i32>("pid")).ok_or("nobody deletes".to_owned())
+        let row = shop.owner.query_opt(sql, &[]).await.expect("query");
+        row.map(|row| row.get::<_, i32>("pid")).ok_or("no delete is blocked".to_owned())
     })
     .await;
     killable.kill();
@@ -98,9 +98,9 @@ async fn a_relay_killed_between_confirm_and_delete(kind: Kind) {
     shop.owner
         .batch_execute("SELECT pg_advisory_unlock(1); DROP TRIGGER door ON catalog.outbox")
         .await
-        .expect("open the door");
+        .expect("release the lock");
     shop.until_ready(orders(), 10).await;
-    assert!(holder(&shop).await.is_some(), "what was sent and not deleted stays leased");
+    assert!(holder(&shop).await.is_some(), "sent but undeleted rows stay leased");
 
     end_leases(&shop).await;
     let _successor = shop.relay();
@@ -129,7 +129,7 @@ async fn an_event_that_commits_behind_the_relays_position_is_sent(kind: Kind) {
     let shop = Harness::new(kind).await;
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_declared().await;
-    // Another process, without a relay: whoever finds what it records has looked for it.
+    // Another process without a relay, so its events can only be found by polling.
     let elsewhere = shop.db.database("products", "catalog");
     let (late, backlog) = (drafts(1), drafts(BACKLOG));
     let for_a_minute = "UPDATE outbox SET next_attempt_at = now() - interval '1 minute'";
@@ -158,10 +158,10 @@ async fn what_a_process_recorded_and_did_not_send(kind: Kind) {
     let all = drafts(20);
     let fresh = shop.products.start_handover();
     shop.record(&all).await;
-    assert_eq!(holder(&shop).await, Some(fresh.lease()), "its own from birth");
+    assert_eq!(holder(&shop).await, Some(fresh.lease()), "the rows are pre-leased");
     drop(fresh);
 
-    // Nobody ends the lease: it ends by itself.
+    // The lease expires by itself.
     let _successor = shop.relay();
     let _orders = shop.consumer(orders(), Probe::new());
     shop.until_applied("orders", &ids(&all)).await;

@@ -57,7 +57,7 @@ impl OldConsumer {
 async fn a_consumer_of_the_previous_release_works_after_the_low_water_migration() {
     let shop = Harness::new(Kind::Direct).await;
     let migrations = messaging::migrations().expect("well-formed");
-    // Nothing is lost; but what is inside a function counts, too.
+    // No data is lost, but the check also counts statements inside functions.
     migrate::down(&shop.owner, &migrations, BEFORE_LOW_WATER, DataLoss::Allow).await.expect("down");
     let old_consumer = OldConsumer::start(&shop).await;
     assert_receives_all(&old_consumer, &shop).await;

@@ -23,7 +23,7 @@ async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     let found = shop.http.dead_letters(&admin, elsewhere, PageQuery::default()).await.expect("another queue");
     assert_eq!((found.items.len(), found.total), (0, 0), "each queue has its own");
 
-    // A dry run only tells; a key makes a repetition answer alike.
+    // A dry run changes nothing. With an idempotency key, a repeat returns the same response.
     let all = Selection { all: true, dry_run: true, ..Selection::default() };
     let preview = shop.http.replay(&admin, all.clone()).await.expect("a dry run");
     assert_eq!((preview.dry_run, preview.items.as_slice()), (true, letters.as_slice()));
@@ -46,7 +46,7 @@ async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     .await;
     shop.until_listed(0).await;
     let acts = shop.acts().await;
-    assert_eq!(acts.len(), 1, "one act, whatever was asked again: {acts:?}");
+    assert_eq!(acts.len(), 1, "repeats add no audit entry: {acts:?}");
     assert_eq!((acts[0].action.as_str(), acts[0].outcome.as_str()), ("dead_letter.replay", "done"));
     assert_eq!(acts[0].actor, format!("user:{}", admin.user_id().expect("signed in")));
     assert_eq!((acts[0].subject_id, acts[0].event_id), (letters[0].id, Some(event.uuid())));
@@ -79,7 +79,7 @@ async fn poison_is_discarded_with_a_reason(kind: Kind) {
     let detail = shop.http.dead_letter(&admin, &queue().dead_letter_queue(), unread.id).await.expect("show");
     assert_eq!((detail.body.as_str(), detail.envelope), ("{ not json", None));
 
-    // Found by what it holds; replayed in vain it comes back, and the act on all ends nevertheless.
+    // A search by content finds it. A replay fails and dead-letters it again, yet the bulk action terminates.
     let about = DeadLetterFilter { about: Some(unknown.envelope.correlation_id.to_string()), queue: None };
     let found = shop.http.dead_letters(&admin, about, PageQuery::default()).await.expect("a search");
     assert_eq!(
@@ -161,9 +161,9 @@ async fn non_admins_and_invalid_requests_are_refused() {
             if let Some(token) = token {
                 request = request.bearer_auth(token);
             }
-            let response = request.body("{ not even json").send().await.expect("an answer");
+            let response = request.body("{ not even json").send().await.expect("a response");
             assert_eq!(response.status(), expected, "{method} {path}");
-            let error: Value = response.json().await.expect("the uniform shape");
+            let error: Value = response.json().await.expect("the standard error body");
             assert_eq!(error["code"], expected, "{error}");
         }
     }
@@ -184,7 +184,7 @@ async fn non_admins_and_invalid_requests_are_refused() {
     ] {
         let request = http.post(format!("{}/admin/dlq/{path}", shop.url)).bearer_auth(&admin);
         let response = request.header("content-type", "application/json").body(body.to_string()).send().await;
-        let error: Value = response.expect("an answer").json().await.expect("JSON");
+        let error: Value = response.expect("a response").json().await.expect("JSON");
         assert_eq!(error["error"], expected, "{path} {body}: {error}");
     }
     shop.until_listed(1).await;

@@ -20,14 +20,14 @@ impl Shop {
         recorded.expect("record");
     }
 
-    /// The one event of this saga, and what became of it in the queue of this test.
+    /// Returns the saga's only event, and its delivery to this test's queue.
     async fn followed(&self, correlation_id: Uuid) -> (TracedEvent, Delivery) {
         let services: [(&'static str, &dyn OperationsApi); 1] = [("orders", &self.http)];
         let mut trace = trace(&services, &self.caller(Role::Admin), correlation_id).await.expect("a trace");
         assert_eq!((trace.events.len(), trace.unreachable.as_slice()), (1, &[][..]));
         let event = trace.events.remove(0);
         let delivery = event.deliveries.iter().find(|delivery| delivery.queue == queue().name());
-        let delivery = delivery.expect("orders wants it").clone();
+        let delivery = delivery.expect("orders subscribes to it").clone();
         (event, delivery)
     }
 
@@ -51,12 +51,12 @@ async fn an_event_is_traced_from_the_outbox_to_its_effect(kind: Kind) {
     assert_eq!((traced.event.published, traced.published_at), (false, None), "no relay runs");
     assert_eq!((delivery.outcome, delivery.attempts), (DeliveryOutcome::Waiting, 0));
     let wanted: Vec<&str> = traced.deliveries.iter().map(|delivery| delivery.service.as_str()).collect();
-    assert_eq!(wanted, ["analytics", "cart", "orders"], "all that want it");
+    assert_eq!(wanted, ["analytics", "cart", "orders"], "all subscribers");
 
     let letters = shop.park(&[body(&draft)]).await;
     let (_, delivery) = shop.until(saga, DeliveryOutcome::Dead).await;
     assert_eq!((delivery.attempts, delivery.dead_letter_id), (1, Some(letters[0].id)));
-    assert_eq!(delivery.last_error.as_deref(), Some("a fault that will be mended"));
+    assert_eq!(delivery.last_error.as_deref(), Some("a temporary bug"));
     let admin = shop.caller(Role::Admin);
     let queues = shop.http.queues(&admin).await.expect("queues");
     let own = queues.iter().find(|one| one.name == queue().name()).expect("its queue");
@@ -71,7 +71,7 @@ async fn an_event_is_traced_from_the_outbox_to_its_effect(kind: Kind) {
     shop.http.replay(&admin, replay).await.expect("replay");
     let (_, delivery) = shop.until(saga, DeliveryOutcome::Applied).await;
     assert_eq!((delivery.attempts, delivery.handler.as_deref()), (2, Some("StockReleased")));
-    assert_eq!(delivery.last_error.as_deref(), Some("a fault that will be mended"), "why it took two");
+    assert_eq!(delivery.last_error.as_deref(), Some("a temporary bug"), "the first attempt's error");
     assert!(delivery.handled_at.is_some() && delivery.delay_ms.is_some_and(|delay| delay >= 0), "{delivery:?}");
 }
 
@@ -91,7 +91,7 @@ async fn a_discarded_event_is_shown_as_skipped() {
     let draft = draft();
     shop.record(&draft).await;
     shop.park(&[body(&draft)]).await;
-    let discard = DiscardDeadLetters { all: true, reason: "nobody needs it".to_owned(), ..Default::default() };
+    let discard = DiscardDeadLetters { all: true, reason: "no longer needed".to_owned(), ..Default::default() };
     shop.http.discard(&shop.caller(Role::Admin), discard).await.expect("discard");
     let (_, delivery) = shop.until(draft.envelope.correlation_id.uuid(), DeliveryOutcome::Skipped).await;
     assert_eq!((delivery.attempts, delivery.dead_letter_id), (1, None));
@@ -113,7 +113,7 @@ async fn history_needs_an_admin_and_a_valid_filter() {
     assert!(shop.http.events(&admin, saga, PageQuery::default()).await.expect("none").items.is_empty());
     assert!(shop.http.deliveries(&admin, &[Uuid::now_v7()]).await.expect("none").is_empty());
     let everything = shop.http.events(&admin, EventFilter::default(), PageQuery::default()).await;
-    assert_eq!(everything.expect_err("the whole trail").status.as_u16(), 422);
+    assert_eq!(everything.expect_err("no filter").status.as_u16(), 422);
     let too_many = vec![Uuid::now_v7(); 101];
     assert_eq!(shop.http.deliveries(&admin, &too_many).await.expect_err("too many").status.as_u16(), 422);
 }

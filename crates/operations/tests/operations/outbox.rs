@@ -17,14 +17,14 @@ async fn record(shop: &Shop, drafts: Vec<Draft>) {
     recorded.expect("record");
 }
 
-/// Makes the event one that no queue wants, so that the broker refuses it.
+/// Changes the event's routing key. The broker refuses an event that no queue is bound to.
 async fn misroute(shop: &Shop, event: EventId, routing_key: &str) {
     let owner = shop.db.owner().await;
     let sql = "UPDATE orders.events SET routing_key = $2 WHERE event_id = $1";
     owner.execute(sql, &[&event, &routing_key]).await.expect("tamper");
 }
 
-/// Time passes: the next try is due now.
+/// Makes retries due at once, until `count` events have failed.
 async fn until_failed(shop: &Shop, count: i64) {
     let owner = shop.db.owner().await;
     eventually(LIMIT, || async {
@@ -79,7 +79,7 @@ async fn a_failed_event_can_be_retried_or_discarded(kind: Kind) {
     let _consumer = shop.consumer(TestHandler { reject: false });
     let retried = shop.http.retry_event(&admin, mended.uuid()).await.expect("retry");
     assert_eq!((retried.status, retried.attempts), (UnsentStatus::Pending, 0));
-    let reason = DiscardEvent { reason: "nobody needs it".to_owned() };
+    let reason = DiscardEvent { reason: "no longer needed".to_owned() };
     let discarded = shop.http.discard_event(&admin, hopeless.uuid(), reason.clone()).await.expect("discard");
     assert_eq!(discarded.event_id, hopeless.uuid());
     eventually(LIMIT, || async {
@@ -100,7 +100,7 @@ async fn a_failed_event_can_be_retried_or_discarded(kind: Kind) {
     assert_eq!(
         acts,
         [
-            ("outbox.discard".to_owned(), hopeless.uuid(), Some("nobody needs it".to_owned())),
+            ("outbox.discard".to_owned(), hopeless.uuid(), Some("no longer needed".to_owned())),
             ("outbox.retry".to_owned(), mended.uuid(), None)
         ]
     );

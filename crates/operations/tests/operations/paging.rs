@@ -64,7 +64,7 @@ async fn pages_of_sent_and_unsent_events_survive_writes() {
     let write = async |last, new: NewIds| {
         copies(&owner, "orders.events", "event_id", last, new).await;
         copies(&owner, "orders.outbox", "event_id", last, new).await;
-        owner.execute("UPDATE orders.outbox SET attempts = attempts + 1", &[]).await.expect("try in vain");
+        owner.execute("UPDATE orders.outbox SET attempts = attempts + 1", &[]).await.expect("record a failed attempt");
     };
     let filters = [
         OutboxFilter::default(),
@@ -112,7 +112,7 @@ async fn pages_of_dead_letters_survive_writes(kind: Kind) {
     .await;
 }
 
-/// Parks another letter. What tables hold is changed as well; in a broker nothing can be.
+/// Adds a dead letter. On PostgreSQL it also updates existing ones, which RabbitMQ does not allow.
 async fn add_dead_letter(shop: &Shop, like: Uuid, id: Uuid, dead_at: &str) {
     if let Some(broker) = &shop.broker {
         park_in_rabbit(broker.url(), &queue().dead_letter_queue(), id, dead_at, &body(&draft())).await;

@@ -48,7 +48,7 @@ impl Handler for TestHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         for envelope in batch {
             if self.reject {
-                return Err(HandlerError::Reject("a fault that will be mended".to_owned()));
+                return Err(HandlerError::Reject("a temporary bug".to_owned()));
             }
             tx.execute("INSERT INTO effects (event_id) VALUES ($1)", &[&envelope.event_id]).await?;
         }
@@ -141,7 +141,7 @@ impl Shop {
 
     pub async fn acts(&self) -> Vec<Act> {
         let admin = self.caller(Role::Admin);
-        self.http.acts(&admin, ActFilter::default(), PageQuery::first(100)).await.expect("the trail").items
+        self.http.acts(&admin, ActFilter::default(), PageQuery::first(100)).await.expect("the audit log").items
     }
 
     pub async fn effects(&self, event: EventId) -> i64 {

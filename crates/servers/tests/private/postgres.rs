@@ -55,11 +55,11 @@ async fn starts_with_full_durability_on_loopback_and_is_adopted_by_the_next_star
     let mut reading =
         std::process::Command::new("tail").args(["-f", "postgresql.conf"]).current_dir(data).spawn().expect("run");
     assert!(!postgres.stop(&progress()).await.expect("stop"));
-    assert_eq!(reading.try_wait().expect("look"), None, "an operator's own programs go on");
+    assert_eq!(reading.try_wait().expect("poll the process"), None, "unrelated processes keep running");
     reading.kill().and_then(|()| reading.wait()).expect("end it");
 }
 
-/// As `cp -a` of a whole shop does, whose data lie in a folder of their own.
+/// Copies a shop with `cp -a`, while its data is in a separate folder.
 #[tokio::test]
 async fn a_copy_never_touches_the_database_of_the_original() {
     let folder = TestFolder::new();
@@ -129,7 +129,7 @@ async fn after_kill_9_with_a_busy_backend_it_starts_again_and_keeps_what_was_com
     let url = postgres.url("postgres").expect("url");
     let client = connect(&url).await;
     client.batch_execute("CREATE TABLE kept (id int); INSERT INTO kept VALUES (42)").await.expect("write");
-    // This backend computes on after its postmaster is dead and still holds the shared memory.
+    // This backend keeps running after its postmaster dies, and still holds the shared memory.
     let busy = connect(&url).await;
     let (sent, begun) = tokio::sync::oneshot::channel();
     tokio::spawn(async move {

@@ -35,7 +35,7 @@ async fn a_node_supports_adoption_vhosts_kill_9_and_stop() {
     assert!(rabbit.stop(&progress()).await.expect("stop"));
     assert!(!rabbit.is_alive());
     let mut dying = dying(&folder.join("rabbitmq/pid"), &marker(&folder));
-    assert!(rabbit.is_alive(), "so it looks");
+    assert!(rabbit.is_alive(), "it appears to be running");
     assert_eq!(rabbit.revive(&progress()).await.expect("revive"), Started::Fresh);
     dying.wait().expect("it ended");
     rabbit.destroy(&progress()).await.expect("destroy");
@@ -69,9 +69,9 @@ async fn until_alive(rabbit: &RabbitServer) {
     }
 }
 
-/// What the command line of this folder's node holds, and no other's.
+/// Returns a part of the command line that identifies this folder's node.
 fn marker(folder: &TestFolder) -> String {
-    let remembered = std::fs::read(folder.join("rabbitmq/server.json")).expect("read what it remembers");
+    let remembered = std::fs::read(folder.join("rabbitmq/server.json")).expect("read its state file");
     let remembered: serde_json::Value = serde_json::from_slice(&remembered).expect("JSON");
     format!("-private_node {}", remembered["node"].as_str().expect("a name"))
 }

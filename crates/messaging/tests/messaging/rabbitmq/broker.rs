@@ -61,7 +61,7 @@ impl Operator {
 
     async fn inspect(&self, queue: &str) -> lapin::Queue {
         let passive = QueueDeclareOptions { passive: true, ..QueueDeclareOptions::default() };
-        self.channel.queue_declare(queue.into(), passive, FieldTable::default()).await.expect("look")
+        self.channel.queue_declare(queue.into(), passive, FieldTable::default()).await.expect("query")
     }
 
     /// Waits until the queue has `ready` ready messages and `consumers` consumers.

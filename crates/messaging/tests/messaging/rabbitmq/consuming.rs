@@ -29,7 +29,7 @@ async fn a_retry_returns_to_its_own_queue_only() {
     shop.until_applied("orders", 3).await;
     assert!(begun.elapsed() >= Duration::from_secs(1), "the first tier is a second: {:?}", begun.elapsed());
     shop.until_applied("analytics", 3).await;
-    assert_eq!(analytics.seen(late), 1, "another service's retry is none of its business");
+    assert_eq!(analytics.seen(late), 1, "another service's retry does not reach it");
     let operator = Operator::at(broker.url()).await;
     for queue in [queue_of("orders").name(), queue_of("analytics").name(), "prost.retry.1s".to_owned()] {
         eventually(LIMIT, || async {
@@ -98,7 +98,7 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
     shop.until_applied("orders", 1).await;
     let operator = Operator::at(broker.url()).await;
     operator.delete(queue_of("orders")).await;
-    // What is published before the queue is bound again is lost to it, as it would be to a new queue.
+    // As with a new queue, messages published before it is bound again never reach it.
     let recorded = Cell::new(1);
     eventually(LIMIT, || async {
         shop.record(&drafts(1)).await;
@@ -170,13 +170,13 @@ async fn a_slow_tap_reports_a_gap() {
     .await;
     let last = drafts(1);
     let mut tapped = 0;
-    while let Tapped::Event(_) = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap tells something") {
+    while let Tapped::Event(_) = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap yields an item") {
         tapped += 1;
     }
-    assert!(tapped < 3_000, "it held {tapped} events for a listener that did not listen");
+    assert!(tapped < 3_000, "it held {tapped} events for a reader that did not read");
     shop.record(&last).await;
     loop {
-        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
+        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap continues");
         if matches!(&tapped, Tapped::Event(event) if event.event_id == id(&last[0])) {
             break;
         }

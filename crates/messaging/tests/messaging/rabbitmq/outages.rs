@@ -24,7 +24,7 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
 
     node.raise_memory_alarm().await;
     shop.record(&drafts(5)).await;
-    shop.relay_once(&transport).await; // the broker says that it is blocked once something is published
+    shop.relay_once(&transport).await; // the broker reports the block only after a publish
     for _ in 0..3 {
         shop.record(&drafts(5)).await;
         shop.fast_forward().await;
@@ -34,7 +34,7 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
     }
     let unsent = shop.unsent().await;
     assert!(unsent.len() >= 15, "{unsent:?}");
-    assert!(unsent.iter().all(|row| row.attempts == 0), "no message is to blame: {unsent:?}");
+    assert!(unsent.iter().all(|row| row.attempts == 0), "no message is charged an attempt: {unsent:?}");
     assert!(unsent.iter().any(|row| row.error.contains("blocked")), "{unsent:?}");
     transport.check().await.expect("orders are accepted, so the service is ready");
 
@@ -93,15 +93,15 @@ async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
         if tapped { Ok(()) } else { Err(format!("{} unsent", unsent.len())) }
     })
     .await;
-    assert!(shop.unsent().await.iter().all(|row| row.attempts == 0), "no message is to blame");
+    assert!(shop.unsent().await.iter().all(|row| row.attempts == 0), "no message is charged an attempt");
     node.revive().await;
 
-    // The batch in hand commits, cannot be acknowledged, and so comes again: then it is a duplicate.
+    // The current batch commits but cannot be acknowledged, so it is redelivered as a duplicate.
     handler.let_through(1);
     let operator = Operator::at(broker.url()).await;
     eventually(LIMIT, || async {
         let (ready, applied) = (operator.ready(&queue_of("orders").name()).await, shop.applied("orders").await);
-        // Of what is left, duplicates may be settled already.
+        // Duplicates among the remaining messages may be settled already.
         let held = applied > 0 && (600 - applied..=600).contains(&(ready + PREFETCH));
         if held { Ok(()) } else { Err(format!("{ready} ready, {applied} applied")) }
     })
@@ -112,7 +112,7 @@ async fn clients_recover_within_their_limits_after_kill_9_and_restart() {
     let after = drafts(1);
     shop.record(&after).await;
     loop {
-        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap goes on");
+        let tapped = tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap continues");
         if matches!(&tapped, Tapped::Event(event) if event.event_id == id(&after[0])) {
             break;
         }
@@ -190,5 +190,5 @@ async fn lose_and_recover(
 
 /// Waits for the next gap.
 async fn gap(tap: &mut Tap) {
-    while !matches!(tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap tells something"), Tapped::Gap) {}
+    while !matches!(tokio::time::timeout(LIMIT, tap.next()).await.expect("the tap yields an item"), Tapped::Gap) {}
 }

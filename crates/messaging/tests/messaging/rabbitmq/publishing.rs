@@ -96,7 +96,7 @@ async fn an_unresponsive_broker_is_not_ready_and_costs_no_attempt() {
     let transport = broker.transport_through(&proxy);
     proxy.stall();
     let begun = Instant::now();
-    transport.check().await.expect_err("nobody answers");
+    transport.check().await.expect_err("nothing responds");
     assert!(begun.elapsed() < Duration::from_secs(4), "{:?}", begun.elapsed());
 
     shop.record(&drafts(3)).await;
@@ -135,7 +135,7 @@ async fn an_unresponsive_node_is_skipped_for_the_next_in_the_list() {
 async fn amqps_never_falls_back_to_plaintext() {
     let broker = TestBroker::new().await;
     let url = broker.url().replacen("amqp://", "amqps://", 1);
-    // This port speaks no TLS: whoever connects here spoke in clear.
+    // This port has no TLS, so a successful connection would be plaintext.
     Transport::rabbit(RabbitConfig { url, declares: Declares::Everything })
         .check()
         .await

@@ -118,7 +118,7 @@ impl Shop {
         eventually(LIMIT, || async {
             let row = self.owner.query_one(&sql, &[]).await.expect("count the effects");
             let (all, events): (i64, i64) = (row.get("all"), row.get("events"));
-            assert_eq!(all, events, "an effect was doubled");
+            assert_eq!(all, events, "an effect was duplicated");
             if usize::try_from(events) == Ok(count) { Ok(()) } else { Err(format!("{service}: {events} of {count}")) }
         })
         .await;
@@ -155,7 +155,7 @@ pub enum Behaviour {
     RetryUntil { attempt: usize },
 }
 
-/// A handler that writes an effect per event, when its gate lets it.
+/// A handler that writes an effect per event, once its gate opens.
 pub struct GatedHandler {
     behaviours: HashMap<EventId, Behaviour>,
     seen: Mutex<HashMap<EventId, usize>>,

@@ -23,7 +23,7 @@ async fn listen(router: Router, shutdown: &Shutdown) -> String {
     url
 }
 
-/// A front that asks the service behind it on behalf of its caller, whom it takes to be at [`CLIENT`].
+/// Calls a service through a proxy whose caller is at [`CLIENT`], and returns the address that the service sees.
 async fn seen_behind(front: AppConfig) -> String {
     let shutdown = Shutdown::new();
     let behind = HttpClient::new("things", &listen(app(routes(), config()), &shutdown).await).unwrap();

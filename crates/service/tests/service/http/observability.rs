@@ -125,7 +125,7 @@ async fn a_public_server_compresses_large_responses_without_secrets() {
     };
     for path in ["/json", "/drawing"] {
         assert_eq!(encoding(path, "gzip, br").await.as_deref(), Some("gzip"), "{path}");
-        assert_eq!(encoding(path, "identity").await, None, "{path}: nobody asked");
+        assert_eq!(encoding(path, "identity").await, None, "{path}: compression was not requested");
     }
     for path in ["/small", "/photograph", "/font", "/login", "/token"] {
         assert_eq!(encoding(path, "gzip, br").await, None, "{path}");
@@ -187,7 +187,11 @@ async fn the_api_documentation_needs_no_external_resources() {
     let response = call(standard(&shutdown, vec![]), request(Method::GET, "/openapi.json", &[], "")).await;
     let info = &response.json["info"];
     assert_eq!((&info["title"], &info["version"]), (&json!("Prost: things"), &json!("1.2.3")));
-    assert_eq!((&info["license"]["name"], &info["contact"]), (&json!("Apache-2.0"), &json!(null)), "of others: {info}");
+    assert_eq!(
+        (&info["license"]["name"], &info["contact"]),
+        (&json!("Apache-2.0"), &json!(null)),
+        "a library's defaults: {info}"
+    );
     assert!(info["description"].as_str().is_some_and(|text| text.contains("POST /login")), "{info}");
     assert_eq!(response.json["tags"], json!([{"name": "process"}]));
     assert_eq!(response.json["components"]["securitySchemes"]["bearer"]["scheme"], "bearer");

@@ -87,7 +87,7 @@ pub struct TestResponse {
 }
 
 impl TestResponse {
-    /// What every error looks like, whoever made it.
+    /// Asserts the standard error format, which every layer uses.
     #[track_caller]
     pub fn assert_error(&self, status: u16, code: &str) {
         assert_eq!(self.status.as_u16(), status, "{}", self.json);

@@ -48,7 +48,7 @@ async fn unexpected_database_errors_are_500_without_details() {
         assert_eq!(summary(&error), (500, "internal_error"), "{sql}");
         let shown = serde_json::to_string(&error.body()).unwrap();
         assert_eq!(shown, r#"{"error":"internal_error","message":"something went wrong on our side","code":500}"#);
-        assert!(format!("{error:?}").contains("database error"), "the logs do say: {error:?}");
+        assert!(format!("{error:?}").contains("database error"), "the log has the cause: {error:?}");
     }
     let error = fails(&database, "INSERT INTO things VALUES ('ann@example.com', -1)").await;
     assert!(!format!("{error:?}").contains("ann@example.com"), "nor do the logs quote a row: {error:?}");

@@ -107,7 +107,7 @@ async fn a_refusal_is_stored_and_its_writes_are_rolled_back() {
     let again = shop.make(&retried, "glass").await.unwrap_err();
     let bytes = |error: &Error| serde_json::to_string(error).unwrap();
     assert_eq!(bytes(&again), bytes(&refused), "byte for byte, the first request's correlation id included");
-    assert_eq!((shop.runs(), shop.count("attempts").await), (2, 1), "the refused attempt was undone");
+    assert_eq!((shop.runs(), shop.count("attempts").await), (2, 1), "the refused attempt was rolled back");
 }
 
 #[tokio::test]
@@ -133,7 +133,7 @@ async fn a_key_belongs_to_its_user_or_cart() {
         let (caller, name) = (keyed(caller, RANDOM), format!("thing {n}"));
         let first = shop.make(&caller, &name).await.unwrap();
         let on_the_road = Caller { address: Some([203, 0, 113, 1].into()), ..caller };
-        assert_eq!(shop.make(&on_the_road, &name).await, Ok(first), "in whatever network the answer was lost");
+        assert_eq!(shop.make(&on_the_road, &name).await, Ok(first), "the client's network does not matter");
     }
     for n in 0..2 {
         let held = Some(CartId::new().uuid());
@@ -155,13 +155,13 @@ async fn a_guessable_key_is_refused_for_anonymous_callers() {
         let error = new(key, "POST /things").unwrap_err();
         assert_eq!((error.status.as_u16(), error.code.as_ref()), (400, "invalid_idempotency_key"), "{key}");
         assert_eq!(error.fields[0].field, "idempotency_key");
-        assert!(error.message.contains("a random UUID"), "it says what to send: {}", error.message);
+        assert!(error.message.contains("a random UUID"), "the message suggests a valid key: {}", error.message);
         assert!(operation(&keyed(&user(), key), "glass").is_keyed(), "a user's keys are their own: {key}");
     }
     shop.make(&keyed(&shopper, RANDOM), "glass").await.unwrap();
     let other = new(RANDOM, "POST /x").unwrap();
     let response = idempotency::write(&shop.database, other, |tx| insert(tx, "cup".to_owned())).await;
-    assert_eq!(response.unwrap().name, "cup", "of each operation a key of its own");
+    assert_eq!(response.unwrap().name, "cup", "keys are scoped to their operation");
 }
 
 #[tokio::test]

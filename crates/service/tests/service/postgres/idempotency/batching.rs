@@ -12,7 +12,7 @@ database::statements! {
     INSERT = "INSERT INTO things (name) SELECT * FROM unnest($1::text[]) ON CONFLICT DO NOTHING RETURNING id, name";
 }
 
-/// Makes things, all of a batch in one statement. "cracked" cannot be made for now, unless it goes alone.
+/// Creates a batch of things in one statement. "cracked" fails temporarily, unless it runs alone.
 fn batcher(shop: &Shop) -> Requests<String, Thing> {
     let runs = shop.runs.clone();
     idempotency::batcher(shop.database.clone(), move |tx, names, attempt| {
@@ -82,9 +82,9 @@ async fn each_request_of_a_batch_has_its_own_outcome() {
     assert_eq!(refusal.correlation_id, Some(taken.correlation_id));
     shop.test.owner().await.execute("DELETE FROM things.things", &[]).await.unwrap();
     let retried = Caller { correlation_id: CorrelationId::new(), ..taken };
-    assert_eq!(submit(&things, &retried, "glass").await, Err(refusal), "a refusal is an answer");
+    assert_eq!(submit(&things, &retried, "glass").await, Err(refusal), "a refusal is stored");
     let remembered = "idempotency_records WHERE result ->> 'status' = '503'";
-    assert_eq!(shop.count(remembered).await, 0, "a fault is none");
+    assert_eq!(shop.count(remembered).await, 0, "a server error is not stored");
 }
 
 #[tokio::test]
@@ -123,7 +123,7 @@ async fn a_duplicate_in_flight_does_not_block_other_requests() {
     };
     let (copy, jug) = tokio::join!(copy, others);
     assert_eq!(jug.unwrap().name, "jug");
-    assert_eq!(copy, first.await.unwrap(), "the copy waits, and is told the same");
+    assert_eq!(copy, first.await.unwrap(), "the duplicate waits, and gets the same response");
 }
 
 #[tokio::test]
@@ -131,6 +131,6 @@ async fn an_effect_rolls_back_if_its_response_cannot_be_stored() {
     let shop = shop().await;
     let no_responses = "ALTER TABLE things.idempotency_records ADD CHECK (false)";
     shop.test.owner().await.batch_execute(no_responses).await.unwrap();
-    submit(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its answer cannot be stored");
+    submit(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its response cannot be stored");
     assert_eq!(shop.count("things").await, 0);
 }
