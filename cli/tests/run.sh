@@ -572,6 +572,6 @@ run_generate() {
     cd "$root"
     # --workspace selects the same features as ./prost test, so the two share their builds.
     UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo test --quiet --workspace --locked --lib --bin prost \
-        --test gateway --test document -- the_committed_ saga::tests::the_diagram >&2
+        --test gateway --test document -- the_committed_ saga::tests::the_state_diagram >&2
     for name in $(web_with generate); do web_script "$name" generate >&2; done
 }

@@ -10,7 +10,7 @@ fn code(answer: &Value) -> &str {
 }
 
 #[tokio::test]
-async fn a_list_tells_of_itself_only_when_asked_and_then_once() {
+async fn list_counts_and_facets_are_loaded_once_and_only_when_selected() {
     let running = Running::new();
     let bare = "{ products(first: 1) { edges { node { id } } } }";
     running.post(bare, None).await;
@@ -40,7 +40,7 @@ async fn counts_of_all_categories_are_one_call() {
 }
 
 #[tokio::test]
-async fn a_filter_of_no_category_finds_nothing() {
+async fn filtering_by_an_invalid_category_id_returns_no_products() {
     let running = Running::new();
     let query = "{ products(filter: {categoryId: \"none\"}) { totalCount totalCountIsExact edges { cursor }
         facets { inStock categories { count } } } }";
@@ -69,7 +69,7 @@ async fn related_products_and_stock_histories_of_a_page_are_one_call_each() {
 }
 
 #[tokio::test]
-async fn the_history_of_the_stock_is_for_admins_and_spoils_nothing_else() {
+async fn stock_history_requires_an_admin_and_its_error_affects_no_other_field() {
     let running = Running::new();
     let customer = running.shop.token(Role::User);
     let query = "{ products(first: 1) { edges { node { sku stockHistory { edges { cursor } } } } } }";
@@ -126,7 +126,7 @@ async fn only_admins_change_the_catalogue() {
 }
 
 #[tokio::test]
-async fn every_change_answers_its_object() {
+async fn every_catalogue_mutation_returns_its_object() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     for (field, input, object) in changes(&running) {
@@ -139,7 +139,7 @@ async fn every_change_answers_its_object() {
 }
 
 #[tokio::test]
-async fn a_change_that_is_refused_is_data() {
+async fn rejected_catalogue_mutations_return_user_errors() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     let refused = async |name: &'static str, error: Error, field: &str| {
@@ -183,7 +183,7 @@ async fn a_change_that_is_refused_is_data() {
 }
 
 #[tokio::test]
-async fn an_upload_is_kept_for_ever_and_a_picture_of_the_demo_for_an_hour() {
+async fn uploaded_images_are_cached_forever_and_demo_images_for_an_hour() {
     let running = Running::new();
     let name = "a".repeat(64);
     let get = async |path: &str| {

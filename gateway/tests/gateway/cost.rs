@@ -33,7 +33,7 @@ async fn the_cost_follows_the_real_length_of_lists() {
 }
 
 #[tokio::test]
-async fn nested_lists_are_refused_by_what_they_ask_for() {
+async fn nested_lists_are_rejected_by_their_requested_size() {
     // The estimate alone would refuse this query, because it assumes five lines per order.
     let running = Running::with(|config| config.max_complexity = 100_000);
     let id = running.shop.order.lock().unwrap().id;
@@ -74,7 +74,7 @@ async fn a_mutation_whose_result_is_refused_says_that_it_ran() {
 }
 
 #[tokio::test]
-async fn as_many_lines_as_a_hundred_full_orders_have_fit_with_their_products() {
+async fn a_hundred_full_orders_with_their_products_fit_the_limits() {
     let running = Running::new();
     set_lines(&running, 3_334);
     let query = "{ orders(first: 100) { edges { node { id items { quantity unitPrice { amount currencyCode }

@@ -40,7 +40,7 @@ fn running_demo(demo: Arc<Demo>, settings: Option<Shop>) -> Running {
 }
 
 #[tokio::test]
-async fn a_demo_shop_tells_its_logins_and_lets_admins_send_poison() {
+async fn a_demo_shop_lists_its_logins_and_lets_admins_send_poison_messages() {
     let (sent, event_id) = (Arc::new(AtomicU32::new(0)), EventId::new());
     let running = running_demo(demo(sent.clone(), event_id), Some(Shop::default()));
     let login = json!({"email": "demo@prost.example", "password": "demo", "role": "ADMIN"});
@@ -57,7 +57,7 @@ async fn a_demo_shop_tells_its_logins_and_lets_admins_send_poison() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_poison() {
+async fn sending_a_poison_message_is_idempotent() {
     let sent = Arc::new(AtomicU32::new(0));
     let running = running_demo(demo(sent.clone(), EventId::new()), Some(Shop::default()));
     let admin = running.shop.token(Role::Admin);
@@ -73,7 +73,7 @@ async fn one_key_is_one_poison() {
 }
 
 #[tokio::test]
-async fn no_other_shop_has_any_of_it() {
+async fn demo_features_are_unavailable_outside_a_demo_shop() {
     let ended =
         [Some(Shop { live: true, ..Shop::default() }), Some(Shop { demo_removed: true, ..Shop::default() }), None];
     let ended = ended.map(|settings| running_demo(demo(Arc::default(), EventId::new()), settings));

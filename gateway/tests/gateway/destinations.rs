@@ -6,7 +6,7 @@ use service::Role;
 use crate::support::Running;
 
 #[tokio::test]
-async fn everybody_may_read_where_the_shop_sends_to() {
+async fn shipping_zones_are_public() {
     let running = Running::new();
     let query =
         "{ destinations { countryCode shipping { amount currencyCode } freeFrom { amount } taxPercent taxIncluded } }";
@@ -37,7 +37,7 @@ async fn charges_of_many_carts_are_one_call_per_country() {
 }
 
 #[tokio::test]
-async fn admins_set_and_remove_destinations() {
+async fn admins_set_and_remove_shipping_zones() {
     let running = Running::new();
     let set = |country: &str, percent: &str| {
         format!(
@@ -67,7 +67,7 @@ async fn admins_set_and_remove_destinations() {
 }
 
 #[tokio::test]
-async fn everybody_may_read_the_address_rules_of_a_country() {
+async fn address_rules_of_a_country_are_public() {
     let query = r#"{ countries { code } uk: country(code: "uk") { code } none: country(code: "XX") { code }
         qa: country(code: "QA") { postalCodePattern fields { name } }
         us: country(code: "US") { fields { name label required } regions { code name } } }"#;

@@ -12,7 +12,7 @@ async fn ask(running: &Running, body: Value, token: Option<&str>) -> Value {
 }
 
 #[tokio::test]
-async fn a_mutation_that_is_selected_twice_is_carried_out_once() {
+async fn a_mutation_selected_twice_runs_once() {
     let running = Running::new();
     let input = json!({"productId": running.shop.products[0].id});
     let selections = [
@@ -39,7 +39,7 @@ async fn a_mutation_that_is_selected_twice_is_carried_out_once() {
 }
 
 #[tokio::test]
-async fn fragments_that_spread_each_other_multiply_no_reads() {
+async fn nested_fragment_spreads_cause_no_duplicate_reads() {
     let running = Running::new();
     let mut query = "{ ...f0 ...f0 }".to_owned();
     for n in 0..10 {
@@ -52,7 +52,7 @@ async fn fragments_that_spread_each_other_multiply_no_reads() {
 }
 
 #[tokio::test]
-async fn what_validation_finds_is_still_found() {
+async fn invalid_documents_still_fail_validation_after_rewriting() {
     let running = Running::new();
     let bad = [
         "{ cart(id: \"a\") { id } ... on Query { cart(id: \"b\") { id } } }",
@@ -70,7 +70,7 @@ async fn what_validation_finds_is_still_found() {
 }
 
 #[tokio::test]
-async fn a_variable_that_is_not_sent_is_no_null() {
+async fn an_omitted_variable_is_not_treated_as_null() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     let id = running.shop.products[0].id;
@@ -97,7 +97,7 @@ async fn a_variable_that_is_not_sent_is_no_null() {
 }
 
 #[tokio::test]
-async fn an_object_that_cannot_be_asked_for_is_null_beside_the_others() {
+async fn an_unavailable_service_makes_only_its_own_field_null() {
     let running = Running::new();
     running.shop.refuse("cart", Error::unavailable("cart is away"));
     let query = format!("{{ cart(id: \"{}\") {{ id }} me {{ id }} }}", running.shop.cart_id);

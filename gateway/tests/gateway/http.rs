@@ -21,7 +21,7 @@ async fn send(running: &Running, request: Request<Body>) -> (u16, String, Value)
 }
 
 #[tokio::test]
-async fn what_does_not_validate_is_400_or_200_as_the_client_accepts() {
+async fn validation_errors_return_400_or_200_depending_on_the_accept_header() {
     let running = Running::new();
     let bad = [
         ("{", "GRAPHQL_PARSE_FAILED"),
@@ -41,7 +41,7 @@ async fn what_does_not_validate_is_400_or_200_as_the_client_accepts() {
 }
 
 #[tokio::test]
-async fn what_was_executed_is_200_even_if_it_failed() {
+async fn executed_requests_return_200_even_with_errors() {
     let running = Running::new();
     for accept in [HONEST, LEGACY] {
         let failed = post(json!({"query": "{ orders { edges { cursor } } }"}), accept, None);
@@ -54,7 +54,7 @@ async fn what_was_executed_is_200_even_if_it_failed() {
 }
 
 #[tokio::test]
-async fn a_variable_that_is_not_given_has_its_default_everywhere() {
+async fn an_omitted_variable_uses_its_default_everywhere() {
     let running = Running::new();
     let query = "query($with: Boolean! = true, $without: Boolean! = false, $name: String! = \"Query\") {
         __type(name: $name) { kind a: name @include(if: $with) b: name @skip(if: $without) } }";
@@ -68,7 +68,7 @@ async fn a_variable_that_is_not_given_has_its_default_everywhere() {
 }
 
 #[tokio::test]
-async fn what_is_no_graphql_request_is_400_under_both_media_types() {
+async fn malformed_requests_return_400_for_both_media_types() {
     let running = Running::new();
     let bad = [
         json!({}),
@@ -91,7 +91,7 @@ async fn what_is_no_graphql_request_is_400_under_both_media_types() {
 }
 
 #[tokio::test]
-async fn transport_faults_have_the_uniform_shape() {
+async fn transport_errors_use_the_standard_error_format() {
     let running = Running::new();
     let request = |content_type: &str, accept: &str, body: String| {
         let request = Request::post("/graphql").header(CONTENT_TYPE, content_type).header(ACCEPT, accept);
@@ -121,7 +121,7 @@ fn get(query: &str) -> Request<Body> {
 }
 
 #[tokio::test]
-async fn get_takes_queries_only() {
+async fn get_requests_allow_only_queries() {
     let running = Running::new();
     let query = "query=query($n:Int){products(first:$n){edges{node{sku}}}}&variables=%7B%22n%22:1%7D";
     let (status, _, answer) = send(&running, get(query)).await;
@@ -140,7 +140,7 @@ async fn get_takes_queries_only() {
 }
 
 #[tokio::test]
-async fn a_bad_token_is_the_whole_requests_fault() {
+async fn an_invalid_token_fails_the_whole_request() {
     let running = Running::new();
     let expired = running.shop.token_until(Role::Admin, 1);
     for token in ["x.y.z", expired.as_str()] {
@@ -166,7 +166,7 @@ async fn refusal(running: &Running, query: &str) -> Option<Value> {
 }
 
 #[tokio::test]
-async fn complexity_admits_what_a_page_needs_and_no_more() {
+async fn the_complexity_limit_admits_page_queries_and_rejects_larger_ones() {
     let running = Running::new();
     let money = "{ amount currencyCode }";
     let product = format!(
@@ -215,7 +215,7 @@ async fn codes(running: &Running, body: Value) -> Vec<Value> {
 }
 
 #[tokio::test]
-async fn a_small_document_makes_no_flood_of_errors() {
+async fn the_number_of_validation_errors_is_bounded() {
     let running = Running::new();
     let arguments: String = (0..30).map(|n| format!("b{n}: 1 ")).collect();
     let repeated = format!("a({arguments}) {}", "a ".repeat(100));
@@ -234,7 +234,7 @@ async fn a_small_document_makes_no_flood_of_errors() {
 }
 
 #[tokio::test]
-async fn a_large_variable_is_copied_to_one_place_only() {
+async fn a_large_variable_is_rejected_when_used_more_than_once() {
     let running = Running::new();
     let numbers = vec![1; 100_000];
     for query in [
@@ -278,7 +278,7 @@ async fn the_standard_introspection_is_within_the_limits() {
 }
 
 #[tokio::test]
-async fn pictures_are_cached() {
+async fn images_have_cache_headers() {
     let running = Running::new();
     let picture = |known: Option<&str>| {
         let request = Request::get("/images/a.svg");
@@ -303,7 +303,7 @@ async fn pictures_are_cached() {
 }
 
 #[tokio::test]
-async fn browsers_are_led_to_graphiql() {
+async fn browsers_are_redirected_to_graphiql() {
     let running = Running::new();
     let request = Request::get("/graphql").header(ACCEPT, BROWSER).body(Body::empty()).unwrap();
     let (status, headers, _) = running.send(request).await;
@@ -320,7 +320,7 @@ async fn browsers_are_led_to_graphiql() {
 }
 
 #[tokio::test]
-async fn every_address_that_a_browser_opens_is_the_shops_page_and_nothing_else_is() {
+async fn only_browser_navigation_gets_the_storefront_page() {
     let running = Running::new();
     let ask = |method: &str, path: &str, accept: &str| {
         Request::builder().method(method).uri(path).header(ACCEPT, accept).body(Body::empty()).unwrap()

@@ -11,7 +11,7 @@ use service::Role;
 use crate::shop::REFRESH_TOKEN;
 use crate::support::{Running, post};
 
-/// Mutations that do not forward their key; see `one_key_is_one_poison`.
+/// Mutations that do not forward their key; see `sending_a_poison_message_is_idempotent`.
 const NOT_HANDED_ON: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
@@ -171,7 +171,7 @@ fn request(running: &Running, field: &str, input: &str, key: &str) -> Request<Bo
 }
 
 #[tokio::test]
-async fn every_mutation_hands_its_key_on() {
+async fn every_mutation_forwards_its_idempotency_key() {
     let running = Running::new();
     for (field, input, calls) in mutations(&running) {
         let (_, _, answer) = running.send(request(&running, field, &input, "once")).await;
@@ -188,7 +188,7 @@ async fn every_mutation_hands_its_key_on() {
 }
 
 #[tokio::test]
-async fn no_mutation_with_a_key_is_forgotten_here() {
+async fn the_test_list_covers_every_mutation_with_an_idempotency_key() {
     let running = Running::new();
     let query = "{__schema{mutationType{fields{name args{type{inputFields{name} ofType{inputFields{name}}}}}}}}";
     let answer = running.post(query, None).await;

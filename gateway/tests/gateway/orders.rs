@@ -33,7 +33,7 @@ async fn payments_and_customers_of_all_orders_are_one_call_each() {
 }
 
 #[tokio::test]
-async fn what_was_bought_is_named_without_the_catalogue() {
+async fn order_items_have_names_without_a_catalogue_call() {
     let running = Running::new();
     let query = "{ orders(first: 1) { edges { node { items { productId sku } } } } }";
     let answer = running.post(query, Some(&running.shop.token(Role::User))).await;
@@ -76,7 +76,7 @@ async fn orders_are_searched_by_ids_by_email_and_by_time() {
 }
 
 #[tokio::test]
-async fn moving_orders_on_and_giving_money_back_is_admins_business() {
+async fn shipping_delivering_and_refunding_require_an_admin() {
     let running = Running::new();
     let (order, payment) = (running.shop.order.lock().unwrap().id, running.shop.payment_id);
     let order_mutation = |name: &str, input: &str| {
@@ -138,7 +138,7 @@ async fn moving_orders_on_and_giving_money_back_is_admins_business() {
 }
 
 #[tokio::test]
-async fn who_ordered_corrects_where_it_goes() {
+async fn a_customer_corrects_the_shipping_address_of_their_order() {
     let running = Running::new();
     let (order, customer) = (running.shop.order.lock().unwrap().id, running.shop.token(Role::User));
     let correct = format!(

@@ -41,7 +41,7 @@ async fn timelines_of_all_orders_are_one_call() {
 }
 
 #[tokio::test]
-async fn the_same_page_of_all_categories_is_one_call_and_another_page_another() {
+async fn category_product_pages_are_batched_per_set_of_arguments() {
     let running = Running::new();
     let query = "{ categories { a: products(first: 1) { edges { node { id } } }
         b: products(first: 2) { edges { node { id } } } } }";
@@ -52,7 +52,7 @@ async fn the_same_page_of_all_categories_is_one_call_and_another_page_another() 
 }
 
 #[tokio::test]
-async fn a_mutation_forgets_what_was_loaded_before_it() {
+async fn a_mutation_clears_the_loader_cache() {
     let running = Running::new();
     let add = "addToCart(input: {productId: \"01951e7a-0000-7000-8000-000000000001\"}) {
         cart { items { product { stockQuantity } } } }";
@@ -104,7 +104,7 @@ async fn pages_have_limits() {
 }
 
 #[tokio::test]
-async fn what_does_not_exist_or_is_somebody_elses_is_null() {
+async fn missing_objects_and_those_of_other_users_are_null() {
     let running = Running::new();
     let token = running.shop.token(Role::User);
     for id in ["01951e7a-0000-7000-8000-000000000001", "no id at all", ""] {
@@ -135,7 +135,7 @@ async fn a_missing_login_or_role_is_a_top_level_error() {
 }
 
 #[tokio::test]
-async fn refusals_are_user_errors_that_name_the_field() {
+async fn rejected_input_returns_user_errors_that_name_the_field() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     let create = |amount: &str, key: &str| {
@@ -158,7 +158,7 @@ async fn refusals_are_user_errors_that_name_the_field() {
 }
 
 #[tokio::test]
-async fn an_idempotency_key_travels_with_its_mutation_only() {
+async fn an_idempotency_key_is_forwarded_only_with_its_own_mutation() {
     let running = Running::new();
     let query = "mutation { createCart(input: {idempotencyKey: \"once\"}) { cart { id } } }";
     let request = crate::support::post(json!({"query": query}), "application/json", None);
@@ -173,7 +173,7 @@ async fn an_idempotency_key_travels_with_its_mutation_only() {
 }
 
 #[tokio::test]
-async fn a_login_shows_the_account_to_the_one_who_logged_in_and_takes_the_cart_over() {
+async fn login_returns_the_account_and_adopts_the_cart() {
     let running = Running::new();
     let query = format!(
         "mutation {{ loginUser(input: {{email: \"ann@example.com\", password: \"secret\", cartId: \"{}\"}}) {{
@@ -193,7 +193,7 @@ async fn a_login_shows_the_account_to_the_one_who_logged_in_and_takes_the_cart_o
 }
 
 #[tokio::test]
-async fn wrong_credentials_are_a_user_error_and_too_many_a_fault() {
+async fn wrong_credentials_are_a_user_error_and_rate_limiting_is_a_top_level_error() {
     let running = Running::new();
     let query =
         "mutation { loginUser(input: {email: \"a\", password: \"b\"}) { user { id } token userErrors { code } } }";
@@ -206,7 +206,7 @@ async fn wrong_credentials_are_a_user_error_and_too_many_a_fault() {
 }
 
 #[tokio::test]
-async fn a_registration_stands_whatever_becomes_of_the_cart() {
+async fn registration_succeeds_even_if_adopting_the_cart_fails() {
     let running = Running::new();
     let query = format!(
         "mutation {{ registerUser(input: {{email: \"a\", username: \"a\", password: \"b\", cartId: \"{}\"}}) {{
@@ -225,7 +225,7 @@ async fn a_registration_stands_whatever_becomes_of_the_cart() {
 }
 
 #[tokio::test]
-async fn no_cause_of_a_fault_leaves_the_house() {
+async fn internal_error_causes_are_not_exposed() {
     let running = Running::new();
     running.shop.refuse("products", Error::internal("relation \"products\" does not exist"));
     let answer = running.post("{ products { edges { cursor } } }", None).await;
@@ -234,7 +234,7 @@ async fn no_cause_of_a_fault_leaves_the_house() {
 }
 
 #[tokio::test]
-async fn null_and_absent_are_told_apart_when_a_product_is_changed() {
+async fn a_product_update_distinguishes_null_from_absent() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     let id = running.shop.products[0].id;

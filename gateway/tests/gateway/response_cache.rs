@@ -51,7 +51,7 @@ fn without_ids(mut headers: HeaderMap) -> HeaderMap {
 }
 
 #[tokio::test]
-async fn an_answer_is_given_again_byte_for_byte_until_the_catalogue_changes() {
+async fn a_cached_response_is_identical_until_the_catalogue_changes() {
     let running = at(1);
     let list = json!({"query": LIST});
     let first = running.send(post(list.clone(), JSON, None)).await;
@@ -68,7 +68,7 @@ async fn an_answer_is_given_again_byte_for_byte_until_the_catalogue_changes() {
 }
 
 #[tokio::test]
-async fn a_catalogue_that_changes_now_or_is_elsewhere_is_asked_each_time() {
+async fn the_cache_is_bypassed_while_the_catalogue_has_no_version() {
     let running = at(1);
     let list = json!({"query": LIST});
     ask(&running, &list).await;
@@ -80,7 +80,7 @@ async fn a_catalogue_that_changes_now_or_is_elsewhere_is_asked_each_time() {
 }
 
 #[tokio::test]
-async fn a_change_while_the_question_comes_in_counts() {
+async fn a_change_while_the_request_body_arrives_invalidates_the_cache() {
     let running = at(1);
     let list = json!({"query": LIST});
     ask(&running, &list).await;
@@ -96,7 +96,7 @@ async fn a_change_while_the_question_comes_in_counts() {
 }
 
 #[tokio::test]
-async fn a_change_while_the_answer_is_made_leaves_nothing() {
+async fn a_response_is_not_reused_if_the_catalogue_changed_during_execution() {
     let running = at(1);
     let list = json!({"query": LIST});
     *running.shop.next_version.lock().unwrap() = Some(CatalogueVersion(2));
@@ -105,7 +105,7 @@ async fn a_change_while_the_answer_is_made_leaves_nothing() {
 }
 
 #[tokio::test]
-async fn every_field_of_the_catalogue_is_kept() {
+async fn every_catalogue_field_is_cached() {
     let running = at(1);
     let (product, category) = (running.shop.products[0].id, running.shop.categories[0].id);
     for (query, call) in [
@@ -120,7 +120,7 @@ async fn every_field_of_the_catalogue_is_kept() {
 }
 
 #[tokio::test]
-async fn who_is_logged_in_neither_gets_kept_answers_nor_leaves_any() {
+async fn authenticated_requests_neither_read_nor_fill_the_cache() {
     let running = at(1);
     let list = json!({"query": LIST});
     for role in [Role::User, Role::Admin] {
@@ -135,7 +135,7 @@ async fn who_is_logged_in_neither_gets_kept_answers_nor_leaves_any() {
 }
 
 #[tokio::test]
-async fn an_error_is_never_kept() {
+async fn errors_are_never_cached() {
     let running = at(1);
     let list = json!({"query": LIST});
     running.shop.refuse("products", Error::internal("away"));
@@ -153,7 +153,7 @@ async fn an_error_is_never_kept() {
 }
 
 #[tokio::test]
-async fn what_is_not_of_the_catalogue_alone_is_not_kept() {
+async fn queries_with_non_catalogue_fields_are_not_cached() {
     let running = at(1);
     let cart = running.shop.cart_id;
     let add = "mutation { addToCart(input: {productId: \"01951e7a-0000-7000-8000-000000000001\"}) { cart { id } } }";
@@ -180,7 +180,7 @@ async fn what_is_not_of_the_catalogue_alone_is_not_kept() {
 }
 
 #[tokio::test]
-async fn what_differs_in_a_word_has_its_own_answer() {
+async fn the_cache_key_includes_query_operation_name_and_variables() {
     let running = at(1);
     let query = "
         query A($n: Int, $c: Boolean!) { products(first: $n) { edges { node { sku } cursor @include(if: $c) } } }
@@ -206,7 +206,7 @@ async fn what_differs_in_a_word_has_its_own_answer() {
 }
 
 #[tokio::test]
-async fn headers_of_the_request_change_those_of_the_answer_only() {
+async fn request_headers_affect_only_the_headers_of_a_cached_response() {
     let running = at(1);
     let list = json!({"query": LIST});
     let body = ask(&running, &list).await;
@@ -258,7 +258,7 @@ const TYPES: [&str; 20] = [
 ];
 
 #[tokio::test]
-async fn the_kept_fields_lead_nowhere_but_into_the_catalogue() {
+async fn cached_fields_reach_only_catalogue_types() {
     let deep = "kind name ofType { kind name ofType { kind name ofType { kind name } } }";
     let query = format!("{{ __schema {{ types {{ name fields {{ name type {{ {deep} }} }} }} }} }}");
     let answer = Running::new().post(&query, None).await;

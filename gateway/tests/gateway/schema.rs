@@ -6,7 +6,7 @@ use crate::support::Running;
 
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
-fn the_committed_schema_is_that_of_the_code() {
+fn the_committed_schema_matches_the_code() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/schema.graphql");
     if std::env::var_os("UPDATE_SCHEMA").is_some() {
         std::fs::write(path, gateway::sdl()).unwrap();
@@ -16,7 +16,7 @@ fn the_committed_schema_is_that_of_the_code() {
 }
 
 #[tokio::test]
-async fn everything_is_described() {
+async fn every_schema_element_has_a_description() {
     let query = "{__schema{types{name kind description
         fields{name description args{name description}}
         inputFields{name description}
@@ -55,7 +55,7 @@ async fn the_schema_is_served() {
 }
 
 #[tokio::test]
-async fn what_the_events_look_like_is_served() {
+async fn event_schemas_are_served() {
     let request = axum::http::Request::get("/asyncapi.json").body(axum::body::Body::empty()).unwrap();
     let (status, headers, body) = Running::new().send(request).await;
     assert_eq!((status.as_u16(), &headers["content-type"]), (200, &"application/json".parse().unwrap()));
@@ -65,7 +65,7 @@ async fn what_the_events_look_like_is_served() {
 /// Every mutation is `x(input: XInput!): XPayload!`, with an idempotency key in the input. The input is optional if it
 /// has no required field. Login and refresh have no key: each call issues new tokens. Nor has a connection test.
 #[tokio::test]
-async fn mutations_are_of_one_shape() {
+async fn mutations_follow_the_input_and_payload_convention() {
     const ANEW: [&str; 3] = ["testConnection", "loginUser", "refreshSession"];
     let query = "{__schema{mutationType{fields{name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}

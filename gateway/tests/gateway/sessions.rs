@@ -40,7 +40,7 @@ pub async fn send(running: &Running, request: Request<Body>) -> (Value, Option<S
 }
 
 #[tokio::test]
-async fn logins_and_registrations_begin_a_session_in_a_cookie_that_no_script_reads() {
+async fn login_and_registration_set_an_http_only_session_cookie() {
     let running = Running::new();
     let register = "mutation { registerUser(input: {email: \"a\", username: \"a\", password: \"b\"}) { token } }";
     for query in [LOGIN, register] {
@@ -56,7 +56,7 @@ async fn logins_and_registrations_begin_a_session_in_a_cookie_that_no_script_rea
 }
 
 #[tokio::test]
-async fn a_session_goes_on_with_the_next_token() {
+async fn refreshing_a_session_returns_the_next_token() {
     let running = Running::new();
     let with_cart = REFRESH.replace("refreshSession", "refreshSession(input: {cartId: \"CART\"})");
     let with_cart = with_cart.replace("CART", &running.shop.cart_id.to_string());
@@ -71,7 +71,7 @@ async fn a_session_goes_on_with_the_next_token() {
 }
 
 #[tokio::test]
-async fn whoever_wants_a_token_may_bring_an_old_one_along() {
+async fn login_and_refresh_ignore_an_expired_bearer_token() {
     let running = Running::new();
     let expired = running.shop.token_until(Role::User, 1);
     for (query, field) in [(LOGIN, "loginUser"), (REFRESH, "refreshSession")] {
@@ -84,7 +84,7 @@ async fn whoever_wants_a_token_may_bring_an_old_one_along() {
 }
 
 #[tokio::test]
-async fn without_a_session_there_is_nobody_and_no_error() {
+async fn refreshing_without_a_session_returns_no_user_and_no_error() {
     let running = Running::new();
     let nobody = json!({"refreshSession": {"user": null, "token": null, "userErrors": []}});
     for cookie in [None, Some("over"), Some("no token!")] {
@@ -97,7 +97,7 @@ async fn without_a_session_there_is_nobody_and_no_error() {
 }
 
 #[tokio::test]
-async fn pages_of_other_origins_have_no_session() {
+async fn cross_origin_requests_cannot_use_the_session() {
     let running = Running::with(|config| config.allowed_origins = vec!["https://partner.example".parse().unwrap()]);
     for origin in ["https://evil.example", "null", "https://partner.example", "https://shop.example:8443"] {
         let (data, cookie) = send(&running, from(origin, Some(REFRESH_TOKEN), None, REFRESH)).await;
@@ -117,7 +117,7 @@ async fn pages_of_other_origins_have_no_session() {
 }
 
 #[tokio::test]
-async fn a_logout_ends_the_session_and_forgets_the_cookie_without_a_bearer_token_too() {
+async fn logout_ends_the_session_and_clears_the_cookie_even_without_a_bearer_token() {
     let running = Running::new();
     for token in [None, Some(running.shop.token(Role::User)), Some("an.expired.one".to_owned())] {
         let logout = "mutation { logout { done } }";
@@ -161,7 +161,7 @@ async fn a_deleted_account_has_no_session() {
 }
 
 #[tokio::test]
-async fn what_is_about_oneself_needs_a_login() {
+async fn own_account_operations_require_a_login() {
     let running = Running::new();
     let operations = [
         "mutation { changePassword(input: {currentPassword: \"\", newPassword: \"\"}) { token } }",
@@ -180,7 +180,7 @@ async fn what_is_about_oneself_needs_a_login() {
 }
 
 #[tokio::test]
-async fn accounts_and_roles_are_admins_business() {
+async fn managing_accounts_and_roles_requires_an_admin() {
     let running = Running::new();
     let id = running.shop.buyer.id;
     let list =

@@ -137,7 +137,7 @@ async fn every_state_of_an_order_arrives_and_the_stream_ends() {
 }
 
 #[tokio::test]
-async fn a_close_frame_is_answered() {
+async fn a_close_frame_is_acknowledged() {
     use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 
     let running = Running::new();
@@ -173,7 +173,7 @@ async fn each_event_is_metered_and_has_its_nulls_propagated() {
 }
 
 #[tokio::test]
-async fn what_a_gap_swallowed_is_read() {
+async fn a_missed_event_causes_the_order_to_be_reloaded() {
     let mut running = Running::new();
     let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
     client.subscribe("1", &order_status(&running)).await;
@@ -215,7 +215,7 @@ async fn a_service_that_fails_for_a_moment_does_not_end_the_stream() {
 }
 
 #[tokio::test]
-async fn one_tap_serves_all_and_is_closed_when_nobody_watches() {
+async fn subscriptions_share_one_tap_that_closes_after_the_last_unsubscribes() {
     let mut running = Running::new();
     let token = running.shop.token(Role::User);
     let mut clients = [Client::ready(&running, &token).await, Client::ready(&running, &token).await];
@@ -280,7 +280,7 @@ async fn mutations_and_bad_documents_are_refused() {
 
 /// Longer than what is read at once; cut where no character ends.
 #[tokio::test]
-async fn a_long_message_arrives_whole_however_it_is_cut() {
+async fn a_fragmented_message_is_reassembled() {
     let running = Running::new();
     let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
     for characters in [1_000, 3_000, 30_000] {
@@ -299,7 +299,7 @@ async fn a_long_message_arrives_whole_however_it_is_cut() {
 }
 
 #[tokio::test]
-async fn breaches_of_the_protocol_end_the_connection() {
+async fn protocol_violations_close_the_connection() {
     let running = Running::new();
     let token = running.shop.token(Role::User);
     let init = json!({"type": "connection_init"});
@@ -359,7 +359,7 @@ async fn operations_and_connections_are_bounded() {
 }
 
 #[tokio::test]
-async fn no_address_takes_the_places_of_all_others() {
+async fn one_client_address_cannot_take_all_connections() {
     let running = Running::with(|config| config.websocket.max_connections = 8);
     let from = async |address: &str| Client::open_with(&running, &[("x-forwarded-for", address)]).await;
     let mut greedy = Vec::new();
@@ -388,7 +388,7 @@ async fn no_address_takes_the_places_of_all_others() {
 }
 
 #[tokio::test]
-async fn strangers_do_not_get_in() {
+async fn a_foreign_origin_is_rejected() {
     let running = Running::new();
     let foreign = Client::open_with(&running, &[("origin", "https://evil.example")]).await;
     assert_eq!(foreign.err(), Some(403));

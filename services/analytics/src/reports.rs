@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_is_the_last_30_days_unless_told() {
+    fn the_range_defaults_to_the_last_30_days() {
         let today = day("2026-03-31");
         let range = |from: Option<&str>, to: Option<&str>| {
             range(&ReportQuery { from: from.map(day), to: to.map(day), limit: None }, today)

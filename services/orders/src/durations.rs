@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_orders_id_tells_its_age() {
+    fn the_age_of_an_order_is_derived_from_its_id() {
         let age = since(OrderId::new()).unwrap();
         assert!((0.0..5.0).contains(&age), "{age}");
         assert_eq!(since(OrderId(uuid::Uuid::new_v4())), None);

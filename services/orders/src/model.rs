@@ -465,7 +465,7 @@ mod tests {
     use crate::saga::next;
 
     #[test]
-    fn states_survive_their_columns() {
+    fn states_round_trip_through_their_columns() {
         let undoing = Undoing { owed: vec![Undo::Release, Undo::Reopen], asked: 3 };
         for state in [
             State::Pending,
@@ -488,7 +488,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_cancelled_is_what_the_saga_would_cancel() {
+    fn cancellable_statuses_match_the_saga() {
         for status in OrderStatus::ALL {
             let Some(state) = state_from(status.as_str(), None, &[], 0) else {
                 assert!(!is_cancellable(status), "{status} is being undone");
@@ -500,7 +500,7 @@ mod tests {
     }
 
     #[test]
-    fn an_undo_is_waited_for_longer_each_time() {
+    fn the_compensation_retry_delay_grows_with_each_attempt() {
         let config = OrdersConfig::default();
         let patience = |asked| {
             deadline(&State::Undoing(Ending::Failure, Undoing { owed: vec![Undo::Reopen], asked }), &config).unwrap()
@@ -510,7 +510,7 @@ mod tests {
     }
 
     #[test]
-    fn the_payment_gives_up_before_the_hold_does() {
+    fn the_payment_deadline_is_before_the_reservation_expiry() {
         let config = OrdersConfig::default();
         assert!(config.payment_deadline < Duration::from_secs(3600));
     }

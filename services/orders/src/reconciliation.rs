@@ -226,7 +226,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_order_that_goes_out_is_paid_and_one_that_is_undone_is_not() {
+    fn a_sold_order_must_be_paid_and_a_compensated_order_must_not() {
         use PaymentStatus::{Captured, Declined, PartiallyRefunded, Pending, Refunded};
         let captured = [
             (Captured, Kept::Something),

@@ -247,7 +247,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_page_from_before_a_change_is_not_the_one_after_it() {
+    async fn a_page_cached_before_a_change_is_not_used_after_it() {
         let cached = Cached::new(Backend::in_process());
         cached.backend.trust_for(Instant::now(), Duration::from_secs(60));
         let key = || ListKey::Categories(Vec::new(), PageQuery::first(20));

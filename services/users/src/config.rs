@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn defaults_are_the_contracts() {
+    fn defaults_match_the_specification() {
         let config = UsersConfig::from_env(&Env::map([("", "")])).unwrap();
         assert_eq!(config, UsersConfig::default());
         assert_eq!((config.bcrypt_cost, config.login_failures), (10, 10));
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cost_can_only_be_raised_and_nothing_is_without_bounds() {
+    fn the_bcrypt_cost_can_only_be_raised_and_every_setting_is_bounded() {
         assert_eq!(UsersConfig::from_env(&Env::map([("BCRYPT_COST", "12")])).unwrap().bcrypt_cost, 12);
         for (variable, value) in [
             ("BCRYPT_COST", "9"),

@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_password_is_its_own_and_no_other() {
+    async fn only_the_correct_password_verifies() {
         let hasher = hasher(UsersConfig::default());
         let hash = hasher.hash(None, Secret::new("correct horse")).await.unwrap();
         assert!(hasher.verify(None, Secret::new("correct horse"), Some(hash.clone())).await.unwrap());
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_longer_password_is_not_cut() {
+    async fn a_long_password_is_not_truncated() {
         let hasher = hasher(UsersConfig::default());
         let password = "x".repeat(72);
         let hash = hasher.hash(None, Secret::new(password.as_str())).await.unwrap();
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nobody_costs_as_much_as_somebody() {
+    async fn an_unknown_account_is_checked_against_a_full_cost_hash() {
         let hasher = Hasher::start(&UsersConfig::default());
         let parts: bcrypt::HashParts = hasher.nobody.parse().unwrap();
         assert_eq!(parts.get_cost(), 10);
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_a_cheaper_hash_is_outdated() {
+    async fn only_a_lower_cost_hash_is_outdated() {
         let hasher = hasher(UsersConfig::default());
         let hash = hasher.hash(None, Secret::new("correct horse")).await.unwrap();
         let dearer = Hasher::start(&UsersConfig { bcrypt_cost: 5, ..UsersConfig::default() });
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn more_than_the_queue_holds_is_refused_at_once() {
+    async fn a_full_queue_rejects_immediately() {
         let (stuck, _queue) = Hasher::idle(&UsersConfig { hashing_queue: 1, ..UsersConfig::default() });
         let mut first = Box::pin(stuck.verify(at(1), Secret::new("a"), None));
         assert_eq!(begun(&mut first), None, "nobody works on it");
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn whoever_floods_the_queue_leaves_room_and_waits_behind_everybody_else() {
+    async fn a_flooding_client_leaves_room_for_others_and_is_served_last() {
         let (stuck, mut queue) = Hasher::idle(&UsersConfig { hashing_queue: 8, ..UsersConfig::default() });
         let mut logins: Vec<_> =
             [1, 1, 1, 1, 1, 2].map(|number| Box::pin(stuck.verify(at(number), Secret::new("a"), None))).into();

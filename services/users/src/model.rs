@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn every_wrong_field_is_named() {
+    fn every_invalid_field_is_named() {
         let nothing = new_account(register("", " ", ""));
         assert_eq!(codes(nothing), ["email invalid", "username too_short", "password too_short"]);
         let malformed =
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn failures_are_counted_by_account_whatever_its_case_and_by_network() {
+    fn failures_are_counted_per_account_ignoring_case_and_per_network() {
         let at = |address: &str| Attempt::new("a@example.com", Some(address.parse().unwrap()));
         assert_eq!(Attempt::new("A@Example.com ", None), Attempt::new("a@example.com", None));
         assert_eq!(at("2001:db8::1"), at("2001:db8::ffff"));
@@ -237,7 +237,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_accepted_is_stored_as_given_and_fits_bcrypt(
+        fn accepted_input_is_stored_unchanged_and_fits_bcrypt(
             email in "[a-z0-9.]{1,20}@[a-z]{1,10}\\.[a-z]{2,3}", username in "\\PC{0,70}", password in "\\PC{0,80}"
         ) {
             if let Ok(account) = new_account(register(&email, &username, &password)) {

@@ -157,7 +157,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_works_until_its_time_and_for_the_account_it_was_made_for() {
+    fn a_reset_link_is_valid_for_one_account_until_it_expires() {
         let now = Utc::now();
         let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).unwrap();
         let account = |email: &str, hash: &str| Credentials {

@@ -132,7 +132,7 @@ fn table<F: Facts>(changes: Vec<F::Change>, sizes: &[usize]) -> Tally {
 
 proptest! {
     #[test]
-    fn figures_of_orders_are_the_same_however_the_events_came(
+    fn order_figures_do_not_depend_on_event_order_or_duplicates(
         (straight, shuffled) in told(life()), sizes in proptest::collection::vec(1_usize..4, 0..8)
     ) {
         let (straight, shuffled) = (table::<OrderFacts>(straight, &[]), table::<OrderFacts>(shuffled, &sizes));
@@ -140,7 +140,7 @@ proptest! {
     }
 
     #[test]
-    fn figures_of_carts_are_the_same_however_the_events_came(
+    fn cart_figures_do_not_depend_on_event_order_or_duplicates(
         (straight, shuffled) in told(cart_life()), sizes in proptest::collection::vec(1_usize..4, 0..8)
     ) {
         let (straight, shuffled) = (table::<CartFacts>(straight, &[]), table::<CartFacts>(shuffled, &sizes));
@@ -158,7 +158,7 @@ fn a_confirmed_order_is_a_sale() {
 }
 
 #[test]
-fn an_order_that_was_never_confirmed_sold_nothing_even_if_money_went_to_and_fro() {
+fn an_unconfirmed_order_is_not_a_sale_even_if_charged_and_refunded() {
     let changes = [OrderChange::CheckoutStarted(at(0)), OrderChange::Paid(at(2)), refund(2, 3, 2000)];
     let tally = known::<OrderFacts>(changes).figures(Tz::UTC);
     assert_eq!(of(ReportName::SalesPerDay, &tally), []);
@@ -217,7 +217,7 @@ fn product_revenue_is_after_discounts() {
 }
 
 #[test]
-fn a_failed_order_tells_why() {
+fn a_failed_order_is_reported_with_its_reason() {
     let changes = [OrderChange::Failed { code: "OUT_OF_STOCK".into() }, OrderChange::RolledBack(at(5))];
     let tally = known::<OrderFacts>(changes).figures(Tz::UTC);
     let dimension = of(ReportName::SagaOutcomes, &tally)[0].0.to_owned();
@@ -225,7 +225,7 @@ fn a_failed_order_tells_why() {
 }
 
 #[test]
-fn a_cart_is_left_until_it_is_cleared_or_checks_out() {
+fn a_cart_counts_as_abandoned_until_it_is_cleared_or_checked_out() {
     let left = |count: usize| {
         let tally = known::<CartFacts>(cart_life().into_iter().take(count)).figures(Tz::UTC);
         of(ReportName::AbandonedCarts, &tally).first().map(|row| row.3.clone())
@@ -236,7 +236,7 @@ fn a_cart_is_left_until_it_is_cleared_or_checks_out() {
 }
 
 #[test]
-fn a_cart_filled_without_end_stays_small_and_keeps_its_sum() {
+fn cart_facts_stay_bounded_and_keep_the_total_after_many_additions() {
     let filled = |version| CartChange::Filled { version, addition: Addition { at: at(version), value: eur(100) } };
     let facts = known::<CartFacts>((1..=1000).map(filled));
     assert!(serde_json::to_string(&facts).unwrap().len() < 20_000);

@@ -91,7 +91,7 @@ async fn figures_come_from_events_alone() {
 }
 
 #[tokio::test]
-async fn duplicates_and_disorder_change_nothing() {
+async fn duplicate_and_reordered_events_do_not_change_reports() {
     let (world, product) = (World::new().await, ProductId::new());
     let mut drafts = stories(product);
     drafts.extend(drafts.clone());
@@ -139,7 +139,7 @@ async fn rebuild(world: &World) -> usize {
 }
 
 #[tokio::test]
-async fn a_rebuilding_that_is_stopped_leaves_what_was_shown_and_nothing_else() {
+async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
     let (world, product) = (World::new().await, ProductId::new());
     let drafts = stories(product);
     let half = drafts.len() / 2;
@@ -179,7 +179,7 @@ async fn a_rebuilding_that_is_stopped_leaves_what_was_shown_and_nothing_else() {
 
 /// Counting the archive of a year would take longer than a statement may.
 #[tokio::test]
-async fn how_much_there_is_to_read_is_estimated() {
+async fn the_number_of_events_to_rebuild_from_is_estimated() {
     let world = World::new().await;
     let owner = world.db.owner().await;
     for (statistics, told) in [(-1, 0), (90_000_000, 90_000_000)] {
@@ -196,7 +196,7 @@ async fn how_much_there_is_to_read_is_estimated() {
 }
 
 #[tokio::test]
-async fn reports_can_be_built_again_while_what_was_given_up_is_being_removed() {
+async fn a_rebuild_can_start_while_an_aborted_one_is_being_cleaned_up() {
     let (world, product) = (World::new().await, ProductId::new());
     world.start();
     world.publish(&stories(product)).await;
@@ -233,7 +233,7 @@ async fn reports_can_be_built_again_while_what_was_given_up_is_being_removed() {
 }
 
 #[tokio::test]
-async fn all_that_was_archived_told_again_in_disorder_and_twice_makes_the_same_reports() {
+async fn replaying_the_archive_twice_out_of_order_gives_the_same_reports() {
     let (world, product) = (World::new().await, ProductId::new());
     world.start();
     world.publish(&stories(product)).await;
@@ -251,7 +251,7 @@ async fn all_that_was_archived_told_again_in_disorder_and_twice_makes_the_same_r
 }
 
 #[tokio::test]
-async fn reports_can_be_built_again_from_the_archive_while_events_come() {
+async fn reports_can_be_rebuilt_from_the_archive_while_events_arrive() {
     let (world, product) = (World::new().await, ProductId::new());
     let drafts = stories(product);
     let half = drafts.len() / 2;
@@ -270,7 +270,7 @@ async fn reports_can_be_built_again_from_the_archive_while_events_come() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_read_is_parked_alone() {
+async fn an_unreadable_event_is_dead_lettered_alone() {
     let (world, product) = (World::new().await, ProductId::new());
     let drafts = stories(product);
     let mut malformed = drafts[0].clone();
@@ -291,7 +291,7 @@ async fn what_cannot_be_read_is_parked_alone() {
 }
 
 #[tokio::test]
-async fn what_comes_back_or_is_taken_out_no_longer_counts() {
+async fn returned_refunds_and_removed_cart_items_no_longer_count() {
     let world = World::new().await;
     let (sold, left) = (Story::new(ProductId::new(), 1), Story::new(ProductId::new(), 1));
     let mut drafts = sold.refunded_twice();

@@ -118,7 +118,7 @@ fn step() -> impl Strategy<Value = Step> {
 
 proptest! {
     #[test]
-    fn sums_are_right_after_whatever_is_done(steps in prop::collection::vec(step(), 0..40)) {
+    fn totals_are_correct_after_any_sequence_of_changes(steps in prop::collection::vec(step(), 0..40)) {
         let mut cart = cart_of(&[]);
         for step in steps {
             let mut next = cart.clone();
@@ -196,7 +196,7 @@ proptest! {
 }
 
 #[test]
-fn carts_that_do_not_fit_together_are_not_merged() {
+fn incompatible_carts_are_not_merged() {
     let many = |from: u8, to: u8| cart_of(&(from..to).map(|number| (number, 100, 1)).collect::<Vec<_>>());
     assert_eq!(many(0, 60).merged_with(&many(50, 100)).unwrap().cart.items.len(), 100);
     assert_eq!(many(0, 60).merged_with(&many(60, 101)).unwrap_err().code, "cart_full");
@@ -208,7 +208,7 @@ fn carts_that_do_not_fit_together_are_not_merged() {
 }
 
 #[test]
-fn adding_more_shows_the_present_price() {
+fn adding_units_updates_the_line_to_the_current_price() {
     let mut cart = cart_of(&[(1, 500, 2)]);
     let item = cart.add(&product(1, 600), 1, &[]).unwrap();
     assert_eq!((item.quantity, item.unit_price.minor(), cart.cart.total.minor()), (3, 600, 1800));
@@ -227,14 +227,14 @@ fn a_line_takes_a_new_price_in_the_currency_of_its_cart() {
 }
 
 #[test]
-fn a_total_beyond_what_money_can_be_is_refused() {
+fn an_overflowing_total_is_rejected() {
     let mut cart = cart_of(&[]);
     let refused = cart.add(&product(1, Money::MAX_MINOR), 2, &[]).unwrap_err();
     assert_eq!(refused.code, "total_too_large");
 }
 
 #[test]
-fn each_state_has_its_answer_to_a_checkout() {
+fn the_checkout_result_depends_on_the_cart_status() {
     let user = UserId::new();
     let order = OrderId::new();
     let of = |status, order_id, user_id| {
@@ -258,7 +258,7 @@ fn each_state_has_its_answer_to_a_checkout() {
 }
 
 #[test]
-fn only_the_order_that_a_cart_is_becoming_can_change_it() {
+fn only_its_own_order_can_change_a_cart_in_checkout() {
     let (current, earlier) = (OrderId::new(), OrderId::new());
     for status in CartStatus::ALL {
         for order_id in [Some(current), Some(earlier), None] {
@@ -279,7 +279,7 @@ fn only_the_order_that_a_cart_is_becoming_can_change_it() {
 }
 
 #[test]
-fn the_address_is_stored_tidily() {
+fn the_address_is_normalised_before_it_is_stored() {
     let address = Address {
         full_name: " Ada ".to_owned(),
         company: None,

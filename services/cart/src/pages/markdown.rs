@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_runs_or_loads() {
+    fn rendered_markdown_runs_no_scripts_and_loads_no_resources() {
         let source = "<script>alert(1)</script>\n\n[a](javascript:alert(1)) ![b](/pictures/b.png) \
                       <b onclick=\"alert(1)\" style=\"color: red\">c</b> [d](/pages/terms)";
         let html = render(source).unwrap().html;

@@ -37,7 +37,7 @@ async fn a_checkout_fixes_the_order_and_freezes_the_cart() {
 }
 
 #[tokio::test]
-async fn twenty_parallel_checkouts_are_one_order() {
+async fn twenty_parallel_checkouts_create_one_order() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("1.00").await);
     let cart = shop.cart_with(&ada, product, 1).await;
@@ -54,7 +54,7 @@ async fn twenty_parallel_checkouts_are_one_order() {
 }
 
 #[tokio::test]
-async fn many_shoppers_at_once_get_each_their_own_answer() {
+async fn concurrent_shoppers_each_get_their_own_result() {
     let shop = Shop::open().await;
     let (eve, product) = (shop.shopper(), shop.product("1.00").await);
     let mut shoppers = Vec::new();
@@ -82,7 +82,7 @@ async fn many_shoppers_at_once_get_each_their_own_answer() {
 }
 
 #[tokio::test]
-async fn a_cart_that_somebody_holds_keeps_no_other_waiting() {
+async fn a_locked_cart_does_not_block_other_checkouts() {
     let shop = Shop::open().await;
     let (ada, bob, product) = (shop.shopper(), shop.shopper(), shop.product("1.00").await);
     let (held, free) = (shop.cart_with(&ada, product, 1).await, shop.cart_with(&bob, product, 1).await);
@@ -114,7 +114,7 @@ async fn a_cart_that_somebody_holds_keeps_no_other_waiting() {
 }
 
 #[tokio::test]
-async fn a_second_checkout_is_answered_with_the_first_whatever_it_says() {
+async fn a_second_checkout_returns_the_first_regardless_of_its_input() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("1.00").await);
     let cart = shop.cart_with(&ada, product, 1).await;
@@ -124,7 +124,7 @@ async fn a_second_checkout_is_answered_with_the_first_whatever_it_says() {
 }
 
 #[tokio::test]
-async fn nobody_orders_for_a_total_that_was_not_shown() {
+async fn checkout_is_rejected_if_the_expected_total_differs() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("10.00").await);
     let shown = shop.cart_with(&ada, product, 1).await;
@@ -173,7 +173,7 @@ async fn the_shopper_may_expect_the_old_or_the_lowered_total() {
 }
 
 #[tokio::test]
-async fn an_ownerless_cart_becomes_the_buyers() {
+async fn checkout_assigns_an_anonymous_cart_to_the_buyer() {
     let shop = Shop::open().await;
     let (ada, bob, nobody, product) = (shop.shopper(), shop.shopper(), shop.nobody(), shop.product("1.00").await);
     let cart = shop.cart_with(&nobody, product, 1).await;
@@ -186,7 +186,7 @@ async fn an_ownerless_cart_becomes_the_buyers() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_checked_out_is_refused_at_once() {
+async fn an_invalid_checkout_is_rejected_immediately() {
     let shop = Shop::open().await;
     let (ada, bob, product) = (shop.shopper(), shop.shopper(), shop.product("1.00").await);
     let empty = shop.carts.create(&ada).await.expect("created");

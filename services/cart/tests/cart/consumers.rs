@@ -94,7 +94,7 @@ async fn a_confirmed_order_makes_the_cart_ordered() {
 }
 
 #[tokio::test]
-async fn a_refused_order_gives_the_cart_back_for_another_try() {
+async fn a_rejected_order_reopens_the_cart() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, first) = begun(&shop, &ada).await;
@@ -124,7 +124,7 @@ async fn a_refused_order_gives_the_cart_back_for_another_try() {
 }
 
 #[tokio::test]
-async fn a_request_for_a_cart_that_is_gone_is_answered() {
+async fn a_reopen_request_for_a_deleted_cart_gets_a_reply() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, first) = begun(&shop, &ada).await;
@@ -154,7 +154,7 @@ async fn the_price_stays_until_an_order_is_refused() {
 }
 
 #[tokio::test]
-async fn a_price_told_after_the_refusal_it_caused_is_shown_too() {
+async fn a_price_event_that_arrives_after_the_rejection_it_caused_updates_the_cart() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
@@ -165,7 +165,7 @@ async fn a_price_told_after_the_refusal_it_caused_is_shown_too() {
 }
 
 #[tokio::test]
-async fn a_line_takes_a_new_price_when_it_is_told_to_and_once() {
+async fn a_line_takes_the_current_price_on_request_once_per_key() {
     let shop = Shop::open().await;
     let (http, ada, product) = (shop.over_http().await, shop.shopper(), shop.product("2.00").await);
     let line = shop.cart_with(&ada, product, 999).await.items[0].id;
@@ -192,7 +192,7 @@ fn repriced_after(back: &Cart, seconds: i64, product_id: ProductId, price: &str,
 }
 
 #[tokio::test]
-async fn a_price_that_caused_a_refusal_counts_however_late_it_is_told_and_a_later_price_does_not() {
+async fn a_late_price_event_applies_only_if_it_predates_the_reopening() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let owner = shop.testbed.owner().await;
@@ -224,7 +224,7 @@ async fn is_waiting(owner: &tokio_postgres::Client) -> bool {
 }
 
 #[tokio::test]
-async fn a_price_being_written_while_the_cart_comes_back_is_not_lost() {
+async fn a_price_written_while_the_cart_reopens_is_not_lost() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
@@ -249,7 +249,7 @@ async fn a_price_being_written_while_the_cart_comes_back_is_not_lost() {
 }
 
 #[tokio::test]
-async fn deleting_a_cart_locks_in_the_same_order_as_the_news_of_it() {
+async fn deleting_a_cart_takes_locks_in_the_same_order_as_its_event_handler() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
@@ -273,7 +273,7 @@ async fn deleting_a_cart_locks_in_the_same_order_as_the_news_of_it() {
 }
 
 #[tokio::test]
-async fn holds_are_mirrored_in_whatever_order_they_are_told() {
+async fn stock_reservations_are_mirrored_in_any_event_order() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (_, first) = begun(&shop, &ada).await;
@@ -297,7 +297,7 @@ async fn holds_are_mirrored_in_whatever_order_they_are_told() {
 }
 
 #[tokio::test]
-async fn one_batch_may_hold_news_of_many_orders() {
+async fn one_batch_may_contain_events_of_many_orders() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let product = shop.product("10.00").await;

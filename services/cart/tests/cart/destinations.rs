@@ -67,7 +67,7 @@ async fn a_checkout_costs_what_was_quoted_for_its_country() {
 }
 
 #[tokio::test]
-async fn a_shop_without_destinations_sends_everywhere_for_nothing() {
+async fn a_shop_without_zones_ships_everywhere_for_free() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let cart = cart_of(&shop, &ada, "9.00").await;
@@ -78,7 +78,7 @@ async fn a_shop_without_destinations_sends_everywhere_for_nothing() {
 }
 
 #[tokio::test]
-async fn nothing_is_sent_to_where_there_is_no_destination() {
+async fn checkout_is_rejected_for_a_country_without_a_zone() {
     let (shop, admin) = sending().await;
     let ada = shop.shopper();
     shop.carts.remove_destination(&admin, Region::Elsewhere, Currency::EUR).await.expect("removed");
@@ -121,7 +121,7 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
 }
 
 #[tokio::test]
-async fn nobody_pays_a_rate_that_was_not_shown() {
+async fn checkout_is_rejected_if_the_rate_changed_since_the_quote() {
     let (shop, admin) = sending().await;
     let ada = shop.shopper();
     let (earlier, cart) = (cart_of(&shop, &ada, "10.00").await, cart_of(&shop, &ada, "10.00").await);
@@ -135,7 +135,7 @@ async fn nobody_pays_a_rate_that_was_not_shown() {
 }
 
 #[tokio::test]
-async fn of_two_countries_at_once_each_order_pays_for_its_own() {
+async fn concurrent_checkouts_to_two_countries_each_pay_their_own_rate() {
     let (shop, _) = sending().await;
     for _ in 0..5 {
         let ada = shop.shopper();
@@ -150,7 +150,7 @@ async fn of_two_countries_at_once_each_order_pays_for_its_own() {
 }
 
 #[tokio::test]
-async fn admins_say_where_the_shop_sends_to_and_everybody_may_read_it() {
+async fn admins_manage_shipping_zones_and_anyone_can_read_them() {
     let (shop, admin) = sending().await;
     let (http, nobody) = (shop.over_http().await, shop.nobody());
     let keyed = with_key(&admin, "austria");

@@ -12,7 +12,7 @@ use service::Role;
 use crate::support::{Shop, checkout, created, eur, refusal, set, with_key};
 
 #[tokio::test]
-async fn adding_without_a_cart_makes_a_new_one_each_time() {
+async fn adding_without_a_cart_creates_a_new_one_each_time() {
     let shop = Shop::open().await;
     let (nobody, product) = (shop.nobody(), shop.product("12.99").await);
     let first = shop.cart_with(&nobody, product, 2).await;
@@ -71,7 +71,7 @@ async fn parallel_adds_to_one_cart_are_all_counted() {
 }
 
 #[tokio::test]
-async fn a_cart_holds_a_hundred_lines_and_one_currency() {
+async fn a_cart_is_limited_to_a_hundred_lines_and_one_currency() {
     let shop = Shop::open().await;
     let nobody = shop.nobody();
     let cart = shop.carts.create(&nobody).await.expect("created");
@@ -100,7 +100,7 @@ fn product_elsewhere(id: ProductId, price: &str) -> Product {
 }
 
 #[tokio::test]
-async fn an_unknown_product_is_asked_for_once_and_stock_is_never_looked_at() {
+async fn an_unknown_product_is_fetched_once_and_stock_is_not_checked() {
     let shop = Shop::open().await;
     let nobody = shop.nobody();
     let product = ProductId::new();
@@ -146,7 +146,7 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
 }
 
 #[tokio::test]
-async fn a_price_in_memory_that_is_no_longer_true_is_noticed() {
+async fn a_stale_cached_price_is_detected() {
     let shop = Shop::open().await;
     let (nobody, product) = (shop.nobody(), shop.product("5.00").await);
     shop.cart_with(&nobody, product, 1).await; // now it is in memory
@@ -158,7 +158,7 @@ async fn a_price_in_memory_that_is_no_longer_true_is_noticed() {
 }
 
 #[tokio::test]
-async fn lines_are_changed_and_taken_out() {
+async fn lines_can_be_updated_and_removed() {
     let shop = Shop::open().await;
     let (ada, product, other) = (shop.shopper(), shop.product("2.00").await, shop.product("5.00").await);
     let cart = shop.cart_with(&ada, product, 1).await;
@@ -182,7 +182,7 @@ async fn lines_are_changed_and_taken_out() {
 }
 
 #[tokio::test]
-async fn somebody_elses_cart_is_not_there_and_an_ownerless_one_is_everybodys() {
+async fn another_users_cart_is_not_found_and_an_anonymous_cart_is_open_to_anyone() {
     let shop = Shop::open().await;
     let (ada, bob, nobody, product) = (shop.shopper(), shop.shopper(), shop.nobody(), shop.product("2.00").await);
     let hers = shop.cart_with(&ada, product, 1).await;
@@ -214,7 +214,7 @@ async fn somebody_elses_cart_is_not_there_and_an_ownerless_one_is_everybodys() {
 }
 
 #[tokio::test]
-async fn an_ownerless_cart_becomes_the_callers_or_joins_the_latest_one() {
+async fn adopting_an_anonymous_cart_assigns_it_or_merges_it_into_the_latest() {
     let shop = Shop::open().await;
     let (ada, bob, nobody) = (shop.shopper(), shop.shopper(), shop.nobody());
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
@@ -245,7 +245,7 @@ async fn an_ownerless_cart_becomes_the_callers_or_joins_the_latest_one() {
 }
 
 #[tokio::test]
-async fn a_cart_that_came_back_joins_the_one_begun_meanwhile() {
+async fn adopting_an_older_cart_merges_it_into_the_latest() {
     let shop = Shop::open().await;
     let (ada, bob) = (shop.shopper(), shop.shopper());
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
@@ -264,7 +264,7 @@ async fn a_cart_that_came_back_joins_the_one_begun_meanwhile() {
 }
 
 #[tokio::test]
-async fn what_a_cart_is_worth_is_told_until_it_is_cleared() {
+async fn cart_events_report_the_total_until_the_cart_is_cleared() {
     let shop = Shop::open().await;
     let (nobody, product, other) = (shop.nobody(), shop.product("2.00").await, shop.product("5.00").await);
     let cart = shop.cart_with(&nobody, product, 1).await;
@@ -286,7 +286,7 @@ async fn what_a_cart_is_worth_is_told_until_it_is_cleared() {
 }
 
 #[tokio::test]
-async fn what_moves_from_one_cart_to_another_is_told_of_both() {
+async fn merging_publishes_events_for_both_carts() {
     let shop = Shop::open().await;
     let (ada, nobody, product, other) =
         (shop.shopper(), shop.nobody(), shop.product("2.00").await, shop.product("5.00").await);
@@ -307,7 +307,7 @@ async fn what_moves_from_one_cart_to_another_is_told_of_both() {
 }
 
 #[tokio::test]
-async fn a_key_makes_an_add_happen_once() {
+async fn adding_an_item_is_idempotent() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("2.00").await);
     let keyed = with_key(&ada, "add-1");
@@ -323,7 +323,7 @@ async fn a_key_makes_an_add_happen_once() {
 }
 
 #[tokio::test]
-async fn a_key_makes_every_change_of_a_cart_happen_once() {
+async fn every_cart_change_is_idempotent() {
     let shop = Shop::open().await;
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
     let http = shop.over_http().await;
@@ -355,7 +355,7 @@ async fn a_key_makes_every_change_of_a_cart_happen_once() {
 }
 
 #[tokio::test]
-async fn carts_left_alone_are_abandoned_and_come_back_when_touched() {
+async fn idle_carts_are_abandoned_and_reactivated_by_a_change() {
     let shop =
         Shop::open_with(CartConfig { abandoned_after: Duration::from_secs(3600), ..CartConfig::default() }).await;
     let (ada, product) = (shop.shopper(), shop.product("2.00").await);

@@ -25,7 +25,7 @@ async fn every_statement_fits_the_schema() {
 }
 
 #[tokio::test]
-async fn the_schema_has_what_the_service_needs_at_start() {
+async fn a_migrated_schema_passes_the_startup_check() {
     let shop = Shop::open().await;
     let migrations = cart::migrations().expect("well-formed");
     database::startup::check(&shop.database, &migrations, cart::TABLES).await.expect("complete");

@@ -26,7 +26,7 @@ fn reopen(begun: &CartCheckoutInitiated) -> ReopenRequested {
 }
 
 #[tokio::test]
-async fn a_decided_checkout_goes_with_the_cart_that_it_made_an_order_of() {
+async fn pruning_deletes_finished_checkouts_and_their_ordered_carts() {
     let shop = Shop::open_with(CartConfig { kept_days: 0, ..CartConfig::default() }).await;
     let (ada, product) = (shop.shopper(), shop.product("12.50").await);
     let open = shop.cart_with(&ada, product, 1).await;

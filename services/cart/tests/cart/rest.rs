@@ -7,7 +7,7 @@ use service::Role;
 use crate::support::{Shop, checkout, eur, refusal, set, with_key};
 
 #[tokio::test]
-async fn the_client_does_over_http_what_the_service_does() {
+async fn the_http_client_behaves_like_the_service() {
     let shop = Shop::open().await;
     let http = shop.over_http().await;
     let (ada, nobody, product) = (shop.shopper(), shop.nobody(), shop.product("2.50").await);
@@ -46,7 +46,7 @@ async fn the_client_does_over_http_what_the_service_does() {
 }
 
 #[tokio::test]
-async fn the_interface_describes_itself() {
+async fn the_openapi_document_is_complete() {
     let shop = Shop::open().await;
     let api = cart::router(std::sync::Arc::clone(&shop.carts)).into_openapi();
     let described: Vec<&str> = api.paths.paths.keys().map(String::as_str).collect();

@@ -33,14 +33,14 @@ fn run(inputs: &[Input]) -> (State, Vec<Command>) {
 }
 
 #[test]
-fn the_happy_path() {
+fn a_successful_order_passes_through_every_state() {
     let (state, commands) = run(&[Input::CheckoutInitiated, Input::StockReserved, Input::PaymentProcessed]);
     assert_eq!(state, State::Confirmed);
     assert_eq!(commands, [Command::Place, Command::RequestPayment, Command::Confirm]);
 }
 
 #[test]
-fn a_decline_is_undone_in_reverse_order() {
+fn a_declined_payment_is_compensated_in_reverse_order() {
     let (state, commands) = run(&[
         Input::CheckoutInitiated,
         Input::StockReserved,
@@ -70,14 +70,14 @@ fn a_cancelled_sale_leaves_the_cart_ordered() {
 }
 
 #[test]
-fn money_that_comes_after_cancellation_is_given_back() {
+fn a_payment_after_cancellation_is_refunded() {
     let (_, commands) =
         run(&[Input::CheckoutInitiated, Input::StockReserved, Input::Cancel, Input::Refunded, Input::PaymentProcessed]);
     assert_eq!(commands.iter().filter(|command| **command == Command::Ask(Undo::Refund)).count(), 2);
 }
 
 #[test]
-fn an_undo_asked_in_vain_is_stuck_and_can_be_resumed() {
+fn an_unacknowledged_compensation_gets_stuck_and_can_be_resumed() {
     let mut inputs = vec![Input::CheckoutInitiated, Input::StockRefused];
     inputs.extend([Input::Deadline; MAX_ASKED as usize]);
     let (state, _) = run(&inputs);
@@ -94,7 +94,7 @@ fn shipped_orders_cannot_be_cancelled() {
 }
 
 #[test]
-fn stock_and_money_are_undone_whenever_they_may_have_been_taken() {
+fn stock_and_payment_are_compensated_whenever_they_may_have_been_taken() {
     for (from, input, to, _) in reachable() {
         let fails = matches!(to, State::Undoing(..)) && !matches!(from, State::Undoing(..) | State::Stuck(..));
         if !fails {
@@ -111,7 +111,7 @@ fn stock_and_money_are_undone_whenever_they_may_have_been_taken() {
 }
 
 #[test]
-fn undos_never_run_forward_or_lose_one() {
+fn compensations_complete_in_order_and_none_is_skipped() {
     for (from, input, to, _) in reachable() {
         if let (State::Undoing(_, before), State::Undoing(_, after)) = (&from, &to) {
             assert!(before.owed.ends_with(&after.owed), "{from:?} + {input:?} -> {to:?}");
@@ -121,7 +121,7 @@ fn undos_never_run_forward_or_lose_one() {
 }
 
 #[test]
-fn every_waiting_state_has_a_way_out() {
+fn every_waiting_state_can_reach_a_resting_state() {
     let edges = reachable();
     for (state, ..) in &edges {
         let mut seen = HashSet::from([state.clone()]);
@@ -141,7 +141,7 @@ fn every_waiting_state_has_a_way_out() {
 
 /// The state diagram in the docs is generated from the code.
 #[test]
-fn the_diagram() {
+fn the_state_diagram_matches_its_snapshot() {
     let mut lines: Vec<String> = reachable()
         .into_iter()
         .filter(|(from, _, to, commands)| from != to || !commands.is_empty())
@@ -172,7 +172,7 @@ fn outcome(commands: &[Command]) -> String {
 
 proptest! {
     #[test]
-    fn repeating_a_message_asks_for_nothing_new(inputs in prop::collection::vec(prop::sample::select(Input::ALL.to_vec()), 0..20)) {
+    fn a_duplicate_adds_no_commands(inputs in prop::collection::vec(prop::sample::select(Input::ALL.to_vec()), 0..20)) {
         let mut state = State::Pending;
         for input in inputs {
             let Ok(transition) = next(&state, input) else { continue };

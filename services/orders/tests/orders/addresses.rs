@@ -19,7 +19,7 @@ async fn correct(shop: &Shop, caller: &Caller, it: &Checkout) -> Result<Order, E
 }
 
 #[tokio::test]
-async fn an_address_is_corrected_until_the_order_leaves_the_house() {
+async fn an_address_can_be_corrected_until_the_order_ships() {
     let shop = Shop::open().await;
     for status in OrderStatus::ALL {
         if status == OrderStatus::PaymentProcessed {
@@ -56,7 +56,7 @@ async fn holding(shop: &Shop, text: &str) -> Vec<&'static str> {
 }
 
 #[tokio::test]
-async fn what_was_wrong_is_kept_nowhere_and_what_is_right_no_longer_than_any_address() {
+async fn a_replaced_address_is_not_stored_and_the_new_one_is_erased_on_schedule() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
@@ -105,7 +105,7 @@ async fn a_billing_address_is_stored_corrected_and_erased() {
 }
 
 #[tokio::test]
-async fn a_correction_that_waited_for_a_shipment_comes_too_late() {
+async fn a_correction_blocked_by_a_concurrent_shipment_is_rejected() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let mut other = shop.test.owner().await;
@@ -126,7 +126,7 @@ async fn a_correction_that_waited_for_a_shipment_comes_too_late() {
 }
 
 #[tokio::test]
-async fn a_parcel_with_an_old_label_stays_here() {
+async fn shipping_with_an_outdated_address_fingerprint_is_rejected() {
     let shop = Shop::open().await;
     let http = shop.client().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
@@ -148,7 +148,7 @@ async fn a_parcel_with_an_old_label_stays_here() {
 }
 
 #[tokio::test]
-async fn an_address_is_checked_and_tidied_as_at_the_checkout() {
+async fn a_corrected_address_is_validated_and_normalised_as_at_checkout() {
     let shop = Shop::open().await;
     let http = shop.client().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
@@ -172,7 +172,7 @@ async fn an_address_is_checked_and_tidied_as_at_the_checkout() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_correction() {
+async fn correcting_an_address_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let keyed = with_key(&shop.user(it.0.user_id), "correct-1");
@@ -185,7 +185,7 @@ async fn one_key_is_one_correction() {
 }
 
 #[tokio::test]
-async fn the_trail_tells_who_corrected_somebody_elses_order() {
+async fn correcting_another_users_order_is_recorded_in_the_audit_log() {
     let shop = Shop::open().await;
     let (it, own) = (shop.order_in(OrderStatus::Confirmed).await, shop.order_in(OrderStatus::Confirmed).await);
     assert_eq!(refusal(correct(&shop, &shop.shopper(), &it).await), "order_not_found");

@@ -7,7 +7,7 @@ use testkit::eventually;
 use crate::support::{Checkout, SOON, Shop};
 
 #[tokio::test]
-async fn a_batch_means_what_its_messages_mean_one_by_one() {
+async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
     let shop = Shop::closed(OrdersConfig::default()).await;
     let orders: Vec<Checkout> = (0..60).map(|_| shop.cart()).collect();
     // Half of them were placed; of the others the request died.
@@ -74,7 +74,7 @@ async fn transactions(shop: &Shop) -> i64 {
 }
 
 #[tokio::test]
-async fn whoever_stores_the_same_orders_at_once_waits_in_no_circle() {
+async fn storing_the_same_orders_concurrently_does_not_deadlock() {
     let shop = Shop::closed(OrdersConfig::default()).await;
     let known = shop.cart();
     shop.place(&known).await;
@@ -107,7 +107,7 @@ async fn whoever_stores_the_same_orders_at_once_waits_in_no_circle() {
 }
 
 #[tokio::test]
-async fn a_checkout_and_its_undo_in_any_order_end_alike() {
+async fn checkout_and_compensation_events_in_reverse_order_give_the_same_result() {
     let shop = Shop::open().await;
     let it = shop.cart();
     let all = || vec![it.reopened(), it.released(), it.declined(), it.reserved(), it.initiated()];

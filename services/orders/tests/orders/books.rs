@@ -135,7 +135,7 @@ async fn a_cancelled_order_is_a_sale_only_together_with_its_refund() {
 }
 
 #[tokio::test]
-async fn pages_hold_each_entry_once() {
+async fn pages_contain_each_entry_once() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     refund_units(&shop, &it, 501).await;

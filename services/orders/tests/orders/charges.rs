@@ -18,7 +18,7 @@ fn amounts(order: &Order) -> [String; 5] {
 }
 
 #[tokio::test]
-async fn an_order_costs_the_same_whether_the_answer_or_the_event_stores_it() {
+async fn an_order_costs_the_same_whether_the_response_or_the_event_stores_it() {
     let shop = Shop::open().await;
     for (total, tax_total, included_tax) in [("31.99", "2.61", "0.00"), ("29.38", "0.00", "4.69")] {
         let expected = ["24.48", "4.90", tax_total, included_tax, total].map(str::to_owned);
@@ -37,7 +37,7 @@ async fn an_order_costs_the_same_whether_the_answer_or_the_event_stores_it() {
 }
 
 #[tokio::test]
-async fn an_order_stays_in_the_country_that_its_shipping_and_taxes_are_for() {
+async fn an_address_correction_cannot_change_the_country_that_was_charged_for() {
     let shop = Shop::open().await;
     let (it, free) = (charged(&shop, "29.38", "0.00", "4.69"), shop.cart());
     for (checkout, country, refused) in [(&it, "DE", true), (&it, "GB", false), (&free, "DE", false)] {

@@ -61,7 +61,7 @@ async fn whoever_hangs_up(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) 
 }
 
 #[tokio::test]
-async fn an_order_whose_shopper_hangs_up_at_any_await_is_whole_or_absent() {
+async fn a_client_disconnect_at_any_await_leaves_a_complete_order_or_none() {
     let shop = Shop::closed(OrdersConfig::default()).await;
     whoever_hangs_up(&shop, |it| shop.user(it.0.user_id)).await;
     whoever_hangs_up(&shop, |it| with_key(&shop.user(it.0.user_id), &it.id().to_string())).await;

@@ -8,7 +8,7 @@ use service::{Caller, Page, PageQuery};
 use crate::support::{Checkout, Shop, refusal, with_key};
 
 #[tokio::test]
-async fn first_who_then_whether_they_may_then_what() {
+async fn requests_are_authenticated_then_authorised_then_validated() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let (owner, stranger) = (shop.user(it.0.user_id), shop.shopper());
@@ -107,7 +107,7 @@ async fn an_order_is_found_by_its_ids_and_by_when_it_was_placed() {
 }
 
 #[tokio::test]
-async fn lists_are_ones_own_newest_first_by_status_and_in_pages() {
+async fn users_list_their_own_orders_newest_first_by_status_and_in_pages() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let mut orders = Vec::new();
@@ -175,7 +175,7 @@ fn body(checkout: &Checkout) -> Option<Value> {
 }
 
 #[tokio::test]
-async fn one_key_is_one_order_and_one_answer() {
+async fn placing_an_order_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.cart();
     let keyed = with_key(&shop.user(it.0.user_id), "checkout-1");
@@ -194,7 +194,7 @@ async fn one_key_is_one_order_and_one_answer() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_cancellation_and_one_answer() {
+async fn cancelling_an_order_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     let owner = shop.user(it.0.user_id);
@@ -223,7 +223,7 @@ async fn one_key_is_one_cancellation_and_one_answer() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_retry_of_a_saga_and_one_answer() {
+async fn retrying_a_saga_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Failed).await;
     let stick = "UPDATE orders.saga_states SET status = 'STUCK', expires_at = NULL WHERE order_id = $1";
@@ -252,7 +252,7 @@ async fn admins_find_sagas_by_any_of_their_ids() {
 }
 
 #[tokio::test]
-async fn timelines_of_several_orders_are_ones_own_and_an_admins_anybodys() {
+async fn users_read_only_their_own_timelines_and_admins_read_all() {
     let shop = Shop::open().await;
     let http = shop.client().await;
     let (first, second) =
@@ -276,7 +276,7 @@ async fn timelines_of_several_orders_are_ones_own_and_an_admins_anybodys() {
 }
 
 #[tokio::test]
-async fn the_client_does_over_http_what_the_service_does() {
+async fn the_http_client_behaves_like_the_service() {
     let shop = Shop::open().await;
     let (http, admin) = (shop.client().await, &shop.admin);
     let it = shop.cart();
@@ -316,7 +316,7 @@ async fn the_client_does_over_http_what_the_service_does() {
 }
 
 #[tokio::test]
-async fn the_interface_describes_itself() {
+async fn the_openapi_document_is_complete() {
     let shop = Shop::open().await;
     let api = orders::router(shop.orders.clone()).into_openapi();
     let described: Vec<&str> = api.paths.paths.keys().map(String::as_str).collect();

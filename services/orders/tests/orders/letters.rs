@@ -26,7 +26,7 @@ async fn letters(shop: &Shop, it: &Checkout) -> Vec<Email> {
 }
 
 #[tokio::test]
-async fn a_shopper_is_written_to_once_for_each_occasion() {
+async fn a_shopper_gets_one_email_per_order_event() {
     let shop = writing().await;
     for (status, written) in [
         (OrderStatus::InventoryReserved, &[][..]),
@@ -45,7 +45,7 @@ async fn a_shopper_is_written_to_once_for_each_occasion() {
 }
 
 #[tokio::test]
-async fn an_order_that_only_an_event_tells_of_keeps_its_shoppers_language() {
+async fn an_order_created_from_its_event_keeps_the_shoppers_language() {
     let shop = writing().await;
     let mut it = Checkout::new();
     it.0.language = Some(Language::German);
@@ -57,7 +57,7 @@ async fn an_order_that_only_an_event_tells_of_keeps_its_shoppers_language() {
 }
 
 #[tokio::test]
-async fn staff_hear_of_an_order_once_and_an_unpaid_order_expires_with_one_email() {
+async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_one_email() {
     let settings = CurrentShop::default();
     settings.set(shop_settings::Shop { notification_emails: vec!["staff@shop.test".to_owned()], ..Default::default() });
     let shop = Shop::watched(OrdersConfig { sends_email: true, shop: settings, ..OrdersConfig::default() }).await;
@@ -104,7 +104,7 @@ fn every_template_renders_its_examples() {
 }
 
 #[tokio::test]
-async fn a_shop_without_mail_records_no_letter() {
+async fn a_shop_without_mail_queues_no_email() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Shipped).await;
     assert!(letters(&shop, &it).await.is_empty());

@@ -442,7 +442,7 @@ fn no_interleaving_loses_money_stock_or_cart() {
 }
 
 #[test]
-fn every_state_settles_without_anybodys_help() {
+fn every_state_can_settle_without_manual_action() {
     let (states, lost) = explore(&SHOP);
     println!("{states} states");
     assert_eq!(lost, None);
@@ -469,7 +469,7 @@ fn go(to: State, command: Command) -> Result<Transition, Illegal> {
 
 /// The properties can fail: each of these mistakes breaks one.
 #[test]
-fn the_check_finds_mistakes() {
+fn the_model_check_detects_injected_bugs() {
     let mistakes: [(&str, Next); 9] = [
         (
             "a partly shipped order is cancelled",

@@ -9,7 +9,7 @@ use crate::support::{Checkout, SOON, Shop, refusal};
 
 /// Each move has a version of its own: projections drop what is not newer.
 #[tokio::test]
-async fn who_waited_for_a_saga_sees_the_version_that_the_other_wrote() {
+async fn a_writer_blocked_on_a_saga_sees_the_committed_version() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
     let mut other = shop.test.owner().await;
@@ -28,7 +28,7 @@ async fn who_waited_for_a_saga_sees_the_version_that_the_other_wrote() {
 }
 
 #[tokio::test]
-async fn an_operator_who_waited_for_the_shoppers_own_cancellation_did_nothing() {
+async fn a_staff_cancellation_that_loses_to_the_shoppers_is_not_audited() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let mut other = shop.test.owner().await;
@@ -96,7 +96,7 @@ async fn two_watchdogs_expire_every_saga_once() {
 }
 
 #[tokio::test]
-async fn of_a_shipment_and_a_cancellation_at_once_one_wins() {
+async fn only_one_of_a_concurrent_shipment_and_cancellation_succeeds() {
     let shop = Shop::open().await;
     for _ in 0..10 {
         let it = shop.order_in(OrderStatus::Confirmed).await;

@@ -29,7 +29,7 @@ async fn a_checkout_is_stored_once_as_pending() {
 }
 
 #[tokio::test]
-async fn parallel_checkouts_of_one_cart_are_one_order() {
+async fn parallel_checkouts_of_one_cart_create_one_order() {
     let shop = Shop::open().await;
     let checkout = shop.cart();
     let (placed, ()) = tokio::join!(
@@ -54,7 +54,7 @@ async fn the_event_creates_the_order_if_the_request_died() {
 }
 
 #[tokio::test]
-async fn the_carts_refusals_are_passed_on() {
+async fn errors_of_the_cart_service_are_passed_on() {
     let shop = Shop::open().await;
     let unknown = Checkout::new();
     let placed = shop.orders.place(&shop.shopper(), unknown.input()).await;
@@ -65,7 +65,7 @@ async fn the_carts_refusals_are_passed_on() {
 }
 
 #[tokio::test]
-async fn a_repetition_is_answered_while_the_cart_is_away() {
+async fn a_repeated_request_succeeds_while_the_cart_service_is_down() {
     let shop = Shop::open().await;
     let checkout = shop.cart();
     let owner = shop.user(checkout.0.user_id);
@@ -80,7 +80,7 @@ async fn a_repetition_is_answered_while_the_cart_is_away() {
 
 /// Otherwise the cart would check out, and its event place and charge an order of which the shopper was told that it failed.
 #[tokio::test]
-async fn the_key_of_another_request_checks_no_cart_out() {
+async fn a_reused_idempotency_key_is_rejected_before_the_cart_is_checked_out() {
     let shop = Shop::open().await;
     let (earlier, it) = (shop.cart(), shop.cart());
     let owner = with_key(&shop.user(earlier.0.user_id), "one for all");

@@ -7,7 +7,7 @@ use orders_client::{OrdersApi, ShipOrder};
 use crate::support::Shop;
 
 #[tokio::test]
-async fn orders_that_are_over_forget_where_they_went_and_nothing_else() {
+async fn finished_orders_lose_only_their_addresses() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     let over = [OrderStatus::Shipped, OrderStatus::Delivered, OrderStatus::Compensated, OrderStatus::Cancelled];
@@ -43,7 +43,7 @@ async fn orders_that_are_over_forget_where_they_went_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn young_orders_keep_their_addresses() {
+async fn recent_orders_keep_their_addresses() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Delivered).await;
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 0);

@@ -21,7 +21,7 @@ async fn aged(shop: &Shop, placed_days: i32, changed_days: i32) -> Vec<OrderId> 
 }
 
 #[tokio::test]
-async fn only_orders_that_are_old_and_over_are_deleted_and_each_is_told_once() {
+async fn only_old_finished_orders_are_deleted_with_one_event_each() {
     use OrderStatus::{Cancelled, Cancelling, Compensated, Confirmed, Delivered, Failed, Pending, Shipped};
     let shop = keeping_for_400_days().await;
     let mut over = Vec::new();
@@ -45,7 +45,7 @@ async fn only_orders_that_are_old_and_over_are_deleted_and_each_is_told_once() {
 }
 
 #[tokio::test]
-async fn an_order_whose_saga_takes_a_step_is_left_for_the_next_time() {
+async fn pruning_skips_an_order_with_a_locked_saga_or_a_pending_refund_check() {
     let shop = keeping_for_400_days().await;
     shop.order_in(OrderStatus::Shipped).await;
     let old = aged(&shop, 401, 401).await;
@@ -59,7 +59,7 @@ async fn an_order_whose_saga_takes_a_step_is_left_for_the_next_time() {
 }
 
 #[tokio::test]
-async fn a_checkout_whose_order_may_have_been_deleted_makes_no_new_one() {
+async fn a_checkout_older_than_the_retention_period_creates_no_order() {
     let shop = Shop::open().await;
     let (mut late, mut too_late) = (Checkout::new(), Checkout::new());
     late.0.order_id = OrderId(id_of_days_ago(300));
@@ -74,7 +74,7 @@ async fn a_checkout_whose_order_may_have_been_deleted_makes_no_new_one() {
 }
 
 #[tokio::test]
-async fn orders_are_kept_for_ever_unless_the_shop_says_otherwise() {
+async fn orders_are_kept_forever_by_default() {
     let shop = Shop::open().await;
     shop.order_in(OrderStatus::Delivered).await;
     assert_eq!(shop.orders.prune(aged(&shop, 10_000, 10_000).await).await.unwrap(), 0);

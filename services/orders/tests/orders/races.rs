@@ -48,7 +48,7 @@ async fn pay_clearly(shop: &Shop, late: &[Checkout], in_time: &[Checkout]) {
 
 /// The hold's end is the saga's deadline: whichever comes first decides, and the other is heard and changes nothing.
 #[tokio::test]
-async fn a_payment_that_meets_its_deadline_a_thousand_times_is_kept_or_given_back() {
+async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
     // Nobody answers, and nobody asks again.
     let hour = Duration::from_secs(3600);
     let config = OrdersConfig { undo_patience: hour, undo_patience_max: hour, ..OrdersConfig::default() };

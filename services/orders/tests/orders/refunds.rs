@@ -264,7 +264,7 @@ async fn the_units_of_a_failed_refund_are_refunded_again_but_restocked_once() {
 }
 
 #[tokio::test]
-async fn the_worker_repeats_unanswered_requests_until_both_services_have_answered() {
+async fn the_worker_repeats_requests_until_both_services_have_replied() {
     let sale = Fixture::discounted().await;
     sale.refund(RefundOrderItems { restock: true, ..sale.input(&[1]) }).await;
     for expected in [1, 1, 1, 2] {

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::support::{Checkout, Shop};
 
 #[tokio::test]
-async fn a_sale_step_by_step() {
+async fn a_successful_order_passes_through_every_state() {
     let shop = Shop::open().await;
     let it = shop.cart();
     shop.place(&it).await;
@@ -38,7 +38,7 @@ async fn a_sale_step_by_step() {
 }
 
 #[tokio::test]
-async fn the_timeline_tells_the_story_across_services() {
+async fn the_timeline_lists_events_of_all_services() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Compensated).await;
     let timeline = shop.orders.timeline(&shop.user(it.0.user_id), it.id()).await.unwrap();
@@ -62,7 +62,7 @@ async fn the_timeline_tells_the_story_across_services() {
 }
 
 #[tokio::test]
-async fn a_clock_that_is_slow_elsewhere_does_not_turn_the_story_round() {
+async fn clock_skew_between_services_does_not_reorder_the_timeline() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     let mut reserved = it.reserved();
@@ -75,7 +75,7 @@ async fn a_clock_that_is_slow_elsewhere_does_not_turn_the_story_round() {
 }
 
 #[tokio::test]
-async fn a_decline_is_undone_in_reverse_order() {
+async fn a_declined_payment_is_compensated_in_reverse_order() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Failed).await;
     let order = shop.order(&it).await;
@@ -102,7 +102,7 @@ async fn a_decline_is_undone_in_reverse_order() {
 }
 
 #[tokio::test]
-async fn refused_stock_gives_the_cart_back_and_says_why() {
+async fn a_failed_reservation_reopens_the_cart_and_reports_the_reason() {
     let shop = Shop::open().await;
     for (refusal, code, word) in [
         (StockRefusal::OutOfStock, "OUT_OF_STOCK", "not enough in stock"),
@@ -122,7 +122,7 @@ async fn refused_stock_gives_the_cart_back_and_says_why() {
 }
 
 #[tokio::test]
-async fn a_hundred_copies_of_every_event_change_nothing() {
+async fn a_hundred_duplicates_of_every_event_change_nothing() {
     let shop = Shop::open().await;
     let it = shop.cart();
     shop.place(&it).await;
@@ -149,7 +149,7 @@ async fn a_hundred_copies_of_every_event_change_nothing() {
 }
 
 #[tokio::test]
-async fn answers_given_again_under_a_new_id_change_nothing() {
+async fn replies_repeated_under_a_new_event_id_change_nothing() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let order = shop.order(&it).await;
@@ -160,7 +160,7 @@ async fn answers_given_again_under_a_new_id_change_nothing() {
 }
 
 #[tokio::test]
-async fn who_waits_for_money_reads_that_it_came_back_to_the_shop() {
+async fn a_returned_refund_appears_in_the_customers_timeline() {
     let shop = Shop::open().await;
     for status in [OrderStatus::Delivered, OrderStatus::Cancelled] {
         let it = shop.order_in(status).await;
@@ -174,7 +174,7 @@ async fn who_waits_for_money_reads_that_it_came_back_to_the_shop() {
 }
 
 #[tokio::test]
-async fn a_cart_that_came_back_becomes_another_order() {
+async fn a_reopened_cart_can_become_another_order() {
     let shop = Shop::open().await;
     let first = shop.order_in(OrderStatus::Compensated).await;
     let again = Checkout(events::CartCheckoutInitiated {

@@ -20,7 +20,7 @@ async fn ship(shop: &Shop, caller: &Caller, it: &Checkout, number: &str) -> Resu
 }
 
 #[tokio::test]
-async fn who_ordered_can_track_the_parcel_and_a_number_is_corrected_on_its_way() {
+async fn the_customer_sees_the_tracking_number_and_staff_can_correct_it() {
     let shop = Shop::open().await;
     let (admin, it) = (&shop.admin, shop.order_in(OrderStatus::Confirmed).await);
     let shipped = ship(&shop, admin, &it, "1Z-WRONG").await.unwrap();
@@ -50,7 +50,7 @@ async fn who_ordered_can_track_the_parcel_and_a_number_is_corrected_on_its_way()
 }
 
 #[tokio::test]
-async fn an_order_is_shipped_without_a_body_and_not_with_a_wrong_one() {
+async fn shipping_accepts_an_empty_body_and_rejects_an_invalid_one() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let path = format!("/orders/{}/ship", it.id());
@@ -72,7 +72,7 @@ async fn an_order_is_shipped_without_a_body_and_not_with_a_wrong_one() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_tracking_number() {
+async fn setting_a_tracking_number_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let keyed = with_key(&shop.admin, "ship-1");
@@ -84,7 +84,7 @@ async fn one_key_is_one_tracking_number() {
 }
 
 #[tokio::test]
-async fn a_shipment_by_the_release_before_is_answered_again() {
+async fn a_shipment_response_stored_by_the_previous_release_is_replayed() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Shipped).await;
     let (keyed, route) = (with_key(&shop.admin, "ship-1"), "POST /orders/{id}/ship");
@@ -96,7 +96,7 @@ async fn a_shipment_by_the_release_before_is_answered_again() {
 }
 
 #[tokio::test]
-async fn a_parcel_is_forgotten_with_the_address_it_went_to() {
+async fn tracking_is_erased_with_the_address() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::Confirmed).await;

@@ -6,7 +6,7 @@ use testkit::eventually;
 use crate::support::{Checkout, SOON, Shop};
 
 #[tokio::test]
-async fn a_late_payment_is_asked_back_once_more() {
+async fn a_late_payment_triggers_another_refund_request() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Cancelled).await;
     shop.tell(vec![it.processed()]).await;
@@ -25,7 +25,7 @@ async fn a_late_payment_is_asked_back_once_more() {
 
 /// The database fell back to before the cancellation, and the others say again what they answered.
 #[tokio::test]
-async fn a_sale_that_has_forgotten_its_cancellation_is_cancelled_again() {
+async fn a_confirmed_order_whose_stock_is_released_is_cancelled_again() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     shop.tell(vec![it.refunded()]).await;
@@ -41,7 +41,7 @@ async fn a_sale_that_has_forgotten_its_cancellation_is_cancelled_again() {
 }
 
 #[tokio::test]
-async fn a_partial_refund_is_no_refund() {
+async fn a_partial_refund_does_not_complete_the_refund_compensation() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Cancelling).await;
     shop.tell(vec![it.partly_refunded()]).await;
@@ -51,7 +51,7 @@ async fn a_partial_refund_is_no_refund() {
 }
 
 #[tokio::test]
-async fn news_of_a_hold_after_its_end_is_no_hold() {
+async fn a_reservation_event_after_the_release_is_ignored() {
     let shop = Shop::open().await;
     // In two batches, and in one.
     for together in [true, false] {
@@ -70,7 +70,7 @@ async fn news_of_a_hold_after_its_end_is_no_hold() {
 }
 
 #[tokio::test]
-async fn news_of_a_hold_during_the_undo_is_a_hold_until_it_is_released() {
+async fn a_reservation_event_during_compensation_counts_until_the_release() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     shop.cancel(&it, None).await.unwrap();
@@ -97,7 +97,7 @@ async fn delayed(shop: &Shop, attempts: i64) {
 }
 
 #[tokio::test]
-async fn an_event_of_an_unknown_order_is_retried_then_parked_and_takes_nobody_along() {
+async fn an_event_of_an_unknown_order_is_retried_then_dead_lettered_alone() {
     let shop = Shop::open().await;
     let (stranger, it) = (Checkout::new(), shop.order_in(OrderStatus::CartValidated).await);
     let orphan = stranger.reserved();
@@ -133,7 +133,7 @@ async fn an_event_that_came_before_its_order_waits_for_it() {
 }
 
 #[tokio::test]
-async fn poison_is_parked_alone() {
+async fn a_poison_message_is_dead_lettered_alone() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     let mutilated = |change: fn(&mut serde_json::Value)| {

@@ -20,7 +20,7 @@ async fn wait_for(shop: &Shop, it: &Checkout, status: &str) {
 }
 
 #[tokio::test]
-async fn whoever_waits_too_long_fails_and_undoes_what_may_have_been_done() {
+async fn an_expired_deadline_fails_the_order_and_compensates_possible_effects() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     for (status, owed) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
@@ -58,7 +58,7 @@ async fn deadlines_come_from_the_configuration() {
 
 /// After an outage: what waits in the queues may be the answer.
 #[tokio::test]
-async fn a_deadline_counts_once_answers_have_come_in_for_a_while() {
+async fn deadlines_are_enforced_only_after_the_startup_grace_period() {
     const HEARING: Duration = Duration::from_millis(500);
     let config =
         OrdersConfig { watch_interval: Duration::from_millis(10), hearing_time: HEARING, ..OrdersConfig::default() };
@@ -73,7 +73,7 @@ async fn a_deadline_counts_once_answers_have_come_in_for_a_while() {
 }
 
 #[tokio::test]
-async fn who_rests_has_no_deadline() {
+async fn resting_states_have_no_deadline() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     use OrderStatus::{Cancelled, Compensated, Confirmed, Delivered, Shipped};
     for status in [Confirmed, Shipped, Delivered, Compensated, Cancelled] {
@@ -83,7 +83,7 @@ async fn who_rests_has_no_deadline() {
 }
 
 #[tokio::test]
-async fn an_undo_is_asked_for_again_with_doubled_patience_then_it_is_stuck_and_can_be_resumed() {
+async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resumed() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     let it = shop.order_in(OrderStatus::Failed).await;
     let mut patience = Vec::new();
@@ -121,7 +121,7 @@ async fn an_undo_is_asked_for_again_with_doubled_patience_then_it_is_stuck_and_c
 }
 
 #[tokio::test]
-async fn a_stuck_saga_takes_a_late_answer() {
+async fn a_stuck_saga_accepts_a_late_reply() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     let it = shop.order_in(OrderStatus::Cancelling).await;
     let jump = "UPDATE orders.saga_states SET asked = $2, expires_at = now() WHERE order_id = $1";
@@ -134,7 +134,7 @@ async fn a_stuck_saga_takes_a_late_answer() {
 }
 
 #[tokio::test]
-async fn a_saga_that_cannot_be_read_keeps_no_other_from_its_deadline() {
+async fn an_unreadable_saga_does_not_block_the_deadlines_of_others() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     let (broken, garbled) = (shop.order_in(OrderStatus::Failed).await, shop.order_in(OrderStatus::Pending).await);
     let sound = shop.order_in(OrderStatus::CartValidated).await;

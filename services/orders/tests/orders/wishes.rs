@@ -6,7 +6,7 @@ use orders_client::{CancelOrder, OrdersApi, ShipOrder};
 use crate::support::{Shop, refusal, with_key};
 
 #[tokio::test]
-async fn who_cancels_undoes_what_was_done_so_far() {
+async fn cancelling_compensates_the_completed_steps() {
     let shop = Shop::open().await;
     for (status, owed) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
@@ -41,7 +41,7 @@ async fn who_cancels_undoes_what_was_done_so_far() {
 }
 
 #[tokio::test]
-async fn what_failed_or_left_the_house_cannot_be_cancelled() {
+async fn failed_and_shipped_orders_cannot_be_cancelled() {
     let shop = Shop::open().await;
     for status in [OrderStatus::Failed, OrderStatus::Compensated, OrderStatus::Shipped, OrderStatus::Delivered] {
         let it = shop.order_in(status).await;
@@ -52,7 +52,7 @@ async fn what_failed_or_left_the_house_cannot_be_cancelled() {
 }
 
 #[tokio::test]
-async fn only_the_confirmed_is_shipped_and_only_the_shipped_delivered() {
+async fn only_confirmed_orders_ship_and_only_shipped_orders_are_delivered() {
     let shop = Shop::open().await;
     let admin = &shop.admin;
     for status in OrderStatus::ALL {
@@ -81,7 +81,7 @@ async fn only_the_confirmed_is_shipped_and_only_the_shipped_delivered() {
 }
 
 #[tokio::test]
-async fn what_operators_do_to_orders_stands_in_the_trail() {
+async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
     let shop = Shop::open().await;
     let (sent, returned, own) = (
         shop.order_in(OrderStatus::Confirmed).await,
@@ -122,7 +122,7 @@ async fn what_operators_do_to_orders_stands_in_the_trail() {
 }
 
 #[tokio::test]
-async fn ordinary_people_neither_ship_nor_deliver_nor_see_sagas() {
+async fn customers_cannot_ship_deliver_or_read_sagas() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let owner = shop.user(it.0.user_id);
@@ -134,7 +134,7 @@ async fn ordinary_people_neither_ship_nor_deliver_nor_see_sagas() {
 }
 
 #[tokio::test]
-async fn somebody_elses_order_does_not_exist_but_for_admins() {
+async fn another_users_order_is_not_found_except_for_admins() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     let (owner, stranger) = (shop.user(it.0.user_id), shop.shopper());
@@ -148,7 +148,7 @@ async fn somebody_elses_order_does_not_exist_but_for_admins() {
 }
 
 #[tokio::test]
-async fn one_key_is_one_shipment() {
+async fn shipping_an_order_is_idempotent() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let keyed = with_key(&shop.admin, "ship-1");
@@ -163,7 +163,7 @@ async fn one_key_is_one_shipment() {
 }
 
 #[tokio::test]
-async fn a_reason_is_not_a_novel() {
+async fn an_overlong_reason_is_rejected() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Pending).await;
     let error = shop.cancel(&it, Some(&"x".repeat(501))).await.unwrap_err();

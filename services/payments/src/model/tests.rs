@@ -65,7 +65,7 @@ fn an_unknown_outcome_is_never_a_failure() {
 }
 
 #[test]
-fn what_is_settled_stays_settled() {
+fn a_settled_payment_never_changes_its_outcome() {
     for status in PaymentStatus::ALL {
         for said in [captured(), declined(), voided(), lost()] {
             let mut before = payment(status, 0);
@@ -82,7 +82,7 @@ fn what_is_settled_stays_settled() {
 }
 
 #[test]
-fn a_capture_is_told_unless_the_order_wants_its_money_back() {
+fn a_capture_is_published_unless_the_order_requested_a_refund() {
     let mut wanted = payment(PaymentStatus::Pending, 0);
     assert_eq!(wanted.settle(&captured()), Verdict::Settle(PaymentStatus::Captured, Answer::Processed));
     assert_eq!((wanted.version, wanted.bill.unwrap().captured), (1, euro(1000)));
@@ -95,7 +95,7 @@ fn a_capture_is_told_unless_the_order_wants_its_money_back() {
 }
 
 #[test]
-fn a_payment_called_off_before_its_charge_has_nothing_to_give_back() {
+fn a_payment_cancelled_before_its_charge_has_nothing_to_refund() {
     let mut unwanted = payment(PaymentStatus::Pending, 0);
     wants_refund(&mut unwanted);
     assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the truth first");
@@ -105,7 +105,7 @@ fn a_payment_called_off_before_its_charge_has_nothing_to_give_back() {
 }
 
 #[test]
-fn a_settled_payment_is_answered_again_alike() {
+fn a_settled_payment_repeats_the_same_reply() {
     let mut paid = payment(PaymentStatus::Pending, 0);
     assert_eq!(paid.repeated_reply(), None, "its answer is on the way");
     paid.settle(&captured());
@@ -117,7 +117,7 @@ fn a_settled_payment_is_answered_again_alike() {
 }
 
 #[test]
-fn nothing_is_refunded_that_was_not_captured() {
+fn only_captured_money_can_be_refunded() {
     use PaymentStatus as S;
     for status in [S::Pending, S::Authorized, S::Declined, S::Failed] {
         assert_eq!(payment(status, 0).refund_some(None), Err(RefundRefusal::NotCaptured), "{status:?}");
@@ -131,7 +131,7 @@ fn nothing_is_refunded_that_was_not_captured() {
 }
 
 #[test]
-fn a_refused_refund_gives_its_promise_back() {
+fn a_rejected_refund_makes_its_amount_refundable_again() {
     let mut paid = payment(PaymentStatus::Captured, 1000);
     let amount = paid.refund_some(Some(euro(700))).unwrap();
     let mut refund = refund_of(&paid, amount);
@@ -142,7 +142,7 @@ fn a_refused_refund_gives_its_promise_back() {
 }
 
 #[test]
-fn questions_come_again_ever_more_slowly() {
+fn the_retry_delay_grows_with_each_attempt() {
     let waits: Vec<u128> = (1..=7).map(|attempts| ask_again_after(attempts).as_millis()).collect();
     assert_eq!(waits, [500, 1000, 2000, 4000, 5000, 5000, 5000]);
     assert_eq!(ask_again_after(100), Duration::from_secs(5));
@@ -172,7 +172,7 @@ fn step() -> impl Strategy<Value = Step> {
 proptest! {
     /// For any sequence of inputs, the amounts stay consistent and a settled outcome never changes.
     #[test]
-    fn money_adds_up(steps in prop::collection::vec(step(), 0..40)) {
+    fn amounts_stay_consistent_for_any_sequence_of_inputs(steps in prop::collection::vec(step(), 0..40)) {
         let mut payment = payment(PaymentStatus::Pending, 0);
         let mut refunds: Vec<Refund> = Vec::new();
         let mut processed = 0;

@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stripe_cannot_take_exactly_is_not_rounded() {
+    fn an_amount_that_stripe_cannot_represent_is_not_rounded() {
         for (amount, currency) in [("5.124", "KWD"), ("10.50", "MGA"), ("5", "UGX")] {
             assert_eq!(units(amount, currency), None, "{amount} {currency}");
         }

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_alone_is_enough_and_says_whose_money_moves() {
+    fn the_secret_key_alone_configures_stripe_and_selects_the_mode() {
         assert_eq!(read(&[]), Ok(None));
         for (key, mode) in [
             ("sk_test_of_nobody", StripeMode::Test),
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_go_together_is_refused_by_name_and_without_its_value() {
+    fn inconsistent_settings_are_rejected_by_name_without_their_values() {
         let (test, live) = ((SECRET_KEY, "sk_test_s3cret"), (SECRET_KEY, "sk_live_s3cret"));
         for (variables, named) in [
             (vec![(SECRET_KEY, "pk_test_s3cret")], SECRET_KEY),

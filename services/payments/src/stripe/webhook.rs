@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_is_that_of_body_time_and_secret() {
+    fn the_signature_covers_body_timestamp_and_secret() {
         let right = signature("whsec_1", NOW, BODY);
         // Computed with another implementation.
         assert_eq!(right, "33feb488ab75482cb095d967a391ec9e5968be64bbe240ef9da78bb3c935e864");
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn while_a_secret_is_replaced_either_signature_counts() {
+    fn either_signature_is_accepted_during_secret_rotation() {
         let (old, new) = (signature("whsec_old", NOW, BODY), signature("whsec_new", NOW, BODY));
         let header = format!("t={NOW},v1={old},v1=nonsense,v1={new},v0=x");
         for known in ["whsec_old", "whsec_new"] {
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_signed_more_than_five_minutes_ago_or_ahead_is_stale() {
+    fn a_timestamp_more_than_five_minutes_off_is_rejected() {
         let header = format!("t={NOW},v1={}", signature("whsec_1", NOW, BODY));
         for (now, expected) in [
             (NOW + 300, Ok(())),
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_header_without_time_or_signature_proves_nothing() {
+    fn a_header_without_timestamp_or_signature_is_rejected() {
         for header in ["", "v1=00", "t=,v1=00", "t=soon,v1=00", "t=-1,v1=00", "nonsense"] {
             assert_eq!(verify(&secret("whsec_1"), header, BODY, NOW), Err(Untrusted::Unsigned), "{header}");
         }
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_has_our_ids_is_about_us() {
+    fn only_events_about_the_shops_payments_have_a_subject() {
         let (payment, refund) = (PaymentId::new(), RefundId::new());
         let of_payment = format!(r#"{{"data": {{"object": {{"metadata": {{"payment_id": "{payment}"}}}}}}}}"#);
         assert_eq!(subject(of_payment.as_bytes()), Subject { payment: Some(payment), ..Subject::default() });

@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn each_method_answers_as_it_promises() {
+    fn each_test_method_has_its_documented_outcome() {
         let captured = |answer| matches!(answer, Ok(ChargeOutcome::Captured { .. }));
         assert!(captured(answer("pm_card_visa", Status::Captured, 1)));
         assert!(captured(answer("pm_test_slow", Status::Captured, 1)));

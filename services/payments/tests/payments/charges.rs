@@ -16,7 +16,7 @@ fn captured(calls: i32) -> Vec<(String, i32)> {
 }
 
 #[tokio::test]
-async fn a_good_card_is_charged_once_and_the_order_is_told() {
+async fn a_valid_card_is_charged_once_and_the_result_is_published() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "12.99");
     let request = order.payment_requested();
@@ -36,7 +36,7 @@ async fn a_good_card_is_charged_once_and_the_order_is_told() {
 }
 
 #[tokio::test]
-async fn a_declined_card_and_an_unknown_method_fail_with_a_sentence_for_the_shopper() {
+async fn a_declined_card_and_an_unknown_method_fail_with_a_message_for_the_shopper() {
     let shop = Shop::open().await;
     for (method, code) in
         [("pm_card_chargeDeclined", "PAYMENT_DECLINED"), ("pm_card_of_mars", "INVALID_PAYMENT_METHOD")]
@@ -54,7 +54,7 @@ async fn a_declined_card_and_an_unknown_method_fail_with_a_sentence_for_the_shop
 
 /// Nobody took messages for longer than an order waits.
 #[tokio::test]
-async fn an_order_that_has_given_up_is_not_charged() {
+async fn an_order_past_its_deadline_is_not_charged() {
     let shop = Shop::open().await;
     let due_at = chrono::Utc::now() - Duration::from_secs(120);
     let late = Order { due_at, ..Order::new("pm_card_visa", "5.00") };
@@ -71,7 +71,7 @@ async fn an_order_that_has_given_up_is_not_charged() {
 
 /// Nobody asked the provider for longer than an order waits.
 #[tokio::test]
-async fn an_order_that_gave_up_meanwhile_is_not_charged_but_hears_of_a_charge_that_had_happened() {
+async fn an_order_that_expires_while_pending_is_not_charged_but_an_earlier_charge_is_published() {
     let shop = Shop::open().await;
     let due_at = chrono::Utc::now() - Duration::from_secs(120);
     let [uncharged, charged] = [(); 2].map(|()| Order { due_at, ..Order::new("pm_card_visa", "6.00") });
@@ -90,7 +90,7 @@ async fn an_order_that_gave_up_meanwhile_is_not_charged_but_hears_of_a_charge_th
 
 /// Its database fell back by some seconds, and the events of the last minutes were sent again.
 #[tokio::test]
-async fn a_payment_that_was_forgotten_is_asked_for_again_and_charged_once() {
+async fn a_payment_lost_by_the_database_is_requested_again_and_charged_once() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "8.00");
     shop.request(&order).await;
@@ -103,7 +103,7 @@ async fn a_payment_that_was_forgotten_is_asked_for_again_and_charged_once() {
 }
 
 #[tokio::test]
-async fn a_slow_a_lost_and_a_faulty_answer_end_in_one_charge() {
+async fn slow_lost_and_failed_responses_each_end_in_one_charge() {
     let shop = Shop::open().await;
     for (method, calls) in [("pm_test_slow", 1), ("pm_test_timeout", 2), ("pm_test_error", 3)] {
         let order = Order::new(method, "7.50");
@@ -116,7 +116,7 @@ async fn a_slow_a_lost_and_a_faulty_answer_end_in_one_charge() {
 }
 
 #[tokio::test]
-async fn nothing_to_pay_is_paid_without_the_provider() {
+async fn a_zero_total_is_paid_without_the_provider() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "0.00");
     shop.request(&order).await;
@@ -126,7 +126,7 @@ async fn nothing_to_pay_is_paid_without_the_provider() {
 }
 
 #[tokio::test]
-async fn an_order_that_asks_again_is_answered_again_and_charged_once() {
+async fn a_repeated_payment_request_gets_a_new_reply_and_no_second_charge() {
     let shop = Shop::open().await;
     let paid = Order::new("pm_card_visa", "3.00");
     let refused = Order::new("pm_card_chargeDeclined", "3.00");
@@ -175,7 +175,7 @@ async fn two_hundred_orders_through_two_slots_are_each_charged_once() {
 }
 
 #[tokio::test]
-async fn a_poisoned_message_is_parked_alone() {
+async fn a_poison_message_is_dead_lettered_alone() {
     let shop = Shop::open().await;
     let healthy: Vec<Order> = (0..5).map(|_| Order::new("pm_card_visa", "1.00")).collect();
     let poison = Order::new("pm_card_visa", "-1.00");
@@ -206,7 +206,7 @@ async fn leave_behind(shop: &Shop, order: &Order) {
 }
 
 #[tokio::test]
-async fn work_that_nobody_points_to_is_found_by_the_sweep() {
+async fn the_sweep_finds_a_payment_with_an_expired_lease() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "6.00");
     leave_behind(&shop, &order).await;
@@ -236,7 +236,7 @@ impl PaymentProvider for Hanging {
 }
 
 #[tokio::test]
-async fn a_process_killed_between_charge_and_record_leaves_one_charge_and_a_told_order() {
+async fn a_crash_between_charge_and_record_results_in_one_charge_and_its_event() {
     let config = PaymentsConfig { call_timeout: Duration::from_secs(3600), ..forgetful() };
     let dying = Shop::open_with(config, |provider| Arc::new(Hanging(provider))).await;
     let order = Order::new("pm_card_visa", "99.00");
@@ -262,7 +262,7 @@ async fn a_process_killed_between_charge_and_record_leaves_one_charge_and_a_told
 }
 
 #[tokio::test]
-async fn an_orderly_end_records_what_is_under_way() {
+async fn a_graceful_shutdown_records_calls_in_progress() {
     let shop =
         Shop::open_with(PaymentsConfig { sweep: Duration::from_secs(3600), ..PaymentsConfig::default() }, |provider| {
             provider

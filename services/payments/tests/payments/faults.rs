@@ -45,7 +45,7 @@ impl PaymentProvider for Silent {
 }
 
 #[tokio::test]
-async fn a_refund_that_fails_fifty_times_is_one_refund() {
+async fn a_refund_that_fails_fifty_times_is_paid_once() {
     let shop = Shop::open_with(attentive(), |inner| Arc::new(Silent { inner, asked: AtomicUsize::new(0) })).await;
     let order = Order::new("pm_card_visa", "20.00");
     shop.request(&order).await;
@@ -121,7 +121,7 @@ async fn lease_of(shop: &Shop, order: &Order) -> (Option<Uuid>, i32) {
 }
 
 #[tokio::test]
-async fn an_answer_that_comes_after_its_lease_is_not_written_down() {
+async fn a_response_after_its_lease_expired_is_not_recorded() {
     let config =
         PaymentsConfig { call_timeout: Duration::from_secs(3600), lease: Duration::from_secs(3600), ..attentive() };
     let mut hanging = None;

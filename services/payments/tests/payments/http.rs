@@ -29,7 +29,7 @@ fn mistaken(reason: &str) -> TakeBackRefund {
 }
 
 #[tokio::test]
-async fn who_may_see_and_who_may_refund() {
+async fn reading_and_refunding_payments_require_authorisation() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let http = client(&shop, &shutdown).await;
     let order = Order::new("pm_card_visa", "8.00");
@@ -69,7 +69,7 @@ async fn who_may_see_and_who_may_refund() {
 }
 
 #[tokio::test]
-async fn payments_of_many_orders_are_read_at_once_and_only_ones_own() {
+async fn a_batch_read_returns_only_the_callers_own_payments() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let http = client(&shop, &shutdown).await;
     let orders = [Order::new("pm_card_visa", "8.00"), Order::new("pm_card_chargeDeclined", "9.00")];
@@ -99,7 +99,7 @@ async fn payments_of_many_orders_are_read_at_once_and_only_ones_own() {
 }
 
 #[tokio::test]
-async fn one_idempotency_key_is_one_refund() {
+async fn creating_a_refund_is_idempotent() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let http = client(&shop, &shutdown).await;
     let order = Order::new("pm_card_visa", "8.00");

@@ -25,7 +25,7 @@ async fn paid(shop: &Shop, amount: &str) -> Order {
 }
 
 #[tokio::test]
-async fn an_order_called_off_after_its_charge_gets_all_its_money_back() {
+async fn an_order_cancelled_after_its_charge_is_fully_refunded() {
     let shop = Shop::open().await;
     let order = paid(&shop, "20.00").await;
     let request = order.refund_requested();
@@ -48,7 +48,7 @@ async fn an_order_called_off_after_its_charge_gets_all_its_money_back() {
 }
 
 #[tokio::test]
-async fn a_refund_that_overtakes_its_payment_forbids_it() {
+async fn a_refund_request_before_the_payment_request_prevents_the_charge() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "20.00");
     shop.request_refund(&order).await;
@@ -66,7 +66,7 @@ async fn a_refund_that_overtakes_its_payment_forbids_it() {
 }
 
 #[tokio::test]
-async fn payment_and_refund_asked_at_once_leave_nothing_with_the_shop() {
+async fn concurrent_payment_and_refund_requests_leave_no_money_captured() {
     let shop = Shop::open().await;
     let methods = ["pm_card_visa", "pm_card_chargeDeclined", "pm_test_slow", "pm_test_timeout", "pm_test_error"];
     let orders: Vec<Order> = (0..40).map(|n| Order::new(methods[n % methods.len()], "4.00")).collect();
@@ -83,7 +83,7 @@ async fn payment_and_refund_asked_at_once_leave_nothing_with_the_shop() {
 }
 
 #[tokio::test]
-async fn a_faulty_charge_that_is_not_wanted_any_more_is_never_made() {
+async fn a_failing_charge_is_voided_when_the_order_requests_a_refund() {
     let shop = Shop::open().await;
     let order = Order::new("pm_test_error", "4.00");
     shop.request(&order).await;
@@ -101,7 +101,7 @@ async fn a_faulty_charge_that_is_not_wanted_any_more_is_never_made() {
 }
 
 #[tokio::test]
-async fn an_admin_gives_back_parts_and_the_order_the_rest() {
+async fn cancelling_refunds_what_remains_after_partial_refunds_by_an_admin() {
     let shop = Shop::open().await;
     let order = paid(&shop, "10.00").await;
     let payment = shop.shown(&order).await;
@@ -134,7 +134,7 @@ async fn an_admin_gives_back_parts_and_the_order_the_rest() {
 }
 
 #[tokio::test]
-async fn what_an_admin_gave_back_is_not_told_again_when_the_order_is_called_off() {
+async fn cancelling_a_fully_refunded_order_publishes_no_second_amount() {
     let shop = Shop::open().await;
     let order = paid(&shop, "10.00").await;
     shop.service.refund(&admin(), shop.shown(&order).await.id, rest()).await.unwrap();
@@ -148,7 +148,7 @@ async fn what_an_admin_gave_back_is_not_told_again_when_the_order_is_called_off(
 }
 
 #[tokio::test]
-async fn a_refund_booked_by_mistake_is_taken_back_once() {
+async fn a_manual_refund_record_can_be_reversed_once() {
     let shop = Shop::open().await;
     let order = paid(&shop, "10.00").await;
     let (payment, admin) = (shop.shown(&order).await.id, admin());
@@ -183,7 +183,7 @@ async fn a_refund_booked_by_mistake_is_taken_back_once() {
 }
 
 #[tokio::test]
-async fn what_the_provider_gave_back_is_not_taken_back() {
+async fn a_refund_paid_by_the_provider_cannot_be_reversed() {
     let shop = Shop::open().await;
     let order = paid(&shop, "10.00").await;
     let payment = shop.shown(&order).await.id;
@@ -198,7 +198,7 @@ async fn what_the_provider_gave_back_is_not_taken_back() {
 }
 
 #[tokio::test]
-async fn admins_who_hear_the_same_complaint_give_the_money_back_once() {
+async fn concurrent_refunds_with_the_same_precondition_refund_once() {
     let shop = Shop::open().await;
     let order = paid(&shop, "10.00").await;
     let (id, admin) = (shop.shown(&order).await.id, admin());
@@ -218,7 +218,7 @@ async fn admins_who_hear_the_same_complaint_give_the_money_back_once() {
 }
 
 #[tokio::test]
-async fn a_thousand_refunds_at_once_never_give_back_too_much() {
+async fn a_thousand_concurrent_refunds_never_exceed_the_capture() {
     let shop = Shop::open().await;
     let order = paid(&shop, "50.00").await;
     let id = shop.shown(&order).await.id;

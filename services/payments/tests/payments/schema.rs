@@ -8,14 +8,14 @@ async fn every_statement_fits_the_schema() {
 }
 
 #[tokio::test]
-async fn a_migrated_schema_passes_the_check_at_start() {
+async fn a_migrated_schema_passes_the_startup_check() {
     let test = TestDatabase::new(&migrations()).await;
     let database = test.database("payments", "payments");
     database::startup::check(&database, &payments::migrations().unwrap(), payments::TABLES).await.unwrap();
 }
 
 #[tokio::test]
-async fn the_database_itself_refuses_to_give_back_too_much() {
+async fn a_database_constraint_rejects_refunds_above_the_capture() {
     let test = TestDatabase::new(&migrations()).await;
     let insert = "INSERT INTO payments.payments (id, order_id, user_id, amount, currency, payment_method, provider,
                       status, captured, promised, correlation_id)

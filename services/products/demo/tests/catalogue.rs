@@ -13,7 +13,7 @@ fn each_picture(mut check: impl FnMut(&DemoProduct, View, &str)) {
 }
 
 #[test]
-fn holds_about_two_hundred_products() {
+fn the_catalogue_has_about_two_hundred_products() {
     assert!((180..=220).contains(&products().len()), "{}", products().len());
 }
 
@@ -85,12 +85,12 @@ fn stock_varies_from_none_to_plenty() {
 }
 
 #[test]
-fn pictures_are_the_same_on_every_run() {
+fn images_are_deterministic() {
     each_picture(|product, view, svg| assert_eq!(svg, product.view(view)));
 }
 
 #[test]
-fn pictures_are_small() {
+fn images_are_small() {
     each_picture(|product, view, svg| {
         let limit = if view == View::Served { 14_000 } else { 10_000 };
         assert!(svg.len() < limit, "{} {view:?}: {}", product.sku, svg.len());
@@ -98,7 +98,7 @@ fn pictures_are_small() {
 }
 
 #[test]
-fn pictures_need_nothing_from_outside_and_run_nothing() {
+fn images_have_no_external_references_or_scripts() {
     each_picture(|product, view, svg| {
         let start = r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 800""#;
         assert!(svg.starts_with(start), "{} {view:?}", product.sku);
@@ -112,7 +112,7 @@ fn pictures_need_nothing_from_outside_and_run_nothing() {
 }
 
 #[test]
-fn pictures_are_well_formed() {
+fn images_are_well_formed() {
     each_picture(|product, view, svg| {
         if let Err(problem) = balance(svg) {
             panic!("{} {view:?}: {problem}", product.sku);
@@ -121,7 +121,7 @@ fn pictures_are_well_formed() {
 }
 
 #[test]
-fn the_check_of_form_finds_faults() {
+fn the_well_formedness_check_detects_errors() {
     assert!(balance("<a><b/></a>").is_ok());
     for broken in ["<a><b></a>", "<a>", "<a b=c/>", "<a>x & y</a>", r#"<a b="<"/>"#, r##"<a f="url(#x)"/>"##] {
         assert!(balance(broken).is_err(), "{broken}");

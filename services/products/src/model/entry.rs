@@ -347,7 +347,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stock_change_is_one_thing_within_limits() {
+    fn a_stock_change_is_either_a_set_or_an_adjustment_within_limits() {
         assert_eq!(StockChange::parse(&StockAdjustment::set(5, "count")).unwrap(), StockChange::Set(5));
         assert_eq!(StockChange::parse(&StockAdjustment::adjust(-5, "broken")).unwrap(), StockChange::Adjust(-5));
         let both = StockAdjustment { adjust: Some(1), ..StockAdjustment::set(1, "?") };

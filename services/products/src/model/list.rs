@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn words_bring_the_order_of_relevance() {
+    fn a_text_search_sorts_by_relevance_by_default() {
         let q = Some(" tea ".to_owned());
         let found = search(ProductFilter { q: q.clone(), ..Default::default() }).unwrap();
         assert_eq!((found.order, found.words.unwrap().text.as_str()), (ProductSort::Relevance, "tea"));
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused() {
+    fn invalid_filters_are_rejected() {
         let wrong = [
             ProductFilter { min_price: Some("cheap".into()), ..Default::default() },
             ProductFilter { max_price: Some("1.999".into()), ..Default::default() },
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cursor_of_another_order_is_refused() {
+    fn a_cursor_of_another_sort_order_is_rejected() {
         let place = Position::Newest(ProductId::new());
         let cursor = service::pagination::encode(&Cursor { place, matching: Matching::Exact }).unwrap();
         let page = PageQuery { cursor: Some(cursor), ..PageQuery::default() };
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rank_survives_its_cursor() {
+    fn a_rank_round_trips_through_its_cursor() {
         for rank in [0.1_f32, -1.060_792_7, f32::MIN_POSITIVE] {
             let place = Position::Relevance(rank, ProductId::new());
             for matching in [Matching::Exact, Matching::Similar] {
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cursor_by_name_is_one_of_a_category_too() {
+    fn a_name_cursor_also_works_for_a_category() {
         let place = Position::Name("Tea".into(), ProductId::new());
         let text = service::pagination::encode(&place).unwrap();
         let cursor = service::pagination::decode::<Cursor>(&text).unwrap();

@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_is_called_by_what_it_is() {
+    fn supported_image_formats_are_accepted_and_set_the_file_extension() {
         let png = parse(" Image/PNG", b"\x89PNG\r\n\x1a\n...").unwrap();
         assert_eq!(png.format, Format::Png);
         assert!(is_upload_name(&png.file) && png.file.ends_with(".png"), "{}", png.file);
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_picture_is_refused() {
+    fn invalid_images_are_rejected() {
         let status = |content_type, bytes: &[u8]| parse(content_type, bytes).unwrap_err().status.as_u16();
         assert_eq!(status("image/svg+xml", b"<svg/>"), 415);
         assert_eq!(status("text/html", b"<html>"), 415);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn uploads_are_told_from_other_addresses() {
+    fn upload_urls_are_distinguished_from_other_urls() {
         let file = format!("{}.png", "a".repeat(64));
         let address = format!("{UPLOADS}{file}");
         let given = [address.as_str(), "/images/a.svg", "https://example.com/pictures/x.png", &address];

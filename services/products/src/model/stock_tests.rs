@@ -72,7 +72,7 @@ fn available(ledger: &Ledger) -> Vec<i32> {
 }
 
 #[test]
-fn all_lines_or_none() {
+fn a_reservation_covers_all_lines_or_none() {
     let mut ledger = Ledger::new(shelf(&[5, 1]), BTreeMap::new());
     let answer = ledger.apply(place(1, vec![line(0, 2, 500), line(1, 2, 500)])).unwrap();
     assert_eq!(refusals(answer), [(product(1), StockRefusal::OutOfStock)]);
@@ -91,14 +91,14 @@ fn lines_of_one_product_add_up() {
 }
 
 #[test]
-fn quantities_beyond_every_number_are_out_of_stock() {
+fn overflowing_quantities_are_out_of_stock() {
     let mut ledger = Ledger::new(shelf(&[i32::MAX]), BTreeMap::new());
     let lines = vec![line(0, u32::MAX, 500), line(0, u32::MAX, 500)];
     assert_eq!(refusals(ledger.apply(place(1, lines)).unwrap()), [(product(0), StockRefusal::OutOfStock)]);
 }
 
 #[test]
-fn each_reason_is_told() {
+fn each_rejection_reason_is_reported() {
     let mut shelf = shelf(&[5, 5, 0]);
     shelf.products.get_mut(&product(1)).unwrap().is_deleted = true;
     let mut ledger = Ledger::new(shelf, BTreeMap::new());
@@ -126,7 +126,7 @@ fn a_lower_price_is_reported_and_only_a_higher_one_refuses() {
 }
 
 #[test]
-fn a_line_in_another_currency_has_to_leave_its_cart() {
+fn a_line_in_another_currency_is_rejected() {
     let mut ledger = Ledger::new(shelf(&[5]), BTreeMap::new());
     let mut asked = line(0, 1, 500);
     asked.unit_price = Money::from_minor(500, "USD".parse().unwrap()).unwrap();
@@ -137,7 +137,7 @@ fn a_line_in_another_currency_has_to_leave_its_cart() {
 }
 
 #[test]
-fn first_come_first_served() {
+fn reservations_are_granted_in_arrival_order() {
     let mut ledger = Ledger::new(shelf(&[3]), BTreeMap::new());
     let granted: Vec<bool> = [2, 2, 1]
         .into_iter()
@@ -149,7 +149,7 @@ fn first_come_first_served() {
 }
 
 #[test]
-fn a_release_that_comes_first_is_a_tombstone() {
+fn a_release_before_the_reservation_leaves_a_tombstone() {
     let mut ledger = Ledger::new(shelf(&[3]), BTreeMap::new());
     let expected = Answer::Released(StockReleased { order_id: order(1), reservation_id: None, lines: Vec::new() });
     assert_eq!(ledger.apply(release(1)).unwrap(), Some(expected));
@@ -159,7 +159,7 @@ fn a_release_that_comes_first_is_a_tombstone() {
 }
 
 #[test]
-fn a_sale_can_be_taken_back() {
+fn sold_stock_can_be_released() {
     let mut ledger = Ledger::new(shelf(&[3]), BTreeMap::new());
     ledger.apply(place(1, vec![line(0, 2, 500)])).unwrap();
     assert_eq!(ledger.apply(Request::Commit(order(1))).unwrap(), None);
@@ -172,7 +172,7 @@ fn a_sale_can_be_taken_back() {
 }
 
 #[test]
-fn a_confirmation_without_a_hold_is_illegal() {
+fn a_confirmation_without_a_reservation_is_illegal() {
     let mut ledger = Ledger::new(shelf(&[0]), BTreeMap::new());
     assert_eq!(ledger.apply(Request::Commit(order(1))), Err(Illegal::NeverHeld(order(1))));
     ledger.apply(place(2, vec![line(0, 1, 500)])).unwrap();
@@ -180,7 +180,7 @@ fn a_confirmation_without_a_hold_is_illegal() {
 }
 
 #[test]
-fn an_order_for_nothing_is_illegal() {
+fn an_empty_order_is_illegal() {
     let mut ledger = Ledger::new(shelf(&[1]), BTreeMap::new());
     for lines in [vec![], vec![line(0, 1, 500), line(0, 0, 500)]] {
         assert_eq!(ledger.apply(place(1, lines)), Err(Illegal::AsksForNothing(order(1))));
@@ -252,7 +252,7 @@ fn reopen(ledger: Ledger, rows: &mut (Shelf, BTreeMap<OrderId, OrderStock>)) -> 
 
 proptest! {
     #[test]
-    fn units_are_neither_made_nor_lost(stock in prop::collection::vec(0..12i32, 3), steps in steps()) {
+    fn the_total_number_of_units_is_conserved(stock in prop::collection::vec(0..12i32, 3), steps in steps()) {
         let mut ledger = Ledger::new(shelf(&stock), BTreeMap::new());
         for step in &steps {
             let before = ledger.clone();
@@ -269,7 +269,7 @@ proptest! {
     }
 
     #[test]
-    fn nobody_is_refused_what_is_there(stock in prop::collection::vec(0..12i32, 3), steps in steps()) {
+    fn available_stock_is_never_refused(stock in prop::collection::vec(0..12i32, 3), steps in steps()) {
         let mut ledger = Ledger::new(shelf(&stock), BTreeMap::new());
         for step in &steps {
             let before = ledger.clone();
@@ -285,7 +285,7 @@ proptest! {
     }
 
     #[test]
-    fn a_batch_means_what_its_requests_mean(
+    fn a_batch_has_the_same_effect_as_its_requests_one_by_one(
         stock in prop::collection::vec(0..12i32, 3), steps in steps(), cut in 1..6usize,
     ) {
         let mut at_once = Ledger::new(shelf(&stock), BTreeMap::new());
@@ -302,7 +302,7 @@ proptest! {
     }
 
     #[test]
-    fn asked_again_is_answered_again_and_changes_nothing(
+    fn a_repeated_request_gets_the_same_reply_and_changes_nothing(
         stock in prop::collection::vec(0..12i32, 3), steps in steps(),
     ) {
         let mut ledger = Ledger::new(shelf(&stock), BTreeMap::new());

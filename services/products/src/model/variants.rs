@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn percentages_round_half_up_and_end_a_sale_that_they_undo() {
+    fn percentages_round_half_up_and_end_a_sale_that_they_cancel_out() {
         let on_sale = Product {
             compare_at_price: Some(euros("21.00")),
             ..Product::new(ProductId::new(), "Cap", "CAP", euros("19.99"))

@@ -145,20 +145,20 @@ mod tests {
     }
 
     #[test]
-    fn patterns_are_literal() {
+    fn wildcard_characters_are_matched_literally() {
         let words = parse(r"100%_\");
         assert_eq!((words.within.as_deref(), words.prefix.as_str()), (Some(r"%100\%\_\\%"), r"100\%\_\\%"));
     }
 
     #[test]
-    fn the_last_word_is_being_typed() {
+    fn the_last_word_is_a_prefix() {
         let words = parse("a nice cup");
         assert_eq!((words.typed.as_str(), words.typing.as_str()), ("a nice", "cup"));
         assert_eq!((parse("te").typed.as_str(), parse("te").typing.as_str()), ("", "te"));
     }
 
     #[test]
-    fn operators_are_told_from_words() {
+    fn search_operators_are_distinguished_from_words() {
         for text in ["green tea", "müller-thurgau", "oregano", "o'neill", "Harbour - Brass"] {
             assert_eq!(parse(text).syntax, Syntax::Words, "{text}");
         }
@@ -169,14 +169,14 @@ mod tests {
     }
 
     #[test]
-    fn short_words_are_not_compared_and_long_ones_first() {
+    fn fuzzy_matching_skips_short_words_and_takes_long_ones_first() {
         assert_eq!(parse("a Nice Cappuccino to go").compared, ["cappuccino", "nice"]);
         let short = parse("te a");
         assert_eq!((short.within, short.compared), (None, Vec::new()));
     }
 
     #[test]
-    fn blank_is_nothing_and_much_is_refused() {
+    fn a_blank_query_is_ignored_and_an_overlong_one_is_rejected() {
         assert_eq!(Words::parse("  "), Ok(None));
         assert_eq!(Words::parse(&"x".repeat(201)).unwrap_err().code, "validation_failed");
     }

@@ -90,13 +90,13 @@ async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn readers_and_writers_of_one_process() {
+async fn reads_are_never_stale_in_one_process() {
     let shop = Shop::quiet().await;
     race(&shop, std::slice::from_ref(&shop.products), 300).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn readers_and_writers_of_two_processes_with_redis() {
+async fn reads_are_never_stale_across_two_processes_with_redis() {
     let shop = Shop::quiet().await;
     let url = testkit::redis_url().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
@@ -108,7 +108,7 @@ async fn readers_and_writers_of_two_processes_with_redis() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_redis_that_is_flushed_and_killed_changes_latency_only() {
+async fn flushing_or_killing_redis_affects_only_latency() {
     let redis = PrivateRedis::start().await;
     let url = redis.0.url().unwrap();
     let shop = Shop::quiet().await;
@@ -139,7 +139,7 @@ async fn flush(url: &str) {
 }
 
 #[tokio::test]
-async fn what_is_cached_needs_no_database() {
+async fn cached_reads_need_no_database() {
     let shop = Shop::quiet().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let service = Products::with_cache(database.clone(), Default::default(), trusted());
@@ -200,7 +200,7 @@ async fn every_write_is_seen_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_hold_that_was_answered_is_seen() {
+async fn a_committed_reservation_is_visible_to_cached_reads() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 50).await;
     let mut sold = 0;
@@ -237,7 +237,7 @@ async fn until(backend: &Backend, is_trusted: bool) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_process_keeps_copies_only_while_it_is_alone() {
+async fn the_in_process_cache_is_used_only_while_there_is_one_process() {
     let shop = Shop::quiet().await;
     let (first, copies, _first_ends) = process(&shop).await;
     until(&copies, true).await;
@@ -260,7 +260,7 @@ async fn a_process_keeps_copies_only_while_it_is_alone() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_lost_session_costs_the_copies_for_a_moment() {
+async fn losing_the_advisory_lock_disables_the_cache_temporarily() {
     let shop = Shop::quiet().await;
     let (_products, copies, _ends) = process(&shop).await;
     until(&copies, true).await;
@@ -272,7 +272,7 @@ async fn a_lost_session_costs_the_copies_for_a_moment() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_seed_from_elsewhere_is_seen_at_once() {
+async fn seeding_by_another_process_is_visible_immediately() {
     let shop = Shop::quiet().await;
     let (first, copies, _ends) = process(&shop).await;
     until(&copies, true).await;
@@ -306,7 +306,7 @@ async fn another_version(shop: &Shop, seen: &mut Vec<CatalogueVersion>, after: &
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_change_makes_another_version_and_no_read_does() {
+async fn every_write_changes_the_catalogue_version_and_no_read_does() {
     let shop = alone().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let mut seen = vec![products.version().unwrap()];
@@ -373,7 +373,7 @@ impl Kept {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn what_was_asked_for_after_a_version_holds_as_long_as_it_does() {
+async fn a_value_cached_under_a_catalogue_version_is_never_stale() {
     let shop = Arc::new(alone().await);
     let tea = shop.product("TEA", 1).await.id;
     let (kept, answered, done) = (Arc::new(Kept::default()), Arc::new(AtomicI32::new(1)), Arc::<AtomicBool>::default());

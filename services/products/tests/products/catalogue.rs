@@ -21,7 +21,7 @@ fn refusal(status: u16, code: &str) -> (u16, String) {
 }
 
 #[tokio::test]
-async fn a_new_product_is_read_published_and_accounted_for() {
+async fn a_new_product_is_readable_and_has_an_event_and_stock_history() {
     let shop = Shop::quiet().await;
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
@@ -69,7 +69,7 @@ async fn only_admins_write() {
 }
 
 #[tokio::test]
-async fn a_sku_is_unique_among_the_living() {
+async fn a_sku_is_unique_among_undeleted_products() {
     let shop = Shop::quiet().await;
     let first = shop.product("A", 1).await;
     let taken = refusal(409, "sku_already_exists");
@@ -87,7 +87,7 @@ async fn a_sku_is_unique_among_the_living() {
 }
 
 #[tokio::test]
-async fn an_edit_needs_the_present_version() {
+async fn an_edit_requires_the_current_version() {
     let shop = Shop::quiet().await;
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
@@ -118,7 +118,7 @@ async fn an_edit_needs_the_present_version() {
 }
 
 #[tokio::test]
-async fn entry_and_stock_change_together_or_not_at_all() {
+async fn product_fields_and_stock_are_updated_atomically() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 3).await;
     shop.product("B", 1).await;
@@ -154,7 +154,7 @@ async fn entry_and_stock_change_together_or_not_at_all() {
 }
 
 #[tokio::test]
-async fn one_key_makes_one_change() {
+async fn updating_a_product_is_idempotent() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 3).await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));
@@ -171,7 +171,7 @@ async fn one_key_makes_one_change() {
 }
 
 #[tokio::test]
-async fn a_stock_that_was_sold_from_meanwhile_is_not_replaced() {
+async fn setting_stock_is_rejected_if_it_changed_since_it_was_read() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 10).await;
     assert_eq!(shop.adjust(product.id, -8).await.unwrap(), 2);
@@ -185,7 +185,7 @@ async fn a_stock_that_was_sold_from_meanwhile_is_not_replaced() {
 }
 
 #[tokio::test]
-async fn of_two_edits_at_once_one_is_refused() {
+async fn only_one_of_two_concurrent_edits_succeeds() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 1).await;
     let rename = |name: &str| UpdateProduct { name: Some(name.to_owned()), ..Default::default() };
@@ -198,7 +198,7 @@ async fn of_two_edits_at_once_one_is_refused() {
 }
 
 #[tokio::test]
-async fn a_category_is_unique_whatever_its_case() {
+async fn category_names_are_unique_ignoring_case() {
     let shop = Shop::quiet().await;
     let create = |name: &str| {
         shop.products
@@ -223,7 +223,7 @@ async fn a_category_is_unique_whatever_its_case() {
 }
 
 #[tokio::test]
-async fn a_category_is_renamed_and_everything_follows_at_once() {
+async fn renaming_a_category_updates_its_products_immediately() {
     let shop = Shop::quiet().await;
     let (products, admin, anyone) = (&shop.products, &shop.admin, &shop.anyone);
     let new =
@@ -287,7 +287,7 @@ async fn only_an_empty_category_is_deleted() {
 
 /// Products are added to a category, changed and sold while it is renamed and then deleted concurrently.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_category_changes_under_its_products() {
+async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
     let shop = Arc::new(Shop::quiet().await);
     let new = CreateCategory { name: "Name 0".into(), description: None, parent_id: None };
     let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
@@ -354,7 +354,7 @@ async fn stock_is_set_and_adjusted_and_never_negative() {
 }
 
 #[tokio::test]
-async fn a_count_holds_only_for_the_stock_that_was_read() {
+async fn a_stock_count_requires_the_expected_quantity() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 5).await;
     let count = |units, read| {
@@ -372,7 +372,7 @@ async fn a_count_holds_only_for_the_stock_that_was_read() {
 }
 
 #[tokio::test]
-async fn adjustments_at_once_all_count() {
+async fn concurrent_stock_adjustments_are_all_applied() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 0).await;
     let adjustments = (0..20).map(|_| shop.adjust(product.id, 3));
@@ -383,7 +383,7 @@ async fn adjustments_at_once_all_count() {
 }
 
 #[tokio::test]
-async fn one_key_makes_one_product() {
+async fn creating_a_product_is_idempotent() {
     let shop = Shop::quiet().await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));
     let create = |sku: &str| shop.products.create_product(&keyed, new_product(sku, 1));
@@ -394,7 +394,7 @@ async fn one_key_makes_one_product() {
 }
 
 #[tokio::test]
-async fn one_key_deletes_once_and_answers_what_was_deleted() {
+async fn deleting_is_idempotent_and_returns_the_deleted_object() {
     let shop = Shop::quiet().await;
     let product = shop.product("A", 1).await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));

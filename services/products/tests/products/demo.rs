@@ -8,7 +8,7 @@ use service::PageQuery;
 use crate::support::Shop;
 
 #[tokio::test]
-async fn the_demo_catalogue_comes_once() {
+async fn the_demo_catalogue_is_seeded_once() {
     let shop = Shop::quiet().await;
     let variants: usize = demo_catalogue::groups().iter().map(|group| group.variants.len()).sum();
     let count = demo_catalogue::products().len() + variants;
@@ -39,7 +39,7 @@ async fn the_demo_catalogue_comes_once() {
 }
 
 #[tokio::test]
-async fn a_second_seed_respects_the_admin() {
+async fn a_second_seed_keeps_admin_changes() {
     let shop = Shop::quiet().await;
     products::seed(&shop.products).await.unwrap();
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(2)).await.unwrap();

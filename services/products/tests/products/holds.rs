@@ -10,7 +10,7 @@ use testkit::{eventually, id_of_days_ago, publish_to_postgres};
 use crate::support::{Order, SOON, Shop, euros, stock};
 
 #[tokio::test]
-async fn a_hold_is_granted_and_sold() {
+async fn stock_is_reserved_and_then_sold() {
     let shop = Shop::listening(1).await;
     let (tea, coffee) = (shop.product("TEA", 5).await, shop.product("COF", 1).await);
     let order = Order::new();
@@ -71,7 +71,7 @@ async fn a_reservation_lasts_as_long_as_its_order_waits_for_payment() {
 }
 
 #[tokio::test]
-async fn an_answer_names_its_saga_and_its_cause() {
+async fn a_reply_carries_its_saga_id_and_causation_id() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let order = Order::new();
@@ -101,7 +101,7 @@ async fn in_one_batch(shop: &mut Shop, drafts: Vec<Draft>) {
 }
 
 #[tokio::test]
-async fn eighty_buyers_twenty_units_twenty_orders() {
+async fn eighty_buyers_of_twenty_units_get_twenty_reservations() {
     let mut shop = Shop::quiet().await;
     let tea = shop.product("TEA", 20).await;
     let orders: Vec<Order> = (0..80).map(|_| Order::new()).collect();
@@ -126,7 +126,7 @@ async fn two_lines_of_one_product_add_up() {
 }
 
 #[tokio::test]
-async fn a_refusal_tells_why() {
+async fn a_failed_reservation_reports_its_reason() {
     let mut shop = Shop::quiet().await;
     let (tea, coffee, gone) =
         (shop.product("TEA", 5).await, shop.product("COF", 0).await, shop.product("OLD", 5).await);
@@ -147,7 +147,7 @@ async fn a_refusal_tells_why() {
 }
 
 #[tokio::test]
-async fn a_release_gives_back_what_is_held_or_sold() {
+async fn a_release_returns_reserved_or_sold_stock() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let (held, sold) = (Order::new(), Order::new());
@@ -166,7 +166,7 @@ async fn a_release_gives_back_what_is_held_or_sold() {
 }
 
 #[tokio::test]
-async fn a_release_that_comes_first_leaves_a_tombstone() {
+async fn a_release_before_the_reservation_leaves_a_tombstone() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let order = Order::new();
@@ -181,7 +181,7 @@ async fn a_release_that_comes_first_leaves_a_tombstone() {
 }
 
 #[tokio::test]
-async fn one_batch_may_hold_an_order_and_its_release() {
+async fn one_batch_may_contain_an_order_and_its_release() {
     for release_first in [false, true] {
         let mut shop = Shop::quiet().await;
         let tea = shop.product("TEA", 5).await;
@@ -197,7 +197,7 @@ async fn one_batch_may_hold_an_order_and_its_release() {
 }
 
 #[tokio::test]
-async fn asked_again_is_answered_again_and_changes_nothing() {
+async fn a_repeated_request_gets_the_same_reply_and_changes_nothing() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let (granted, refused) = (Order::new(), Order::new());
@@ -225,7 +225,7 @@ async fn asked_again_is_answered_again_and_changes_nothing() {
 }
 
 #[tokio::test]
-async fn one_event_a_hundred_times_is_applied_once() {
+async fn an_event_delivered_a_hundred_times_is_applied_once() {
     let shop = Shop::listening(2).await;
     let tea = shop.product("TEA", 500).await;
     let order = Order::new();
@@ -243,7 +243,7 @@ async fn one_event_a_hundred_times_is_applied_once() {
 }
 
 #[tokio::test]
-async fn a_confirmation_of_nothing_is_parked_alone() {
+async fn a_confirmation_without_a_reservation_is_dead_lettered_alone() {
     let mut shop = Shop::quiet().await;
     let tea = shop.product("TEA", 5).await;
     let (healthy, odd) = (Order::new(), Order::new());
@@ -294,7 +294,7 @@ async fn replicas_neither_oversell_nor_block_each_other() {
 
 /// Another replica has processed the order but not committed yet. This one waits, retries and keeps that result.
 #[tokio::test]
-async fn an_order_that_another_replica_decides_is_left_to_it() {
+async fn an_order_being_processed_by_another_replica_keeps_that_result() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let (contested, other) = (Order::new(), Order::new());
@@ -321,7 +321,7 @@ async fn an_order_that_another_replica_decides_is_left_to_it() {
 }
 
 #[tokio::test]
-async fn a_hold_past_its_time_is_reported_and_kept() {
+async fn an_overdue_reservation_is_reported_and_kept() {
     let mut shop = Shop::with(products::ProductsConfig {
         overdue_grace: Duration::ZERO,
         sweep_interval: Duration::from_millis(5),
@@ -354,7 +354,7 @@ async fn a_hold_past_its_time_is_reported_and_kept() {
 }
 
 #[tokio::test]
-async fn the_holds_of_deleted_orders_go_and_what_they_bought_stays_sold() {
+async fn deleting_an_order_removes_its_reservations_and_keeps_its_units_sold() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 100).await;
     let [sold, unheard, undone, refused, kept] = [(); 5].map(|()| Order::new());
@@ -375,7 +375,7 @@ async fn the_holds_of_deleted_orders_go_and_what_they_bought_stays_sold() {
 }
 
 #[tokio::test]
-async fn nothing_is_held_for_an_order_that_may_have_been_deleted() {
+async fn no_stock_is_reserved_for_an_order_that_may_have_been_deleted() {
     let shop = Shop::listening(1).await;
     let tea = shop.product("TEA", 5).await;
     let [late, too_late] = [300, 365].map(|days| Order { id: OrderId(id_of_days_ago(days)), ..Order::new() });
@@ -386,7 +386,7 @@ async fn nothing_is_held_for_an_order_that_may_have_been_deleted() {
 }
 
 #[tokio::test]
-async fn stock_that_an_undone_order_never_gave_back_does_not_pass_for_sold() {
+async fn deleting_a_compensated_order_with_unreleased_stock_is_dead_lettered() {
     let shop = Shop::listening(1).await;
     let (tea, order) = (shop.product("TEA", 5).await, Order::new());
     for news in [order.placed(&[(&tea, 2)]), order.deleted_undone()] {

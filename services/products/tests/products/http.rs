@@ -103,7 +103,7 @@ async fn an_entity_tag_guards_edits_and_saves_reads() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_is_refused_in_one_shape() {
+async fn invalid_requests_use_the_standard_error_format() {
     let shop = Shop::quiet().await;
     let price = json!({"amount": "5.50", "currency": "EUR"});
     let refused: [(Value, &str); 7] = [
@@ -153,7 +153,7 @@ async fn what_cannot_be_is_refused_in_one_shape() {
 }
 
 #[tokio::test]
-async fn a_picture_is_cached_and_cannot_run_scripts() {
+async fn an_image_is_cacheable_and_cannot_run_scripts() {
     let shop = Shop::quiet().await;
     products::seed(&shop.products).await.unwrap();
     let page = call(&shop, Method::GET, "/products?limit=1", &[], None).await;
@@ -167,7 +167,7 @@ async fn a_picture_is_cached_and_cannot_run_scripts() {
 }
 
 #[tokio::test]
-async fn the_description_of_the_endpoints_is_whole() {
+async fn the_openapi_document_is_complete() {
     let shop = Shop::quiet().await;
     let (_, openapi) = products::router(shop.products.clone()).split_for_parts();
     let json = serde_json::to_value(&openapi).unwrap();
@@ -183,7 +183,7 @@ async fn the_description_of_the_endpoints_is_whole() {
 
 /// The HTTP client and the in-process service return the same results.
 #[tokio::test]
-async fn both_clients_answer_alike() {
+async fn the_http_client_behaves_like_the_service() {
     let shop = Shop::quiet().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
@@ -284,7 +284,7 @@ async fn both_tell_alike(shop: &Shop, http: &Http, filter: &ProductFilter, ids: 
 }
 
 #[tokio::test]
-async fn a_picture_is_uploaded_as_it_is() {
+async fn an_image_is_uploaded_as_a_raw_body() {
     let shop = Shop::quiet().await;
     let token = shop.admin.token.as_ref().unwrap().reveal();
     let post = async |content_type: &str, body: Vec<u8>| {

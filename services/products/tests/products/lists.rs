@@ -51,7 +51,7 @@ async fn names(shop: &Shop, filter: ProductFilter) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn every_order_pages_without_gap_or_repeat() {
+async fn every_sort_order_pages_without_gaps_or_duplicates() {
     let shop = Shop::quiet().await;
     let products = shelf(&shop).await;
     for sort in [ProductSort::Newest, ProductSort::Name, ProductSort::PriceAsc, ProductSort::PriceDesc] {
@@ -75,7 +75,7 @@ async fn every_order_pages_without_gap_or_repeat() {
 }
 
 #[tokio::test]
-async fn filters_narrow() {
+async fn filters_narrow_the_list() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     let by_name = ProductFilter { sort: Some(ProductSort::Name), ..Default::default() };
@@ -91,7 +91,7 @@ async fn filters_narrow() {
 }
 
 #[tokio::test]
-async fn prices_without_a_currency_are_in_the_shops() {
+async fn price_filters_default_to_the_shops_currency() {
     let shop = Shop::quiet().await;
     let francs: Currency = "CHF".parse().unwrap();
     let config = ProductsConfig::default();
@@ -113,7 +113,7 @@ async fn prices_without_a_currency_are_in_the_shops() {
 }
 
 #[tokio::test]
-async fn words_are_found() {
+async fn text_search_matches_stems_substrings_and_skus() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     let search = |q: &str| names(&shop, ProductFilter { q: Some(q.to_owned()), ..Default::default() });
@@ -130,7 +130,7 @@ async fn words_are_found() {
 }
 
 #[tokio::test]
-async fn categories_list_their_products_in_one_go() {
+async fn products_of_several_categories_are_listed_in_one_call() {
     let shop = Shop::quiet().await;
     let mut categories = Vec::new();
     for name in ["Tea", "Coffee", "Empty"] {
@@ -166,7 +166,7 @@ async fn categories_list_their_products_in_one_go() {
 }
 
 #[tokio::test]
-async fn several_are_read_by_id() {
+async fn several_products_are_read_by_id() {
     let shop = Shop::quiet().await;
     let products = shelf(&shop).await;
     shop.products.delete_product(&shop.admin, products[0].id).await.unwrap();

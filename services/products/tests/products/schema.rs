@@ -14,7 +14,7 @@ async fn every_statement_fits_the_schema() {
 }
 
 #[tokio::test]
-async fn the_schema_goes_up_down_and_up_again() {
+async fn migrations_can_be_applied_reverted_and_reapplied() {
     let db = TestDatabase::empty().await;
     let (owner, migrations) = (db.owner().await, products::migrations().unwrap());
     let all = migrations.list().len();
@@ -29,7 +29,7 @@ async fn the_schema_goes_up_down_and_up_again() {
 
 /// Columns that a reservation changes must not be indexed, so that PostgreSQL can use HOT updates.
 #[tokio::test]
-async fn no_index_mentions_the_stock() {
+async fn no_index_includes_stock_columns() {
     let shop = Shop::quiet().await;
     let sql = "SELECT pg_get_indexdef(indexrelid) AS definition FROM pg_index
         WHERE indrelid = 'catalog.products'::regclass";

@@ -53,7 +53,7 @@ async fn suggest(shop: &Shop, q: &str) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn the_last_word_may_go_on() {
+async fn the_last_word_matches_as_a_prefix() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     assert_eq!(search(&shop, looking_for("milano espr")).await[0], "Espresso Milano");
@@ -64,7 +64,7 @@ async fn the_last_word_may_go_on() {
 }
 
 #[tokio::test]
-async fn accents_make_no_difference_however_much_is_found_without_them() {
+async fn search_ignores_accents_even_with_many_unaccented_matches() {
     let shop = Shop::quiet().await;
     for (n, name) in ["Rosé Cuvée", "Rose Hip", "Rose Water", "Rose Jam", "Rose Oil"].into_iter().enumerate() {
         let new = CreateProduct { name: name.into(), ..new_product(&format!("ROSE-{n}"), 1) };
@@ -143,7 +143,7 @@ async fn names_sort_alphabetically_across_pages() {
 }
 
 #[tokio::test]
-async fn small_spelling_mistakes_are_forgiven() {
+async fn search_tolerates_small_typos() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     for (typed, meant) in [
@@ -163,7 +163,7 @@ async fn small_spelling_mistakes_are_forgiven() {
 }
 
 #[tokio::test]
-async fn what_is_spelt_right_brings_nothing_else() {
+async fn a_correctly_spelt_query_returns_no_fuzzy_matches() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     let found = search(&shop, looking_for("espresso")).await;
@@ -203,7 +203,7 @@ async fn pages_of_a_misspelt_search_stay_exact_under_writes() {
 }
 
 #[tokio::test]
-async fn suggestions_follow_the_typing() {
+async fn suggestions_match_the_typed_prefix() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     assert_eq!(suggest(&shop, "t").await[0], "Teapot");
@@ -222,7 +222,7 @@ async fn suggestions_follow_the_typing() {
 }
 
 #[tokio::test]
-async fn a_foreign_server_may_have_trigrams_in_another_schema_or_not_at_all() {
+async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
     for (prepare, is_lenient) in [("CREATE EXTENSION pg_trgm SCHEMA public", true), ("", false)] {
         let db = TestDatabase::empty().await;
         let owner = db.owner().await;
@@ -342,7 +342,7 @@ async fn facets_count_with_all_filters_but_their_own() {
 }
 
 #[tokio::test]
-async fn facets_are_of_the_moment() {
+async fn facets_reflect_changes_immediately() {
     let shop = Shop::quiet().await;
     let facets = async || shop.products.facets(&shop.anyone, &ProductFilter::default()).await.unwrap();
     assert_eq!(facets().await.total_count, 0);
@@ -356,7 +356,7 @@ async fn facets_are_of_the_moment() {
 }
 
 #[tokio::test]
-async fn related_products_are_neighbours_that_can_be_had() {
+async fn related_products_come_from_the_same_category_with_sold_out_ones_last() {
     let shop = Shop::quiet().await;
     let (tea, coffee) = (category(&shop, "Tea").await, category(&shop, "Coffee").await);
     let mut ids = Vec::new();

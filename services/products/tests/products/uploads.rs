@@ -27,7 +27,7 @@ fn file(picture: &UploadedPicture) -> &str {
 }
 
 #[tokio::test]
-async fn the_same_picture_is_stored_once_and_served_as_it_came() {
+async fn an_identical_image_is_stored_once_and_served_unchanged() {
     let shop = Shop::quiet().await;
     let (first, second) = tokio::join!(upload(&shop, "a"), upload(&shop, "a"));
     assert_eq!(first, second);
@@ -64,7 +64,7 @@ async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
 }
 
 #[tokio::test]
-async fn only_admins_bring_pictures_and_only_pictures() {
+async fn uploads_require_an_admin_and_a_valid_image() {
     let shop = Shop::quiet().await;
     let customer = caller(&shop.keys, Role::User);
     let refusal = |result: Result<UploadedPicture, Error>| {
@@ -87,7 +87,7 @@ async fn only_admins_bring_pictures_and_only_pictures() {
 }
 
 #[tokio::test]
-async fn a_product_shows_its_gallery_main_picture_first() {
+async fn a_gallery_lists_the_main_image_first() {
     let shop = Shop::quiet().await;
     let (a, b) = (upload(&shop, "a").await.url, upload(&shop, "b").await.url);
     let new = CreateProduct {
@@ -117,7 +117,7 @@ async fn a_product_shows_its_gallery_main_picture_first() {
 }
 
 #[tokio::test]
-async fn what_no_product_shows_is_taken_away_in_time() {
+async fn unused_images_are_deleted_after_the_grace_period() {
     let config = ProductsConfig { picture_grace: Duration::from_secs(24 * 60 * 60), ..Default::default() };
     let settings = config.shop.clone();
     let shop = Shop::with(config).await;
@@ -162,7 +162,7 @@ async fn what_no_product_shows_is_taken_away_in_time() {
 
 /// The one who looks and the one who gives it to a product meet at the picture's row.
 #[tokio::test]
-async fn a_picture_that_is_given_to_a_product_in_this_moment_stays() {
+async fn an_image_assigned_during_cleanup_is_kept() {
     let shop = Shop::quiet().await;
     for n in 0..20 {
         let picture = upload(&shop, &n.to_string()).await;

@@ -16,7 +16,7 @@ async fn every_statement_fits_the_schema() {
 }
 
 #[tokio::test]
-async fn a_registered_user_holds_a_token() {
+async fn registration_returns_a_valid_token() {
     let world = World::new().await;
     let answer = world.register("ada").await;
     let claims = world.keys.verify(&answer.token).unwrap();
@@ -28,7 +28,7 @@ async fn a_registered_user_holds_a_token() {
 }
 
 #[tokio::test]
-async fn of_many_at_once_one_gets_the_address_and_one_the_name() {
+async fn concurrent_registrations_cannot_share_an_email_address_or_username() {
     let world = World::new().await;
     let register = async |email: String, username: String| {
         let input = users_client::Register { email, username, ..registration("x") };
@@ -53,7 +53,7 @@ async fn of_many_at_once_one_gets_the_address_and_one_the_name() {
 }
 
 #[tokio::test]
-async fn a_key_makes_one_account_and_one_answer() {
+async fn registration_is_idempotent() {
     let world = World::new().await;
     let caller = keyed(&anonymous(), "7c9e6679-7425-40de-944b-e07fc1f90ae7");
     let answers = join_all((0..5).map(|_| world.users.register(&caller, registration("ada")))).await;
@@ -70,7 +70,7 @@ async fn a_key_makes_one_account_and_one_answer() {
 }
 
 #[tokio::test]
-async fn a_key_that_anybody_may_choose_gives_nobody_anothers_token() {
+async fn registration_rejects_a_guessable_idempotency_key() {
     let world = World::new().await;
     let refused = world.users.register(&keyed(&anonymous(), "1"), registration("ada")).await;
     assert_eq!(code(refused), is(400, "invalid_idempotency_key"));
@@ -78,7 +78,7 @@ async fn a_key_that_anybody_may_choose_gives_nobody_anothers_token() {
 }
 
 #[tokio::test]
-async fn a_key_makes_one_change_of_a_profile() {
+async fn updating_a_profile_is_idempotent() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let (as_ada, id) = (world.caller(&ada.token), ada.user.id);
@@ -93,7 +93,7 @@ async fn a_key_makes_one_change_of_a_profile() {
 }
 
 #[tokio::test]
-async fn a_profile_is_its_owners_and_an_admins() {
+async fn only_the_owner_and_admins_access_a_profile() {
     let world = World::new().await;
     let (ada, bob) = (world.register("ada").await, world.register("bob").await);
     let (as_ada, admin) = (world.caller(&ada.token), world.admin().await);
@@ -120,7 +120,7 @@ async fn a_profile_is_its_owners_and_an_admins() {
 }
 
 #[tokio::test]
-async fn a_new_address_has_to_be_verified_anew() {
+async fn a_changed_email_address_is_unverified() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
@@ -160,7 +160,7 @@ async fn a_closed_account_keeps_nothing_personal_and_frees_its_names() {
 }
 
 #[tokio::test]
-async fn a_new_password_ends_the_old_one_and_every_session() {
+async fn a_password_change_invalidates_the_old_password_and_every_session() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let session = world.login("ada", PASSWORD).await.unwrap();
@@ -181,7 +181,7 @@ async fn a_new_password_ends_the_old_one_and_every_session() {
 }
 
 #[tokio::test]
-async fn demo_logins_are_made_once() {
+async fn demo_logins_are_created_once() {
     let world = World::new().await;
     assert_eq!(world.users.seed().await.unwrap(), 2);
     assert_eq!(world.users.seed().await.unwrap(), 0);
@@ -193,7 +193,7 @@ async fn demo_logins_are_made_once() {
 }
 
 #[tokio::test]
-async fn promotion_counts_from_the_next_login_on() {
+async fn promotion_takes_effect_at_the_next_login() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let database = world.db.database(users::SERVICE, users::SCHEMA);
@@ -204,7 +204,7 @@ async fn promotion_counts_from_the_next_login_on() {
 }
 
 #[tokio::test]
-async fn who_forgot_a_password_gets_a_new_one_and_the_old_opens_nothing() {
+async fn renewing_a_password_invalidates_the_old_one() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let refresh = Refresh { refresh_token: ada.refresh_token.clone() };
@@ -220,7 +220,7 @@ async fn who_forgot_a_password_gets_a_new_one_and_the_old_opens_nothing() {
 }
 
 #[tokio::test]
-async fn many_customers_are_made_with_one_hash() {
+async fn bulk_created_customers_share_one_hash() {
     let world = World::new().await;
     let accounts = world.users.register_many(1_500, Secret::new(PASSWORD)).await.unwrap();
     assert_eq!(accounts.len(), 1_500);
@@ -231,7 +231,7 @@ async fn many_customers_are_made_with_one_hash() {
 }
 
 #[tokio::test]
-async fn a_shop_of_people_is_told_from_a_new_one_and_from_a_demo() {
+async fn a_shop_with_real_accounts_is_distinguished_from_a_new_or_demo_shop() {
     let world = World::new().await;
     assert!(!world.users.is_no_demo().await.unwrap(), "nobody is here yet");
     world.register("ada").await;

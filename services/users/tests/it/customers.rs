@@ -16,7 +16,7 @@ async fn names(world: &World, admin: &Caller, q: &str, role: Option<Role>) -> Ve
 }
 
 #[tokio::test]
-async fn accounts_are_found_by_the_beginning_of_their_names() {
+async fn accounts_are_searched_by_prefix() {
     let world = World::new().await;
     let admin = world.admin().await;
     for name in ["ada", "bob", "ad_am", "Adele"] {
@@ -38,7 +38,7 @@ async fn accounts_are_found_by_the_beginning_of_their_names() {
 }
 
 #[tokio::test]
-async fn only_admins_see_accounts_and_give_roles() {
+async fn only_admins_list_accounts_and_assign_roles() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let as_ada = world.caller(&ada.token);
@@ -50,7 +50,7 @@ async fn only_admins_see_accounts_and_give_roles() {
 }
 
 #[tokio::test]
-async fn a_role_counts_from_the_next_token_on_and_the_trail_tells_who_gave_it() {
+async fn a_role_change_applies_to_the_next_token_and_is_audited() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     let once = keyed(&admin, "promote ada");
@@ -74,7 +74,7 @@ async fn a_role_counts_from_the_next_token_on_and_the_trail_tells_who_gave_it() 
 }
 
 #[tokio::test]
-async fn the_trail_tells_who_changed_or_closed_somebody_elses_account() {
+async fn changing_or_closing_another_users_account_is_audited() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     let change = users_client::UpdateProfile { username: Some("countess".to_owned()), ..Default::default() };
@@ -97,7 +97,7 @@ async fn the_trail_tells_who_changed_or_closed_somebody_elses_account() {
 }
 
 #[tokio::test]
-async fn the_same_role_given_by_many_at_once_is_one_act() {
+async fn concurrent_assignments_of_the_same_role_create_one_audit_entry() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     let given = join_all((0..8).map(|_| world.users.set_role(&admin, ada.user.id, ADMIN))).await;
@@ -109,7 +109,7 @@ async fn the_same_role_given_by_many_at_once_is_one_act() {
 }
 
 #[tokio::test]
-async fn the_last_admin_stays_one() {
+async fn the_last_admin_cannot_be_removed() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     let own = admin.user_id().unwrap();
@@ -128,7 +128,7 @@ async fn the_last_admin_stays_one() {
 }
 
 #[tokio::test]
-async fn closing_an_ordinary_account_waits_for_no_admin() {
+async fn closing_a_customer_account_is_not_blocked_by_admin_locks() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     world.admin().await;
@@ -140,7 +140,7 @@ async fn closing_an_ordinary_account_waits_for_no_admin() {
 }
 
 #[tokio::test]
-async fn an_account_is_closed_by_whoever_knows_its_password_and_once() {
+async fn closing_an_account_requires_its_password_and_is_idempotent() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
@@ -157,7 +157,7 @@ async fn an_account_is_closed_by_whoever_knows_its_password_and_once() {
 }
 
 #[tokio::test]
-async fn guesses_at_the_password_of_a_stolen_token_are_limited() {
+async fn password_guesses_with_a_stolen_token_are_rate_limited() {
     let world = World::new().await;
     let thief = world.caller(&world.register("ada").await.token);
     let guess = async |caller: &Caller| {
@@ -175,7 +175,7 @@ async fn guesses_at_the_password_of_a_stolen_token_are_limited() {
 }
 
 #[tokio::test]
-async fn who_lost_the_role_cannot_take_it_back() {
+async fn a_demoted_admin_cannot_assign_roles_with_an_old_token() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     world.users.set_role(&admin, ada.user.id, ADMIN).await.unwrap();

@@ -17,7 +17,7 @@ fn keep(username: &str) -> KeepAccount {
 }
 
 #[tokio::test]
-async fn guests_share_an_address_with_each_other_and_with_the_one_account_it_has() {
+async fn guests_may_share_an_email_address_with_each_other_and_with_an_account() {
     let world = World::new().await;
     let nobody = anonymous();
     let guests = join_all((0..6).map(|_| world.users.continue_as_guest(&nobody, guest("ada"))));
@@ -35,7 +35,7 @@ async fn guests_share_an_address_with_each_other_and_with_the_one_account_it_has
 }
 
 #[tokio::test]
-async fn a_guest_is_whoever_holds_the_token_and_nobody_else() {
+async fn a_guest_authenticates_only_by_token() {
     let world = World::new().await;
     let ada = world.guest("ada").await;
     let as_ada = world.caller(&ada.token);
@@ -49,7 +49,7 @@ async fn a_guest_is_whoever_holds_the_token_and_nobody_else() {
 }
 
 #[tokio::test]
-async fn what_needs_a_password_or_the_only_one_of_an_address_is_not_for_guests() {
+async fn guests_cannot_use_operations_that_need_a_password_or_a_unique_email_address() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.guest("ada").await);
     let as_ada = world.caller(&ada.token);
@@ -69,7 +69,7 @@ async fn what_needs_a_password_or_the_only_one_of_an_address_is_not_for_guests()
 }
 
 #[tokio::test]
-async fn a_guest_keeps_the_account_once() {
+async fn a_guest_converts_to_an_account_only_once() {
     let world = World::new().await;
     let ada = world.guest("ada").await;
     let as_ada = world.caller(&ada.token);
@@ -88,7 +88,7 @@ async fn a_guest_keeps_the_account_once() {
 }
 
 #[tokio::test]
-async fn a_guest_whose_address_has_an_account_stays_one() {
+async fn a_guest_cannot_convert_if_the_email_address_has_an_account() {
     let world = World::new().await;
     world.register("ada").await;
     let guest = world.guest("ada").await;
@@ -102,7 +102,7 @@ async fn a_guest_whose_address_has_an_account_stays_one() {
 }
 
 #[tokio::test]
-async fn guests_are_as_dear_as_accounts() {
+async fn guest_creation_is_throttled_like_registration() {
     let world = World::with(UsersConfig { hashing_queue: 2, ..UsersConfig::default() }).await;
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
     let flood = join_all((0..40).map(|_| world.users.continue_as_guest(&here, guest("ada"))));
@@ -113,7 +113,7 @@ async fn guests_are_as_dear_as_accounts() {
 }
 
 #[tokio::test]
-async fn guests_are_forgotten_when_their_time_is_over_and_no_browser_knows_them() {
+async fn expired_guests_without_a_session_are_removed() {
     let world = World::new().await;
     let (gone, still_here, new) = (world.guest("gone").await, world.guest("here").await, world.guest("new").await);
     let ada = world.register("ada").await;

@@ -52,7 +52,7 @@ impl World {
 }
 
 #[tokio::test]
-async fn a_letter_opens_its_account_once() {
+async fn a_reset_link_works_once() {
     let world = with_letters().await;
     let ada = world.register("ada").await;
     for _ in 0..11 {
@@ -81,7 +81,7 @@ async fn a_letter_opens_its_account_once() {
 }
 
 #[tokio::test]
-async fn of_many_who_use_a_link_at_once_one_gets_in() {
+async fn only_one_concurrent_use_of_a_reset_link_succeeds() {
     let world = with_letters().await;
     world.register("ada").await;
     world.forget(&anonymous(), "ada").await.unwrap();
@@ -96,7 +96,7 @@ async fn of_many_who_use_a_link_at_once_one_gets_in() {
 }
 
 #[tokio::test]
-async fn a_link_dies_with_its_password_and_with_its_address() {
+async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
     let world = with_letters().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
@@ -142,7 +142,7 @@ async fn an_address_that_an_admin_entered_gets_a_link_at_once() {
 }
 
 #[tokio::test]
-async fn nobody_learns_who_has_an_account() {
+async fn a_reset_request_does_not_reveal_whether_an_account_exists() {
     let world = with_letters().await;
     world.register("ada").await;
     world.guest("guest").await;
@@ -155,7 +155,7 @@ async fn nobody_learns_who_has_an_account() {
 }
 
 #[tokio::test]
-async fn an_account_gets_three_letters_an_hour_and_a_network_asks_twenty_times() {
+async fn reset_requests_are_limited_to_three_an_hour_per_account_and_twenty_per_network() {
     let world = with_letters().await;
     world.register("ada").await;
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
@@ -170,7 +170,7 @@ async fn an_account_gets_three_letters_an_hour_and_a_network_asks_twenty_times()
 }
 
 #[tokio::test]
-async fn a_shop_without_letters_says_so() {
+async fn a_shop_without_mail_reports_that_resets_are_unavailable() {
     let world = World::new().await;
     world.register("ada").await;
     assert!(!world.users.reset_offer(&anonymous()).await.unwrap().by_mail);
@@ -179,7 +179,7 @@ async fn a_shop_without_letters_says_so() {
 }
 
 #[tokio::test]
-async fn every_letter_can_be_written() {
+async fn every_email_template_renders() {
     let env = Env::map([
         ("SMTP_URL", "smtp://mail.example.org"),
         ("MAIL_FROM", "Shop <shop@example.org>"),

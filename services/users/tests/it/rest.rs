@@ -46,7 +46,7 @@ async fn call(
 }
 
 #[tokio::test]
-async fn registration_and_login_have_the_shape_of_the_contract() {
+async fn registration_and_login_responses_match_the_specification() {
     let world = World::new().await;
     let router = router(&world);
     let ada = json!({"email": "ada@example.com", "username": "ada", "password": PASSWORD});
@@ -87,7 +87,7 @@ async fn a_logout_with_a_refresh_token_needs_no_valid_bearer_token() {
 }
 
 #[tokio::test]
-async fn who_calls_is_asked_before_the_body() {
+async fn authentication_is_checked_before_the_body() {
     let world = World::new().await;
     let router = router(&world);
     let profile = format!("/profile/{}", events::UserId::new());
@@ -105,7 +105,7 @@ async fn who_calls_is_asked_before_the_body() {
 }
 
 #[tokio::test]
-async fn the_http_client_says_what_the_service_says() {
+async fn the_http_client_behaves_like_the_service() {
     let world = World::new().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let client = Http::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();

@@ -13,7 +13,7 @@ fn email(address: &str) -> UpdateProfile {
 }
 
 #[tokio::test]
-async fn a_token_ends_with_its_authority_and_the_next_one_works_at_once() {
+async fn losing_authority_revokes_a_token_and_the_next_one_works_immediately() {
     let world = World::with(UsersConfig { refresh_grace: Duration::ZERO, ..config() }).await;
     let (users, admin) = (&world.users, world.admin().await);
     let (id, bystander) = (world.register("ada").await.user.id, world.register("bob").await.token);

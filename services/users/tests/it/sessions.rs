@@ -10,7 +10,7 @@ use users_client::{Login, Logout, Refresh, Secret, UpdateProfile, UsersApi};
 use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login, registration};
 
 #[tokio::test]
-async fn a_login_works_whatever_the_cases_of_the_address() {
+async fn login_ignores_the_case_of_the_email_address() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     for email in ["ada@example.com", "ADA@Example.COM", " ada@example.com "] {
@@ -22,7 +22,7 @@ async fn a_login_works_whatever_the_cases_of_the_address() {
 }
 
 #[tokio::test]
-async fn the_eleventh_failure_is_refused_wherever_it_is_served_and_only_there() {
+async fn ten_failed_logins_block_that_account_and_network_on_every_replica() {
     let world = World::new().await;
     world.register("ada").await;
     world.register("bob").await;
@@ -46,7 +46,7 @@ async fn the_eleventh_failure_is_refused_wherever_it_is_served_and_only_there() 
 }
 
 #[tokio::test]
-async fn parallel_guesses_gain_nothing() {
+async fn parallel_guesses_do_not_bypass_the_login_limit() {
     let world = World::new().await;
     world.register("ada").await;
     let mut guesses: Vec<String> = (0..39).map(|number| format!("wrong horse {number}")).collect();
@@ -58,7 +58,7 @@ async fn parallel_guesses_gain_nothing() {
 }
 
 #[tokio::test]
-async fn an_account_under_another_address_has_no_new_guesses() {
+async fn changing_the_email_address_does_not_reset_the_login_limit() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     for _ in 0..10 {
@@ -72,7 +72,7 @@ async fn an_account_under_another_address_has_no_new_guesses() {
 }
 
 #[tokio::test]
-async fn parallel_guesses_of_the_present_password_gain_nothing_either() {
+async fn parallel_guesses_of_the_current_password_do_not_bypass_the_limit() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
@@ -87,7 +87,7 @@ async fn parallel_guesses_of_the_present_password_gain_nothing_either() {
 }
 
 #[tokio::test]
-async fn a_right_password_forgets_the_failures() {
+async fn a_successful_login_resets_the_failure_count() {
     let world = World::new().await;
     world.register("ada").await;
     for _ in 0..3 {
@@ -108,7 +108,7 @@ async fn unknown_accounts_are_limited_like_known_ones() {
 }
 
 #[tokio::test]
-async fn who_floods_the_login_closes_it_for_nobody_else() {
+async fn a_login_flood_does_not_block_other_clients() {
     let world = World::with(UsersConfig { hashing_queue: 2, ..UsersConfig::default() }).await;
     world.register("ada").await;
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
@@ -119,7 +119,7 @@ async fn who_floods_the_login_closes_it_for_nobody_else() {
 }
 
 #[tokio::test]
-async fn an_account_learns_of_ten_addresses_that_they_are_taken() {
+async fn probing_for_taken_email_addresses_is_limited_to_ten_attempts() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     world.register("bob").await;
@@ -139,7 +139,7 @@ async fn an_account_learns_of_ten_addresses_that_they_are_taken() {
 }
 
 #[tokio::test]
-async fn a_cheap_hash_is_renewed_at_the_next_login() {
+async fn a_low_cost_hash_is_upgraded_at_the_next_login() {
     let world = World::new().await;
     world.register("ada").await;
     let dearer = world.another(UsersConfig { bcrypt_cost: 5, ..config() });
@@ -171,7 +171,7 @@ async fn a_refresh_token_works_once() {
 }
 
 #[tokio::test]
-async fn tabs_that_refresh_at_once_go_on_with_one_token() {
+async fn concurrent_refreshes_get_the_same_token() {
     let world = World::new().await;
     world.register("ada").await;
     let token = world.login("ada", PASSWORD).await.unwrap().refresh_token;
@@ -189,7 +189,7 @@ async fn tabs_that_refresh_at_once_go_on_with_one_token() {
 }
 
 #[tokio::test]
-async fn a_token_that_was_used_longer_ago_ends_its_session() {
+async fn reusing_a_refresh_token_after_the_grace_period_ends_its_session() {
     let world = World::with(UsersConfig { refresh_grace: Duration::ZERO, ..config() }).await;
     let first = world.register("ada").await.refresh_token;
     let refresh =
@@ -201,7 +201,7 @@ async fn a_token_that_was_used_longer_ago_ends_its_session() {
 }
 
 #[tokio::test]
-async fn a_registration_begins_a_session_and_its_repetition_answers_the_same() {
+async fn registration_starts_a_session_and_its_replay_returns_the_same_one() {
     let world = World::new().await;
     let caller = keyed(&anonymous(), "0f4b9d8e-2a47-4c39-8e10-f47b525c1b7a");
     let ada = world.users.register(&caller, registration("ada")).await.unwrap();
@@ -256,7 +256,7 @@ async fn logout_ends_the_session_of_a_token_or_all_of_the_caller() {
 }
 
 #[tokio::test]
-async fn a_session_that_is_refreshed_while_it_ends_is_over_too() {
+async fn a_session_refreshed_during_logout_still_ends() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let (owner, observer) = (world.db.owner().await, world.db.owner().await);

@@ -36,7 +36,7 @@ fn code_of(outcome: &ChargeOutcome) -> &str {
 }
 
 #[test]
-fn each_state_of_an_intent_is_decided() {
+fn each_intent_status_maps_to_a_next_step() {
     let next_of = |more: &str| next(&intent(more));
     assert_eq!(next_of(r#""status": "succeeded", "last_payment_error": null"#), Next::Say(captured()));
     assert!(matches!(next_of(r#""status": "processing""#), Next::Wait(_)), "a webhook or the next question tells");
@@ -52,7 +52,7 @@ fn each_state_of_an_intent_is_decided() {
 }
 
 #[test]
-fn a_refused_intent_is_ended_before_anybody_is_told() {
+fn a_declined_intent_is_cancelled_before_the_decline_is_reported() {
     let refused = r#""status": "requires_payment_method", "last_payment_error": {"type": "card_error",
         "code": "card_declined", "decline_code": "generic_decline", "message": "Your card was declined."}"#;
     let Next::Decline(outcome) = next(&intent(refused)) else { panic!("it could be tried again") };
@@ -68,7 +68,7 @@ fn a_refused_intent_is_ended_before_anybody_is_told() {
 }
 
 #[test]
-fn a_refused_confirmation_is_the_cards_the_methods_or_nobodys_fault() {
+fn a_failed_confirmation_is_classified_by_its_cause() {
     let declined = |status, body: &str| match not_confirmed(&fault(status, body)) {
         Ok(Next::Decline(outcome)) => code_of(&outcome).to_owned(),
         other => panic!("{body}: {other:?}"),
@@ -117,7 +117,7 @@ fn a_configuration_error_does_not_blame_the_card() {
 }
 
 #[test]
-fn sentences_for_the_shopper_keep_the_banks_secrets() {
+fn decline_messages_do_not_reveal_sensitive_decline_codes() {
     let sentence = |decline: &str| {
         let fault = Fault { decline_code: Some(decline.to_owned()), ..Fault::default() };
         match declined(&fault) {
@@ -132,7 +132,7 @@ fn sentences_for_the_shopper_keep_the_banks_secrets() {
 }
 
 #[test]
-fn what_the_shop_does_wrong_is_no_decline() {
+fn an_error_of_the_shop_is_not_a_decline() {
     let small = r#"{"error": {"type": "invalid_request_error", "code": "amount_too_small", "param": "amount"}}"#;
     assert_eq!(not_made(&fault(400, small)).as_ref().map(code_of), Ok("AMOUNT_TOO_SMALL"));
     let currency =
@@ -163,7 +163,7 @@ fn what_the_shop_does_wrong_is_no_decline() {
 }
 
 #[test]
-fn a_key_is_spent_once_stripe_remembers_a_fault_for_it() {
+fn an_idempotency_key_is_spent_once_stripe_replays_an_error_for_it() {
     let fault = r#"{"error": {"type": "api_error"}}"#;
     assert!(Answer::of(500, true, fault).is_spent());
     assert!(!Answer::of(500, false, fault).is_spent(), "it may have had its effect: ask again with the same key");
@@ -176,7 +176,7 @@ fn a_key_is_spent_once_stripe_remembers_a_fault_for_it() {
 }
 
 #[test]
-fn a_refund_is_over_once_the_money_is_on_its_way() {
+fn a_refund_is_complete_only_when_stripe_reports_success() {
     let said = |more: &str| {
         let body = format!(r#"{{"id": "re_1", "object": "refund", "amount": 1000, "metadata": {{}}, {more}}}"#);
         match Answer::of(200, false, &body).read() {
@@ -198,7 +198,7 @@ fn a_refund_is_over_once_the_money_is_on_its_way() {
 }
 
 #[test]
-fn a_refused_refund_gives_nothing_back() {
+fn a_rejected_refund_returns_no_money() {
     let said = |status, body| not_refunded(&fault(status, body));
     let already = r#"{"error": {"type": "invalid_request_error", "code": "charge_already_refunded"}}"#;
     assert!(matches!(said(400, already), ReversalOutcome::Refused { .. }));

@@ -18,7 +18,7 @@ async fn answer(stripe: &Stripe, charge: &Charge) -> ChargeOutcome {
 }
 
 #[tokio::test]
-async fn a_good_card_is_charged_once_at_stripe_and_the_order_is_told() {
+async fn a_valid_card_is_charged_once_at_stripe_and_the_result_is_published() {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("12.99").await;
     stripe.shop.come_to_rest().await;
@@ -33,7 +33,7 @@ async fn a_good_card_is_charged_once_at_stripe_and_the_order_is_told() {
 }
 
 #[tokio::test]
-async fn what_stripe_declines_fails_with_a_sentence_and_can_never_be_charged_later() {
+async fn a_stripe_decline_fails_with_a_message_and_can_never_be_charged_later() {
     let stripe = StripeShop::open().await;
     for (method, code) in [
         ("pm_card_chargeDeclined", "PAYMENT_DECLINED"),
@@ -72,7 +72,7 @@ async fn a_configuration_error_fails_the_payment_without_blaming_the_card() {
 }
 
 #[tokio::test]
-async fn whatever_answer_of_stripe_is_lost_there_is_one_charge() {
+async fn any_lost_stripe_response_results_in_one_charge() {
     let stripe = StripeShop::open().await;
     for path in ["POST /v1/payment_intents", "/confirm"] {
         // Carried out or not, told or not; and each fault is remembered for its key.
@@ -93,7 +93,7 @@ async fn whatever_answer_of_stripe_is_lost_there_is_one_charge() {
 }
 
 #[tokio::test]
-async fn a_payment_that_was_forgotten_has_the_same_intent_when_it_is_asked_for_again() {
+async fn a_payment_lost_by_the_database_reuses_its_intent() {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("12.99").await;
     let forget = "DELETE FROM payments.payments; DELETE FROM payments.stripe_intents";
@@ -105,7 +105,7 @@ async fn a_payment_that_was_forgotten_has_the_same_intent_when_it_is_asked_for_a
 }
 
 #[tokio::test]
-async fn many_who_ask_at_once_take_the_money_once() {
+async fn concurrent_charge_calls_capture_once() {
     let stripe = StripeShop::open().await;
     let provider = Stripe::new(&config(&stripe.peer), stripe.shop.database.clone()).unwrap();
     for keys in ["kept", "forgotten"] {
@@ -124,7 +124,7 @@ async fn many_who_ask_at_once_take_the_money_once() {
 }
 
 #[tokio::test]
-async fn a_payment_that_was_called_off_is_never_charged_whoever_comes_late() {
+async fn a_voided_payment_is_never_charged_by_a_late_call() {
     let stripe = StripeShop::open().await;
     let provider = Stripe::new(&config(&stripe.peer), stripe.shop.database.clone()).unwrap();
     let unbegun = Order::new("pm_card_visa", "3.00");
@@ -151,7 +151,7 @@ async fn a_payment_that_was_called_off_is_never_charged_whoever_comes_late() {
 }
 
 #[tokio::test]
-async fn an_old_payment_that_was_never_begun_is_not_begun_any_more() {
+async fn a_payment_older_than_stripes_idempotency_window_is_not_started() {
     let stripe = StripeShop::open().await;
     let provider = Stripe::new(&config(&stripe.peer), stripe.shop.database.clone()).unwrap();
     let order = Order::new("pm_card_visa", "3.00");

@@ -4,7 +4,7 @@ use super::StripeShop;
 use crate::support::{Order, admin, euro};
 
 #[tokio::test]
-async fn an_admin_gives_back_parts_through_stripe_and_the_order_the_rest() {
+async fn cancelling_refunds_what_remains_after_partial_refunds_through_stripe() {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("10.00").await;
     let request =
@@ -21,7 +21,7 @@ async fn an_admin_gives_back_parts_through_stripe_and_the_order_the_rest() {
 }
 
 #[tokio::test]
-async fn whatever_answer_about_a_refund_is_lost_there_is_one_refund() {
+async fn any_lost_stripe_response_results_in_one_refund() {
     let stripe = StripeShop::open().await;
     for (how, times) in [("lose", 1), ("fail", 1)] {
         let order = stripe.paid("10.00").await;
@@ -34,7 +34,7 @@ async fn whatever_answer_about_a_refund_is_lost_there_is_one_refund() {
 }
 
 #[tokio::test]
-async fn an_order_called_off_while_stripe_is_silent_keeps_no_money_there() {
+async fn an_order_cancelled_while_stripe_is_failing_leaves_no_money_captured() {
     let stripe = StripeShop::open().await;
     for how in ["lose", "refuse"] {
         stripe.spoil("/confirm", how, 1).await;

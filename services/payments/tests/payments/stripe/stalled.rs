@@ -95,7 +95,7 @@ async fn a_key_that_stripe_may_have_forgotten_is_not_sent_again() {
 }
 
 #[tokio::test]
-async fn a_refund_that_stripe_holds_is_not_stalled_and_its_later_failure_is_found_without_a_webhook() {
+async fn a_refund_pending_at_stripe_is_not_stalled_and_its_later_failure_is_found_without_a_webhook() {
     let stripe = StripeShop::hurried().await;
     post(&stripe.peer, "/_config/hold_refunds", &[]).await;
     let (order, _) = stripe.refund_a_part().await;

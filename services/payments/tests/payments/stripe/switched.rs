@@ -72,7 +72,7 @@ async fn out_of_reach() -> (Shop, StripePeer, Order) {
 
 /// As docs/stripe.md says it of money that no key here reaches any more.
 #[tokio::test]
-async fn what_was_given_back_in_stripes_dashboard_is_booked_here() {
+async fn a_refund_made_in_stripes_dashboard_can_be_recorded_manually() {
     let (shop, peer, order) = out_of_reach().await;
     let payment = shop.shown(&order).await.id;
     let elsewhere = CreateRefund { returned_elsewhere: true, ..all_of_it() };
@@ -91,7 +91,7 @@ async fn what_was_given_back_in_stripes_dashboard_is_booked_here() {
 }
 
 #[tokio::test]
-async fn a_refund_that_was_open_before_it_was_booked_is_open_again_once_that_is_taken_back() {
+async fn reversing_a_manual_record_reopens_the_pending_refund() {
     let an_admins = "UPDATE payments.refunds SET requested_by = NULL, asked_by = gen_random_uuid()";
     for whose in ["", an_admins] {
         let (shop, peer, order) = out_of_reach().await;
@@ -128,7 +128,7 @@ async fn with_another_key() -> (StripeShop, StripePeer, Order) {
 }
 
 #[tokio::test]
-async fn a_wrong_key_refuses_no_refund() {
+async fn a_wrong_api_key_does_not_fail_a_refund() {
     let (wrong, peer, order) = with_another_key().await;
     let stripe = StripeShop::open_on(wrong.shop.close().await, peer).await;
     stripe.shop.hear(&order, "PaymentRefunded", 1).await;
@@ -138,7 +138,7 @@ async fn a_wrong_key_refuses_no_refund() {
 
 /// As docs/stripe.md says it of a shop that changed its account.
 #[tokio::test]
-async fn what_an_earlier_account_took_is_given_back_there_and_booked_here() {
+async fn a_payment_of_a_previous_stripe_account_is_refunded_there_and_recorded_manually() {
     let (stripe, _peer, order) = with_another_key().await;
     stripe.paid("1.00").await;
     let payment = eventually(SOON, || async {

@@ -33,7 +33,7 @@ const PATIENCE: &str = "
         FOR EACH ROW WHEN (OLD.lease IS NOT NULL AND NEW.lease IS NULL) EXECUTE FUNCTION wait();";
 
 #[tokio::test]
-async fn a_webhook_ends_a_payment_that_was_still_processed() {
+async fn a_webhook_settles_a_payment_that_was_still_processing() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
     stripe.shop.owner.batch_execute(PATIENCE).await.unwrap();
     let url = address(&stripe.shop, &shutdown).await;
@@ -62,7 +62,7 @@ pub(super) async fn send(url: &str, event: &Value, secret: &str, signed_ago: Dur
 }
 
 #[tokio::test]
-async fn only_what_stripe_signed_lately_is_believed() {
+async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
     stripe.shop.owner.batch_execute(PATIENCE).await.unwrap();
     let url = address(&stripe.shop, &shutdown).await;
@@ -98,7 +98,7 @@ async fn only_what_stripe_signed_lately_is_believed() {
 }
 
 #[tokio::test]
-async fn money_that_the_shoppers_bank_sends_back_is_the_shops_again() {
+async fn a_refund_returned_by_the_bank_restores_the_captured_amount() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
     let url = address(&stripe.shop, &shutdown).await;
     let order = stripe.paid("6.00").await;
@@ -132,7 +132,7 @@ async fn money_that_the_shoppers_bank_sends_back_is_the_shops_again() {
 }
 
 #[tokio::test]
-async fn without_a_secret_nobody_is_believed() {
+async fn webhooks_are_rejected_without_a_configured_secret() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let url = address(&shop, &shutdown).await;
     let (status, said) = send(&url, &json!({}), "", Duration::ZERO).await;

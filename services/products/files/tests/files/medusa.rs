@@ -12,7 +12,7 @@ const CURRENT: &str = "Product Handle,Product Title,Product Status,Product Thumb
     mug,Mug,,,,,M,FALSE,6,5,Default option,Default option value\n";
 
 #[test]
-fn the_current_template() {
+fn the_current_template_is_read() {
     let catalogue = read(CURRENT);
     assert_eq!(catalogue.format, Format::Medusa);
     assert_eq!(summary(&catalogue), ["Cap [Size=S] S 10.00", "Cap [Size=L] * 11.50", "Mug M 5.00 draft"]);
@@ -31,7 +31,7 @@ fn the_currency_selects_the_price_column() {
 }
 
 #[test]
-fn the_older_template() {
+fn the_older_template_is_read() {
     let catalogue = read(
         "Product Handle;Product Title;Product Collection Title;Product Tags;Product Weight;Variant Title;Variant SKU;\
          Variant Inventory Quantity;Price EUR;Option 1 Name;Option 1 Value;Image 1 Url\n\

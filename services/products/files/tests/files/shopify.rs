@@ -7,7 +7,7 @@ use catalogue_files::{Field, Format, IssueCode, NetContent, Unit};
 use crate::support::*;
 
 #[test]
-fn old_headings() {
+fn old_headings_are_read() {
     let catalogue = read(fixture("shopify-old.csv"));
     assert_eq!((catalogue.format, catalogue.rows), (Format::Shopify, 3));
     assert_eq!(summary(&catalogue), ["Cap [Size=S] Cap - S 10.00 x3", "Cap [Size=L] * 12.00 x0"]);
@@ -17,7 +17,7 @@ fn old_headings() {
 }
 
 #[test]
-fn new_headings() {
+fn new_headings_are_read() {
     let catalogue = read(
         "Title,URL handle,Vendor,Product category,Type,Tags,Published on online store,Status,SKU,Barcode,Option1 name,\
          Option1 value,Price,Compare-at price,Inventory tracker,Inventory quantity,Continue selling when out of stock,\

@@ -7,14 +7,14 @@ use catalogue_files::{ErrorCode, Format, IssueCode};
 use crate::support::*;
 
 #[test]
-fn a_simple_product() {
+fn a_simple_product_is_read() {
     let catalogue = read(fixture("woo.csv"));
     assert_eq!(summary(&catalogue), ["Mug A-1 9.00 (was 12.00) x4"]);
     assert_eq!((catalogue.format, &variants(&catalogue)[0].id), (Format::WooCommerce, &None));
 }
 
 #[test]
-fn translated_headings() {
+fn translated_headings_are_read() {
     assert_eq!(summary(&read(fixture("woo-german.csv"))), ["Krug A-1 9.50 (was 12.50) x4"]);
     for headings in [
         "Typ,Artikelnummer,Name,Regulärer Preis,Lager,Gewicht (kg),Übergeordnetes Produkt,Attribut 1 Name,Attribut 1 Wert(e)",

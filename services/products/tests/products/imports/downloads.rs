@@ -135,7 +135,7 @@ async fn failures_are_reported_with_their_line_and_cause() {
 }
 
 #[tokio::test]
-async fn nothing_is_requested_from_private_addresses_or_without_being_asked() {
+async fn no_image_is_downloaded_from_private_addresses_or_without_opting_in() {
     let (importer, host) = (Importer::new().await, Host::start().await);
     let rows = format!("a,A,Title,Default Title,A,5,@front.jpg,\na,,,,,,http://localhost:{}/front.jpg,\n", host.port);
     let outcome = importer.import_with(&host.file(&rows), downloading()).await;
