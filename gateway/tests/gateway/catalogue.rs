@@ -93,7 +93,7 @@ async fn suggestions_are_bounded() {
     }
 }
 
-/// Each change of the catalogue: field, input, and what it selects.
+/// Each catalogue mutation: its field, input and selection.
 fn changes(running: &Running) -> [(&'static str, String, &'static str); 8] {
     let (id, category) = (running.shop.products[0].id, running.shop.categories[0].id);
     [

@@ -69,7 +69,7 @@ async fn sending_a_poison_message_is_idempotent() {
     for _ in 0..2 {
         running.post(POISON, Some(&admin)).await;
     }
-    assert_eq!(sent.load(Ordering::SeqCst), 4, "another key is another poison, and so is none");
+    assert_eq!(sent.load(Ordering::SeqCst), 4, "a different or missing key sends a new poison message");
 }
 
 #[tokio::test]

@@ -5,7 +5,7 @@ use service::{Error, Role};
 
 use crate::support::{Running, post};
 
-/// The answer to a whole request, over GraphQL's own media type.
+/// Posts a request that accepts the GraphQL media type, and returns the response body.
 async fn ask(running: &Running, body: Value, token: Option<&str>) -> Value {
     let (_, _, answer) = running.send(post(body, "application/graphql-response+json", token)).await;
     serde_json::from_str(&answer).unwrap()
@@ -74,7 +74,7 @@ async fn an_omitted_variable_is_not_treated_as_null() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     let id = running.shop.products[0].id;
-    // The other operation shares the fragment and has to have what this one leaves out.
+    // The other operation shares the fragment and requires the variables that this one omits.
     let query = "mutation Update($id: ID!, $description: String, $categoryId: ID) { ...Change }
         mutation Describe($id: ID!, $description: String!, $categoryId: ID!) { ...Change }
         fragment Change on Mutation { updateProduct(input: {id: $id, description: $description,
@@ -89,7 +89,7 @@ async fn an_omitted_variable_is_not_treated_as_null() {
         assert_eq!(answer, json!({"data": {"updateProduct": {"userErrors": []}}}), "{variables}");
         assert_eq!(running.shop.take_calls(), [call], "{variables}");
     }
-    // An argument that is left out has its default.
+    // An omitted argument uses its default.
     let add = "mutation($id: ID!, $quantity: Int) { addToCart(input: {productId: $id, quantity: $quantity}) {
         userErrors { code } } }";
     let answer = ask(&running, json!({"query": add, "variables": {"id": id}}), None).await;

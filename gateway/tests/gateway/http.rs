@@ -130,7 +130,7 @@ async fn get_requests_allow_only_queries() {
     let (status, headers, body) = running.send(get("query=mutation%7BcreateCart%7BuserErrors%7Bcode%7D%7D%7D")).await;
     assert_eq!((status, headers[ALLOW].as_bytes()), (StatusCode::METHOD_NOT_ALLOWED, &b"POST"[..]), "{body}");
     assert_eq!(running.shop.take_calls(), ["products"]);
-    // Which of several operations is meant decides.
+    // Only the selected operation must be a query.
     let both = "query%20A%7B__typename%7D%20mutation%20B%7BcreateCart%7BuserErrors%7Bcode%7D%7D%7D";
     assert_eq!(send(&running, get(&format!("query={both}&operationName=A"))).await.0, 200);
     assert_eq!(send(&running, get(&format!("query={both}&operationName=B"))).await.0, 405);
@@ -314,7 +314,7 @@ async fn browsers_are_redirected_to_graphiql() {
     let policy: &HeaderMap = &headers;
     let policy = policy["content-security-policy"].to_str().unwrap();
     assert!(policy.contains("script-src 'self';") && !body.contains("<script>"), "{policy}");
-    assert!(!body.contains("https://"), "loads nothing from elsewhere");
+    assert!(!body.contains("https://"), "the page loads no external resources");
     assert_eq!(running.send(page("/graphiql/assets/../../Cargo.toml")).await.0, StatusCode::NOT_FOUND);
     assert_eq!(running.send(page("/graphiql/nothing.js")).await.0, StatusCode::NOT_FOUND);
 }
@@ -325,7 +325,7 @@ async fn only_browser_navigation_gets_the_storefront_page() {
     let ask = |method: &str, path: &str, accept: &str| {
         Request::builder().method(method).uri(path).header(ACCEPT, accept).body(Body::empty()).unwrap()
     };
-    // Without Node.js there is no page but the one that says so.
+    // Without Node.js the storefront is not built, and a notice is served instead.
     let is_built = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../web/dist/shop/index.html")).exists();
     for path in ["/cart", "/products?q=1", "/console/orders/1", "/checkout/address"] {
         let (status, headers, body) = running.send(ask("GET", path, BROWSER)).await;

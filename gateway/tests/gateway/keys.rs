@@ -157,7 +157,7 @@ fn mutations(running: &Running) -> Vec<(&'static str, String, &'static [&'static
     ]
 }
 
-/// What a browser with a session sends, whose user is an admin.
+/// Builds the request of a browser with an admin's session.
 fn request(running: &Running, field: &str, input: &str, key: &str) -> Request<Body> {
     let query = format!(
         "mutation {{ {field}(input: {{{input} idempotencyKey: \"{key}\"}}) {{ userErrors {{ code field }} }} }}"

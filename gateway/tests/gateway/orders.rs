@@ -58,11 +58,15 @@ async fn orders_are_searched_by_ids_by_email_and_by_time() {
     let (_, calls, filter) = search("q: \"F30C4DBD\"", &customer).await;
     assert_eq!((calls, filter.unwrap().number), (vec!["orders"], "f30c4dbd".parse().ok()));
     let (_, calls, filter) = search("q: \"Ann@Example.com\"", &admin).await;
-    assert_eq!((calls, filter), (vec!["users"], None), "nobody's address begins like this here");
+    assert_eq!((calls, filter), (vec!["users"], None), "no email address has this prefix");
     let (_, calls, filter) = search("q: \"ann@example.com\"", &admin).await;
     assert_eq!((calls, filter.unwrap().user_id), (vec!["users", "orders"], Some(running.shop.buyer.id)));
     let (answer, _, filter) = search("q: \"ann@example\"", &admin).await;
-    assert_eq!((&answer["data"]["orders"]["edges"], filter), (&json!([]), None), "only the whole address");
+    assert_eq!(
+        (&answer["data"]["orders"]["edges"], filter),
+        (&json!([]), None),
+        "only the complete email address matches"
+    );
     let (answer, _, filter) = search("q: \"ann@example.com\"", &customer).await;
     assert_eq!((&answer["errors"][0]["extensions"]["code"], filter), (&json!("FORBIDDEN"), None));
     let (_, calls, filter) =

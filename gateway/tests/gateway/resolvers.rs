@@ -35,7 +35,11 @@ async fn timelines_of_all_orders_are_one_call() {
     assert_eq!(edges.len(), 3, "{answer}");
     for edge in edges {
         let node = &edge["node"];
-        assert_eq!(node["timeline"], json!([{"event": "OrderPlaced", "detail": node["id"]}]), "each its own");
+        assert_eq!(
+            node["timeline"],
+            json!([{"event": "OrderPlaced", "detail": node["id"]}]),
+            "each order has its own timeline"
+        );
     }
     assert_eq!(running.shop.take_calls(), ["orders", "timelines"]);
 }

@@ -46,7 +46,7 @@ async fn asked_twice(running: &Running, body: Value, token: Option<&str>) -> Vec
 }
 
 fn without_ids(mut headers: HeaderMap) -> HeaderMap {
-    headers.remove("x-correlation-id").expect("every answer has one");
+    headers.remove("x-correlation-id").expect("every response has one");
     headers
 }
 
@@ -74,7 +74,7 @@ async fn the_cache_is_bypassed_while_the_catalogue_has_no_version() {
     ask(&running, &list).await;
     set(&running, None);
     assert_eq!(asked_twice(&running, list.clone(), None).await, ["products", "products"]);
-    // What was told meanwhile was not kept; what was kept before holds if nothing changed after all.
+    // Responses without a version were not cached. The earlier entry is still valid, because nothing changed.
     set(&running, Some(1));
     assert_eq!(asked_twice(&running, list, None).await, Vec::<&str>::new());
 }
@@ -101,7 +101,7 @@ async fn a_response_is_not_reused_if_the_catalogue_changed_during_execution() {
     let list = json!({"query": LIST});
     *running.shop.next_version.lock().unwrap() = Some(CatalogueVersion(2));
     ask(&running, &list).await;
-    assert_eq!(asked_twice(&running, list, None).await, ["products"], "the first answer may be from before the change");
+    assert_eq!(asked_twice(&running, list, None).await, ["products"], "the first response may predate the change");
 }
 
 #[tokio::test]
@@ -131,7 +131,7 @@ async fn authenticated_requests_neither_read_nor_fill_the_cache() {
     let admin = running.shop.token(Role::Admin);
     assert_eq!(asked_twice(&running, list.clone(), Some(&admin)).await, ["products", "products"]);
     let (status, ..) = running.send(post(list, JSON, Some("x.y.z"))).await;
-    assert_eq!(status, StatusCode::UNAUTHORIZED, "a bad token is not nobody");
+    assert_eq!(status, StatusCode::UNAUTHORIZED, "an invalid token is not treated as anonymous");
 }
 
 #[tokio::test]
@@ -144,7 +144,7 @@ async fn errors_are_never_cached() {
     assert!(!ask(&running, &list).await.contains("errors"));
     assert_eq!(running.shop.take_calls(), ["products", "products"]);
 
-    // Nor one that only a part of the answer shows.
+    // A partial error is not cached either.
     let history = json!({"query": "{ products(first: 1) { edges { node { stockHistory { edges { cursor } } } } } }"});
     assert_eq!(asked_twice(&running, history, None).await, ["products", "products"]);
     for bad in ["{", "{ nothing }", "{ products { nothing } }"] {
@@ -170,7 +170,7 @@ async fn queries_with_non_catalogue_fields_are_not_cached() {
         calls.sort_unstable(); // siblings, in any order
         assert_eq!(calls, expected, "{query}");
     }
-    // By GET: what lies between may keep it, if it is told to; it is not.
+    // GET requests bypass the cache.
     let get = || Request::get("/graphql?query=%7Bcategories%7Bname%7D%7D").header(ACCEPT, JSON);
     running.shop.take_calls();
     for _ in 0..2 {
@@ -198,7 +198,7 @@ async fn the_cache_key_includes_query_operation_name_and_variables() {
         assert!(ask(&running, &of("C", json!({"n": 2}))).await.contains("errors"));
     }
     assert_eq!(running.shop.take_calls(), ["products", "products", "products", "categories"]);
-    // The same in another order is another text; the answer is the same.
+    // Reordered variables give a different cache key and the same response.
     let turned = r#"{"variables": {"c": false, "n": 2}, "query": QUERY, "operationName": "A"}"#;
     let turned = turned.replace("QUERY", &json!(query).to_string());
     let request = Request::post("/graphql").header(CONTENT_TYPE, JSON).body(turned.into()).unwrap();

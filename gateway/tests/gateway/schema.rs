@@ -24,7 +24,7 @@ async fn every_schema_element_has_a_description() {
     let answer = Running::new().post(query, None).await;
     let types = answer["data"]["__schema"]["types"].as_array().unwrap();
     let mut silent = Vec::new();
-    // `ID` is the language's own.
+    // `ID` is a built-in scalar.
     let ours = |of: &&Value| of["name"].as_str().is_some_and(|name| !name.starts_with("__") && name != "ID");
     for of in types.iter().filter(ours) {
         note(&mut silent, of["name"].as_str().unwrap(), of);
@@ -63,7 +63,8 @@ async fn event_schemas_are_served() {
 }
 
 /// Every mutation is `x(input: XInput!): XPayload!`, with an idempotency key in the input. The input is optional if it
-/// has no required field. Login and refresh have no key: each call issues new tokens. Nor has a connection test.
+/// has no required field. Login and refresh have no key, because each call issues new tokens. The connection test has
+/// none either.
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
     const ANEW: [&str; 3] = ["testConnection", "loginUser", "refreshSession"];
@@ -76,7 +77,9 @@ async fn mutations_follow_the_input_and_payload_convention() {
     for mutation in mutations {
         let name = mutation["name"].as_str().unwrap();
         let capital = name[..1].to_uppercase() + &name[1..];
-        let [input] = mutation["args"].as_array().unwrap().as_slice() else { panic!("{name} has not one argument") };
+        let [input] = mutation["args"].as_array().unwrap().as_slice() else {
+            panic!("{name} must have exactly one argument")
+        };
         let (kind, is_optional) = (&input["type"], input["type"]["kind"] != "NON_NULL");
         let kind = if is_optional { kind } else { &kind["ofType"] };
         assert_eq!((&input["name"], &kind["name"]), (&"input".into(), &format!("{capital}Input").into()), "{name}");

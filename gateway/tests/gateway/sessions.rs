@@ -13,7 +13,7 @@ pub const OWN: &str = "https://shop.example";
 const REFRESH: &str = "mutation { refreshSession { user { username } token userErrors { code } } }";
 const LOGIN: &str = "mutation { loginUser(input: {email: \"a\", password: \"b\"}) { user { id } token } }";
 
-/// What a browser sends from a page of this origin.
+/// Builds the request that a browser sends from a page of this origin.
 pub fn from(origin: &str, cookie: Option<&str>, token: Option<&str>, query: &str) -> Request<Body> {
     let mut request = Request::post("/graphql").header(CONTENT_TYPE, "application/json").header(HOST, "shop.example");
     request = request.header(ORIGIN, origin);
@@ -26,12 +26,12 @@ pub fn from(origin: &str, cookie: Option<&str>, token: Option<&str>, query: &str
     request.body(json!({"query": query}).to_string().into()).unwrap()
 }
 
-/// The data of the answer, and the cookie that it sets.
+/// Returns the response's data and the cookie that it sets.
 pub async fn send(running: &Running, request: Request<Body>) -> (Value, Option<String>) {
     let (status, headers, body) = running.send(request).await;
     assert_eq!(status, StatusCode::OK, "{body}");
     for token in [REFRESH_TOKEN, "0123456789abcdef"] {
-        assert!(!body.contains(token), "the refresh token is in no answer: {body}");
+        assert!(!body.contains(token), "the response must not contain the refresh token: {body}");
     }
     let cookie = headers.get(SET_COOKIE).map(|cookie| cookie.to_str().unwrap().to_owned());
     let answer: Value = serde_json::from_str(&body).unwrap();
@@ -90,10 +90,10 @@ async fn refreshing_without_a_session_returns_no_user_and_no_error() {
     for cookie in [None, Some("over"), Some("no token!")] {
         assert_eq!(send(&running, from(OWN, cookie, None, REFRESH)).await, (nobody.clone(), None), "{cookie:?}");
     }
-    assert_eq!(running.shop.take_calls(), ["refresh"], "only what may be a token is asked about");
+    assert_eq!(running.shop.take_calls(), ["refresh"], "only a well-formed token reaches the users service");
     running.shop.refuse("refresh", Error::unavailable("users is away"));
     let (_, headers, body) = running.send(from(OWN, Some(REFRESH_TOKEN), None, REFRESH)).await;
-    assert!(body.contains("UNAVAILABLE") && !headers.contains_key(SET_COOKIE), "the session is not lost: {body}");
+    assert!(body.contains("UNAVAILABLE") && !headers.contains_key(SET_COOKIE), "the cookie is kept: {body}");
 }
 
 #[tokio::test]
@@ -106,7 +106,7 @@ async fn cross_origin_requests_cannot_use_the_session() {
             send(&running, from(origin, Some(REFRESH_TOKEN), None, "mutation { logout { done } }")).await;
         assert_eq!((data, cookie), (json!({"logout": {"done": true}}), None), "{origin}");
         assert_eq!(running.shop.take_calls(), Vec::<&str>::new(), "{origin}");
-        assert_eq!(send(&running, from(origin, None, None, LOGIN)).await.1, None, "nobody is logged in as another");
+        assert_eq!(send(&running, from(origin, None, None, LOGIN)).await.1, None, "no cross-origin login cookie");
         running.shop.take_calls();
     }
     let form = Request::post("/graphql").header(CONTENT_TYPE, "text/plain").header(COOKIE, "prost_refresh=x");

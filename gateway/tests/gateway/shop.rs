@@ -284,7 +284,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
 }
 
 pub fn outside<T>() -> Result<T, Error> {
-    Err(Error::internal("the tests of the gateway do not go here"))
+    Err(Error::internal("the fake shop does not implement this"))
 }
 
 /// Pages by offset: the cursor is the number of items before it.

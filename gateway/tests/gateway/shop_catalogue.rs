@@ -13,7 +13,7 @@ use service::{Caller, Error, Page, PageQuery};
 use crate::shop::{Shop, euros, page, time};
 
 impl Shop {
-    /// All of them, unless only those of no category are wanted.
+    /// Returns all products, or none if the category filter is empty.
     fn passing(&self, filter: &ProductFilter) -> &[Product] {
         if filter.categories.as_ref().is_some_and(Vec::is_empty) { &[] } else { &self.products }
     }

@@ -16,7 +16,7 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
 use crate::support::{Running, TapIs};
 
-/// Longer than anything here takes.
+/// Timeout for anything that a test waits for.
 const PATIENCE: Duration = Duration::from_secs(20);
 
 struct Client(WebSocketStream<MaybeTlsStream<TcpStream>>);
@@ -26,7 +26,7 @@ impl Client {
         Client::open_with(running, &[]).await.unwrap()
     }
 
-    /// The HTTP status if the handshake is refused.
+    /// Fails with the HTTP status if the handshake is rejected.
     async fn open_with(running: &Running, headers: &[(&'static str, &str)]) -> Result<Client, u16> {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
@@ -43,7 +43,7 @@ impl Client {
         }
     }
 
-    /// Opened and initialised with a token.
+    /// Opens a connection and initialises it with a token.
     async fn ready(running: &Running, token: &str) -> Client {
         let mut client = Client::open(running).await;
         client.say(json!({"type": "connection_init", "payload": {"authorization": format!("Bearer {token}")}})).await;
@@ -55,7 +55,7 @@ impl Client {
         self.0.send(Message::text(message.to_string())).await.unwrap();
     }
 
-    /// One message in frames of so many bytes.
+    /// Sends one message in frames of `bytes` bytes.
     async fn say_in_pieces(&mut self, message: Value, bytes: usize) {
         let text = message.to_string();
         let pieces: Vec<&[u8]> = text.as_bytes().chunks(bytes).collect();
@@ -73,7 +73,8 @@ impl Client {
 
     async fn next(&mut self) -> Message {
         loop {
-            let message = tokio::time::timeout(PATIENCE, self.0.next()).await.expect("the gateway is silent");
+            let message =
+                tokio::time::timeout(PATIENCE, self.0.next()).await.expect("the gateway sent nothing in time");
             match message.unwrap().unwrap() {
                 Message::Ping(_) | Message::Pong(_) => {}
                 message => return message,
@@ -110,7 +111,10 @@ fn order_status(running: &Running) -> String {
 }
 
 async fn tap(running: &mut Running) -> TapIs {
-    tokio::time::timeout(PATIENCE, running.tap.recv()).await.expect("nothing happens to the tap").unwrap()
+    tokio::time::timeout(PATIENCE, running.tap.recv())
+        .await
+        .expect("the tap was neither opened nor closed in time")
+        .unwrap()
 }
 
 fn tell(running: &Running, statuses: &[OrderStatus]) {
@@ -232,7 +236,7 @@ async fn subscriptions_share_one_tap_that_closes_after_the_last_unsubscribes() {
         client.say(json!({"type": "ping", "payload": {"n": 1}})).await;
         assert_eq!(client.hear().await, json!({"type": "pong", "payload": {"n": 1}}));
     }
-    // Nobody watches any more.
+    // No subscription is left.
     assert_eq!(tap(&mut running).await, TapIs::Closed);
     clients[0].subscribe("2", &order_status(&running)).await;
     assert_eq!(clients[0].status().await, "CART_VALIDATED");
@@ -248,7 +252,7 @@ async fn subscriptions_are_authorised_per_order() {
     let message = client.hear().await;
     assert_eq!((&message["id"], &message["type"]), (&json!("1"), &json!("error")));
     assert_eq!(message["payload"][0]["extensions"]["code"], "ORDER_NOT_FOUND");
-    // The connection and the id are still good.
+    // The connection and the id are still usable.
     client.subscribe("1", "{ __typename }").await;
     assert_eq!(client.hear().await["payload"], json!({"data": {"__typename": "Query"}}));
     assert_eq!(client.hear().await["type"], "complete");
@@ -278,7 +282,7 @@ async fn mutations_and_bad_documents_are_refused() {
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
 }
 
-/// Longer than what is read at once; cut where no character ends.
+/// The message exceeds the read buffer, and is split inside a character.
 #[tokio::test]
 async fn a_fragmented_message_is_reassembled() {
     let running = Running::new();
@@ -293,7 +297,7 @@ async fn a_fragmented_message_is_reassembled() {
             assert_eq!(client.hear().await, pong);
         }
     }
-    // The limit is one of messages, not of frames.
+    // The size limit applies to messages, not to frames.
     client.say_in_pieces(json!({"type": "ping", "payload": {"x": "x".repeat(64 * 1024)}}), 20_001).await;
     assert_eq!(client.close_code().await, 4400);
 }
@@ -364,16 +368,16 @@ async fn one_client_address_cannot_take_all_connections() {
     let from = async |address: &str| Client::open_with(&running, &[("x-forwarded-for", address)]).await;
     let mut greedy = Vec::new();
     for n in 0..4 {
-        greedy.push(from(&format!("2001:db8::{n}")).await.expect("up to half of them there is no limit"));
+        greedy.push(from(&format!("2001:db8::{n}")).await.expect("no limit below half of the maximum"));
     }
-    assert_eq!(from("2001:db8::4").await.err(), Some(503), "one customer has all these addresses");
+    assert_eq!(from("2001:db8::4").await.err(), Some(503), "these addresses belong to one client network");
     let mut others = Vec::new();
     for n in 0..4 {
-        others.push(from(&format!("203.0.113.{n}")).await.expect("a place for everybody else"));
+        others.push(from(&format!("203.0.113.{n}")).await.expect("other addresses can still connect"));
     }
-    assert_eq!(from("203.0.113.4").await.err(), Some(503), "all are taken");
+    assert_eq!(from("203.0.113.4").await.err(), Some(503), "all connections are in use");
 
-    // However a connection ends, its place is free again: left without a word, or ended by the gateway.
+    // A connection's permit is released whether the client drops it or the gateway closes it.
     drop(greedy);
     let mut rude = others.remove(0);
     rude.say(json!({"type": "nothing"})).await;
@@ -384,7 +388,7 @@ async fn one_client_address_cannot_take_all_connections() {
             again.extend(from(&format!("198.51.100.{}", again.len())).await);
         }
     };
-    tokio::time::timeout(PATIENCE, five_more).await.expect("places are given back");
+    tokio::time::timeout(PATIENCE, five_more).await.expect("permits are released");
 }
 
 #[tokio::test]

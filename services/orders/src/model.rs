@@ -491,7 +491,7 @@ mod tests {
     fn cancellable_statuses_match_the_saga() {
         for status in OrderStatus::ALL {
             let Some(state) = state_from(status.as_str(), None, &[], 0) else {
-                assert!(!is_cancellable(status), "{status} is being undone");
+                assert!(!is_cancellable(status), "{status} is being compensated");
                 continue;
             };
             let cancels = next(&state, Input::Cancel).is_ok_and(|transition| transition.to != state);

@@ -254,7 +254,7 @@ mod tests {
             }
         }
         let captured = Some((Captured, Kept::Something));
-        assert_eq!(Difference::between(OrderStatus::Failed, captured), None, "its refund is still to come");
+        assert_eq!(Difference::between(OrderStatus::Failed, captured), None, "its refund is still pending");
     }
 
     #[test]

@@ -192,7 +192,7 @@ mod tests {
         let hasher = Hasher::start(&UsersConfig::default());
         let parts: bcrypt::HashParts = hasher.nobody.parse().unwrap();
         assert_eq!(parts.get_cost(), 10);
-        assert_eq!(bcrypt::verify("anything", &hasher.nobody).ok(), Some(false), "bcrypt really works on it");
+        assert_eq!(bcrypt::verify("anything", &hasher.nobody).ok(), Some(false), "bcrypt accepts the hash");
     }
 
     #[tokio::test]
@@ -216,7 +216,7 @@ mod tests {
     async fn a_full_queue_rejects_immediately() {
         let (stuck, _queue) = Hasher::idle(&UsersConfig { hashing_queue: 1, ..UsersConfig::default() });
         let mut first = Box::pin(stuck.verify(at(1), Secret::new("a"), None));
-        assert_eq!(begun(&mut first), None, "nobody works on it");
+        assert_eq!(begun(&mut first), None, "no worker takes the jobs");
         let error = stuck.verify(at(2), Secret::new("b"), None).await.unwrap_err();
         assert_eq!((error.status.as_u16(), error.retry_after.is_some()), (503, true));
     }
@@ -234,6 +234,6 @@ mod tests {
 
         let order = std::thread::spawn(move || [(); 5].map(|()| queue.next().unwrap().place));
         let others = order.join().unwrap().map(|place| place.others);
-        assert_eq!(others, [0, 0, 1, 2, 3], "the last that came was the second");
+        assert_eq!(others, [0, 0, 1, 2, 3], "the last to arrive is served second");
     }
 }

@@ -182,7 +182,7 @@ mod tests {
         assert!(read(&text, 3599).is_some_and(|link| link.opens(&keys, &ada)));
         assert!(read(&text, 3600).is_none());
         let later = Secret::new(text.reveal().replace(&expires_at.to_string(), &(expires_at + 3600).to_string()));
-        assert!(read(&later, 3600).is_some_and(|link| !link.opens(&keys, &ada)), "nobody gives it more time");
+        assert!(read(&later, 3600).is_some_and(|link| !link.opens(&keys, &ada)), "the expiry cannot be extended");
         for other in [account("ada@example.com", "another hash"), account("eve@example.com", "a hash")] {
             assert!(read(&text, 0).is_some_and(|link| !link.opens(&keys, &other)));
         }

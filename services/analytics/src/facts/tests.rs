@@ -177,7 +177,7 @@ fn refunds_count_once_and_never_more_than_was_paid() {
     };
     assert_eq!(refunded(vec![refund(2, 4, 500)]), (1, "5".to_owned()));
     assert_eq!(refunded(vec![refund(2, 4, 500), refund(3, 5, 500)]), (2, "10".to_owned()));
-    assert_eq!(refunded(vec![refund(2, 4, 2000), refund(2, 5, 2000)]), (1, "20".to_owned()), "told twice");
+    assert_eq!(refunded(vec![refund(2, 4, 2000), refund(2, 5, 2000)]), (1, "20".to_owned()), "a duplicate counts once");
     let repeated_as_a_whole = vec![refund(2, 4, 500), refund(3, 5, 1500), refund(3, 6, 2000), refund(4, 7, 2000)];
     assert_eq!(refunded(repeated_as_a_whole), (2, "20".to_owned()));
 }
@@ -190,7 +190,7 @@ fn a_cancelled_order_is_no_product_sale() {
     assert_eq!(of(ReportName::SagaOutcomes, &tally)[0].0, r#"["CANCELLED",null]"#);
     let days: Vec<_> =
         tally.rows().filter(|(key, _)| key.report == ReportName::SalesPerDay).map(|(k, _)| k.day).collect();
-    assert_ne!(days[0], days[1], "the sale stands on its day, the cancellation on its own");
+    assert_ne!(days[0], days[1], "the sale and the cancellation each count on their own day");
 }
 
 #[test]

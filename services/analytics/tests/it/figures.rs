@@ -19,7 +19,7 @@ async fn every_statement_fits_the_schema() {
     database::startup::check(&database, &analytics::migrations().unwrap(), analytics::TABLES).await.unwrap();
 }
 
-/// Ten orders: five confirmed, three declined, two cancelled; and a cart left behind.
+/// Ten orders (five confirmed, three declined, two cancelled) and an abandoned cart.
 fn stories(product: ProductId) -> Vec<Draft> {
     let mut drafts = Vec::new();
     for number in 0..10 {
@@ -70,7 +70,7 @@ fn expected(product: ProductId) -> Vec<Rows> {
             shipped: 0,
             delivered: 0,
         }]),
-        // The carts of declined orders are back with their shoppers.
+        // The carts of declined orders are reopened.
         Rows::AbandonedCarts(vec![AbandonedDay { day, carts: 4, value: eur("90.30") }]),
         Rows::SagaOutcomes(vec![
             outcome(Outcome::Cancelled, None, 2, 8),
@@ -97,7 +97,7 @@ async fn duplicate_and_reordered_events_do_not_change_reports() {
     drafts.extend(drafts.clone());
     drafts.sort_by_key(|draft| draft.envelope.event_id.uuid().as_u128().reverse_bits());
     let half = drafts.len() / 2;
-    // One half waits before anybody consumes and comes as large batches, the other comes bit by bit.
+    // Half of the events are queued before the consumers start and arrive in large batches; the rest arrive gradually.
     world.publish(&drafts[..half]).await;
     world.start();
     world.publish(&drafts[half..]).await;
@@ -164,7 +164,7 @@ async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
         assert_eq!(world.reports().await, before);
         nothing_else_is_left().await;
     }
-    // One that died on the way is given up for the next one.
+    // The next rebuild discards one that crashed.
     owner.batch_execute("UPDATE generations SET building = shown + 1").await.unwrap();
     world.publish(&drafts[half..]).await;
     world.idle().await;
@@ -177,7 +177,7 @@ async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
     world.stop().await;
 }
 
-/// Counting the archive of a year would take longer than a statement may.
+/// Counting a year's archive would exceed the statement timeout.
 #[tokio::test]
 async fn the_number_of_events_to_rebuild_from_is_estimated() {
     let world = World::new().await;
@@ -302,7 +302,9 @@ async fn returned_refunds_and_removed_cart_items_no_longer_count() {
     }
     world.start();
     world.idle().await;
-    let Rows::SalesPerDay(sales) = world.report(ReportName::SalesPerDay).await else { panic!("another report") };
+    let Rows::SalesPerDay(sales) = world.report(ReportName::SalesPerDay).await else {
+        panic!("unexpected report type")
+    };
     assert_eq!((sales[0].refunds, sales[0].refunded, sales[0].net), (1, eur("5.00"), eur("7.90")));
     let carts = vec![AbandonedDay { day: at(0).date_naive(), carts: 1, value: eur("4.00") }];
     assert_eq!(world.report(ReportName::AbandonedCarts).await, Rows::AbandonedCarts(carts));
@@ -340,7 +342,7 @@ async fn reports_follow_the_shops_time_zone() {
             let query = analytics_client::ReportQuery { from: None, to: Some(at(0).date_naive()), limit: None };
             let report =
                 analytics_client::AnalyticsApi::report(&*world.analytics, &admin, ReportName::SalesPerDay, query);
-            let Rows::SalesPerDay(sales) = report.await.unwrap().rows else { panic!("another report") };
+            let Rows::SalesPerDay(sales) = report.await.unwrap().rows else { panic!("unexpected report type") };
             let sales: Vec<_> = sales.iter().map(|sold| (sold.day.to_string(), sold.orders)).collect();
             if sales == [(day.to_owned(), orders)] { Ok(()) } else { Err(format!("{sales:?}")) }
         })

@@ -93,7 +93,7 @@ impl World {
             let depths = self.transport.depths().await.map_err(|error| error.to_string())?;
             let of_ours = depths.iter().filter(|depth| depth.service == analytics::SERVICE);
             let waiting: i64 = of_ours.map(|depth| depth.ready + depth.delayed).sum();
-            if waiting == 0 { Ok(()) } else { Err(format!("{waiting} messages wait")) }
+            if waiting == 0 { Ok(()) } else { Err(format!("{waiting} messages are queued")) }
         })
         .await;
     }
@@ -308,7 +308,7 @@ impl Story {
             reason: None,
         };
         let mut drafts = self.confirmed();
-        // Asked twice, answered twice: two events of one refund.
+        // A repeated request gets a second reply, so one refund has two events.
         drafts.extend([self.draft(&refunded, 2, 8), self.draft(&refunded, 2, 9), self.draft(&cancelled, 7, 9)]);
         drafts
     }

@@ -21,7 +21,7 @@ async fn a_checkout_fixes_the_order_and_freezes_the_cart() {
     assert_eq!(begun.lines[0].name, "Morning Coffee");
     assert_eq!(begun.lines[0].sku, Some(format!("SKU-{product}")));
     assert_eq!(begun.shipping_address.country_code, "GB");
-    assert_ne!(begun.correlation_id, ada.correlation_id, "a saga has an id of its own");
+    assert_ne!(begun.correlation_id, ada.correlation_id, "a saga has its own id");
     let (envelope, told): (_, CartCheckoutInitiated) = shop.latest().await;
     assert_eq!(told, begun);
     assert_eq!((envelope.correlation_id, envelope.aggregate_version), (begun.correlation_id, 2));
@@ -102,10 +102,10 @@ async fn a_locked_cart_does_not_block_other_checkouts() {
         let waiting = shop.carts.checkout(&ada, held.id, checkout());
         let passing = async {
             let begun = shop.carts.checkout(&bob, free.id, checkout()).await;
-            release.send(()).expect("held until now");
+            release.send(()).expect("the lock is still held");
             begun
         };
-        // The first request is the one that has to wait.
+        // The first request is the one that is blocked.
         tokio::join!(biased; waiting, passing)
     };
     let (kept, (waited, passed)) = tokio::join!(holder, shoppers);
@@ -132,7 +132,7 @@ async fn checkout_is_rejected_if_the_expected_total_differs() {
     let changed = shop.carts.add_item(&ada, in_another_tab).await.expect("added");
     let order = |total| CheckoutCart { expected_total: Some(total), ..checkout() };
     assert_eq!(refusal(shop.carts.checkout(&ada, shown.id, order(shown.total)).await), "cart_changed");
-    assert_eq!(shop.get(&ada, shown.id).await, changed, "and nothing has begun");
+    assert_eq!(shop.get(&ada, shown.id).await, changed, "the checkout has not begun");
     let begun = shop.carts.checkout(&ada, shown.id, order(changed.total)).await.expect("begun");
     assert_eq!(begun.total, changed.total);
 }

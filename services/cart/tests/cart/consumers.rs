@@ -238,7 +238,11 @@ async fn a_price_written_while_the_cart_reopens_is_not_lost() {
     let committing = async {
         testkit::eventually(SOON, || async {
             let came_back = shop.get(&ada, cart.id).await.status == CartStatus::Active;
-            if came_back || is_waiting(&onlooker).await { Ok(()) } else { Err("neither waits nor is back".to_owned()) }
+            if came_back || is_waiting(&onlooker).await {
+                Ok(())
+            } else {
+                Err("the cart is neither blocked nor reopened".to_owned())
+            }
         })
         .await;
         writing.commit().await.expect("committed");
@@ -261,11 +265,14 @@ async fn deleting_a_cart_takes_locks_in_the_same_order_as_its_event_handler() {
     applying.execute(lock, &[&begun.order_id]).await.expect("locked");
     let committing = async {
         testkit::eventually(SOON, || async {
-            if is_waiting(&onlooker).await { Ok(()) } else { Err("the deletion does not wait".to_owned()) }
+            if is_waiting(&onlooker).await { Ok(()) } else { Err("the deletion is not blocked".to_owned()) }
         })
         .await;
         let lock = "SELECT 1 FROM cart.carts WHERE id = $1 FOR NO KEY UPDATE NOWAIT";
-        applying.execute(lock, &[&cart.id]).await.expect("whoever waits for the checkout does not hold the cart");
+        applying
+            .execute(lock, &[&cart.id])
+            .await
+            .expect("a transaction that waits for the checkout has not locked the cart");
         applying.commit().await.expect("committed");
     };
     let (deleted, ()) = futures_util::join!(shop.carts.delete(&ada, cart.id), committing);
@@ -285,12 +292,16 @@ async fn stock_reservations_are_mirrored_in_any_event_order() {
     shop.tell(&released(&first, hold), 2).await;
     assert_eq!(locks(&shop).await, [("released".to_owned(), 2)]);
     shop.tell(&reserved(&first, hold), 1).await;
-    assert_eq!(locks(&shop).await, [("released".to_owned(), 2)], "told late, by another event");
+    assert_eq!(
+        locks(&shop).await,
+        [("released".to_owned(), 2)],
+        "a late reservation event does not override the release"
+    );
 
     let (_, second) = begun(&shop, &ada).await;
     shop.tell(&confirmed(&second), 3).await;
     shop.tell(&reserved(&second, ReservationId::new()), 1).await;
-    assert_eq!(locks(&shop).await[1].0, "committed", "a hold told after its sale");
+    assert_eq!(locks(&shop).await[1].0, "committed", "a late reservation event does not override the sale");
     let nothing = StockReleased { order_id: second.order_id, reservation_id: None, lines: vec![] };
     shop.tell(&nothing, 2).await;
     assert_eq!(locks(&shop).await.len(), 2);

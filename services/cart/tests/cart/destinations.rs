@@ -56,13 +56,13 @@ async fn a_checkout_costs_what_was_quoted_for_its_country() {
         let region = country.parse().expect("a country");
         let quoted = http.quotes(&ada, &SendTo::country(region), &[cart.id, CartId::new()]).await.expect("quoted");
         let [of_cart] = quoted.as_slice() else { panic!("{quoted:?}") };
-        let quote = of_cart.quote.clone().expect("sent there");
+        let quote = of_cart.quote.clone().expect("the country is served");
         let order = CheckoutCart { expected_total: Some(quote.total), ..to(country) };
         let begun = http.checkout(&ada, cart.id, order).await.expect("begun");
         assert_eq!((amounts(&begun), begun.charges), (expected.map(str::to_owned), Some(quote.charges)), "{country}");
         let (_, told): (_, CartCheckoutInitiated) = shop.latest().await;
         assert_eq!(told, begun);
-        assert_eq!(shop.get(&ada, cart.id).await.total, eur(price), "the cart's own total is that of its lines");
+        assert_eq!(shop.get(&ada, cart.id).await.total, eur(price), "the cart's own total is the sum of its lines");
     }
 }
 
@@ -126,7 +126,7 @@ async fn checkout_is_rejected_if_the_rate_changed_since_the_quote() {
     let ada = shop.shopper();
     let (earlier, cart) = (cart_of(&shop, &ada, "10.00").await, cart_of(&shop, &ada, "10.00").await);
     let order = |total| CheckoutCart { expected_total: Some(eur(total)), ..to("DE") };
-    shop.carts.checkout(&ada, earlier.id, order("14.90")).await.expect("begun, and the rate is remembered");
+    shop.carts.checkout(&ada, earlier.id, order("14.90")).await.expect("begun, and the rate is cached");
     shop.carts.set_destination(&admin, GERMANY, rate("5.90", "19", true)).await.expect("set");
     let refused = shop.carts.checkout(&ada, cart.id, order("14.90")).await.expect_err("refused");
     assert_eq!(refused.code, "cart_changed");
@@ -156,14 +156,14 @@ async fn admins_manage_shipping_zones_and_anyone_can_read_them() {
     let keyed = with_key(&admin, "austria");
     let set = http.set_destination(&keyed, Region::Country(*b"AT"), rate("9.90", "20", true)).await.expect("set");
     let again = http.set_destination(&keyed, Region::Country(*b"AT"), rate("9.90", "20", true)).await;
-    assert_eq!(again.expect("the same answer"), set);
+    assert_eq!(again.expect("the same response"), set);
     let listed = http.destinations(&nobody).await.expect("public");
     let regions: Vec<String> = listed.iter().map(|found| found.country_code.to_string()).collect();
     assert_eq!((regions, &listed[0]), (["AT", "DE", "*"].map(str::to_owned).to_vec(), &set));
 
     let keyed = with_key(&admin, "elsewhere");
     for _ in 0..2 {
-        http.remove_destination(&keyed, Region::Elsewhere, Currency::EUR).await.expect("removed, and said so again");
+        http.remove_destination(&keyed, Region::Elsewhere, Currency::EUR).await.expect("a repeated removal succeeds");
     }
     let gone = http.remove_destination(&admin, Region::Elsewhere, Currency::EUR).await;
     assert_eq!(refusal(gone), "destination_not_found");

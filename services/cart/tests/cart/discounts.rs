@@ -212,7 +212,7 @@ async fn guests_with_one_email_address_are_one_customer() {
     let cart = shop.cart_with(&late, product, 1).await;
     assert_eq!(refusal(shop.carts.apply_code(&late, cart.id, entered("ONCE")).await), "discount_customer_limit");
     shop.tell(&declined(&begun[0]), 1).await;
-    shop.carts.apply_code(&late, cart.id, entered("ONCE")).await.expect("given back");
+    shop.carts.apply_code(&late, cart.id, entered("ONCE")).await.expect("the use is released");
 }
 
 #[tokio::test]

@@ -24,7 +24,7 @@ async fn adding_without_a_cart_creates_a_new_one_each_time() {
         (first.total, first.items[0].unit_price, first.items[0].line_total),
         (eur("25.98"), eur("12.99"), eur("25.98"))
     );
-    assert_eq!(shop.get(&nobody, first.id).await, first, "the answer is what is stored");
+    assert_eq!(shop.get(&nobody, first.id).await, first, "the response matches the stored cart");
     let (envelope, told): (_, ItemAddedToCart) = shop.latest().await;
     assert_eq!((envelope.aggregate_id, envelope.aggregate_version), (second.id.uuid(), 1));
     assert_eq!((told.cart_id, told.product_id, told.quantity, told.unit_price), (second.id, product, 1, eur("12.99")));
@@ -113,7 +113,7 @@ async fn an_unknown_product_is_fetched_once_and_stock_is_not_checked() {
         let cart = add().await.expect("added");
         assert_eq!((cart.total, cart.items[0].name.as_str()), (eur("8.00"), "Evening Tea"));
     }
-    assert_eq!(shop.catalogue.asked.load(Ordering::Relaxed), 2, "once before it was there, once after");
+    assert_eq!(shop.catalogue.asked.load(Ordering::Relaxed), 2, "fetched once before it existed and once after");
 }
 
 #[tokio::test]
@@ -149,7 +149,7 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
 async fn a_stale_cached_price_is_detected() {
     let shop = Shop::open().await;
     let (nobody, product) = (shop.nobody(), shop.product("5.00").await);
-    shop.cart_with(&nobody, product, 1).await; // now it is in memory
+    shop.cart_with(&nobody, product, 1).await; // now it is cached
     let owner = shop.testbed.owner().await;
     // As if another process had consumed the event.
     let sql = "UPDATE cart.products SET price = 6, version = version + 1";
@@ -200,7 +200,7 @@ async fn another_users_cart_is_not_found_and_an_anonymous_cart_is_open_to_anyone
         assert_eq!(both.iter().map(|cart| cart.id).collect::<Vec<_>>(), [free.id]);
     }
     let admin = shop.someone(Role::Admin);
-    shop.carts.get(&admin, hers.id).await.expect("an admin may look");
+    shop.carts.get(&admin, hers.id).await.expect("an admin may read it");
     assert_eq!(refusal(shop.carts.clear(&admin, hers.id).await), "cart_not_found");
     let ada_id = ada.user_id().expect("logged in");
     assert_eq!(shop.carts.active_cart_of_user(&ada, ada_id).await.expect("read").expect("hers").id, hers.id);
@@ -210,7 +210,7 @@ async fn another_users_cart_is_not_found_and_an_anonymous_cart_is_open_to_anyone
         carts.expect("read").into_iter().map(|cart| cart.id).collect::<Vec<_>>()
     };
     assert_eq!(of_both(&ada).await, [hers.id]);
-    assert_eq!(of_both(&bob).await, [], "he has none, and hers is none of his business");
+    assert_eq!(of_both(&bob).await, [], "he has no cart and cannot see hers");
 }
 
 #[tokio::test]
@@ -251,14 +251,18 @@ async fn adopting_an_older_cart_merges_it_into_the_latest() {
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
     let (back, latest) = (shop.cart_with(&ada, product, 1).await, shop.cart_with(&ada, other, 2).await);
     assert_eq!(refusal(shop.carts.adopt(&bob, back.id).await), "cart_not_found");
-    assert_eq!(shop.carts.adopt(&ada, latest.id).await.expect("the latest").items, latest.items, "it stays as it is");
+    assert_eq!(
+        shop.carts.adopt(&ada, latest.id).await.expect("the latest").items,
+        latest.items,
+        "the latest cart is unchanged"
+    );
     let merged = shop.carts.adopt(&ada, back.id).await.expect("merged");
     assert_eq!((merged.id, merged.total, merged.item_count), (latest.id, eur("12.00"), 3));
     assert_eq!(refusal(shop.carts.get(&ada, back.id).await), "cart_not_found");
 
     shop.carts.checkout(&ada, merged.id, checkout()).await.expect("begun");
     let free = shop.cart_with(&ada, product, 1).await;
-    let ordered = shop.carts.adopt(&ada, merged.id).await.expect("left alone");
+    let ordered = shop.carts.adopt(&ada, merged.id).await.expect("not merged");
     assert_eq!((ordered.id, ordered.status), (merged.id, CartStatus::CheckingOut));
     assert_eq!(shop.get(&ada, free.id).await.item_count, 1);
 }
@@ -303,7 +307,7 @@ async fn merging_publishes_events_for_both_carts() {
     let (envelope, told): (_, ItemAddedToCart) = shop.latest().await;
     assert_eq!((told.cart_id, told.user_id, envelope.aggregate_version), (hers.id, ada.user_id(), 3));
     assert_eq!((told.product_id, told.quantity, told.unit_price), (other, 2, eur("5.00")));
-    assert_eq!(shop.recorded("ItemAddedToCart").await, 5, "three by hand, two that moved");
+    assert_eq!(shop.recorded("ItemAddedToCart").await, 5, "three added directly and two by merging");
 }
 
 #[tokio::test]

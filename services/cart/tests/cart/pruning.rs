@@ -42,9 +42,9 @@ async fn pruning_deletes_finished_checkouts_and_their_ordered_carts() {
     assert_eq!(shop.carts.prune_checkouts().await.expect("once"), 0);
     assert_eq!(refusal(shop.carts.get(&ada, ordered.id).await), "cart_not_found");
     assert_eq!(shop.number("SELECT count(*) FROM inventory_locks").await, 0);
-    assert_eq!(shop.get(&ada, returned.id).await.items[0].quantity, 3, "one that came back is still there");
+    assert_eq!(shop.get(&ada, returned.id).await.items[0].quantity, 3, "a reopened cart is kept");
     let asked_again = shop.carts.checkout(&ada, open.id, checkout()).await.expect("the same");
-    assert_eq!(asked_again, undecided, "one that is undecided is as it was");
+    assert_eq!(asked_again, undecided, "a pending checkout is unchanged");
 
     // A late request to reopen a deleted cart still gets a reply; otherwise it would be retried for ever.
     shop.tell(&reopen(&order), 3).await;

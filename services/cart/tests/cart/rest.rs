@@ -39,7 +39,7 @@ async fn the_http_client_behaves_like_the_service() {
     let keyed = with_key(&ada, "checkout-7");
     let begun = http.checkout(&keyed, empty.id, checkout()).await.expect("begun");
     assert_eq!(http.checkout(&keyed, empty.id, checkout()).await.expect("replayed"), begun);
-    assert_eq!(shop.carts.checkout(&ada, empty.id, checkout()).await.expect("the same here"), begun);
+    assert_eq!(shop.carts.checkout(&ada, empty.id, checkout()).await.expect("the same result in process"), begun);
     assert_eq!(http.get(&ada, empty.id).await.expect("read").status, CartStatus::CheckingOut);
     assert_eq!(refusal(http.remove_item(&ada, item).await), "cart_not_active");
     assert_eq!(http.checkout(&nobody, empty.id, checkout()).await.expect_err("no login").status.as_u16(), 401);

@@ -106,7 +106,7 @@ fn stock_and_payment_are_compensated_whenever_they_may_have_been_taken() {
         let money_asked = matches!(from, State::InventoryReserved | State::Confirmed);
         let money_refused = input == Input::PaymentFailed;
         assert_eq!(to.owed().contains(&Undo::Refund), money_asked && !money_refused, "{from:?} + {input:?}");
-        assert!(to.owed().is_sorted(), "undos run in reverse order of the steps: {:?}", to.owed());
+        assert!(to.owed().is_sorted(), "compensations run in reverse order of the steps: {:?}", to.owed());
     }
 }
 
@@ -135,7 +135,7 @@ fn every_waiting_state_can_reach_a_resting_state() {
                 }
             }
         }
-        assert!(rests, "{state:?} can never come to rest");
+        assert!(rests, "{state:?} cannot reach a resting state");
     }
 }
 

@@ -7,7 +7,7 @@ use service::{Caller, Error};
 
 use crate::support::{Checkout, Shop, refusal, with_key};
 
-/// What was meant.
+/// Returns the corrected address.
 fn right(it: &Checkout) -> Address {
     Address { line1: "Ockham Park 1".to_owned(), city: "Ockham".to_owned(), ..it.0.shipping_address.clone() }
 }
@@ -23,7 +23,7 @@ async fn an_address_can_be_corrected_until_the_order_ships() {
     let shop = Shop::open().await;
     for status in OrderStatus::ALL {
         if status == OrderStatus::PaymentProcessed {
-            continue; // no order rests there
+            continue; // no order stays in that status
         }
         let it = shop.order_in(status).await;
         let before = shop.order(&it).await;
@@ -43,7 +43,7 @@ async fn an_address_can_be_corrected_until_the_order_ships() {
     }
 }
 
-/// The tables of orders in which somebody finds this text.
+/// Returns the tables of the orders schema that contain this text.
 async fn holding(shop: &Shop, text: &str) -> Vec<&'static str> {
     let mut found = Vec::new();
     for table in orders::TABLES.iter().chain(&["events", "operator_acts", "idempotency_records"]) {
@@ -66,7 +66,11 @@ async fn a_replaced_address_is_not_stored_and_the_new_one_is_erased_on_schedule(
 
     shop.tell(vec![it.processed()]).await;
     let order = shop.order(&it).await;
-    assert_eq!((order.status, order.shipping_address), (OrderStatus::Confirmed, Some(right(&it))), "its saga goes on");
+    assert_eq!(
+        (order.status, order.shipping_address),
+        (OrderStatus::Confirmed, Some(right(&it))),
+        "its saga continues"
+    );
     assert_eq!(holding(&shop, "Ockham").await, ["orders", "saga_states"]);
     let timeline = shop.saga(&it).await.timeline;
     let told: Vec<_> = timeline.iter().filter(|entry| entry.event == "AddressCorrected").collect();
@@ -143,7 +147,7 @@ async fn shipping_with_an_outdated_address_fingerprint_is_rejected() {
     let back = shop.orders.correct_address(&shop.admin, it.id(), back).await.unwrap();
     assert_eq!(refusal(ship(&corrected).await), "address_changed");
     assert_eq!((&back.address_stamp, back.version), (&printed.address_stamp, printed.version + 2));
-    assert_eq!(ship(&printed).await.unwrap().status, OrderStatus::Shipped, "it goes where the label says, again");
+    assert_eq!(ship(&printed).await.unwrap().status, OrderStatus::Shipped, "the address matches the label again");
     assert_eq!(refusal(ship(&corrected).await), "order_not_shippable");
 }
 
@@ -179,8 +183,8 @@ async fn correcting_an_address_is_idempotent() {
     let first = correct(&shop, &keyed, &it).await.unwrap();
     let back = CorrectAddress { shipping_address: it.0.shipping_address.clone(), billing_address: None };
     let last = shop.orders.correct_address(&shop.admin, it.id(), back.clone()).await.unwrap();
-    assert_eq!(correct(&shop, &keyed, &it).await.unwrap(), first, "the first answer again");
-    assert_eq!(shop.order(&it).await, last, "and no second effect");
+    assert_eq!(correct(&shop, &keyed, &it).await.unwrap(), first, "the stored response is replayed");
+    assert_eq!(shop.order(&it).await, last, "the replay has no effect");
     assert_eq!(refusal(shop.orders.correct_address(&keyed, it.id(), back).await), "idempotency_key_reused");
 }
 
@@ -190,7 +194,7 @@ async fn correcting_another_users_order_is_recorded_in_the_audit_log() {
     let (it, own) = (shop.order_in(OrderStatus::Confirmed).await, shop.order_in(OrderStatus::Confirmed).await);
     assert_eq!(refusal(correct(&shop, &shop.shopper(), &it).await), "order_not_found");
     let corrected = correct(&shop, &shop.admin, &it).await.unwrap();
-    assert_eq!(correct(&shop, &shop.admin, &it).await.unwrap(), corrected, "what changes nothing is no act");
+    assert_eq!(correct(&shop, &shop.admin, &it).await.unwrap(), corrected, "a change without effect is not audited");
     correct(&shop, &shop.user(own.0.user_id), &own).await.unwrap();
 
     let sql = "SELECT action, actor, subject_id, correlation_id FROM orders.operator_acts";

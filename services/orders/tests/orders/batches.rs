@@ -10,7 +10,7 @@ use crate::support::{Checkout, SOON, Shop};
 async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
     let shop = Shop::closed(OrdersConfig::default()).await;
     let orders: Vec<Checkout> = (0..60).map(|_| shop.cart()).collect();
-    // Half of them were placed; of the others the request died.
+    // Half of the orders were placed; the requests of the others were interrupted.
     for checkout in orders.iter().step_by(2) {
         shop.place(checkout).await;
     }
@@ -20,9 +20,9 @@ async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
     shop.consume(&shop.orders);
     shop.rest().await;
     expect(&shop, &orders, |_| OrderStatus::CartValidated).await;
-    assert!(transactions(&shop).await <= 2, "they went together");
+    assert!(transactions(&shop).await <= 2, "they were written in batches");
 
-    // Each twice, and with answers to what nobody asked yet among them.
+    // Each event arrives twice, and some are replies to requests that were not sent yet.
     shop.tell(words(&orders, |at, it| match at % 3 {
         0 => vec![it.reserved()],
         1 => vec![it.refused(StockRefusal::OutOfStock)],
@@ -68,7 +68,7 @@ async fn expect(shop: &Shop, orders: &[Checkout], status: impl Fn(usize) -> Orde
     }
 }
 
-/// In how many transactions the sagas were last written.
+/// Counts the transactions that last wrote the sagas.
 async fn transactions(shop: &Shop) -> i64 {
     shop.number("SELECT count(DISTINCT xmin::text) FROM orders.saga_states").await
 }
@@ -97,10 +97,10 @@ async fn storing_the_same_orders_concurrently_does_not_deadlock() {
     let waiting =
         "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
     eventually(SOON, || async {
-        if shop.number(waiting).await == 1 { Ok(()) } else { Err("nobody waits".to_owned()) }
+        if shop.number(waiting).await == 1 { Ok(()) } else { Err("no session is blocked".to_owned()) }
     })
     .await;
-    other.execute(store, &[&orders[1].id(), &known.id()]).await.expect("nobody has stored it");
+    other.execute(store, &[&orders[1].id(), &known.id()]).await.expect("the order is not stored yet");
     other.batch_execute("ROLLBACK").await.unwrap();
     shop.rest().await;
     expect(&shop, &orders, |_| OrderStatus::CartValidated).await;
@@ -112,7 +112,7 @@ async fn checkout_and_compensation_events_in_reverse_order_give_the_same_result(
     let it = shop.cart();
     let all = || vec![it.reopened(), it.released(), it.declined(), it.reserved(), it.initiated()];
     shop.place(&it).await;
-    // Messages that are too early are forgotten, so the peers answer again, as they do when they are asked again.
+    // Early messages are dropped, so the other services reply again, as they do when a request is repeated.
     eventually(SOON, || async {
         shop.tell(all()).await;
         let status = shop.status(&it).await;

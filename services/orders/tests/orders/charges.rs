@@ -5,7 +5,7 @@ use orders_client::{CorrectAddress, Order, OrdersApi};
 
 use crate::support::{Checkout, Shop, eur, refusal};
 
-/// Lines for 24.48, 4.90 for shipping, and a tax beside them.
+/// Lines for 24.48, 4.90 for shipping, and the given tax.
 fn charged(shop: &Shop, total: &str, tax_total: &str, included_tax: &str) -> Checkout {
     let charges = Charges { shipping_total: eur("4.90"), tax_total: eur(tax_total), included_tax: eur(included_tax) };
     let free = Checkout::new().0;
@@ -24,15 +24,15 @@ async fn an_order_costs_the_same_whether_the_response_or_the_event_stores_it() {
         let expected = ["24.48", "4.90", tax_total, included_tax, total].map(str::to_owned);
         let (asked, told) =
             (charged(&shop, total, tax_total, included_tax), charged(&shop, total, tax_total, included_tax));
-        assert_eq!(amounts(&shop.place(&asked).await), expected, "as it is answered");
-        assert_eq!(amounts(&shop.order(&asked).await), expected, "as it is stored");
+        assert_eq!(amounts(&shop.place(&asked).await), expected, "in the response");
+        assert_eq!(amounts(&shop.order(&asked).await), expected, "as stored from the response");
         shop.tell(vec![told.initiated()]).await;
-        assert_eq!(amounts(&shop.order(&told).await), expected, "as the event stores it");
+        assert_eq!(amounts(&shop.order(&told).await), expected, "as stored from the event");
 
         shop.tell(vec![told.reserved()]).await;
         let (event, envelope) = shop.told(&told).await.pop().expect("told");
         let paid = (event.as_str(), &envelope["payload"]["amount"]["amount"]);
-        assert_eq!(paid, ("PaymentRequested", &total.into()), "and all of it is paid");
+        assert_eq!(paid, ("PaymentRequested", &total.into()), "the payment request covers the total");
     }
 }
 

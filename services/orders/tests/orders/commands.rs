@@ -18,7 +18,7 @@ async fn cancelling_compensates_the_completed_steps() {
         let order = shop.cancel(&it, Some("changed my mind")).await.unwrap();
         assert_eq!(order.status, OrderStatus::Cancelling, "{status}");
         assert_eq!(shop.saga(&it).await.saga.owed, owed, "{status}");
-        assert_eq!(shop.cancel(&it, Some("twice")).await.unwrap(), order, "a second wish changes nothing");
+        assert_eq!(shop.cancel(&it, Some("twice")).await.unwrap(), order, "a second cancellation changes nothing");
         for undo in owed {
             shop.tell(vec![match undo {
                 "REFUND" => it.refunded(),
@@ -36,7 +36,7 @@ async fn cancelling_compensates_the_completed_steps() {
         assert_eq!((last.as_str(), told.reason.as_deref()), ("OrderCancelled", Some("changed my mind")));
         let end = shop.saga(&it).await.timeline.pop().unwrap();
         assert_eq!((end.event.as_str(), end.detail.as_deref()), ("OrderCancelled", Some("changed my mind")));
-        assert_eq!(shop.cancel(&it, None).await.unwrap(), order, "cancelled is cancelled");
+        assert_eq!(shop.cancel(&it, None).await.unwrap(), order, "a cancelled order stays cancelled");
     }
 }
 
@@ -57,7 +57,7 @@ async fn only_confirmed_orders_ship_and_only_shipped_orders_are_delivered() {
     let admin = &shop.admin;
     for status in OrderStatus::ALL {
         if status == OrderStatus::PaymentProcessed {
-            continue; // no order rests there
+            continue; // no order stays in that status
         }
         let it = shop.order_in(status).await;
         if status != OrderStatus::Shipped {
@@ -114,7 +114,7 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
             is("order.deliver", sent.id(), None),
             is("order.cancel", returned.id(), Some("lost in the post")),
         ],
-        "and neither what shoppers do to their own nor what changes nothing"
+        "shoppers' own actions and actions without effect are not audited"
     );
     assert!(acts.iter().all(|row| row.get::<_, String>("actor") == admin.actor().unwrap()));
     let saga = shop.order(&sent).await.correlation_id.uuid();
@@ -157,7 +157,7 @@ async fn shipping_an_order_is_idempotent() {
     assert_eq!(
         shop.orders.ship(&keyed, it.id(), ShipOrder::default()).await.unwrap(),
         shipped,
-        "the first answer again"
+        "the stored response is replayed"
     );
     assert_eq!(refusal(shop.orders.deliver(&keyed, it.id()).await), "idempotency_key_reused");
 }

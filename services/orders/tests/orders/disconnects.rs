@@ -15,7 +15,7 @@ async fn place(app: &Router, caller: &Caller, it: &Checkout) -> Answer {
     ask(app.clone(), Some(caller), "POST", "/orders", Some(body)).await
 }
 
-/// The rows of an order, of its saga and of its lines, in one look.
+/// Counts the rows of an order, its saga and its lines in one snapshot.
 async fn stored(shop: &Shop, it: &Checkout) -> [i64; 3] {
     let sql = "SELECT (SELECT count(*) FROM orders.orders WHERE id = $1) AS orders,
                       (SELECT count(*) FROM orders.saga_states WHERE order_id = $1) AS sagas,
@@ -24,7 +24,7 @@ async fn stored(shop: &Shop, it: &Checkout) -> [i64; 3] {
     ["orders", "sagas", "lines"].map(|column| row.get(column))
 }
 
-/// Nobody holds a transaction open.
+/// Waits until no transaction is open.
 async fn until_quiet(shop: &Shop, after: &str) {
     let sql = "SELECT count(*) FROM pg_stat_activity
                WHERE datname = current_database() AND state LIKE 'idle in transaction%'";
@@ -45,7 +45,7 @@ async fn whoever_hangs_up(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) 
         let answered = polled(times, place(&app, &caller, &it)).await;
         let after = format!("hung up after {times} polls");
         let found = stored(shop, &it).await;
-        assert!(matches!(found, [0, 0, 0] | [1, 1, 2]), "{after}: half an order, {found:?}");
+        assert!(matches!(found, [0, 0, 0] | [1, 1, 2]), "{after}: incomplete order, {found:?}");
         until_quiet(shop, &after).await;
 
         let again = place(&app, &caller, &it).await;
@@ -54,7 +54,7 @@ async fn whoever_hangs_up(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) 
         assert_eq!(stored(shop, &it).await, [1, 1, 2], "{after}");
         if let Some(first) = answered {
             assert_eq!(first.json()["id"], again.json()["id"]);
-            assert!(times > 2, "it hung up at several awaits, not at {times}");
+            assert!(times > 2, "expected disconnects at several awaits, got {times}");
             return;
         }
     }

@@ -15,7 +15,7 @@ async fn writing() -> Shop {
     shop
 }
 
-/// Letters about an order, oldest first.
+/// Returns the queued emails about an order, oldest first.
 async fn letters(shop: &Shop, it: &Checkout) -> Vec<Email> {
     let db = shop.database.read().await.unwrap();
     let filter = EmailFilter { about: Some(it.id().uuid()), status: None };
@@ -52,7 +52,7 @@ async fn an_order_created_from_its_event_keeps_the_shoppers_language() {
     for word in [it.initiated(), it.reserved(), it.processed()] {
         shop.tell(vec![word]).await;
     }
-    let [letter] = &letters(&shop, &it).await[..] else { panic!("one letter") };
+    let [letter] = &letters(&shop, &it).await[..] else { panic!("one email") };
     assert_eq!((letter.template.as_str(), letter.language.as_str()), ("order_confirmed", "de"));
 }
 

@@ -82,14 +82,14 @@ async fn an_order_is_found_by_its_ids_and_by_when_it_was_placed() {
     for id in [it.id().uuid(), order.correlation_id.uuid(), event.uuid()] {
         assert_eq!(find(&shop.admin, about(id)).await, [it.id()], "{id}");
         assert_eq!(find(&shop.user(it.0.user_id), about(id)).await, [it.id()], "{id}");
-        assert_eq!(find(&shop.shopper(), about(id)).await, [], "somebody else's {id}");
+        assert_eq!(find(&shop.shopper(), about(id)).await, [], "another user's {id}");
     }
     assert_eq!(find(&shop.admin, about(OrderId::new().uuid())).await, []);
 
     let number = it.id().to_string()[28..].to_uppercase();
     let numbered = OrderFilter { number: number.parse().ok(), ..OrderFilter::default() };
     assert_eq!(find(&shop.admin, numbered.clone()).await, [it.id()], "{number}");
-    assert_eq!(find(&shop.shopper(), numbered).await, [], "somebody else's {number}");
+    assert_eq!(find(&shop.shopper(), numbered).await, [], "another user's {number}");
     let answer = shop.http(Some(&shop.admin), "GET", "/orders?number=12345", None).await;
     assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
 
@@ -150,7 +150,7 @@ async fn users_list_their_own_orders_newest_first_by_status_and_in_pages() {
     );
     let next = PageQuery { cursor: first[0].1.next_cursor.clone(), ..PageQuery::first(3) };
     let next = of_users(&ada, &next).await;
-    assert_eq!(next.len(), 1, "only one's own");
+    assert_eq!(next.len(), 1, "only the caller's own orders");
     assert_eq!((ids(&next[0].1), &next[0].1.next_cursor), (own(&[1, 0]), &None));
     let answer = shop.http(None, "GET", "/orders/by-users?user_ids=1", None).await;
     assert_eq!(answer.refusal(), (401, "unauthenticated".to_owned()));
@@ -183,14 +183,14 @@ async fn placing_an_order_is_idempotent() {
     assert_eq!((first.status, first.json()["status"].as_str()), (202, Some("PENDING")));
     shop.tell(vec![it.initiated()]).await;
     let again = shop.http(Some(&keyed), "POST", "/orders", body(&it)).await;
-    assert_eq!((again.status, again.body), (202, first.body), "byte for byte, though the order moved on");
+    assert_eq!((again.status, again.body), (202, first.body), "the replay is identical although the order has changed");
 
     let other = shop.cart();
     let answer = shop.http(Some(&keyed), "POST", "/orders", body(&other)).await;
     assert_eq!(answer.refusal(), (422, "idempotency_key_reused".to_owned()));
     let stranger = with_key(&shop.user(other.0.user_id), "checkout-1");
     let answer = shop.http(Some(&stranger), "POST", "/orders", body(&other)).await;
-    assert_eq!(answer.status, 202, "another's key is another key");
+    assert_eq!(answer.status, 202, "keys are scoped to their user");
 }
 
 #[tokio::test]
@@ -210,9 +210,9 @@ async fn cancelling_an_order_is_idempotent() {
     let answer = shop.http(Some(&keyed), "POST", &path, reason("too dear")).await;
     assert_eq!(answer.refusal(), (422, "idempotency_key_reused".to_owned()));
     let answer = shop.http(Some(&owner), "POST", &path, None).await;
-    assert_eq!(answer.json()["status"], "CANCELLED", "without a key and a body: the order as it is");
+    assert_eq!(answer.json()["status"], "CANCELLED", "without a key and a body, the current order is returned");
 
-    // A refusal is an answer like any other, and kept.
+    // An error response is stored and replayed like any other.
     let shipped = shop.order_in(OrderStatus::Confirmed).await;
     let keyed = with_key(&shop.user(shipped.0.user_id), "cancel-2");
     shop.orders.ship(&shop.admin, shipped.id(), ShipOrder::default()).await.unwrap();
@@ -263,7 +263,11 @@ async fn users_read_only_their_own_timelines_and_admins_read_all() {
     assert!(both.iter().all(|(_, entries)| entries.len() > 1));
     let told = async |caller: &Caller| {
         let timelines = http.timelines(caller, &ids).await.unwrap();
-        assert_eq!(timelines, shop.orders.timelines(caller, &ids).await.unwrap(), "over HTTP what is told here");
+        assert_eq!(
+            timelines,
+            shop.orders.timelines(caller, &ids).await.unwrap(),
+            "the HTTP client returns the same timelines"
+        );
         timelines.into_iter().map(|timeline| (timeline.order_id, timeline.entries)).collect::<Vec<_>>()
     };
     assert_eq!(told(&shop.admin).await, both);

@@ -35,21 +35,21 @@ enum Stock {
     Held,
     Refused,
     Committed,
-    /// Given back, or never held; nothing ever will be.
+    /// Released or never reserved. No later reservation is possible.
     Released,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum Money {
     Unknown,
-    /// The intent is stored; the provider's answer is unknown, or the shopper has yet to pay.
+    /// The intent is stored; the provider's result is unknown, or the shopper has yet to pay.
     Pending,
-    /// The same, and the order wants its money back, should there be any.
+    /// Pending, and the order has requested a refund of anything that is captured.
     PendingCalledOff,
     Captured,
-    /// An operator gave some of it back.
+    /// Staff refunded part of it.
     PartlyReturned,
-    /// An operator gave all of it back, though the order stands.
+    /// Staff refunded all of it, although the order stays confirmed.
     GivenBack,
     /// The refund is under way.
     CapturedCalledOff,
@@ -88,9 +88,9 @@ struct World {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Action {
-    /// A message arrives: for the first time, or once more.
+    /// A message arrives, for the first time or again.
     Arrive(Message),
-    /// OrderPlaced arrives where it cannot be held.
+    /// OrderPlaced arrives and the stock cannot be reserved.
     RefuseStock,
     /// The provider captures, the shopper pays on its page, or staff mark a transfer as paid.
     Capture,
@@ -98,18 +98,18 @@ enum Action {
     PayLate,
     /// The provider declines, or its page expires.
     Decline,
-    /// The provider gives the money back.
+    /// The provider completes the refund.
     GiveBack,
-    /// An operator gives part of the money back.
+    /// Staff refund part of the payment.
     RefundPart,
-    /// An operator gives all of it back.
+    /// Staff refund all of it.
     RefundAll,
-    /// A deadline passes, or a person wants something.
+    /// A deadline passes, or a user sends a command.
     Wish(Input),
 }
 
 impl Action {
-    /// Happens by itself, sooner or later.
+    /// Whether the action eventually happens without a user.
     fn needs_nobody(self) -> bool {
         use Input::{Cancel, CancelOnlyParcel, CancelParcel, Deliver, Retry, Ship, ShipPart};
         !matches!(
@@ -123,7 +123,7 @@ impl Action {
     }
 }
 
-/// How well products and payments remember what was called off.
+/// Whether products and payments remember cancelled orders.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Memory {
     Kept,
@@ -141,7 +141,7 @@ struct Shop {
 const SHOP: Shop = Shop { next: saga::next, memory: Memory::Kept };
 
 impl Shop {
-    /// The saga's own part: a message or a wish reaches it.
+    /// Applies a message or user command to the saga.
     fn feed(&self, world: &mut World, input: Input) {
         let Ok(transition) = (self.next)(&world.saga, input) else { return };
         world.saga = transition.to;
@@ -191,7 +191,7 @@ impl Shop {
     }
 }
 
-/// The peers.
+/// The other services.
 impl World {
     fn hold(&mut self) {
         let answer = match self.stock {
@@ -266,7 +266,7 @@ impl World {
         }
     }
 
-    /// Payments comes to this, and tells it.
+    /// Sets the payment's state and sends its reply.
     fn say(&mut self, money: Money, answer: Message) {
         self.money = money;
         self.sent.insert(answer);
@@ -276,12 +276,12 @@ impl World {
         self.saga.is_sold()
     }
 
-    /// Nothing of the order is left with anybody.
+    /// Whether all money is returned and all stock released.
     fn is_undone(&self) -> bool {
         !self.money.is_kept() && !matches!(self.stock, Stock::Held | Stock::Committed)
     }
 
-    /// Nothing is open with anybody.
+    /// Whether no service has pending work for the order.
     fn is_settled(&self) -> bool {
         let money_is_decided = !matches!(self.money, Money::Pending | Money::PendingCalledOff | Money::Late);
         let sold = self.is_sold() && self.stock == Stock::Committed && self.cart == Cart::Ordered;
@@ -353,7 +353,7 @@ impl Model for Shop {
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
             Property::always("at most one capture", |_, world: &World| world.captures <= 1),
-            Property::always("what is sold is paid and held", |_, world: &World| {
+            Property::always("a sold order is paid and reserved", |_, world: &World| {
                 let paid = matches!(world.money, Money::Captured | Money::PartlyReturned | Money::GivenBack);
                 let held = matches!(world.stock, Stock::Held | Stock::Committed);
                 !world.is_sold() || paid && held
@@ -361,7 +361,7 @@ impl Model for Shop {
             Property::always("a compensated order keeps nothing", |_, world: &World| {
                 world.saga != State::Compensated || world.is_undone() && world.cart == Cart::Active
             }),
-            // The one thing that may still be under way is OrderConfirmed: the cart of a cancelled sale stays ordered.
+            // Only OrderConfirmed may still be in flight: the cart of a cancelled sale stays ordered.
             Property::always("a cancelled order keeps nothing", |_, world: &World| {
                 let released = world.cart != Cart::CheckingOut || world.sent.contains(&Message::OrderConfirmed);
                 world.saga != State::Cancelled || world.is_undone() && released
@@ -369,11 +369,11 @@ impl Model for Shop {
             Property::always("no sale without a capture", |_, world: &World| {
                 world.stock != Stock::Committed || world.captures == 1
             }),
-            Property::always("only a hold is ever confirmed", |_, world: &World| {
+            Property::always("only reserved stock is confirmed", |_, world: &World| {
                 !world.sent.contains(&Message::OrderConfirmed)
                     || !matches!(world.stock, Stock::Unknown | Stock::Refused)
             }),
-            Property::always("a sold order's cart never comes back", |_, world: &World| {
+            Property::always("a sold order's cart is never reopened", |_, world: &World| {
                 !world.is_sold() || world.cart != Cart::Active
             }),
             Property::always("an order with a parcel stays sold", |_, world: &World| {
@@ -392,7 +392,7 @@ impl Model for Shop {
     }
 }
 
-/// How many states there are, and one from which nothing settles without a person, if there is one.
+/// Returns the number of states, and a state that cannot settle without a user, if there is one.
 fn explore(shop: &Shop) -> (usize, Option<World>) {
     let mut known: HashMap<World, usize> = HashMap::new();
     let mut worlds: Vec<World> = Vec::new();
@@ -448,7 +448,7 @@ fn every_state_can_settle_without_manual_action() {
     assert_eq!(lost, None);
 }
 
-/// A saga that is wrong where `wrong` says so.
+/// Builds a transition function with one injected bug.
 macro_rules! mutant {
     ($state:pat, $input:pat => $transition:expr) => {
         |state, input| match (state, input) {
@@ -467,7 +467,7 @@ fn go(to: State, command: Command) -> Result<Transition, Illegal> {
     Ok(Transition { to, commands: vec![command] })
 }
 
-/// The properties can fail: each of these mistakes breaks one.
+/// Shows that the properties can fail: each of these bugs violates one.
 #[test]
 fn the_model_check_detects_injected_bugs() {
     let mistakes: [(&str, Next); 9] = [
@@ -488,7 +488,7 @@ fn the_model_check_detects_injected_bugs() {
             mutant!(State::Confirmed, Input::Cancel => undo(Ending::Cancellation, &[Undo::Release])),
         ),
         (
-            "stock that may be held is not asked back",
+            "stock that may be reserved is not released",
             mutant!(State::CartValidated, Input::Deadline => undo(Ending::Failure, &[Undo::Reopen])),
         ),
         (
@@ -500,11 +500,11 @@ fn the_model_check_detects_injected_bugs() {
             mutant!(State::Undoing(..), Input::PaymentProcessed => go(State::Confirmed, Command::Confirm)),
         ),
         (
-            "a late hold revives the order",
+            "a late reservation revives the order",
             mutant!(State::Undoing(..), Input::StockReserved => go(State::InventoryReserved, Command::RequestPayment)),
         ),
         (
-            "the deadline ends an undo",
+            "the deadline ends a compensation",
             mutant!(State::Undoing(..), Input::Deadline => go(State::Compensated, Command::RollBack)),
         ),
     ];

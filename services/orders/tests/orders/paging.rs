@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use crate::support::{Checkout, Shop};
 
-/// Orders of one user, all waiting for their stock, and their owner.
+/// Creates orders of one user that all wait for their stock, and returns that user.
 async fn orders_of_one_user(shop: &Shop) -> UserId {
     let user = UserId::new();
     let checkouts: Vec<Checkout> = (0..6)
@@ -31,7 +31,7 @@ fn of_orders(page: Page<Order>) -> PageOfIds {
     (page.items.iter().map(|order| order.id.uuid()).collect(), page.next_cursor)
 }
 
-/// New orders beside the one that was read last and at both ends of time; all others move on.
+/// Adds orders next to the last one read and at both ends of the time range, and advances all others.
 async fn trade_goes_on(shop: &Shop, last: Uuid, new: NewIds) {
     for id in [new.beside, new.at_the_ends].concat() {
         let other = json!({"id": id, "saga_correlation_id": Uuid::new_v4()});
@@ -79,7 +79,7 @@ async fn orders_are_listed_by_the_time_when_they_were_placed() {
     assert_eq!(count(Some(now + hour), None).await, 0);
     assert_eq!(count(None, Some(now - hour)).await, 0);
     let (dawn, dusk) = (chrono::DateTime::UNIX_EPOCH, now + chrono::TimeDelta::days(365 * 10_000));
-    assert_eq!(count(Some(dawn), Some(dusk)).await, all, "whatever time somebody comes up with");
+    assert_eq!(count(Some(dawn), Some(dusk)).await, all, "extreme times are accepted");
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use testkit::eventually;
 
 use crate::support::{Checkout, SOON, Shop, refusal};
 
-/// Each move has a version of its own: projections drop what is not newer.
+/// Each transition needs its own version, because projections drop events that are not newer.
 #[tokio::test]
 async fn a_writer_blocked_on_a_saga_sees_the_committed_version() {
     let shop = Shop::open().await;
@@ -45,7 +45,11 @@ async fn a_staff_cancellation_that_loses_to_the_shoppers_is_not_audited() {
     shop.somebody_waits_for_a_saga().await;
     tx.commit().await.unwrap();
     assert_eq!(cancelling.await.unwrap().unwrap().status, OrderStatus::Cancelling);
-    assert_eq!(shop.number("SELECT count(*) FROM orders.operator_acts").await, 0, "it was not the operator's act");
+    assert_eq!(
+        shop.number("SELECT count(*) FROM orders.operator_acts").await,
+        0,
+        "the staff request had no effect to audit"
+    );
 }
 
 #[tokio::test]
@@ -57,7 +61,7 @@ async fn two_consumers_of_each_queue_move_every_saga_once() {
     shop.consume(&second);
     let say = |word: fn(&Checkout) -> events::Draft| orders.iter().map(word).collect::<Vec<_>>();
     for round in [say(Checkout::initiated), say(Checkout::reserved), say(Checkout::processed)] {
-        // Copies under another id, and copies of those, so that both have something to do.
+        // Each event is repeated under a new id and delivered twice, so that both consumers have work.
         let again = round.iter().map(|draft| {
             let mut again = draft.clone();
             again.envelope.event_id = events::EventId::new();

@@ -21,11 +21,11 @@ async fn a_checkout_is_stored_once_as_pending() {
     assert_eq!(order.shipping_address.as_ref(), Some(&checkout.0.shipping_address));
     assert_eq!(order.correlation_id, checkout.0.correlation_id);
 
-    assert_eq!(shop.place(&checkout).await, order, "a second time: the same order");
-    assert_eq!(shop.order(&checkout).await, order, "found as soon as it is answered");
+    assert_eq!(shop.place(&checkout).await, order, "a repeated request returns the same order");
+    assert_eq!(shop.order(&checkout).await, order, "the order is readable once the response is sent");
     assert_eq!(shop.number("SELECT count(*) FROM orders.order_items").await, 2);
     assert_eq!(shop.saga(&checkout).await.saga.status, "PENDING");
-    assert!(shop.told(&checkout).await.is_empty(), "nothing is asked of anybody before the cart's word");
+    assert!(shop.told(&checkout).await.is_empty(), "nothing is published before the cart's event arrives");
 }
 
 #[tokio::test]
@@ -34,7 +34,7 @@ async fn parallel_checkouts_of_one_cart_create_one_order() {
     let checkout = shop.cart();
     let (placed, ()) = tokio::join!(
         join_all((0..20).map(|_| shop.place(&checkout))),
-        shop.tell(vec![checkout.initiated()]) // the event arrives in their midst
+        shop.tell(vec![checkout.initiated()]) // the event arrives among the requests
     );
     assert!(placed.iter().all(|order| order.id == checkout.id() && order.items.len() == 2));
     assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 1);
@@ -49,7 +49,7 @@ async fn the_event_creates_the_order_if_the_request_died() {
     shop.tell(vec![checkout.initiated()]).await;
     let order = shop.order(&checkout).await;
     assert_eq!((order.status, order.items.len(), order.total), (OrderStatus::CartValidated, 2, eur("24.48")));
-    assert_eq!(shop.place(&checkout).await, order, "who asks late gets the order as it is");
+    assert_eq!(shop.place(&checkout).await, order, "a late request gets the current order");
     assert_eq!(shop.types_told(&checkout).await, ["OrderPlaced"]);
 }
 
@@ -78,7 +78,7 @@ async fn a_repeated_request_succeeds_while_the_cart_service_is_down() {
     assert_eq!(refusal(lonely.place(&with_key(&owner, "checkout-2"), checkout.input()).await), "unavailable");
 }
 
-/// Otherwise the cart would check out, and its event place and charge an order of which the shopper was told that it failed.
+/// Otherwise the cart would check out, and its event would place and charge an order that the shopper saw fail.
 #[tokio::test]
 async fn a_reused_idempotency_key_is_rejected_before_the_cart_is_checked_out() {
     let shop = Shop::open().await;

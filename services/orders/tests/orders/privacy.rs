@@ -27,19 +27,19 @@ async fn finished_orders_lose_only_their_addresses() {
         assert_eq!((order.total, order.items.len()), (it.0.total, it.0.lines.len()));
         shop.saga(it).await;
     }
-    assert!(shop.order(&to_ship).await.shipping_address.is_some(), "it still has to go somewhere");
+    assert!(shop.order(&to_ship).await.shipping_address.is_some(), "an unshipped order needs its address");
     let kept = "SELECT count(*) FROM orders.saga_states WHERE payload #>> '{shipping_address,line1}' <> ''";
     assert_eq!(shop.number(kept).await, 1);
     assert_eq!(shop.number(words).await, 0);
 
-    // The next walk begins at the first order that waits: what is done is not looked at again.
+    // The next scan starts at the first unfinished order and skips those already erased.
     let restored = "UPDATE orders.orders SET shipping_address = '{}' WHERE id = $1";
     shop.owner.execute(restored, &[&forgetful[0].id()]).await.unwrap();
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 0);
     shop.orders.ship(&shop.admin, to_ship.id(), ShipOrder::default()).await.unwrap();
-    assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1, "it waited, and was not forgotten");
+    assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1, "the order that was skipped is erased now");
     assert!(shop.order(&to_ship).await.shipping_address.is_none());
-    assert_eq!(shop.replica().forget_addresses().await.unwrap(), 1, "a process that starts looks at all");
+    assert_eq!(shop.replica().forget_addresses().await.unwrap(), 1, "a new process scans all orders");
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Order retention: deleted old orders and never recreated.
+//! Order retention: old orders are deleted and never recreated.
 
 use events::{OrderId, OrderStatus};
 use orders::OrdersConfig;
@@ -13,7 +13,7 @@ async fn keeping_for_400_days() -> Shop {
     shop
 }
 
-/// All orders were placed, and last changed, so many days ago. Returns their ids.
+/// Backdates the creation and last change of all orders by these numbers of days. Returns their ids.
 async fn aged(shop: &Shop, placed_days: i32, changed_days: i32) -> Vec<OrderId> {
     let sql = "UPDATE orders.orders
         SET created_at = now() - make_interval(days => $1), updated_at = now() - make_interval(days => $2) RETURNING id";
@@ -70,7 +70,7 @@ async fn a_checkout_older_than_the_retention_period_creates_no_order() {
     assert_eq!(refusal(asked_again), "order_not_found");
     assert_eq!(shop.status(&late).await, OrderStatus::CartValidated);
     assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 1);
-    assert_eq!(shop.dead().await, 2, "both of its copies");
+    assert_eq!(shop.dead().await, 2, "both deliveries");
 }
 
 #[tokio::test]

@@ -12,10 +12,10 @@ use crate::support::{Checkout, SOON, Shop};
 
 const ORDERS: usize = 1_000;
 const AT_ONCE: usize = 50;
-/// So many besides are clearly in time, and as many clearly too late.
+/// The number of extra orders that are paid clearly in time, and of those paid clearly too late.
 const CLEAR: usize = 25;
 
-/// What orders told of each order, sorted.
+/// Returns the sorted types of the events published for each order.
 async fn told(shop: &Shop) -> BTreeMap<String, Vec<String>> {
     let sql = "SELECT aggregate_id::text AS id, array_agg(event_type ORDER BY event_type) AS told FROM orders.events
                WHERE event_type NOT IN ('OrderPlaced', 'PaymentRequested') GROUP BY aggregate_id";
@@ -27,7 +27,7 @@ fn ids(orders: &[Checkout]) -> Vec<Uuid> {
     orders.iter().map(|it| it.id().uuid()).collect()
 }
 
-/// Waits until the statement counts so many orders.
+/// Waits until the query returns the expected number of orders.
 async fn counts(shop: &Shop, sql: &str, wanted: usize) {
     eventually(3 * SOON, || async {
         let found = shop.number(sql).await;
@@ -36,7 +36,7 @@ async fn counts(shop: &Shop, sql: &str, wanted: usize) {
     .await;
 }
 
-/// Some payments long after their deadline, some long before.
+/// Pays some orders long after their deadline, and some long before.
 async fn pay_clearly(shop: &Shop, late: &[Checkout], in_time: &[Checkout]) {
     let set = "UPDATE orders.saga_states SET expires_at = now() + $2::float8 * interval '1 second'
                WHERE order_id = ANY ($1)";
@@ -46,10 +46,10 @@ async fn pay_clearly(shop: &Shop, late: &[Checkout], in_time: &[Checkout]) {
     shop.tell(late.iter().chain(in_time).map(Checkout::processed).collect()).await;
 }
 
-/// The hold's end is the saga's deadline: whichever comes first decides, and the other is heard and changes nothing.
+/// The reservation's expiry is the saga's deadline. Whichever comes first decides; the other changes nothing.
 #[tokio::test]
 async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
-    // Nobody answers, and nobody asks again.
+    // No service replies, and no request is repeated.
     let hour = Duration::from_secs(3600);
     let config = OrdersConfig { undo_patience: hour, undo_patience_max: hour, ..OrdersConfig::default() };
     let shop = Shop::watched(config).await;
@@ -66,7 +66,7 @@ async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
     let mut takes = Duration::from_millis(100);
     for round in racing.chunks(AT_ONCE) {
         let (begun, ids) = (Instant::now(), ids(round));
-        // Some time within what it took the last payments to be heard of.
+        // Each deadline is random, within the time that the previous round of payments took.
         let sql = "UPDATE orders.saga_states SET expires_at = now() + random() * $2::float8 * interval '1 second'
                    WHERE order_id = ANY ($1)";
         shop.owner.execute(sql, &[&ids, &takes.as_secs_f64()]).await.unwrap();

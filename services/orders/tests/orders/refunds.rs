@@ -276,7 +276,7 @@ async fn the_worker_repeats_requests_until_both_services_have_replied() {
     assert_eq!(requests[0], requests[1]);
 
     sale.payments.settle(&sale.shop, &sale.it).await;
-    assert_eq!(sale.open_checks().await, 1, "the restock is unanswered");
+    assert_eq!(sale.open_checks().await, 1, "the restock has no reply yet");
     let lines = vec![StockLine { product_id: sale.it.0.lines[0].product_id, quantity: 1 }];
     let reply = StockRestocked { order_id: sale.it.id(), lines };
     sale.shop.tell(vec![Draft::new(&reply, 2, sale.it.0.correlation_id, "products")]).await;

@@ -28,13 +28,17 @@ async fn a_successful_order_passes_through_every_state() {
         .collect();
     assert_eq!(summary, [("OrderPlaced", 2), ("PaymentRequested", 3), ("OrderConfirmed", 4)]);
     let statuses = |at: usize| told[at].1["payload"]["statuses"].clone();
-    assert_eq!(statuses(2), Value::from(vec!["PAYMENT_PROCESSED", "CONFIRMED"]), "the passing state is told too");
+    assert_eq!(
+        statuses(2),
+        Value::from(vec!["PAYMENT_PROCESSED", "CONFIRMED"]),
+        "the transient state is published too"
+    );
     assert_eq!(told[1].1["payload"]["amount"]["amount"], "24.48");
     for (_, envelope) in &told {
         assert_eq!(envelope["correlation_id"], it.0.correlation_id.to_string());
-        assert!(envelope["causation_id"].is_string(), "each has its cause");
+        assert!(envelope["causation_id"].is_string(), "each event has its causation id");
     }
-    assert_eq!(shop.saga(&it).await.saga.expires_at, None, "nobody waits any more");
+    assert_eq!(shop.saga(&it).await.saga.expires_at, None, "no deadline is left");
 }
 
 #[tokio::test]
@@ -71,7 +75,7 @@ async fn clock_skew_between_services_does_not_reorder_the_timeline() {
     let timeline = shop.saga(&it).await.timeline;
     let events: Vec<&str> = timeline.iter().map(|entry| entry.event.as_str()).collect();
     assert_eq!(events, ["CartCheckoutInitiated", "OrderPlaced", "StockReserved", "PaymentRequested"]);
-    assert!(timeline[2].at < timeline[1].at, "each tells the time as it knows it");
+    assert!(timeline[2].at < timeline[1].at, "each service reports its own clock");
 }
 
 #[tokio::test]
@@ -88,10 +92,14 @@ async fn a_declined_payment_is_compensated_in_reverse_order() {
     assert_eq!(shop.saga(&it).await.saga.owed, ["RELEASE", "REOPEN"]);
     assert_eq!(log(shop.saga(&it).await), [entry("ReleaseRequested", "requested")]);
 
-    shop.tell(vec![it.reopened()]).await; // out of turn: nobody asked yet
+    shop.tell(vec![it.reopened()]).await; // out of order: not requested yet
     assert_eq!(shop.saga(&it).await.saga.owed, ["RELEASE", "REOPEN"]);
     shop.tell(vec![it.released()]).await;
-    assert_eq!(shop.status(&it).await, OrderStatus::Failed, "written only when stock and cart are back");
+    assert_eq!(
+        shop.status(&it).await,
+        OrderStatus::Failed,
+        "the status changes only after the stock is released and the cart reopened"
+    );
     assert_eq!(shop.holds(&it).await, ["released", "released"]);
     shop.tell(vec![it.reopened()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Compensated);

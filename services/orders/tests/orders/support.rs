@@ -248,7 +248,7 @@ impl Shop {
     pub async fn order_in(&self, status: OrderStatus) -> Checkout {
         let it = self.cart();
         self.place(&it).await;
-        // Said one after the other, because each says when.
+        // Published one at a time, because each event carries its own timestamp.
         let words: &[fn(&Checkout) -> Draft] = match status {
             OrderStatus::Pending => &[],
             OrderStatus::CartValidated => &[Checkout::initiated],
@@ -330,7 +330,7 @@ impl Shop {
         let sql = "SELECT count(*) FROM pg_stat_activity
                    WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%saga_states%'";
         eventually(SOON, || async {
-            if self.number(sql).await == 1 { Ok(()) } else { Err("nobody waits for the saga".to_owned()) }
+            if self.number(sql).await == 1 { Ok(()) } else { Err("no session is blocked on the saga".to_owned()) }
         })
         .await;
     }

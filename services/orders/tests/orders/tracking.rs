@@ -37,8 +37,12 @@ async fn the_customer_sees_the_tracking_number_and_staff_can_correct_it() {
         updated_at: corrected.updated_at,
         ..shipped
     };
-    assert_eq!(corrected, expected, "and nothing else");
-    assert_eq!(ship(&shop, admin, &it, "1Z-RIGHT").await.unwrap(), corrected, "what changes nothing is no change");
+    assert_eq!(corrected, expected, "nothing else changes");
+    assert_eq!(
+        ship(&shop, admin, &it, "1Z-RIGHT").await.unwrap(),
+        corrected,
+        "the same tracking number changes nothing"
+    );
     assert_eq!(refusal(shop.orders.ship(admin, it.id(), ShipOrder::default()).await), "order_not_shippable");
     assert_eq!(shop.types_told(&it).await.iter().filter(|event| *event == "OrderShipped").count(), 1);
     let acts = "SELECT count(*) FROM orders.operator_acts WHERE action = 'order.ship'";
@@ -68,7 +72,10 @@ async fn shipping_accepts_an_empty_body_and_rejects_an_invalid_one() {
     assert_eq!(shop.status(&it).await, OrderStatus::Confirmed);
     let shipped = send(None).await;
     assert_eq!((shipped.status, &shipped.json()["tracking"]), (200, &Value::Null));
-    assert!(shop.told(&it).await.pop().unwrap().1["payload"].get("tracking").is_none(), "as it always was");
+    assert!(
+        shop.told(&it).await.pop().unwrap().1["payload"].get("tracking").is_none(),
+        "the event has no tracking field"
+    );
 }
 
 #[tokio::test]
@@ -78,8 +85,8 @@ async fn setting_a_tracking_number_is_idempotent() {
     let keyed = with_key(&shop.admin, "ship-1");
     let first = ship(&shop, &keyed, &it, "1").await.unwrap();
     let last = ship(&shop, &shop.admin, &it, "2").await.unwrap();
-    assert_eq!(ship(&shop, &keyed, &it, "1").await.unwrap(), first, "the first answer again");
-    assert_eq!(shop.order(&it).await, last, "and no second effect");
+    assert_eq!(ship(&shop, &keyed, &it, "1").await.unwrap(), first, "the stored response is replayed");
+    assert_eq!(shop.order(&it).await, last, "the replay has no effect");
     assert_eq!(refusal(ship(&shop, &keyed, &it, "3").await), "idempotency_key_reused");
 }
 
@@ -103,7 +110,7 @@ async fn tracking_is_erased_with_the_address() {
     ship(&shop, &shop.admin, &it, "1").await.unwrap();
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1);
     assert_eq!(shop.order(&it).await.tracking, None);
-    // Told once more, long after: whoever starts looks at all orders.
+    // A tracking number that is set much later is erased by a new process, which scans all orders.
     ship(&shop, &shop.admin, &it, "2").await.unwrap();
     assert_eq!(shop.order(&it).await.tracking, Some(parcel("2")));
     shop.replica().forget_addresses().await.unwrap();

@@ -17,19 +17,19 @@ async fn a_late_payment_triggers_another_refund_request() {
     );
     let order = shop.order(&it).await;
     shop.tell(vec![it.refunded()]).await;
-    assert_eq!(shop.order(&it).await, order, "the answer changes nothing");
+    assert_eq!(shop.order(&it).await, order, "the reply changes nothing");
     let log: Vec<_> = shop.saga(&it).await.compensations.into_iter().map(|undo| (undo.event, undo.status)).collect();
     let done = |event: &str| (event.to_owned(), "completed".to_owned());
     assert_eq!(log, [done("RefundRequested"), done("ReleaseRequested"), done("ReopenRequested")]);
 }
 
-/// The database fell back to before the cancellation, and the others say again what they answered.
+/// The database was restored to before the cancellation, and the other services repeat their replies.
 #[tokio::test]
 async fn a_confirmed_order_whose_stock_is_released_is_cancelled_again() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     shop.tell(vec![it.refunded()]).await;
-    assert_eq!(shop.status(&it).await, OrderStatus::Confirmed, "an operator may have refunded it out of goodwill");
+    assert_eq!(shop.status(&it).await, OrderStatus::Confirmed, "staff may have refunded it as goodwill");
     shop.tell(vec![it.released()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Cancelling, "it can no longer be shipped");
     assert_eq!(shop.saga(&it).await.saga.owed, ["REFUND", "RELEASE"]);
@@ -76,12 +76,12 @@ async fn a_reservation_event_during_compensation_counts_until_the_release() {
     shop.cancel(&it, None).await.unwrap();
     shop.tell(vec![it.reserved()]).await;
     assert_eq!(shop.holds(&it).await, ["held", "held"]);
-    assert_eq!(shop.types_told(&it).await, ["OrderPlaced", "ReleaseRequested"], "no payment is asked for");
+    assert_eq!(shop.types_told(&it).await, ["OrderPlaced", "ReleaseRequested"], "no payment is requested");
     shop.tell(vec![it.released()]).await;
     assert_eq!(shop.holds(&it).await, ["released", "released"]);
 }
 
-/// The parked messages: their event ids and reasons.
+/// Returns the event ids and reasons of the dead letters.
 async fn parked(shop: &Shop) -> Vec<(String, String)> {
     let sql = "SELECT body::json ->> 'event_id' AS id, reason FROM messaging.dead_letters ORDER BY id";
     shop.owner.query(sql, &[]).await.unwrap().iter().map(|row| (row.get("id"), row.get("reason"))).collect()
@@ -109,7 +109,7 @@ async fn an_event_of_an_unknown_order_is_retried_then_dead_lettered_alone() {
         shop.retries_are_due().await;
     }
     shop.rest().await;
-    assert_eq!(shop.status(&it).await, OrderStatus::InventoryReserved, "its neighbour passed");
+    assert_eq!(shop.status(&it).await, OrderStatus::InventoryReserved, "the other event was handled");
     let dead = parked(&shop).await;
     assert_eq!(dead.len(), 1);
     assert_eq!(dead[0].0, orphan.envelope.event_id.to_string());

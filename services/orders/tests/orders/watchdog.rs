@@ -25,7 +25,7 @@ async fn an_expired_deadline_fails_the_order_and_compensates_possible_effects() 
     for (status, owed) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
         (OrderStatus::CartValidated, vec!["RELEASE", "REOPEN"]),
-        (OrderStatus::InventoryReserved, vec!["REFUND", "RELEASE", "REOPEN"]), // an unknown payment is no failed one
+        (OrderStatus::InventoryReserved, vec!["REFUND", "RELEASE", "REOPEN"]), // a payment with an unknown outcome has not failed
     ] {
         let it = shop.order_in(status).await;
         shop.time_passes(&it).await;
@@ -53,10 +53,10 @@ async fn deadlines_come_from_the_configuration() {
     assert_eq!(shop.order(&it).await.failure_code.as_deref(), Some("EXPIRED"));
     shop.rest().await;
     let told = shop.types_told(&it).await;
-    assert_eq!(told.len(), 1 + usize::from(MAX_ASKED), "failed once, asked {MAX_ASKED} times: {told:?}");
+    assert_eq!(told.len(), 1 + usize::from(MAX_ASKED), "expected one failure and {MAX_ASKED} attempts: {told:?}");
 }
 
-/// After an outage: what waits in the queues may be the answer.
+/// After an outage, the reply may still be waiting in a queue.
 #[tokio::test]
 async fn deadlines_are_enforced_only_after_the_startup_grace_period() {
     const HEARING: Duration = Duration::from_millis(500);
@@ -90,7 +90,7 @@ async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resum
     for asked in 1..=i32::from(MAX_ASKED) {
         eventually(SOON, || async {
             let now = shop.saga(&it).await.saga.asked;
-            if now == asked { Ok(()) } else { Err(format!("asked {now} times, not {asked}")) }
+            if now == asked { Ok(()) } else { Err(format!("{now} attempts, not {asked}")) }
         })
         .await;
         let saga = shop.saga(&it).await.saga;
@@ -101,7 +101,7 @@ async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resum
     wait_for(&shop, &it, "STUCK").await;
     let stuck = shop.saga(&it).await;
     assert_eq!((stuck.saga.expires_at, shop.status(&it).await), (None, OrderStatus::Failed));
-    assert_eq!(stuck.compensations.len(), 1, "one undo, however often it is asked for");
+    assert_eq!(stuck.compensations.len(), 1, "one compensation, regardless of its attempts");
     let asked = |told: Vec<String>| told.iter().filter(|event| *event == "ReleaseRequested").count();
     assert_eq!(asked(shop.types_told(&it).await), usize::from(MAX_ASKED));
     let filter = SagaFilter { status: Some("STUCK".to_owned()), user_id: None };
@@ -150,11 +150,12 @@ async fn an_unreadable_saga_does_not_block_the_deadlines_of_others() {
         AND (ending IS NULL AND status = 'FAILED' OR payload = '{}')";
     assert_eq!(shop.number(postponed).await, 2);
 
-    // Nor from its messages: what is said to it is parked, until somebody mends it and replays.
+    // Nor does it block the events of other sagas. Its own are dead-lettered until it is repaired and they are
+    // replayed.
     shop.tell(vec![broken.released(), sound.released()]).await;
     assert_eq!(shop.saga(&sound).await.saga.owed, ["REOPEN"]);
     assert_eq!(shop.saga(&broken).await.saga.owed, ["RELEASE", "REOPEN"]);
-    assert_eq!(shop.dead().await, 2, "both copies");
+    assert_eq!(shop.dead().await, 2, "both deliveries");
     assert_eq!(refusal(shop.orders.ship(&shop.admin, broken.id(), ShipOrder::default()).await), "internal_error");
     let mend = "UPDATE orders.saga_states SET ending = 'FAILURE', expires_at = now() WHERE order_id = $1";
     shop.owner.execute(mend, &[&broken.id()]).await.unwrap();

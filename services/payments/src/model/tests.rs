@@ -91,14 +91,14 @@ fn a_capture_is_published_unless_the_order_requested_a_refund() {
     wants_refund(&mut unwanted);
     assert_eq!(unwanted.settle(&captured()), Verdict::CaptureAndRefund);
     assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Begin(euro(1000))));
-    assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "it is promised already");
+    assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the amount is already being refunded");
 }
 
 #[test]
 fn a_payment_cancelled_before_its_charge_has_nothing_to_refund() {
     let mut unwanted = payment(PaymentStatus::Pending, 0);
     wants_refund(&mut unwanted);
-    assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the truth first");
+    assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the charge's outcome must be known first");
     assert_eq!(unwanted.settle(&voided()), Verdict::Settle(PaymentStatus::Failed, Answer::NothingCaptured));
     assert_eq!(unwanted.version, 2);
     assert_eq!(unwanted.repeated_reply(), None);
@@ -107,7 +107,7 @@ fn a_payment_cancelled_before_its_charge_has_nothing_to_refund() {
 #[test]
 fn a_settled_payment_repeats_the_same_reply() {
     let mut paid = payment(PaymentStatus::Pending, 0);
-    assert_eq!(paid.repeated_reply(), None, "its answer is on the way");
+    assert_eq!(paid.repeated_reply(), None, "there is no reply until it is settled");
     paid.settle(&captured());
     assert_eq!(paid.repeated_reply(), Some(Answer::Processed));
 
@@ -202,8 +202,8 @@ proptest! {
                     }
                 }
             }
-            prop_assert!(payment.version >= before.0, "versions never fall");
-            prop_assert!(!before.1 || payment.is_settled(), "the truth stays known");
+            prop_assert!(payment.version >= before.0, "versions never decrease");
+            prop_assert!(!before.1 || payment.is_settled(), "a settled payment stays settled");
             check(&payment, &refunds)?;
         }
         prop_assert!(processed <= 1);

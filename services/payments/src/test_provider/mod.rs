@@ -239,7 +239,7 @@ mod tests {
         let captured = |answer| matches!(answer, Ok(ChargeOutcome::Captured { .. }));
         assert!(captured(answer("pm_card_visa", Status::Captured, 1)));
         assert!(captured(answer("pm_test_slow", Status::Captured, 1)));
-        assert!(answer("pm_test_timeout", Status::Captured, 1).is_err(), "the first answer is lost");
+        assert!(answer("pm_test_timeout", Status::Captured, 1).is_err(), "the first response is lost");
         assert!(captured(answer("pm_test_timeout", Status::Captured, 2)));
         assert!(answer("pm_test_error", Status::Faulty, 1).is_err());
         assert!(captured(answer("pm_test_error", Status::Captured, 3)));
@@ -250,7 +250,7 @@ mod tests {
                 panic!("{method} must be declined")
             };
             assert_eq!(code, expected);
-            assert!(reason.ends_with('.'), "a sentence for the shopper: {reason}");
+            assert!(reason.ends_with('.'), "a message for the shopper: {reason}");
         }
     }
 

@@ -52,7 +52,7 @@ async fn a_declined_card_and_an_unknown_method_fail_with_a_message_for_the_shopp
     shop.close().await;
 }
 
-/// Nobody took messages for longer than an order waits.
+/// No consumer ran until after the order's deadline.
 #[tokio::test]
 async fn an_order_past_its_deadline_is_not_charged() {
     let shop = Shop::open().await;
@@ -69,7 +69,7 @@ async fn an_order_past_its_deadline_is_not_charged() {
     shop.close().await;
 }
 
-/// Nobody asked the provider for longer than an order waits.
+/// The provider was not called until after the order's deadline.
 #[tokio::test]
 async fn an_order_that_expires_while_pending_is_not_charged_but_an_earlier_charge_is_published() {
     let shop = Shop::open().await;
@@ -88,7 +88,7 @@ async fn an_order_that_expires_while_pending_is_not_charged_but_an_earlier_charg
     shop.close().await;
 }
 
-/// Its database fell back by some seconds, and the events of the last minutes were sent again.
+/// The database lost its last seconds, and the events of the last minutes were sent again.
 #[tokio::test]
 async fn a_payment_lost_by_the_database_is_requested_again_and_charged_once() {
     let shop = Shop::open().await;
@@ -157,8 +157,8 @@ async fn two_hundred_orders_through_two_slots_are_each_charged_once() {
             .await
             .unwrap();
         let (told, events): (i64, i64) = (row.get("told"), row.get("events"));
-        assert_eq!(told, events, "an order is told once");
-        if told == 200 { Ok(()) } else { Err(format!("{told} of 200 orders were told")) }
+        assert_eq!(told, events, "each order gets one event");
+        if told == 200 { Ok(()) } else { Err(format!("{told} of 200 orders have an event")) }
     })
     .await;
     let row = shop
@@ -191,11 +191,11 @@ async fn a_poison_message_is_dead_lettered_alone() {
     let depths = shop.test.transport(&shop.database).depths().await.unwrap();
     let dead: Vec<i64> =
         depths.iter().filter(|depth| depth.service == payments::SERVICE).map(|depth| depth.dead).collect();
-    assert_eq!(dead, [2], "both copies of the poison, and nothing else");
+    assert_eq!(dead, [2], "only the two deliveries of the poison message");
     shop.close().await;
 }
 
-/// As a batch leaves a payment whose commit succeeded while its process died: leased, and the lease runs out.
+/// Stores a payment as a process leaves it that dies after its commit: with a lease that then expires.
 async fn leave_behind(shop: &Shop, order: &Order) {
     let payment = "
         INSERT INTO payments.payments (id, order_id, user_id, amount, currency, payment_method, provider, status,
@@ -215,7 +215,7 @@ async fn the_sweep_finds_a_payment_with_an_expired_lease() {
     shop.close().await;
 }
 
-/// Charges, and then never answers: what a process sees that is killed between charge and record.
+/// Charges and never responds, which simulates a process that is killed between charge and record.
 struct Hanging(Arc<dyn PaymentProvider>);
 
 #[async_trait]
@@ -283,6 +283,6 @@ async fn a_graceful_shutdown_records_calls_in_progress() {
     let owner = test.owner().await;
     let row = owner.query_one("SELECT status, lease FROM payments.payments", &[]).await.unwrap();
     let (status, lease): (String, Option<uuid::Uuid>) = (row.get("status"), row.get("lease"));
-    // Either its call had begun, then it is recorded; or it had not, then the next process finds it.
+    // A call that had begun is recorded. Otherwise the next process finds the payment.
     assert!(matches!((status.as_str(), lease), ("captured", None) | ("pending", _)), "{status} {lease:?}");
 }

@@ -15,7 +15,7 @@ use crate::support::{Order, SOON, Shop, attentive, euro};
 
 const FAILURES: usize = 50;
 
-/// Carries out refunds, or not, and says nothing, fifty times.
+/// Returns an unknown outcome for fifty refund calls, whether or not it makes the refund.
 struct Silent {
     inner: Arc<dyn PaymentProvider>,
     asked: AtomicUsize,
@@ -40,7 +40,7 @@ impl PaymentProvider for Silent {
         if before % 2 == 1 {
             self.inner.refund(reversal).await?;
         }
-        Err(UnknownOutcome("nobody answers".to_owned()))
+        Err(UnknownOutcome("no response".to_owned()))
     }
 }
 
@@ -50,13 +50,13 @@ async fn a_refund_that_fails_fifty_times_is_paid_once() {
     let order = Order::new("pm_card_visa", "20.00");
     shop.request(&order).await;
     shop.hear(&order, "PaymentProcessed", 1).await;
-    // Nobody waits the minutes that lie between so many tries.
+    // Skips the minutes of backoff between the attempts.
     let hurry = "CREATE FUNCTION hurry() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.next_attempt_at := now(); RETURN NEW; END';
                  CREATE TRIGGER hurry BEFORE UPDATE ON payments.refunds
                  FOR EACH ROW WHEN (NEW.lease IS NULL) EXECUTE FUNCTION hurry()";
     shop.owner.batch_execute(hurry).await.unwrap();
     shop.request_refund(&order).await;
-    // Meanwhile the order asks again and again.
+    // Meanwhile the order keeps repeating its request.
     for _ in 0..5 {
         shop.request_refund(&order).await;
     }
@@ -71,10 +71,10 @@ async fn a_refund_that_fails_fifty_times_is_paid_once() {
     shop.close().await;
 }
 
-/// So much costs what hangs at the provider.
+/// The amount of the charges that hang at the provider.
 const HANGING: &str = "6.66";
 
-/// Leaves the first two questions about such a charge hanging until it is let go; the first stays without an answer.
+/// Blocks the first two calls for such a charge until they are released. The first ends with an unknown outcome.
 struct Hanging {
     inner: Arc<dyn PaymentProvider>,
     asked: AtomicUsize,
@@ -109,7 +109,7 @@ impl PaymentProvider for Hanging {
 async fn until_asked(provider: &Hanging, times: usize) {
     eventually(SOON, || async {
         let asked = provider.asked.load(Ordering::SeqCst);
-        if asked == times { Ok(()) } else { Err(format!("asked {asked} times, not {times}")) }
+        if asked == times { Ok(()) } else { Err(format!("{asked} calls, not {times}")) }
     })
     .await;
 }
@@ -140,11 +140,11 @@ async fn a_response_after_its_lease_expired_is_not_recorded() {
     let of_the_successor = lease_of(&shop, &order).await;
 
     provider.gates[0].add_permits(1);
-    // Answers are written down in their order: after this one, that one was looked at.
+    // Results are recorded in order, so the late one has been handled once this payment is processed.
     let other = Order::new("pm_card_visa", "1.00");
     shop.request(&other).await;
     shop.hear(&other, "PaymentProcessed", 1).await;
-    assert_eq!(lease_of(&shop, &order).await, of_the_successor, "the late answer changes nothing");
+    assert_eq!(lease_of(&shop, &order).await, of_the_successor, "the late response changes nothing");
 
     provider.gates[1].add_permits(1);
     shop.hear(&order, "PaymentProcessed", 1).await;

@@ -84,7 +84,11 @@ async fn a_batch_read_returns_only_the_callers_own_payments() {
 
     let mut all = http.payments_of_orders(&admin, &ids).await.unwrap();
     all.sort_by_key(|payment| payment.order_id != orders[0].id);
-    assert_eq!(all.iter().map(|payment| payment.refunds.len()).collect::<Vec<_>>(), [1, 0], "each its own");
+    assert_eq!(
+        all.iter().map(|payment| payment.refunds.len()).collect::<Vec<_>>(),
+        [1, 0],
+        "each order has its own payment"
+    );
     assert_eq!((all[0].refunds[0].amount, all[1].failure_code.as_deref()), (euro("3.00"), Some("PAYMENT_DECLINED")));
     let own = http.payments_of_orders(&caller(orders[1].user, Role::User), &ids).await.unwrap();
     assert_eq!(own.iter().map(|payment| payment.order_id).collect::<Vec<_>>(), [orders[1].id]);

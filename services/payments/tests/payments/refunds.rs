@@ -41,8 +41,12 @@ async fn an_order_cancelled_after_its_charge_is_fully_refunded() {
 
     shop.request_refund(&order).await;
     let again = shop.hear(&order, "PaymentRefunded", 2).await;
-    assert_eq!((&again["payment_id"], &again["complete"]), (&told["payment_id"], &true.into()), "answered again");
-    assert!(again["amount"].is_null(), "its money was told of before: {again}");
+    assert_eq!(
+        (&again["payment_id"], &again["complete"]),
+        (&told["payment_id"], &true.into()),
+        "the reply is repeated"
+    );
+    assert!(again["amount"].is_null(), "the amount was published before: {again}");
     assert_eq!(shop.shown(&order).await.refunds.len(), 1);
     shop.close().await;
 }
@@ -89,7 +93,7 @@ async fn a_failing_charge_is_voided_when_the_order_requests_a_refund() {
     shop.request(&order).await;
     eventually(SOON, || async {
         let books = shop.books(&order).await;
-        if books.is_empty() { Err("not asked yet".to_owned()) } else { Ok(()) }
+        if books.is_empty() { Err("not called yet".to_owned()) } else { Ok(()) }
     })
     .await;
     shop.request_refund(&order).await;
@@ -122,7 +126,7 @@ async fn cancelling_refunds_what_remains_after_partial_refunds_by_an_admin() {
     assert_eq!(
         told,
         [(payment.id.uuid(), "payment.refund", Some("damaged in transit"))],
-        "and what was refused is no act"
+        "rejected requests are not audited"
     );
 
     shop.request_refund(&order).await;
@@ -178,7 +182,7 @@ async fn a_manual_refund_record_can_be_reversed_once() {
 
     shop.service.refund(&admin, payment, rest()).await.unwrap();
     assert_eq!(shop.hear(&order, "PaymentRefunded", 2).await["complete"], true);
-    assert_eq!(shop.net(&order).await, "0.00", "and now it is back");
+    assert_eq!(shop.net(&order).await, "0.00", "the payment is fully refunded");
     shop.close().await;
 }
 
@@ -232,7 +236,7 @@ async fn a_thousand_concurrent_refunds_never_exceed_the_capture() {
     shop.hear(&order, "PaymentRefunded", 50).await;
     let told = shop.told(&order).await;
     let complete = told.iter().filter(|(_, envelope)| envelope["payload"]["complete"] == true).count();
-    assert_eq!(complete, 1, "only the last one is the whole of it");
+    assert_eq!(complete, 1, "only the last refund is marked complete");
     assert_eq!(shop.shown(&order).await.status, PaymentStatus::Refunded);
     assert_eq!(shop.net(&order).await, "0.00");
     shop.close().await;

@@ -139,7 +139,7 @@ impl Shop {
                 told.iter().filter(|(name, _)| name == event_type).map(|(_, envelope)| envelope).collect();
             match heard.last() {
                 Some(last) if heard.len() >= count => Ok(last["payload"].clone()),
-                _ => Err(format!("{} of {count} {event_type}; told {told:?}", heard.len())),
+                _ => Err(format!("{} of {count} {event_type}; published {told:?}", heard.len())),
             }
         })
         .await

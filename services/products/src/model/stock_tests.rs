@@ -166,8 +166,8 @@ fn sold_stock_can_be_released() {
     let first = ledger.apply(release(1)).unwrap();
     assert_eq!(available(&ledger), [3]);
     let again = ledger.apply(release(1)).unwrap();
-    assert_eq!(first, again, "asked again, answered again");
-    assert_eq!(ledger.apply(Request::Commit(order(1))).unwrap(), None, "too late, and no harm");
+    assert_eq!(first, again, "a repeated request gets the same reply");
+    assert_eq!(ledger.apply(Request::Commit(order(1))).unwrap(), None, "a late request has no effect");
     assert_eq!(available(&ledger), [3]);
 }
 
@@ -246,7 +246,7 @@ fn reopen(ledger: Ledger, rows: &mut (Shelf, BTreeMap<OrderId, OrderStock>)) -> 
     for (id, order) in changes.changed_orders {
         assert!(rows.1.insert(id, order).is_some(), "known");
     }
-    assert_eq!(*rows, (shelf, orders), "the changes tell the whole story");
+    assert_eq!(*rows, (shelf, orders), "the changes reproduce the ledger");
     Ledger::new(rows.0.clone(), rows.1.clone())
 }
 
@@ -280,7 +280,7 @@ proptest! {
                 let wanted: i64 = lines.iter().filter(|other| other.0 == *p).map(|other| i64::from(other.1)).sum();
                 *is_current && before.shelf.products.get(&product(*p)).is_some_and(|shelved| i64::from(shelved.available) >= wanted)
             };
-            prop_assert!(!lines.iter().all(fits), "{lines:?} was there");
+            prop_assert!(!lines.iter().all(fits), "{lines:?} was available");
         }
     }
 

@@ -69,7 +69,7 @@ async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
             while !done.load(Ordering::SeqCst) {
                 let before = answered.load(Ordering::SeqCst);
                 let read = seen(&products, &anyone, id, n).await;
-                assert!(read >= before, "way {n} read {read} after {before} was answered");
+                assert!(read >= before, "path {n} read {read} after {before} was acknowledged");
                 reads += 1;
                 tokio::task::yield_now().await;
             }
@@ -209,10 +209,10 @@ async fn a_committed_reservation_is_visible_to_cached_reads() {
         let order = Order::new();
         shop.tell(vec![order.placed(&[(&tea, 1)])]).await;
         sold += 1;
-        // As soon as the answer is in the database, long before it is delivered.
+        // The change is visible once the reply is committed, long before it is delivered.
         eventually(SOON, || async {
             let answers = shop.said::<events::StockReserved>().await.len();
-            if answers == usize::try_from(sold).unwrap() { Ok(()) } else { Err(format!("{answers} answers")) }
+            if answers == usize::try_from(sold).unwrap() { Ok(()) } else { Err(format!("{answers} replies")) }
         })
         .await;
         assert_eq!(shop.products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 50 - sold);
@@ -246,7 +246,7 @@ async fn the_in_process_cache_is_used_only_while_there_is_one_process() {
     let alone = first.version();
 
     let (second, its_copies, second_ends) = process(&shop).await;
-    assert!(!copies.is_trusted(), "the second waited for that before it may write");
+    assert!(!copies.is_trusted(), "the first cache is disabled before the second process may write");
     assert_eq!((first.version(), second.version()), (None, None));
     second.adjust_stock(&shop.admin, tea.id, StockAdjustment::set(9, "count")).await.unwrap();
     assert_eq!(first.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 9);
@@ -255,7 +255,7 @@ async fn the_in_process_cache_is_used_only_while_there_is_one_process() {
     second_ends.cancel();
     until(&copies, true).await;
     let again = first.version();
-    assert!(again.is_none() || again != alone, "what was told before the second came is out of date");
+    assert!(again.is_none() || again != alone, "versions from before the second process started are outdated");
     assert_eq!(first.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 9);
 }
 
@@ -334,7 +334,7 @@ async fn every_write_changes_the_catalogue_version_and_no_read_does() {
     for (step, left) in [(order.placed(&[(&tea, 2)]), 7), (order.release(), 9)] {
         shop.tell(vec![step]).await;
         shop.settle().await;
-        another_version(&shop, &mut seen, "a hold or its release").await;
+        another_version(&shop, &mut seen, "a reservation or its release").await;
         assert_eq!(products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, left);
     }
     products.delete_product(admin, tea.id).await.unwrap();
@@ -383,7 +383,7 @@ async fn a_value_cached_under_a_catalogue_version_is_never_stale() {
             while !done.load(Ordering::SeqCst) {
                 let before = answered.load(Ordering::SeqCst);
                 let read = kept.stock(&shop, tea, way).await;
-                assert!(read >= before, "way {way} read {read} after {before} was answered");
+                assert!(read >= before, "path {way} read {read} after {before} was acknowledged");
                 tokio::task::yield_now().await;
             }
         })
@@ -395,7 +395,7 @@ async fn a_value_cached_under_a_catalogue_version_is_never_stale() {
         if units % 10 == 0 {
             let before = kept.hits.load(Ordering::SeqCst);
             eventually(PATIENCE, || async {
-                if kept.hits.load(Ordering::SeqCst) > before { Ok(()) } else { Err("nothing kept is read".to_owned()) }
+                if kept.hits.load(Ordering::SeqCst) > before { Ok(()) } else { Err("no cache hit yet".to_owned()) }
             })
             .await;
         }

@@ -57,7 +57,7 @@ async fn only_admins_write() {
         assert_eq!(code(api.update_product(who, product.id, seen, UpdateProduct::default()).await), expected);
         assert_eq!(code(api.delete_product(who, product.id).await), expected);
         let picture = NewPicture { content_type: "image/png".into(), bytes: Default::default() };
-        assert_eq!(code(api.upload_picture(who, picture).await), expected, "first who, then what");
+        assert_eq!(code(api.upload_picture(who, picture).await), expected, "the caller is checked before the input");
         assert_eq!(code(api.create_category(who, category).await), expected);
         assert_eq!(code(api.update_category(who, CategoryId::new(), UpdateCategory::default()).await), expected);
         assert_eq!(code(api.delete_category(who, CategoryId::new()).await), expected);
@@ -102,7 +102,7 @@ async fn an_edit_requires_the_current_version() {
     assert_eq!(
         (changed.category_id, changed.name.as_str()),
         (Some(category.id), "Product A"),
-        "not named, not changed"
+        "an omitted field is unchanged"
     );
     assert_eq!(code(update(seen.clone(), dearer.clone()).await), refusal(412, "product_changed"));
 
@@ -163,8 +163,8 @@ async fn updating_a_product_is_idempotent() {
     let update = |name| shop.products.update_product(&keyed, product.id, seen.clone(), rename(name));
     let first = update("Tea").await.unwrap();
     assert_eq!(shop.adjust(product.id, -5).await.unwrap(), 0);
-    assert_eq!(update("Tea").await.unwrap(), first, "answered as before, though it is another version now");
-    assert_eq!(shop.stock_of(product.id).await.available, 0, "and not done again");
+    assert_eq!(update("Tea").await.unwrap(), first, "the stored response is replayed although the version has changed");
+    assert_eq!(shop.stock_of(product.id).await.available, 0, "the replay has no effect");
     assert_eq!(code(update("Coffee").await), refusal(422, "idempotency_key_reused"));
     let flags: Vec<_> = shop.said::<ProductUpdated>().await.iter().map(|event| event.stock_change).collect();
     assert_eq!(flags, [Some(StockChanged::Also), Some(StockChanged::Only)], "one edit and one adjustment");
@@ -181,7 +181,7 @@ async fn setting_stock_is_rejected_if_it_changed_since_it_was_read() {
     assert_eq!(code(update(one_is_broken).await), refusal(412, "product_changed"));
     assert_eq!(shop.stock_of(product.id).await.available, 2);
     let renamed = update(UpdateProduct { name: Some("Tea".into()), ..Default::default() }).await.unwrap();
-    assert_eq!((renamed.name.as_str(), renamed.stock_quantity), ("Tea", 2), "a sale is no obstacle for it");
+    assert_eq!((renamed.name.as_str(), renamed.stock_quantity), ("Tea", 2), "a sale does not block a rename");
 }
 
 #[tokio::test]
@@ -326,7 +326,7 @@ async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
             shop.products.create_product(&shop.admin, inside),
             shop.products.delete_category(&shop.admin, id)
         );
-        assert_ne!(made.is_ok(), deleted.is_ok(), "a product has a category that is there, or is refused");
+        assert_ne!(made.is_ok(), deleted.is_ok(), "a product has an existing category, or is rejected");
     }
 }
 

@@ -31,7 +31,7 @@ async fn the_demo_catalogue_is_seeded_once() {
         assert_eq!(opened, product.stock_quantity);
     }
     let categories: std::collections::HashSet<_> = page.items.iter().map(|product| product.category_id).collect();
-    assert!(categories.len() > 3, "the newest are a bit of everything");
+    assert!(categories.len() > 3, "the newest products span several categories");
     assert_eq!(
         shop.products.picture(&shop.anyone, "nothing.svg", Default::default()).await.unwrap_err().code,
         "picture_not_found"

@@ -87,7 +87,11 @@ async fn an_entity_tag_guards_edits_and_saves_reads() {
     assert_eq!((after_sale.status.as_u16(), &after_sale.json()["stock_quantity"]), (200, &json!(2)));
 
     let changed = call(&shop, Method::PATCH, &path, &[("if-match", &etag)], change.clone()).await;
-    assert_eq!((changed.status.as_u16(), &changed.json()["name"]), (200, &json!("Green tea")), "a sale is no obstacle");
+    assert_eq!(
+        (changed.status.as_u16(), &changed.json()["name"]),
+        (200, &json!("Green tea")),
+        "a sale does not block the edit"
+    );
     for stale in [etag.as_str(), "\"no such tag\"", "W/\"2.2\"", "\"1.3\", \"1.2\""] {
         let refused = call(&shop, Method::PATCH, &path, &[("if-match", stale)], change.clone()).await;
         refused.assert_error(412, "product_changed");
@@ -177,7 +181,7 @@ async fn the_openapi_document_is_complete() {
         text.split("\"$ref\":\"#").skip(1).map(|rest| rest.split('"').next().unwrap()).collect();
     assert!(references.len() > 10);
     for reference in references {
-        assert!(json.pointer(reference).is_some(), "{reference} leads nowhere");
+        assert!(json.pointer(reference).is_some(), "{reference} is not defined");
     }
 }
 

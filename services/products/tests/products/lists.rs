@@ -7,7 +7,7 @@ use service::PageQuery;
 
 use crate::support::{Shop, euros, new_product, trusted};
 
-/// Six products: names and prices repeat, so that only the id tells some apart.
+/// Six products with repeated names and prices, so that some differ only by id.
 async fn shelf(shop: &Shop) -> Vec<Product> {
     let mut products = Vec::new();
     for (n, (name, price, stock)) in [
@@ -99,7 +99,7 @@ async fn price_filters_default_to_the_shops_currency() {
     let service = Products::with_cache(shop.db.database(products::SERVICE, products::SCHEMA), config, trusted());
     let dear = ProductFilter { min_price: Some("5".into()), ..Default::default() };
     let facets = async || service.facets(&shop.anyone, &dear).await.unwrap();
-    assert_eq!(facets().await.currency, francs, "also before there is anything to sell");
+    assert_eq!(facets().await.currency, francs, "also while the catalogue is empty");
 
     for (sku, price) in [("CHEAP", "4.50"), ("DEAR", "7.50")] {
         let new = CreateProduct { price: Money::parse(price, francs).unwrap(), ..new_product(sku, 1) };
@@ -121,7 +121,7 @@ async fn text_search_matches_stems_substrings_and_skus() {
     assert_eq!(search("spres").await, ["Espresso beans"], "by part");
     assert_eq!(search("sku-3").await, ["Espresso beans"], "by SKU");
     assert_eq!(search("100%").await, ["Decaf 100%"], "a percent sign is no wildcard");
-    assert_eq!(search("green").await, ["Green tea", "Teapot"], "the name counts more than the text");
+    assert_eq!(search("green").await, ["Green tea", "Teapot"], "a name match ranks above a description match");
     assert_eq!(search("tea -black -green").await, Vec::<String>::new());
     assert_eq!(search("\"black tea\"").await.len(), 2);
     for odd in ["'", "\"", "a & | ! b", "(", "\\", ":*"] {

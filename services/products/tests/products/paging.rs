@@ -60,7 +60,7 @@ async fn pages_of_products_survive_writes_in_every_order() {
         };
         shop.products.create_product(&shop.admin, new).await.unwrap();
     }
-    // What is written past the service is seen at once by one that keeps no copies.
+    // A service without a cache sees direct database writes immediately.
     let products = shop.another(Backend::in_process()).await;
     let write = async |last, new| the_shop_is_restocked(&shop.owner, last, new).await;
 

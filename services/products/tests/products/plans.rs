@@ -114,7 +114,7 @@ async fn searches_use_indexes() {
     let category = whole.categories.first().map(|counted| counted.category_id);
     let of_one = service.facets(anyone, &ProductFilter { category, ..Default::default() }).await.unwrap();
     assert_eq!((of_one.total_count, of_one.total_count_is_exact, of_one.stock_is_exact), (2_000, true, true));
-    assert!(!of_one.categories_are_exact, "the others' products are too many to be counted");
+    assert!(!of_one.categories_are_exact, "the other categories have too many products to count");
     assert_eq!(
         (whole.min_price.unwrap().amount(), whole.max_price.unwrap().amount()),
         ("1.00".into(), "900.00".into())

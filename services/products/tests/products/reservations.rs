@@ -218,7 +218,7 @@ async fn a_repeated_request_gets_the_same_reply_and_changes_nothing() {
     };
     let said = shop.said::<StockReleased>().await;
     for order in [granted, refused] {
-        let [first, second] = &of(order, &said)[..] else { panic!("two answers: {said:?}") };
+        let [first, second] = &of(order, &said)[..] else { panic!("expected two replies: {said:?}") };
         assert_eq!(first, second);
     }
     assert_eq!(shop.stock_of(tea.id).await, stock(5, 0, 0));
@@ -281,9 +281,9 @@ async fn replicas_neither_oversell_nor_block_each_other() {
     let (reserved, failed) = (shop.said::<StockReserved>().await, shop.said::<StockReservationFailed>().await);
     let answered = reserved.iter().map(|event| event.order_id).chain(failed.iter().map(|event| event.order_id));
     let answered: BTreeSet<OrderId> = answered.collect();
-    assert_eq!(answered.len(), reserved.len() + failed.len(), "each order is answered once");
+    assert_eq!(answered.len(), reserved.len() + failed.len(), "each order gets one reply");
     let kept = orders.chunks(10).flat_map(|chunk| chunk.iter().enumerate()).filter(|(m, _)| m % 3 != 0);
-    assert!(kept.map(|(_, order)| order.id).all(|id| answered.contains(&id)), "only a release silences an order");
+    assert!(kept.map(|(_, order)| order.id).all(|id| answered.contains(&id)), "only a released order may get no reply");
     assert_eq!(shop.dead().await, 0);
     assert_eq!(shop.said::<StockReleased>().await.len(), 120);
     for product in &products {
@@ -308,7 +308,7 @@ async fn an_order_being_processed_by_another_replica_keeps_that_result() {
         let sql = "SELECT count(*) AS waiting FROM pg_locks l JOIN pg_stat_activity a USING (pid)
             WHERE NOT l.granted AND l.locktype = 'transactionid' AND a.datname = current_database()";
         let waiting: i64 = observer.query_one(sql, &[]).await.unwrap().get("waiting");
-        if waiting > 0 { Ok(()) } else { Err("nobody waits".to_owned()) }
+        if waiting > 0 { Ok(()) } else { Err("no session is blocked".to_owned()) }
     })
     .await;
     shop.owner.batch_execute("COMMIT").await.unwrap();
@@ -344,7 +344,7 @@ async fn an_overdue_reservation_is_reported_and_kept() {
     .await;
     shutdown.cancel();
     sweeper.await.unwrap();
-    assert_eq!(shop.stock_of(tea.id).await, stock(3, 2, 0), "only the saga gives it back");
+    assert_eq!(shop.stock_of(tea.id).await, stock(3, 2, 0), "only the saga releases it");
 
     shop.tell(vec![order.release()]).await;
     shop.settle().await;

@@ -22,7 +22,7 @@ async fn migrations_can_be_applied_reverted_and_reapplied() {
         assert_eq!(migrate::up(&owner, std::slice::from_ref(&migrations)).await.unwrap().len(), all);
         assert!(migrate::up(&owner, std::slice::from_ref(&migrations)).await.unwrap().is_empty());
         let refusal = migrate::down(&owner, &migrations, 0, DataLoss::Refuse).await;
-        assert!(refusal.is_err(), "throws data away");
+        assert!(refusal.is_err(), "the migration discards data");
         assert_eq!(migrate::down(&owner, &migrations, 0, DataLoss::Allow).await.unwrap().len(), all);
     }
 }

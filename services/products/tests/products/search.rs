@@ -59,7 +59,7 @@ async fn the_last_word_matches_as_a_prefix() {
     assert_eq!(search(&shop, looking_for("milano espr")).await[0], "Espresso Milano");
     assert_eq!(search(&shop, looking_for("kabinett ries")).await[0], "Riesling Kabinett");
     assert_eq!(search(&shop, looking_for("müller-thur")).await, ["Müller-Thurgau"]);
-    assert_eq!(search(&shop, looking_for("g")).await.len(), 2, "one letter is a start");
+    assert_eq!(search(&shop, looking_for("g")).await.len(), 2, "one letter is a prefix");
     assert_eq!(search(&shop, looking_for("espresso -milano")).await, ["Espresso Roma", "Cappuccino Cup"]);
 }
 
@@ -159,7 +159,7 @@ async fn search_tolerates_small_typos() {
         assert!(found.first().is_some_and(|name| name.starts_with(meant)), "{typed}: {found:?}");
     }
     assert_eq!(search(&shop, looking_for("xylophone")).await, Vec::<String>::new());
-    assert_eq!(search(&shop, looking_for("\"expresso\"")).await, Vec::<String>::new(), "quotes mean what they say");
+    assert_eq!(search(&shop, looking_for("\"expresso\"")).await, Vec::<String>::new(), "quoted phrases match exactly");
 }
 
 #[tokio::test]
@@ -167,9 +167,13 @@ async fn a_correctly_spelt_query_returns_no_fuzzy_matches() {
     let shop = Shop::quiet().await;
     shelf(&shop).await;
     let found = search(&shop, looking_for("espresso")).await;
-    assert_eq!(found, ["Espresso Roma", "Espresso Milano", "Cappuccino Cup"], "the name counts more than the text");
+    assert_eq!(
+        found,
+        ["Espresso Roma", "Espresso Milano", "Cappuccino Cup"],
+        "a name match ranks above a description match"
+    );
     let cheap = ProductFilter { max_price: Some("1.00".into()), ..looking_for("espresso") };
-    assert_eq!(search(&shop, cheap).await, Vec::<String>::new(), "a filter makes no other words of them");
+    assert_eq!(search(&shop, cheap).await, Vec::<String>::new(), "a filter does not enable fuzzy matching");
 }
 
 #[tokio::test]
@@ -184,7 +188,7 @@ async fn pages_of_a_misspelt_search_stay_exact_under_writes() {
         loop {
             let next = shop.products.products(&shop.anyone, &filter, &page).await.unwrap();
             found.extend(names(next.items));
-            // From now on many have the word as it was typed; the list goes on as it began.
+            // New products now match the misspelt word exactly; later pages must still use fuzzy matching.
             for n in 0..3 {
                 let sku = format!("{}-{n}", found.len() + usize::from(sort.is_some()) * 10);
                 let new = CreateProduct { name: format!("Zz Expresso {sku}"), ..new_product(&sku, 1) };
@@ -210,7 +214,7 @@ async fn suggestions_match_the_typed_prefix() {
     assert_eq!(suggest(&shop, "ries").await, ["Riesling Kabinett", "Riesling Spätlese"]);
     assert_eq!(suggest(&shop, "expres").await[..2], ["Espresso Roma", "Espresso Milano"]);
     assert_eq!(suggest(&shop, "sku-6").await[0], "Müller-Thurgau");
-    assert_eq!(suggest(&shop, "e").await.len(), 3, "no more than asked for");
+    assert_eq!(suggest(&shop, "e").await.len(), 3, "the limit applies");
     for odd in ["", "  ", "'", "\"", "a & | ! b", "(", "\\", ":*", "%", "-", "or"] {
         suggest(&shop, odd).await;
     }
@@ -229,7 +233,7 @@ async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
         owner.batch_execute(prepare).await.unwrap();
         let mut deploy = vec![products::migrations().unwrap(), foundation_with("orders", "orders", "")];
         if !is_lenient {
-            // A server without the extension: there is none to try it on, so its name is one that nobody has.
+            // Simulates a server without the extension by requesting one that does not exist.
             deploy[0] = without_trigrams();
         }
         migrate::up(&owner, &deploy).await.unwrap();
@@ -282,13 +286,13 @@ async fn a_category_is_found_by_its_name_also_together_with_other_words() {
     assert_eq!(
         search(&shop, looking_for("coffee")).await,
         ["Tarrazu", "Huila", "Coffee Mug"],
-        "what is one before its cup"
+        "products in the category rank before a mere name match"
     );
     assert_eq!(search(&shop, looking_for("coffee beans")).await, ["Tarrazu"]);
 
     let moved = UpdateProduct { category_id: Some(Some(juice)), ..Default::default() };
     shop.products.update_product(&shop.admin, ids[1], Precondition::Exists, moved).await.unwrap();
-    assert_eq!(search(&shop, looking_for("juice")).await.len(), 2, "it goes with the product");
+    assert_eq!(search(&shop, looking_for("juice")).await.len(), 2, "the category name follows the product");
 }
 
 #[tokio::test]
@@ -321,7 +325,7 @@ async fn facets_count_with_all_filters_but_their_own() {
 
     let of_tea = facets(ProductFilter { categories: Some(vec![tea]), ..Default::default() }).await;
     assert_eq!((of_tea.total_count, of_tea.in_stock, of_tea.sold_out), (3, 2, 1));
-    assert_eq!(of_tea.categories, all.categories, "what choosing another one would show");
+    assert_eq!(of_tea.categories, all.categories, "the counts show the result of choosing another value");
     assert_eq!((of_tea.min_price, of_tea.max_price), (Some(euros("3.00")), Some(euros("9.00"))));
     let both = facets(ProductFilter { categories: Some(vec![tea, coffee]), ..Default::default() }).await;
     assert_eq!(both.total_count, 5);

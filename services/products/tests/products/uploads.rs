@@ -140,7 +140,7 @@ async fn unused_images_are_deleted_after_the_grace_period() {
 
     let age = "UPDATE catalog.pictures SET used_at = now() - interval '25 hours' WHERE file <> $1";
     shop.owner.execute(age, &[&file(&pictures[4])]).await.unwrap();
-    // Taken from its product just now: its day begins.
+    // Just removed from its product, so its grace period starts now.
     let less = UpdateProduct { images: Some(Vec::new()), ..Default::default() };
     shop.products.update_product(&shop.admin, product.id, Precondition::Exists, less).await.unwrap();
 
@@ -160,7 +160,7 @@ async fn unused_images_are_deleted_after_the_grace_period() {
     assert!(shop.owner.query_one(demo, &[]).await.unwrap().get::<_, i64>("n") > 500);
 }
 
-/// The one who looks and the one who gives it to a product meet at the picture's row.
+/// The cleanup and the product update contend for the image's row.
 #[tokio::test]
 async fn an_image_assigned_during_cleanup_is_kept() {
     let shop = Shop::quiet().await;
@@ -176,9 +176,9 @@ async fn an_image_assigned_during_cleanup_is_kept() {
                 let shown = product.image_url.unwrap();
                 let found =
                     shop.products.picture(&shop.anyone, shown.strip_prefix(UPLOADS).unwrap(), Default::default()).await;
-                assert!(found.is_ok(), "round {n}: the product shows nothing");
+                assert!(found.is_ok(), "round {n}: the product's image is missing");
             }
-            Err(error) => assert_eq!(error.code, "validation_failed", "it came too late, and knows it"),
+            Err(error) => assert_eq!(error.code, "validation_failed", "an update that comes too late is rejected"),
         }
         ends.cancel();
         sweeper.await.unwrap();

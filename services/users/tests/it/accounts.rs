@@ -49,7 +49,7 @@ async fn concurrent_registrations_cannot_share_an_email_address_or_username() {
     assert!(again.is_ok() || code(again) == is(409, "username_already_exists"));
     let both = async || world.users.register(&anonymous(), registration("carol")).await;
     assert!(both().await.is_ok());
-    assert_eq!(code(both().await), is(409, "email_already_exists"), "the e-mail comes first");
+    assert_eq!(code(both().await), is(409, "email_already_exists"), "the email conflict is reported first");
 }
 
 #[tokio::test]
@@ -59,13 +59,13 @@ async fn registration_is_idempotent() {
     let answers = join_all((0..5).map(|_| world.users.register(&caller, registration("ada")))).await;
     let answers: Vec<String> =
         answers.into_iter().map(|answer| serde_json::to_string(&answer.unwrap()).unwrap()).collect();
-    assert!(answers.iter().all(|answer| *answer == answers[0]), "byte for byte, the token too");
+    assert!(answers.iter().all(|answer| *answer == answers[0]), "the replay is identical, including the token");
     let other = world.users.register(&caller, registration("bob")).await;
     assert_eq!(code(other), is(422, "idempotency_key_reused"));
     let refused = keyed(&anonymous(), "01951e7a-3f0d-7b52-9d8e-2a47c39e10f4");
     for _ in 0..2 {
         let error = world.users.register(&refused, registration("ada")).await;
-        assert_eq!(code(error), is(409, "email_already_exists"), "a refusal is kept, too");
+        assert_eq!(code(error), is(409, "email_already_exists"), "an error is replayed too");
     }
 }
 
@@ -74,7 +74,10 @@ async fn registration_rejects_a_guessable_idempotency_key() {
     let world = World::new().await;
     let refused = world.users.register(&keyed(&anonymous(), "1"), registration("ada")).await;
     assert_eq!(code(refused), is(400, "invalid_idempotency_key"));
-    assert!(world.users.register(&anonymous(), registration("ada")).await.is_ok(), "nothing came of it");
+    assert!(
+        world.users.register(&anonymous(), registration("ada")).await.is_ok(),
+        "the rejected request created no account"
+    );
 }
 
 #[tokio::test]
@@ -141,7 +144,7 @@ async fn a_closed_account_keeps_nothing_personal_and_frees_its_names() {
     let session = world.login("ada", PASSWORD).await.unwrap();
     let caller = world.caller(&ada.token);
     let export = world.users.export(&caller, ada.user.id).await.unwrap();
-    assert_eq!((export.user, export.sessions.len()), (ada.user.clone(), 2), "of the registration and the login");
+    assert_eq!((export.user, export.sessions.len()), (ada.user.clone(), 2), "one from registration and one from login");
 
     world.users.delete_profile(&caller, ada.user.id).await.unwrap();
 
@@ -233,7 +236,7 @@ async fn bulk_created_customers_share_one_hash() {
 #[tokio::test]
 async fn a_shop_with_real_accounts_is_distinguished_from_a_new_or_demo_shop() {
     let world = World::new().await;
-    assert!(!world.users.is_no_demo().await.unwrap(), "nobody is here yet");
+    assert!(!world.users.is_no_demo().await.unwrap(), "there are no accounts yet");
     world.register("ada").await;
     assert!(world.users.is_no_demo().await.unwrap());
     world.users.seed().await.unwrap();

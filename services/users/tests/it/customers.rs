@@ -65,7 +65,7 @@ async fn a_role_change_applies_to_the_next_token_and_is_audited() {
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     let acts =
         database::audit::list(&database.read().await.unwrap(), Some(ada.user.id.uuid()), None, 10).await.unwrap();
-    assert_eq!(acts.len(), 1, "what changes nothing is no act");
+    assert_eq!(acts.len(), 1, "a change without effect is not audited");
     let act = &acts[0];
     assert_eq!((act.action.as_str(), act.actor.as_str()), ("user.set_role", admin.actor().unwrap().as_str()));
     assert_eq!(act.reason.as_deref(), Some("from user to admin"));
@@ -85,7 +85,7 @@ async fn changing_or_closing_another_users_account_is_audited() {
     let db = database.read().await.unwrap();
     let acts = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
     let told: Vec<&str> = acts.iter().map(|act| act.action.as_str()).collect();
-    assert_eq!(told, ["user.close", "user.update"], "one's own changes are nobody's business");
+    assert_eq!(told, ["user.close", "user.update"], "changes to one's own account are not audited");
 
     let (former, bob) = (world.register("former").await, world.register("bob").await);
     world.users.set_role(&admin, former.user.id, ADMIN).await.unwrap();
@@ -105,7 +105,7 @@ async fn concurrent_assignments_of_the_same_role_create_one_audit_entry() {
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     let db = database.read().await.unwrap();
     let acts = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
-    assert_eq!(acts.len(), 1, "each sees what the one before did: {acts:?}");
+    assert_eq!(acts.len(), 1, "each entry reflects the previous change: {acts:?}");
 }
 
 #[tokio::test]
@@ -119,7 +119,7 @@ async fn the_last_admin_cannot_be_removed() {
     assert_eq!(code(world.users.close_account(&admin, close).await), is(409, "last_admin"));
 
     world.users.set_role(&admin, ada.user.id, ADMIN).await.unwrap();
-    // Each takes the other's role away, at once: one of them comes too late.
+    // Both admins are demoted concurrently; one request must fail.
     let both = [own, ada.user.id].map(|id| world.users.set_role(&admin, id, USER));
     let (done, refused): (Vec<_>, Vec<_>) = join_all(both).await.into_iter().partition(Result::is_ok);
     assert_eq!((done.len(), refused.len()), (1, 1));
@@ -164,7 +164,7 @@ async fn password_guesses_with_a_stolen_token_are_rate_limited() {
         world.users.close_account(caller, CloseAccount { password: Some(Secret::new("wrong horse")) }).await
     };
     for number in 0..10 {
-        // With keys and without, as the storefront and others do.
+        // With and without idempotency keys, as different clients send them.
         let caller = if number % 2 == 0 { keyed(&thief, &format!("guess {number}")) } else { thief.clone() };
         assert_eq!(code(guess(&caller).await), is(422, "validation_failed"));
     }

@@ -31,7 +31,7 @@ async fn guests_may_share_an_email_address_with_each_other_and_with_an_account()
     assert_eq!(won.len(), 1);
     assert!(lost.into_iter().all(|refused| code(refused) == is(409, "email_already_exists")));
     let id = won.into_iter().next().unwrap().unwrap().user.id;
-    assert_eq!(world.login("ada", PASSWORD).await.unwrap().user.id, id, "the address means the account");
+    assert_eq!(world.login("ada", PASSWORD).await.unwrap().user.id, id, "login by email address finds the account");
 }
 
 #[tokio::test]
@@ -45,7 +45,7 @@ async fn a_guest_authenticates_only_by_token() {
         assert_eq!(code(world.login("ada", password).await), is(401, "invalid_credentials"));
     }
     let refresh = Refresh { refresh_token: ada.refresh_token };
-    assert!(world.users.refresh(&anonymous(), refresh).await.unwrap().user.is_guest, "the session goes on");
+    assert!(world.users.refresh(&anonymous(), refresh).await.unwrap().user.is_guest, "the session continues");
 }
 
 #[tokio::test]
@@ -63,7 +63,7 @@ async fn guests_cannot_use_operations_that_need_a_password_or_a_unique_email_add
     let without = || CloseAccount { password: None };
     let bob = world.register("bob").await;
     let refused = world.users.close_account(&world.caller(&bob.token), without()).await;
-    assert_eq!(code(refused), is(422, "validation_failed"), "an account has one");
+    assert_eq!(code(refused), is(422, "validation_failed"), "an account needs its password");
     world.users.close_account(&as_ada, without()).await.unwrap();
     assert_eq!(code(world.users.profile(&as_ada, ada.user.id).await), is(404, "user_not_found"));
 }
@@ -79,7 +79,7 @@ async fn a_guest_converts_to_an_account_only_once() {
     assert_eq!(won.len(), 1);
     assert!(lost.into_iter().all(|refused| code(refused) == is(409, "no_guest")));
     let kept = won.into_iter().next().unwrap().unwrap();
-    assert_eq!((kept.user.id, kept.user.is_guest), (ada.user.id, false), "orders are found by the id");
+    assert_eq!((kept.user.id, kept.user.is_guest), (ada.user.id, false), "the id is kept, so orders stay linked");
     assert_eq!(world.keys.verify(&kept.token).unwrap().username, kept.user.username);
     assert_eq!(world.login("ada", PASSWORD).await.unwrap().user, kept.user);
     let before = world.users.refresh(&anonymous(), Refresh { refresh_token: ada.refresh_token }).await;
@@ -128,7 +128,7 @@ async fn expired_guests_without_a_session_are_removed() {
     let admin = world.admin().await;
     let exists = async |id: UserId| world.users.profile(&admin, id).await.is_ok();
     eventually(Duration::from_secs(10), || async {
-        if exists(gone.user.id).await { Err("the guest is there".to_owned()) } else { Ok(()) }
+        if exists(gone.user.id).await { Err("the guest still exists".to_owned()) } else { Ok(()) }
     })
     .await;
     shutdown.cancel();

@@ -69,11 +69,15 @@ async fn a_reset_link_works_once() {
 
     let once = keyed(&anonymous(), "7c9e6679-7425-40de-944b-e07fc1f90ae7");
     let opened = world.reset(&once, &link, NEW).await.unwrap();
-    assert_eq!((opened.user.id, opened.user.email_verified), (ada.user.id, true), "who read it has the address");
-    assert_eq!(world.reset(&once, &link, NEW).await.unwrap(), opened, "a repetition has the same answer");
+    assert_eq!(
+        (opened.user.id, opened.user.email_verified),
+        (ada.user.id, true),
+        "using the link verifies the email address"
+    );
+    assert_eq!(world.reset(&once, &link, NEW).await.unwrap(), opened, "a replay returns the same response");
     assert_eq!(world.letters().await[0].template, "password_changed");
     assert_eq!(code(world.login("ada", PASSWORD).await), is(401, "invalid_credentials"));
-    assert!(world.login("ada", NEW).await.is_ok(), "the failures are forgotten");
+    assert!(world.login("ada", NEW).await.is_ok(), "the failure count is reset");
     let before = world.users.refresh(&anonymous(), Refresh { refresh_token: ada.refresh_token }).await;
     assert_eq!(code(before), is(401, "invalid_refresh_token"));
     assert!(world.users.refresh(&anonymous(), Refresh { refresh_token: opened.refresh_token }).await.is_ok());
@@ -110,12 +114,12 @@ async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
     let moved = UpdateProfile { email: Some("elsewhere@example.com".into()), username: None };
     world.users.update_profile(&caller, ada.user.id, moved).await.unwrap();
     assert_eq!(code(world.reset(&anonymous(), &link, "another horse").await), is(422, "invalid_reset_token"));
-    assert!(world.link().await.is_none(), "a letter that was not sent yet is not sent any more");
+    assert!(world.link().await.is_none(), "a pending email is no longer sent");
 
     let letters = world.letters().await.len();
     let to_new = ForgottenPassword { email: "elsewhere@example.com".into(), language: Language::English };
     world.users.request_password_reset(&anonymous(), to_new).await.unwrap();
-    assert_eq!(world.letters().await.len(), letters, "whoever stole a token would get the account with it");
+    assert_eq!(world.letters().await.len(), letters, "otherwise a stolen token could take over the account");
 
     let forged = link.reveal().replace(&ada.user.id.to_string(), &world.register("bob").await.user.id.to_string());
     for nonsense in [forged.as_str(), "", "..", "a.b.c"] {
@@ -151,7 +155,7 @@ async fn a_reset_request_does_not_reveal_whether_an_account_exists() {
         world.forget(&anonymous(), name).await.unwrap();
         assert!(begun.elapsed() >= Duration::from_millis(499), "{name}: {:?}", begun.elapsed());
     }
-    assert_eq!(world.letters().await.len(), 1, "and only an account gets a letter");
+    assert_eq!(world.letters().await.len(), 1, "only an existing account gets an email");
 }
 
 #[tokio::test]
@@ -166,7 +170,7 @@ async fn reset_requests_are_limited_to_three_an_hour_per_account_and_twenty_per_
     assert!(refused.len() == 5 && refused.iter().all(|error| error.status.as_u16() == 429), "{refused:?}");
     world.forget(&elsewhere, "ada").await.unwrap();
     assert_eq!(world.letters().await.len(), 3);
-    assert!(world.users.login(&here, login("ada", PASSWORD)).await.is_ok(), "a login is another matter");
+    assert!(world.users.login(&here, login("ada", PASSWORD)).await.is_ok(), "login has its own limit");
 }
 
 #[tokio::test]

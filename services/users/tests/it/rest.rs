@@ -79,7 +79,11 @@ async fn a_logout_with_a_refresh_token_needs_no_valid_bearer_token() {
     world.register("ada").await;
     let session = world.login("ada", PASSWORD).await.unwrap().refresh_token;
     let expired = Some("eyJhbGciOiJIUzI1NiJ9.e30.x");
-    assert_eq!(call(&router, "POST", "/logout", expired, None).await.0, StatusCode::UNAUTHORIZED, "all of whose?");
+    assert_eq!(
+        call(&router, "POST", "/logout", expired, None).await.0,
+        StatusCode::UNAUTHORIZED,
+        "ending all sessions needs a valid token"
+    );
     let named = json!({"refresh_token": session.reveal()});
     assert_eq!(call(&router, "POST", "/logout", expired, Some(named)).await.0, StatusCode::NO_CONTENT);
     let over = world.users.refresh(&anonymous(), Refresh { refresh_token: session }).await;

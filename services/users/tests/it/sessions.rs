@@ -34,7 +34,7 @@ async fn ten_failed_logins_block_that_account_and_network_on_every_replica() {
     }
     for users in [&world.users, &replica] {
         let error = users.login(&here, login("ADA", PASSWORD)).await.unwrap_err();
-        assert_eq!(error.status.as_u16(), 429, "the right password, too");
+        assert_eq!(error.status.as_u16(), 429, "the correct password is blocked too");
         let after = error.retry_after.unwrap();
         assert!(after > Duration::from_secs(14 * 60) && after <= Duration::from_secs(15 * 60), "{after:?}");
     }
@@ -53,8 +53,8 @@ async fn parallel_guesses_do_not_bypass_the_login_limit() {
     guesses.push(PASSWORD.to_owned());
     let answers = join_all(guesses.iter().map(|guess| world.login("ada", guess))).await;
     let told = answers.iter().filter(|a| a.is_ok() || a.as_ref().is_err_and(|e| e.status.as_u16() == 401)).count();
-    // Ten wrong ones, and the right one if it was done in time.
-    assert!((10..=11).contains(&told), "{told} guesses were answered");
+    // Ten wrong guesses, and the correct one if it finished in time.
+    assert!((10..=11).contains(&told), "{told} guesses were checked");
 }
 
 #[tokio::test]
@@ -80,8 +80,8 @@ async fn parallel_guesses_of_the_current_password_do_not_bypass_the_limit() {
     guesses.push(PASSWORD.to_owned());
     let try_with = |guess: &String| world.users.change_password(&caller, change(guess, "another horse"));
     let mut answers = join_all(guesses.iter().map(try_with)).await;
-    let right = answers.pop().expect("an answer");
-    assert_eq!(right.unwrap_err().status.as_u16(), 429, "when it was looked at, the others were counted");
+    let right = answers.pop().expect("a result");
+    assert_eq!(right.unwrap_err().status.as_u16(), 429, "the other guesses were counted before it was checked");
     let told = answers.iter().filter(|a| a.as_ref().is_err_and(|e| e.status.as_u16() == 422)).count();
     assert_eq!(told, 10);
 }
@@ -131,11 +131,11 @@ async fn probing_for_taken_email_addresses_is_limited_to_ten_attempts() {
     for _ in 0..10 {
         assert_eq!(code(change(Some("bob@example.com"), None).await), is(409, "email_already_exists"));
     }
-    assert!(world.login("ada", PASSWORD).await.is_ok(), "a login is another matter, and makes nothing forgotten");
+    assert!(world.login("ada", PASSWORD).await.is_ok(), "login has its own limit and does not reset this one");
     for email in ["bob@example.com", "nobody@example.com"] {
         assert_eq!(change(Some(email), None).await.unwrap_err().status.as_u16(), 429, "{email}");
     }
-    assert!(change(None, Some("countess")).await.is_ok(), "a name tells nothing of addresses");
+    assert!(change(None, Some("countess")).await.is_ok(), "a username change reveals no email address");
 }
 
 #[tokio::test]
@@ -167,7 +167,7 @@ async fn a_refresh_token_works_once() {
     assert_eq!(code(refresh(&first.refresh_token).await), is(401, "invalid_refresh_token"));
     let ended = refresh(&third.refresh_token).await;
     assert_eq!(code(ended), is(401, "invalid_refresh_token"), "the session ended with the second use");
-    assert!(world.login("ada", PASSWORD).await.is_ok(), "other sessions go on");
+    assert!(world.login("ada", PASSWORD).await.is_ok(), "other sessions continue");
 }
 
 #[tokio::test]
@@ -183,9 +183,9 @@ async fn concurrent_refreshes_get_the_same_token() {
 
     let second = refresh(&won[0].refresh_token).await.unwrap().refresh_token;
     let third = refresh(&second).await.unwrap().refresh_token;
-    let slow = refresh(&token).await.expect("a tab that did not hear of them");
+    let slow = refresh(&token).await.expect("a tab that missed those refreshes");
     assert_eq!(slow.refresh_token, third);
-    assert!(refresh(&third).await.is_ok(), "and the session goes on");
+    assert!(refresh(&third).await.is_ok(), "the session continues");
 }
 
 #[tokio::test]
@@ -247,7 +247,7 @@ async fn logout_ends_the_session_of_a_token_or_all_of_the_caller() {
     world.users.logout(&as_bob, Logout::default()).await.unwrap();
     let next = refresh(tokens.remove(0)).await.unwrap();
     world.users.logout(&anonymous(), one(&next)).await.unwrap();
-    assert_eq!(code(refresh(next).await), is(401, "invalid_refresh_token"), "whoever holds it may end it");
+    assert_eq!(code(refresh(next).await), is(401, "invalid_refresh_token"), "the token alone ends its session");
     tokens[0] = refresh(tokens[0].clone()).await.unwrap();
     world.users.logout(&as_ada, Logout::default()).await.unwrap();
     for token in tokens {
@@ -271,7 +271,7 @@ async fn a_session_refreshed_during_logout_still_ends() {
     };
     for ends_all in [false, true] {
         let token = world.login("ada", PASSWORD).await.unwrap().refresh_token;
-        // Holds the refresh up when it has used the token, and stored the next one.
+        // Blocks the refresh after it has used the token and stored the next one.
         owner.batch_execute("BEGIN; SELECT FROM users.users FOR UPDATE").await.unwrap();
         let nobody = anonymous();
         let refresh = world.users.refresh(&nobody, Refresh { refresh_token: token.clone() });

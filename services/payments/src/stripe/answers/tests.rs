@@ -28,7 +28,7 @@ fn captured() -> ChargeOutcome {
 fn code_of(outcome: &ChargeOutcome) -> &str {
     match outcome {
         ChargeOutcome::Declined { code, reason } => {
-            assert!(reason.ends_with('.'), "a sentence for the shopper: {reason}");
+            assert!(reason.ends_with('.'), "a message for the shopper: {reason}");
             code
         }
         other => panic!("not declined: {other:?}"),
@@ -39,7 +39,7 @@ fn code_of(outcome: &ChargeOutcome) -> &str {
 fn each_intent_status_maps_to_a_next_step() {
     let next_of = |more: &str| next(&intent(more));
     assert_eq!(next_of(r#""status": "succeeded", "last_payment_error": null"#), Next::Say(captured()));
-    assert!(matches!(next_of(r#""status": "processing""#), Next::Wait(_)), "a webhook or the next question tells");
+    assert!(matches!(next_of(r#""status": "processing""#), Next::Wait(_)), "a webhook or the next poll decides");
     for untried in [r#""status": "requires_payment_method""#, r#""status": "requires_confirmation""#] {
         assert_eq!(next_of(untried), Next::Confirm);
     }
@@ -55,14 +55,14 @@ fn each_intent_status_maps_to_a_next_step() {
 fn a_declined_intent_is_cancelled_before_the_decline_is_reported() {
     let refused = r#""status": "requires_payment_method", "last_payment_error": {"type": "card_error",
         "code": "card_declined", "decline_code": "generic_decline", "message": "Your card was declined."}"#;
-    let Next::Decline(outcome) = next(&intent(refused)) else { panic!("it could be tried again") };
+    let Next::Decline(outcome) = next(&intent(refused)) else { panic!("the intent could be retried") };
     assert_eq!(code_of(&outcome), "PAYMENT_DECLINED");
     let unauthenticated = r#""status": "requires_action", "next_action": {"type": "use_stripe_sdk"}"#;
     let Next::Decline(outcome) = next(&intent(unauthenticated)) else { panic!("the shopper could still confirm it") };
     assert_eq!(code_of(&outcome), "AUTHENTICATION_REQUIRED");
     // After a crash between the cancellation and the record.
     let Next::Say(outcome) = next(&intent(r#""status": "canceled", "cancellation_reason": "abandoned""#)) else {
-        panic!("it is over")
+        panic!("a cancelled intent is final")
     };
     assert_eq!(code_of(&outcome), "PAYMENT_DECLINED");
 }
@@ -166,13 +166,13 @@ fn an_error_of_the_shop_is_not_a_decline() {
 fn an_idempotency_key_is_spent_once_stripe_replays_an_error_for_it() {
     let fault = r#"{"error": {"type": "api_error"}}"#;
     assert!(Answer::of(500, true, fault).is_spent());
-    assert!(!Answer::of(500, false, fault).is_spent(), "it may have had its effect: ask again with the same key");
-    assert!(!Answer::of(402, true, r#"{"error": {"type": "card_error"}}"#).is_spent(), "a decline stays one");
+    assert!(!Answer::of(500, false, fault).is_spent(), "it may have taken effect, so the retry needs the same key");
+    assert!(!Answer::of(402, true, r#"{"error": {"type": "card_error"}}"#).is_spent(), "a decline is final");
     let other_fields = r#"{"error": {"type": "idempotency_error", "message": "Keys for idempotent requests can only be
         used with the same parameters they were first used with."}}"#;
     assert!(Answer::of(400, false, &other_fields.replace('\n', " ")).is_spent());
     let in_use = r#"{"error": {"type": "idempotency_error", "code": "idempotency_key_in_use"}}"#;
-    assert!(!Answer::of(409, false, in_use).is_spent(), "somebody is at it");
+    assert!(!Answer::of(409, false, in_use).is_spent(), "another request is using the key");
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_refund_is_complete_only_when_stripe_reports_success() {
     }
     for over in ["failed", "canceled"] {
         let ReversalOutcome::Refused { .. } = said(&format!(r#""status": "{over}""#)) else {
-            panic!("{over} gives nothing back")
+            panic!("{over} must count as refused")
         };
     }
 }

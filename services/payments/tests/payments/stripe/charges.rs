@@ -12,7 +12,7 @@ fn charge(order: &Order) -> Charge {
     Charge { key: PaymentId::new(), order_id: order.id, amount: order.amount, method: order.method.clone() }
 }
 
-/// Asks until there is an answer, as the worker does.
+/// Retries until the outcome is known, as the worker does.
 async fn answer(stripe: &Stripe, charge: &Charge) -> ChargeOutcome {
     eventually(SOON, || async { stripe.charge(charge).await.map_err(|unanswered| unanswered.to_string()) }).await
 }
@@ -75,7 +75,7 @@ async fn a_configuration_error_fails_the_payment_without_blaming_the_card() {
 async fn any_lost_stripe_response_results_in_one_charge() {
     let stripe = StripeShop::open().await;
     for path in ["POST /v1/payment_intents", "/confirm"] {
-        // Carried out or not, told or not; and each fault is remembered for its key.
+        // Each fault may or may not execute the request and respond. Stripe stores a fault under its idempotency key.
         for (how, times) in [("lose", 1), ("fail", 1), ("refuse", 2), ("late", 1)] {
             stripe.spoil(path, how, times).await;
             let order = stripe.paid("7.50").await;
@@ -146,7 +146,7 @@ async fn a_voided_payment_is_never_charged_by_a_late_call() {
     stripe.spoil("/confirm", "lose", 1).await;
     assert!(provider.charge(&wanted).await.is_err());
     let said = provider.void(&wanted).await;
-    assert!(matches!(said, Ok(ChargeOutcome::Captured { .. })), "the money was taken: {said:?}");
+    assert!(matches!(said, Ok(ChargeOutcome::Captured { .. })), "the payment was captured: {said:?}");
     stripe.shop.close().await;
 }
 
@@ -158,7 +158,7 @@ async fn a_payment_older_than_stripes_idempotency_window_is_not_started() {
     let yesterday = std::time::UNIX_EPOCH.elapsed().unwrap() - Duration::from_secs(24 * 3600);
     let key = PaymentId(Uuid::new_v7(Timestamp::from_unix(NoContext, yesterday.as_secs(), 0)));
     let wanted = Charge { key, ..charge(&order) };
-    assert_eq!(provider.charge(&wanted).await, Ok(ChargeOutcome::Voided), "Stripe has forgotten its key");
+    assert_eq!(provider.charge(&wanted).await, Ok(ChargeOutcome::Voided), "Stripe no longer has its idempotency key");
     assert!(stripe.intents(&order).await.is_empty());
     stripe.shop.close().await;
 }

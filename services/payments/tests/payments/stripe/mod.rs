@@ -23,7 +23,7 @@ use crate::support::{Order, SOON, Shop, attentive, migrations};
 
 const WEBHOOK_SECRET: &str = "whsec_of_the_tests";
 
-/// A shop and its Stripe.
+/// A shop and its fake Stripe.
 struct StripeShop {
     shop: Shop,
     peer: StripePeer,
@@ -38,7 +38,7 @@ fn config(peer: &StripePeer) -> StripeConfig {
     StripeConfig::from_env(&Env::map(variables)).unwrap().unwrap()
 }
 
-/// As [`attentive`], and hears webhooks.
+/// Like [`attentive`], with a webhook secret.
 fn listening(peer: &StripePeer) -> PaymentsConfig {
     PaymentsConfig { stripe_webhook_secret: config(peer).webhook_secret, ..attentive() }
 }
@@ -70,19 +70,19 @@ impl StripeShop {
         .await
     }
 
-    /// Spoils the next requests that end so; see [`StripePeer`].
+    /// Injects a fault into the next requests whose path ends with `path`; see [`StripePeer`].
     async fn spoil(&self, path: &str, how: &str, times: u32) {
         post(&self.peer, "/_config/faults", &[("path", path), ("how", how), ("times", &times.to_string())]).await;
     }
 
-    /// The payment intents of an order, whatever became of them.
+    /// Returns the payment intents of an order, in any status.
     async fn intents(&self, order: &Order) -> Vec<Value> {
         let listed = list(&self.peer, "/v1/payment_intents?limit=1000").await;
         let of_order = |intent: &Value| intent["metadata"]["order_id"] == order.id.to_string();
         listed.into_iter().filter(of_order).collect()
     }
 
-    /// What Stripe holds of an order's money, in cents: charged less refunded.
+    /// Returns the order's net amount at Stripe in cents: charged minus refunded.
     async fn net(&self, order: &Order) -> i64 {
         let mut net = 0;
         for intent in self.intents(order).await.iter().filter(|intent| intent["status"] == "succeeded") {
@@ -112,7 +112,7 @@ async fn post(peer: &StripePeer, path: &str, form: &[(&str, &str)]) -> Vec<u8> {
     answer.bytes().await.unwrap().to_vec()
 }
 
-/// One that needs no certificates.
+/// Returns a client that needs no certificates.
 fn reqwest_client() -> reqwest::Client {
     let url = "http://127.0.0.1".parse().unwrap();
     service::client::plain_client(&url, SOON).unwrap()

@@ -35,10 +35,10 @@ async fn after_a_switch_each_payment_stays_with_the_provider_that_took_it() {
         (stripe.shop.net(&old).await.as_str(), stripe.shop.shown(&old).await.provider.as_str()),
         ("0.00", "test")
     );
-    assert!(stripe.intents(&old).await.is_empty(), "Stripe never heard of it");
+    assert!(stripe.intents(&old).await.is_empty(), "Stripe was never called for it");
     let StripeShop { shop, peer } = stripe;
 
-    // Back, and without Stripe's key: what is there waits for it.
+    // Switch back, without Stripe's key: work for Stripe's payments waits for the key.
     let only_test = |database: &Database| Providers::new(test_provider(database));
     let shop = Shop::open_on(shop.close().await, attentive(), only_test).await;
     let payment = shop.shown(&new).await.id;
@@ -49,7 +49,7 @@ async fn after_a_switch_each_payment_stays_with_the_provider_that_took_it() {
     let tried = Order::new("pm_card_visa", "1.00");
     shop.request(&tried).await;
     shop.hear(&tried, "PaymentProcessed", 1).await;
-    assert_eq!(shop.told(&new).await.len(), 1, "nobody here can know what became of Stripe's money");
+    assert_eq!(shop.told(&new).await.len(), 1, "a Stripe refund cannot complete without the key");
 
     let stripe = StripeShop::open_on(shop.close().await, peer).await;
     stripe.shop.hear(&new, "PaymentRefunded", 1).await;
@@ -57,7 +57,7 @@ async fn after_a_switch_each_payment_stays_with_the_provider_that_took_it() {
     stripe.shop.close().await;
 }
 
-/// An order that wants back what Stripe holds, in a shop that has no key to it any more.
+/// Returns an order that has requested a refund of a Stripe payment, in a shop that no longer has a Stripe key.
 async fn out_of_reach() -> (Shop, StripePeer, Order) {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("9.00").await;
@@ -66,11 +66,11 @@ async fn out_of_reach() -> (Shop, StripePeer, Order) {
     let shop = Shop::open_on(shop.close().await, attentive(), only_test).await;
     shop.request_refund(&order).await;
     shop.come_to_rest().await;
-    assert_eq!(shop.told(&order).await.len(), 1, "its refund is open, for ever");
+    assert_eq!(shop.told(&order).await.len(), 1, "its refund stays pending");
     (shop, peer, order)
 }
 
-/// As docs/stripe.md says it of money that no key here reaches any more.
+/// Follows docs/stripe.md for payments that no configured key can reach.
 #[tokio::test]
 async fn a_refund_made_in_stripes_dashboard_can_be_recorded_manually() {
     let (shop, peer, order) = out_of_reach().await;
@@ -86,7 +86,7 @@ async fn a_refund_made_in_stripes_dashboard_can_be_recorded_manually() {
 
     let stripe = StripeShop::open_on(shop.close().await, peer).await;
     stripe.shop.come_to_rest().await;
-    assert_eq!(stripe.net(&order).await, 900, "nobody gives it back a second time");
+    assert_eq!(stripe.net(&order).await, 900, "it is not refunded a second time");
     stripe.shop.close().await;
 }
 
@@ -106,12 +106,13 @@ async fn reversing_a_manual_record_reopens_the_pending_refund() {
         let stripe = StripeShop::open_on(shop.close().await, peer).await;
         stripe.shop.hear(&order, "PaymentRefunded", 2).await;
         assert_eq!(stripe.net(&order).await, 0);
-        assert_eq!(stripe.shop.shown(&order).await.refunds.len(), 1, "the one that was asked for at first");
+        assert_eq!(stripe.shop.shown(&order).await.refunds.len(), 1, "only the originally requested refund exists");
         stripe.shop.close().await;
     }
 }
 
-/// An order that wants back what Stripe holds, in a shop whose key is another account's, and has asked that in vain.
+/// Returns an order whose refund of a Stripe payment was attempted in vain, because the shop's key is another
+/// account's.
 async fn with_another_key() -> (StripeShop, StripePeer, Order) {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("9.00").await;
@@ -121,7 +122,7 @@ async fn with_another_key() -> (StripeShop, StripePeer, Order) {
     eventually(SOON, || async {
         let open = "SELECT 1 FROM payments.refunds WHERE status = 'pending' AND attempts > 0";
         let open = other.shop.owner.query_opt(open, &[]).await.unwrap();
-        open.map(drop).ok_or("not asked in vain".to_owned())
+        open.map(drop).ok_or("no failed attempt yet".to_owned())
     })
     .await;
     (other, peer, order)
@@ -136,7 +137,7 @@ async fn a_wrong_api_key_does_not_fail_a_refund() {
     stripe.shop.close().await;
 }
 
-/// As docs/stripe.md says it of a shop that changed its account.
+/// Follows docs/stripe.md for a shop that changed its Stripe account.
 #[tokio::test]
 async fn a_payment_of_a_previous_stripe_account_is_refunded_there_and_recorded_manually() {
     let (stripe, _peer, order) = with_another_key().await;

@@ -14,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 use super::{StripeShop, WEBHOOK_SECRET, post, reqwest_client};
 use crate::support::{Order, SOON, Shop, admin};
 
-/// The service's own address for webhooks, until the token is cancelled.
+/// Serves the webhook endpoint until the token is cancelled, and returns its URL.
 pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
     let (router, _) = payments::router(shop.service.clone()).split_for_parts();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -25,7 +25,7 @@ pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String
     url
 }
 
-/// Whoever was asked about once is not asked about again by itself before an hour is over.
+/// Delays every retry of a payment by an hour.
 const PATIENCE: &str = "
     CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql AS
         'BEGIN NEW.next_attempt_at := now() + interval ''1 hour''; RETURN NEW; END';
@@ -38,7 +38,7 @@ async fn a_webhook_settles_a_payment_that_was_still_processing() {
     stripe.shop.owner.batch_execute(PATIENCE).await.unwrap();
     let url = address(&stripe.shop, &shutdown).await;
     post(&stripe.peer, "/_config/webhooks/shop", &[("url", &url), ("secret", WEBHOOK_SECRET)]).await;
-    // The only method of this Stripe that takes its time: the bank refuses it after half a second, as is told a second later.
+    // The fake's only asynchronous method: the bank declines after half a second, and a webhook follows a second later.
     let debit = [("type", "sepa_debit"), ("sepa_debit[iban]", "DE62370400440532013001")];
     let debit: Value = serde_json::from_slice(&post(&stripe.peer, "/v1/payment_methods", &debit).await).unwrap();
 
@@ -47,7 +47,7 @@ async fn a_webhook_settles_a_payment_that_was_still_processing() {
     assert_eq!(stripe.shop.hear(&order, "PaymentFailed", 1).await["code"], "PAYMENT_DECLINED");
     let row = "SELECT attempts FROM payments.payments WHERE order_id = $1";
     let attempts: i32 = stripe.shop.owner.query_one(row, &[&order.id]).await.unwrap().get(0);
-    assert_eq!(attempts, 1, "asked once in vain, and then at the right time");
+    assert_eq!(attempts, 1, "only the first attempt was inconclusive");
     shutdown.cancel();
     stripe.shop.close().await;
 }
@@ -72,7 +72,7 @@ async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     let unknown = eventually(SOON, || async {
         let row = "SELECT id::text FROM payments.payments WHERE order_id = $1 AND attempts = 1 AND lease IS NULL";
         let row = stripe.shop.owner.query_opt(row, &[&order.id]).await.unwrap();
-        row.map(|row| row.get::<_, String>(0)).ok_or("not asked yet".to_owned())
+        row.map(|row| row.get::<_, String>(0)).ok_or("not called yet".to_owned())
     })
     .await;
     let event =
@@ -88,7 +88,7 @@ async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     for foreign in [event("42"), event(&uuid::Uuid::now_v7().to_string()), json!({"type": "customer.created"})] {
         assert_eq!(send(&url, &foreign, WEBHOOK_SECRET, now).await.0.as_u16(), 200, "{foreign}");
     }
-    assert_eq!(stripe.shop.status(&order).await, "pending", "nobody has asked since");
+    assert_eq!(stripe.shop.status(&order).await, "pending", "no attempt has been made since");
 
     assert_eq!(send(&url, &event(&unknown), WEBHOOK_SECRET, now).await.0.as_u16(), 200);
     stripe.shop.hear(&order, "PaymentProcessed", 1).await;
@@ -126,7 +126,7 @@ async fn a_refund_returned_by_the_bank_restores_the_captured_amount() {
     let about = json!({"payment_id": shown.id, "refund_id": booked.id});
     let event = json!({"type": "refund.failed", "data": {"object": {"status": "failed", "metadata": about}}});
     assert_eq!(send(&url, &event, WEBHOOK_SECRET, Duration::ZERO).await.0.as_u16(), 200);
-    assert_eq!(stripe.shop.shown(&order).await.status, PaymentStatus::Refunded, "Stripe had no part in it");
+    assert_eq!(stripe.shop.shown(&order).await.status, PaymentStatus::Refunded, "Stripe was not involved");
     shutdown.cancel();
     stripe.shop.close().await;
 }
@@ -137,7 +137,7 @@ async fn webhooks_are_rejected_without_a_configured_secret() {
     let url = address(&shop, &shutdown).await;
     let (status, said) = send(&url, &json!({}), "", Duration::ZERO).await;
     assert_eq!((status.as_u16(), &said["error"]), (404, &"webhooks_not_configured".into()));
-    // As the gateway passes it on.
+    // Sends the webhook as the gateway forwards it.
     let http = Http::new(url.strip_suffix("/webhooks/stripe").unwrap()).unwrap();
     let refused = http.hear_stripe(&admin(), "t=1,v1=00", "{}".into()).await.unwrap_err();
     assert_eq!(refused.code, "webhooks_not_configured");
