@@ -5,8 +5,8 @@ use service::{Error, Role};
 
 use crate::support::Running;
 
-fn code(answer: &Value) -> &str {
-    answer["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")
+fn code(response: &Value) -> &str {
+    response["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")
 }
 
 #[tokio::test]
@@ -19,9 +19,9 @@ async fn list_counts_and_facets_are_loaded_once_and_only_when_selected() {
     let query = "{ products(first: 1, filter: {q: \"tea\"}, sort: NAME) { totalCount totalCountIsExact facets {
         categories { category { name } count } categoriesAreExact inStock soldOut stockIsExact currencyCode
         minPrice { amount } maxPrice { amount } } } }";
-    let answer = running.post(query, None).await;
-    let products = &answer["data"]["products"];
-    assert_eq!((&products["totalCount"], &products["totalCountIsExact"]), (&json!(6), &json!(true)), "{answer}");
+    let response = running.post(query, None).await;
+    let products = &response["data"]["products"];
+    assert_eq!((&products["totalCount"], &products["totalCountIsExact"]), (&json!(6), &json!(true)), "{response}");
     let facets = &products["facets"];
     assert_eq!(facets["categories"][1], json!({"category": {"name": "Category 1"}, "count": 2}));
     assert_eq!((&facets["inStock"], &facets["minPrice"]["amount"]), (&json!(6), &json!("12.50")));
@@ -34,8 +34,8 @@ async fn list_counts_and_facets_are_loaded_once_and_only_when_selected() {
 async fn counts_of_all_categories_are_one_call() {
     let running = Running::new();
     let query = "{ categories { products(first: 1) { totalCount facets { inStock } edges { node { id } } } } }";
-    let answer = running.post(query, None).await;
-    assert_eq!(answer["data"]["categories"][2]["products"]["totalCount"], 2, "{answer}");
+    let response = running.post(query, None).await;
+    assert_eq!(response["data"]["categories"][2]["products"]["totalCount"], 2, "{response}");
     assert_eq!(running.shop.take_calls(), ["categories", "products_by_categories", "facets_by_categories"]);
 }
 
@@ -44,10 +44,10 @@ async fn filtering_by_an_invalid_category_id_returns_no_products() {
     let running = Running::new();
     let query = "{ products(filter: {categoryId: \"none\"}) { totalCount totalCountIsExact edges { cursor }
         facets { inStock categories { count } } } }";
-    let answer = running.post(query, None).await;
+    let response = running.post(query, None).await;
     let facets = json!({"inStock": 0, "categories": []});
     let nothing = json!({"totalCount": 0, "totalCountIsExact": true, "facets": facets, "edges": []});
-    assert_eq!(answer, json!({"data": {"products": nothing}}));
+    assert_eq!(response, json!({"data": {"products": nothing}}));
 }
 
 #[tokio::test]
@@ -57,9 +57,9 @@ async fn related_products_and_stock_histories_of_a_page_are_one_call_each() {
     let query = "{ products { edges { node { sku images version related(first: 2) { sku }
         stockHistory(first: 1) { edges { cursor node { change reason actor at stockQuantity id } }
         pageInfo { hasNextPage } } } } } }";
-    let answer = running.post(query, Some(&admin)).await;
-    let node = &answer["data"]["products"]["edges"][0]["node"];
-    assert_eq!(node["related"], json!([{"sku": "SKU-1"}, {"sku": "SKU-2"}]), "{answer}");
+    let response = running.post(query, Some(&admin)).await;
+    let node = &response["data"]["products"]["edges"][0]["node"];
+    assert_eq!(node["related"], json!([{"sku": "SKU-1"}, {"sku": "SKU-2"}]), "{response}");
     assert_eq!((&node["version"], &node["images"][0]), (&json!(1), &json!("/images/a.svg")));
     assert_eq!(node["stockHistory"]["edges"][0]["node"]["change"], 3);
     assert_eq!(node["stockHistory"]["pageInfo"]["hasNextPage"], true);
@@ -74,9 +74,9 @@ async fn stock_history_requires_an_admin_and_its_error_affects_no_other_field() 
     let customer = running.shop.token(Role::User);
     let query = "{ products(first: 1) { edges { node { sku stockHistory { edges { cursor } } } } } }";
     for (token, expected) in [(None, "UNAUTHENTICATED"), (Some(customer.as_str()), "FORBIDDEN")] {
-        let answer = running.post(query, token).await;
-        let node = &answer["data"]["products"]["edges"][0]["node"];
-        assert_eq!((code(&answer), node), (expected, &json!({"sku": "SKU-0", "stockHistory": null})));
+        let response = running.post(query, token).await;
+        let node = &response["data"]["products"]["edges"][0]["node"];
+        assert_eq!((code(&response), node), (expected, &json!({"sku": "SKU-0", "stockHistory": null})));
     }
     assert_eq!(running.shop.take_calls(), ["products", "products"]);
 }
@@ -85,8 +85,8 @@ async fn stock_history_requires_an_admin_and_its_error_affects_no_other_field() 
 async fn suggestions_are_bounded() {
     let running = Running::new();
     let suggest = |arguments: &str| format!("{{ suggestions(q: \"t\"{arguments}) {{ sku }} }}");
-    let answer = running.post(&suggest(", first: 2"), None).await;
-    assert_eq!(answer["data"]["suggestions"], json!([{"sku": "SKU-0"}, {"sku": "SKU-1"}]));
+    let response = running.post(&suggest(", first: 2"), None).await;
+    assert_eq!(response["data"]["suggestions"], json!([{"sku": "SKU-0"}, {"sku": "SKU-1"}]));
     assert_eq!(running.post(&suggest(""), None).await["data"]["suggestions"].as_array().unwrap().len(), 6);
     for first in [0, -1, 21] {
         assert_eq!(code(&running.post(&suggest(&format!(", first: {first}")), None).await), "VALIDATION_FAILED");
@@ -130,10 +130,10 @@ async fn every_catalogue_mutation_returns_its_object() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     for (field, input, object) in changes(&running) {
-        let answer = running.post(&mutation(field, &input, object), Some(&admin)).await;
-        let payload = &answer["data"][field];
-        let answered = if object == "url" { &payload[object] } else { &payload[object]["id"] };
-        assert!(answered.is_string(), "{answer}");
+        let response = running.post(&mutation(field, &input, object), Some(&admin)).await;
+        let payload = &response["data"][field];
+        let returned = if object == "url" { &payload[object] } else { &payload[object]["id"] };
+        assert!(returned.is_string(), "{response}");
         assert_eq!(payload["userErrors"], json!([]), "{field}");
     }
 }
@@ -149,36 +149,36 @@ async fn rejected_catalogue_mutations_return_user_errors() {
         running.post(&mutation(field, input, object), Some(&admin)).await["data"][field]["userErrors"].clone()
     };
     let changed = Error::new(axum::http::StatusCode::PRECONDITION_FAILED, "product_changed", "read it again");
-    let told = refused("update_product", changed, "updateProduct").await;
-    assert_eq!(told, json!([{"code": "PRODUCT_CHANGED", "field": null}]));
+    let errors = refused("update_product", changed, "updateProduct").await;
+    assert_eq!(errors, json!([{"code": "PRODUCT_CHANGED", "field": null}]));
     let gone = Error::not_found("product_not_found", "there is no such product");
-    let told = refused("delete_product", gone, "deleteProduct").await;
-    assert_eq!(told, json!([{"code": "PRODUCT_NOT_FOUND", "field": null}]));
+    let errors = refused("delete_product", gone, "deleteProduct").await;
+    assert_eq!(errors, json!([{"code": "PRODUCT_NOT_FOUND", "field": null}]));
     let count =
         format!("productId: \"{}\", setTo: 7, expectedStock: 4, reason: \"count\"", running.shop.products[0].id);
-    let told = running.post(&mutation("adjustStock", &count, "product"), Some(&admin)).await;
-    assert_eq!(told["data"]["adjustStock"]["userErrors"], json!([{"code": "STOCK_CHANGED", "field": null}]));
+    let errors = running.post(&mutation("adjustStock", &count, "product"), Some(&admin)).await;
+    assert_eq!(errors["data"]["adjustStock"]["userErrors"], json!([{"code": "STOCK_CHANGED", "field": null}]));
     let range = Error::invalid("set", "out_of_range", "at most");
-    let told = refused("adjust_stock", range, "adjustStock").await;
-    assert_eq!(told, json!([{"code": "VALIDATION_FAILED", "field": ["setTo"]}]));
+    let errors = refused("adjust_stock", range, "adjustStock").await;
+    assert_eq!(errors, json!([{"code": "VALIDATION_FAILED", "field": ["setTo"]}]));
     let taken = Error::conflict("category_name_already_exists", "another category has this name");
-    let told = refused("create_category", taken, "createCategory").await;
-    assert_eq!(told, json!([{"code": "CATEGORY_NAME_ALREADY_EXISTS", "field": ["name"]}]));
+    let errors = refused("create_category", taken, "createCategory").await;
+    assert_eq!(errors, json!([{"code": "CATEGORY_NAME_ALREADY_EXISTS", "field": ["name"]}]));
 
     let used = Error::conflict("category_not_empty", "2 products are in this category");
-    let told = refused("delete_category", used, "deleteCategory").await;
-    assert_eq!(told, json!([{"code": "CATEGORY_NOT_EMPTY", "field": null}]));
+    let errors = refused("delete_category", used, "deleteCategory").await;
+    assert_eq!(errors, json!([{"code": "CATEGORY_NOT_EMPTY", "field": null}]));
 
     let mismatch = Error::invalid("content", "mismatch", "these bytes are no image/png");
-    let told = refused("upload_picture", mismatch, "uploadPicture").await;
-    assert_eq!(told, json!([{"code": "VALIDATION_FAILED", "field": ["contentBase64"]}]));
+    let errors = refused("upload_picture", mismatch, "uploadPicture").await;
+    assert_eq!(errors, json!([{"code": "VALIDATION_FAILED", "field": ["contentBase64"]}]));
     let query = mutation("uploadPicture", "contentBase64: \"?\", contentType: \"image/png\"", "url");
-    let told = running.post(&query, Some(&admin)).await["data"]["uploadPicture"]["userErrors"].clone();
-    assert_eq!(told, json!([{"code": "VALIDATION_FAILED", "field": ["contentBase64"]}]));
+    let errors = running.post(&query, Some(&admin)).await["data"]["uploadPicture"]["userErrors"].clone();
+    assert_eq!(errors, json!([{"code": "VALIDATION_FAILED", "field": ["contentBase64"]}]));
 
     for (field, input) in [("deleteProduct", "id: \"7\""), ("adjustStock", "productId: \"7\", reason: \"\"")] {
-        let answer = running.post(&mutation(field, input, "product"), Some(&admin)).await;
-        assert_eq!(answer["data"][field]["userErrors"][0]["code"], "VALIDATION_FAILED", "{answer}");
+        let response = running.post(&mutation(field, input, "product"), Some(&admin)).await;
+        assert_eq!(response["data"][field]["userErrors"][0]["code"], "VALIDATION_FAILED", "{response}");
     }
 }
 

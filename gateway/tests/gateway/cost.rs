@@ -11,11 +11,11 @@ fn set_lines(running: &Running, lines: usize) {
     order.items = order.items.iter().cycle().take(lines).cloned().collect();
 }
 
-fn assert_refused(answer: &Value, limit: u64) {
-    let error = &answer["errors"][0];
-    assert_eq!(error["extensions"]["code"], "COMPLEXITY_LIMIT_EXCEEDED", "{answer}");
+fn assert_refused(response: &Value, limit: u64) {
+    let error = &response["errors"][0];
+    assert_eq!(error["extensions"]["code"], "COMPLEXITY_LIMIT_EXCEEDED", "{response}");
     let cost = error["extensions"]["cost"].as_u64().unwrap();
-    assert!(cost > limit && error["extensions"]["limit"] == limit && answer["data"].is_null(), "{answer}");
+    assert!(cost > limit && error["extensions"]["limit"] == limit && response["data"].is_null(), "{response}");
     let message = error["message"].as_str().unwrap();
     assert!(message.contains(&cost.to_string()) && message.contains(&limit.to_string()), "{message}");
 }
@@ -66,10 +66,11 @@ async fn a_mutation_whose_result_is_refused_says_that_it_ran() {
     let running = Running::with(|config| config.response.max_cost = 500);
     let add = format!("addToCart(input: {{productId: \"{}\"}})", running.shop.products[0].id);
     let large = "cart { items { product { related { related { related { id } } } } } }";
-    let answer = running.post(&format!("mutation {{ a: {add} {{ {large} }} b: {add} {{ __typename }} }}"), None).await;
-    assert_refused(&answer, 500);
-    assert_eq!(answer["errors"][0]["path"], json!(["a"]));
-    assert!(answer["errors"][0]["message"].as_str().unwrap().contains("including a were executed"), "{answer}");
+    let response =
+        running.post(&format!("mutation {{ a: {add} {{ {large} }} b: {add} {{ __typename }} }}"), None).await;
+    assert_refused(&response, 500);
+    assert_eq!(response["errors"][0]["path"], json!(["a"]));
+    assert!(response["errors"][0]["message"].as_str().unwrap().contains("including a were executed"), "{response}");
     assert_eq!(running.shop.take_calls().iter().filter(|call| **call == "add_item").count(), 1);
 }
 
@@ -79,7 +80,7 @@ async fn a_hundred_full_orders_with_their_products_fit_the_limits() {
     set_lines(&running, 3_334);
     let query = "{ orders(first: 100) { edges { node { id items { quantity unitPrice { amount currencyCode }
         product { id name sku price { amount currencyCode } category { name } } } } } } }";
-    let answer = running.post(query, Some(&running.shop.token(Role::User))).await;
-    assert_eq!(answer["errors"], Value::Null);
-    assert_eq!(answer["data"]["orders"]["edges"][2]["node"]["items"][3_333]["product"]["name"], "Product 3");
+    let response = running.post(query, Some(&running.shop.token(Role::User))).await;
+    assert_eq!(response["errors"], Value::Null);
+    assert_eq!(response["data"]["orders"]["edges"][2]["node"]["items"][3_333]["product"]["name"], "Product 3");
 }

@@ -63,8 +63,8 @@ async fn sending_a_poison_message_is_idempotent() {
     let admin = running.shop.token(Role::Admin);
     let keyed = |key: &str| POISON.replace("{}", &format!("{{idempotencyKey: \"{key}\"}}"));
     let (first, again, other) = (keyed("once"), keyed("once"), keyed("another"));
-    let answers = tokio::join!(running.post(&first, Some(&admin)), running.post(&again, Some(&admin)));
-    assert_eq!((&answers.0, sent.load(Ordering::SeqCst)), (&answers.1, 1));
+    let responses = tokio::join!(running.post(&first, Some(&admin)), running.post(&again, Some(&admin)));
+    assert_eq!((&responses.0, sent.load(Ordering::SeqCst)), (&responses.1, 1));
     running.post(&other, Some(&admin)).await;
     for _ in 0..2 {
         running.post(POISON, Some(&admin)).await;

@@ -10,12 +10,12 @@ async fn shipping_zones_are_public() {
     let running = Running::new();
     let query =
         "{ destinations { countryCode shipping { amount currencyCode } freeFrom { amount } taxPercent taxIncluded } }";
-    let answer = running.post(query, None).await;
+    let response = running.post(query, None).await;
     let found = |country: Value| {
         json!({"countryCode": country, "shipping": {"amount": "4.90", "currencyCode": "EUR"}, "freeFrom": null,
             "taxPercent": "19", "taxIncluded": true})
     };
-    assert_eq!(answer, json!({"data": {"destinations": [found(json!("DE")), found(Value::Null)]}}));
+    assert_eq!(response, json!({"data": {"destinations": [found(json!("DE")), found(Value::Null)]}}));
 }
 
 #[tokio::test]
@@ -25,11 +25,11 @@ async fn charges_of_many_carts_are_one_call_per_country() {
     let query = "{ users { edges { node { cart {
         de: charges(countryCode: \"de\") { shippingTotal { amount } taxTotal { amount } total { amount } }
         nowhere: charges(countryCode: \"AQ\") { total { amount } } } } } } }";
-    let answer = running.post(query, Some(&admin)).await;
-    let edges = answer["data"]["users"]["edges"].as_array().expect("users");
+    let response = running.post(query, Some(&admin)).await;
+    let edges = response["data"]["users"]["edges"].as_array().expect("users");
     let amount = |amount: &str| json!({"amount": amount});
     let charges = json!({"shippingTotal": amount("4.90"), "taxTotal": amount("0.00"), "total": amount("154.90")});
-    assert_eq!(edges.len(), 2, "{answer}");
+    assert_eq!(edges.len(), 2, "{response}");
     for edge in edges {
         assert_eq!(edge["node"]["cart"], json!({"de": charges, "nowhere": null}));
     }
@@ -52,18 +52,18 @@ async fn admins_set_and_remove_shipping_zones() {
 
     let admin = running.shop.token(Role::Admin);
     for (country, shown) in [("\"us\"", json!("US")), ("null", Value::Null)] {
-        let answer = running.post(&set(country, "8.875"), Some(&admin)).await;
+        let response = running.post(&set(country, "8.875"), Some(&admin)).await;
         let destination = json!({"countryCode": shown, "shipping": {"amount": "4.90"}, "taxPercent": "8.875"});
-        assert_eq!(answer["data"]["setDestination"], json!({"destination": destination, "userErrors": []}));
+        assert_eq!(response["data"]["setDestination"], json!({"destination": destination, "userErrors": []}));
     }
     for (country, percent, field) in [("\"USA\"", "8", "countryCode"), ("\"US\"", "108", "taxPercent")] {
-        let answer = running.post(&set(country, percent), Some(&admin)).await;
+        let response = running.post(&set(country, percent), Some(&admin)).await;
         let errors = json!([{"code": "VALIDATION_FAILED", "field": [field]}]);
-        assert_eq!(answer["data"]["setDestination"], json!({"destination": null, "userErrors": errors}));
+        assert_eq!(response["data"]["setDestination"], json!({"destination": null, "userErrors": errors}));
     }
     let remove = "mutation { removeDestination(input: {currencyCode: \"EUR\"}) { userErrors { code } } }";
-    let answer = running.post(remove, Some(&admin)).await;
-    assert_eq!(answer["data"]["removeDestination"]["userErrors"], json!([{"code": "DESTINATION_NOT_FOUND"}]));
+    let response = running.post(remove, Some(&admin)).await;
+    assert_eq!(response["data"]["removeDestination"]["userErrors"], json!([{"code": "DESTINATION_NOT_FOUND"}]));
 }
 
 #[tokio::test]
@@ -71,9 +71,9 @@ async fn address_rules_of_a_country_are_public() {
     let query = r#"{ countries { code } uk: country(code: "uk") { code } none: country(code: "XX") { code }
         qa: country(code: "QA") { postalCodePattern fields { name } }
         us: country(code: "US") { fields { name label required } regions { code name } } }"#;
-    let answer = Running::new().post(query, None).await;
-    let data = &answer["data"];
-    assert!(data["countries"].as_array().is_some_and(|all| all.len() >= 249), "{answer}");
+    let response = Running::new().post(query, None).await;
+    let data = &response["data"];
+    assert!(data["countries"].as_array().is_some_and(|all| all.len() >= 249), "{response}");
     assert_eq!((&data["uk"], &data["none"]), (&json!({"code": "GB"}), &Value::Null));
     assert_eq!(data["qa"], json!({"postalCodePattern": null, "fields": [{"name": "CITY"}]}));
     assert_eq!(data["us"]["fields"][1], json!({"name": "REGION", "label": "state", "required": true}));

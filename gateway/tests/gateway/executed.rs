@@ -6,9 +6,9 @@ use service::{Error, Role};
 use crate::support::{Running, post};
 
 /// Posts a request that accepts the GraphQL media type, and returns the response body.
-async fn ask(running: &Running, body: Value, token: Option<&str>) -> Value {
-    let (_, _, answer) = running.send(post(body, "application/graphql-response+json", token)).await;
-    serde_json::from_str(&answer).unwrap()
+async fn execute(running: &Running, body: Value, token: Option<&str>) -> Value {
+    let (_, _, response) = running.send(post(body, "application/graphql-response+json", token)).await;
+    serde_json::from_str(&response).unwrap()
 }
 
 #[tokio::test]
@@ -27,14 +27,14 @@ async fn a_mutation_selected_twice_runs_once() {
         let both = "fragment Both on Mutation { addToCart(input: $i) { cart { id } userErrors { code } } }";
         let both = if selection.contains("...Both") { both } else { "" };
         let query = format!("mutation($i: AddToCartInput!{condition}) {{ {selection} }} {both}");
-        let answer = ask(&running, json!({"query": query, "variables": {"i": input, "yes": true}}), None).await;
+        let response = execute(&running, json!({"query": query, "variables": {"i": input, "yes": true}}), None).await;
         let added = json!({"cart": {"id": running.shop.cart_id}, "userErrors": []});
-        assert_eq!(answer, json!({"data": {"addToCart": added}}), "{query}");
+        assert_eq!(response, json!({"data": {"addToCart": added}}), "{query}");
         assert_eq!(running.shop.take_calls(), ["add_item"], "{query}");
     }
     let twice = "mutation($i: AddToCartInput!) { a: addToCart(input: $i) { cart { id } }
         b: addToCart(input: $i) { cart { id } } }";
-    ask(&running, json!({"query": twice, "variables": {"i": input}}), None).await;
+    execute(&running, json!({"query": twice, "variables": {"i": input}}), None).await;
     assert_eq!(running.shop.take_calls(), ["add_item", "add_item"], "two keys are two fields");
 }
 
@@ -46,8 +46,8 @@ async fn nested_fragment_spreads_cause_no_duplicate_reads() {
         query += &format!(" fragment f{n} on Query {{ ...f{0} ...f{0} }}", n + 1);
     }
     query += &format!(" fragment f10 on Query {{ cart(id: \"{}\") {{ id }} }}", running.shop.cart_id);
-    let answer = running.post(&query, None).await;
-    assert_eq!(answer, json!({"data": {"cart": {"id": running.shop.cart_id}}}));
+    let response = running.post(&query, None).await;
+    assert_eq!(response, json!({"data": {"cart": {"id": running.shop.cart_id}}}));
     assert_eq!(running.shop.take_calls(), ["cart"]);
 }
 
@@ -63,8 +63,8 @@ async fn invalid_documents_still_fail_validation_after_rewriting() {
         "query($unused: String) { me { id } }",
     ];
     for query in bad {
-        let answer = ask(&running, json!({"query": query}), None).await;
-        assert_eq!(answer["errors"][0]["extensions"]["code"], "GRAPHQL_VALIDATION_FAILED", "{query}: {answer}");
+        let response = execute(&running, json!({"query": query}), None).await;
+        assert_eq!(response["errors"][0]["extensions"]["code"], "GRAPHQL_VALIDATION_FAILED", "{query}: {response}");
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
 }
@@ -85,15 +85,15 @@ async fn an_omitted_variable_is_not_treated_as_null() {
         (json!({"id": id, "description": "Green."}), "update_product"),
     ] {
         let body = json!({"query": query, "operationName": "Update", "variables": variables});
-        let answer = ask(&running, body, Some(&admin)).await;
-        assert_eq!(answer, json!({"data": {"updateProduct": {"userErrors": []}}}), "{variables}");
+        let response = execute(&running, body, Some(&admin)).await;
+        assert_eq!(response, json!({"data": {"updateProduct": {"userErrors": []}}}), "{variables}");
         assert_eq!(running.shop.take_calls(), [call], "{variables}");
     }
     // An omitted argument uses its default.
     let add = "mutation($id: ID!, $quantity: Int) { addToCart(input: {productId: $id, quantity: $quantity}) {
         userErrors { code } } }";
-    let answer = ask(&running, json!({"query": add, "variables": {"id": id}}), None).await;
-    assert_eq!(answer, json!({"data": {"addToCart": {"userErrors": []}}}));
+    let response = execute(&running, json!({"query": add, "variables": {"id": id}}), None).await;
+    assert_eq!(response, json!({"data": {"addToCart": {"userErrors": []}}}));
 }
 
 #[tokio::test]
@@ -101,8 +101,8 @@ async fn an_unavailable_service_makes_only_its_own_field_null() {
     let running = Running::new();
     running.shop.refuse("cart", Error::unavailable("cart is away"));
     let query = format!("{{ cart(id: \"{}\") {{ id }} me {{ id }} }}", running.shop.cart_id);
-    let answer = running.post(&query, None).await;
-    assert_eq!(answer["data"], json!({"cart": null, "me": null}));
-    let error = &answer["errors"][0];
+    let response = running.post(&query, None).await;
+    assert_eq!(response["data"], json!({"cart": null, "me": null}));
+    let error = &response["errors"][0];
     assert_eq!((&error["path"], &error["extensions"]["code"]), (&json!(["cart"]), &json!("UNAVAILABLE")));
 }

@@ -10,7 +10,7 @@ use service::Role;
 
 use crate::support::{Running, post};
 
-const HONEST: &str = "application/graphql-response+json";
+const GRAPHQL_JSON: &str = "application/graphql-response+json";
 const LEGACY: &str = "application/json";
 const BROWSER: &str = "text/html,application/xhtml+xml,*/*;q=0.8";
 
@@ -31,11 +31,11 @@ async fn validation_errors_return_400_or_200_depending_on_the_accept_header() {
         ("subscription { orderStatus(orderId: \"\") { id } }", "OPERATION_NOT_ALLOWED"),
     ];
     for (query, code) in bad {
-        for (accept, status) in [(HONEST, 400), (LEGACY, 200)] {
-            let (got, content_type, answer) = send(&running, post(json!({"query": query}), accept, None)).await;
+        for (accept, status) in [(GRAPHQL_JSON, 400), (LEGACY, 200)] {
+            let (got, content_type, response) = send(&running, post(json!({"query": query}), accept, None)).await;
             assert_eq!((got, content_type), (status, format!("{accept}; charset=utf-8")), "{query}");
-            assert_eq!(answer["errors"][0]["extensions"]["code"], code, "{answer}");
-            assert_eq!(answer.get("data"), None, "{query}");
+            assert_eq!(response["errors"][0]["extensions"]["code"], code, "{response}");
+            assert_eq!(response.get("data"), None, "{query}");
         }
     }
 }
@@ -43,11 +43,11 @@ async fn validation_errors_return_400_or_200_depending_on_the_accept_header() {
 #[tokio::test]
 async fn executed_requests_return_200_even_with_errors() {
     let running = Running::new();
-    for accept in [HONEST, LEGACY] {
+    for accept in [GRAPHQL_JSON, LEGACY] {
         let failed = post(json!({"query": "{ orders { edges { cursor } } }"}), accept, None);
-        let (status, _, answer) = send(&running, failed).await;
-        assert_eq!((status, answer.get("data")), (200, Some(&Value::Null)));
-        assert_eq!(answer["errors"][0]["path"], json!(["orders"]));
+        let (status, _, response) = send(&running, failed).await;
+        assert_eq!((status, response.get("data")), (200, Some(&Value::Null)));
+        assert_eq!(response["errors"][0]["path"], json!(["orders"]));
         let fine = post(json!({"query": "{ __typename }", "variables": null, "extensions": {}}), accept, None);
         assert_eq!(send(&running, fine).await.2, json!({"data": {"__typename": "Query"}}));
     }
@@ -62,7 +62,7 @@ async fn an_omitted_variable_uses_its_default_everywhere() {
     let none = json!({"__type": {"kind": "OBJECT"}});
     let given = json!({"with": false, "without": true, "name": "Cart"});
     for (variables, expected) in [(json!({}), all), (given, none)] {
-        let request = post(json!({"query": query, "variables": variables}), HONEST, None);
+        let request = post(json!({"query": query, "variables": variables}), GRAPHQL_JSON, None);
         assert_eq!(send(&running, request).await.2, json!({"data": expected}));
     }
 }
@@ -83,9 +83,9 @@ async fn malformed_requests_return_400_for_both_media_types() {
         json!("{ __typename }"),
     ];
     for body in bad {
-        for accept in [HONEST, LEGACY] {
-            let (status, _, answer) = send(&running, post(body.clone(), accept, None)).await;
-            assert_eq!((status, &answer["errors"][0]["extensions"]["code"]), (400, &json!("BAD_REQUEST")), "{body}");
+        for accept in [GRAPHQL_JSON, LEGACY] {
+            let (status, _, response) = send(&running, post(body.clone(), accept, None)).await;
+            assert_eq!((status, &response["errors"][0]["extensions"]["code"]), (400, &json!("BAD_REQUEST")), "{body}");
         }
     }
 }
@@ -109,23 +109,23 @@ async fn transport_errors_use_the_standard_error_format() {
         (Request::put("/graphql").body(Body::empty()).unwrap(), 405, "method_not_allowed"),
     ];
     for (request, status, error) in faults {
-        let (got, _, answer) = send(&running, request).await;
-        assert_eq!((got, &answer["error"], &answer["code"]), (status, &json!(error), &json!(status)));
-        let names_the_limit = answer.to_string().contains("limit of 1048576 bytes; send less");
-        assert_eq!(names_the_limit, status == 413, "{answer}");
+        let (got, _, response) = send(&running, request).await;
+        assert_eq!((got, &response["error"], &response["code"]), (status, &json!(error), &json!(status)));
+        let names_the_limit = response.to_string().contains("limit of 1048576 bytes; send less");
+        assert_eq!(names_the_limit, status == 413, "{response}");
     }
 }
 
 fn get(query: &str) -> Request<Body> {
-    Request::get(format!("/graphql?{query}")).header(ACCEPT, HONEST).body(Body::empty()).unwrap()
+    Request::get(format!("/graphql?{query}")).header(ACCEPT, GRAPHQL_JSON).body(Body::empty()).unwrap()
 }
 
 #[tokio::test]
 async fn get_requests_allow_only_queries() {
     let running = Running::new();
     let query = "query=query($n:Int){products(first:$n){edges{node{sku}}}}&variables=%7B%22n%22:1%7D";
-    let (status, _, answer) = send(&running, get(query)).await;
-    assert_eq!((status, &answer["data"]["products"]["edges"][0]["node"]["sku"]), (200, &json!("SKU-0")));
+    let (status, _, response) = send(&running, get(query)).await;
+    assert_eq!((status, &response["data"]["products"]["edges"][0]["node"]["sku"]), (200, &json!("SKU-0")));
 
     let (status, headers, body) = running.send(get("query=mutation%7BcreateCart%7BuserErrors%7Bcode%7D%7D%7D")).await;
     assert_eq!((status, headers[ALLOW].as_bytes()), (StatusCode::METHOD_NOT_ALLOWED, &b"POST"[..]), "{body}");
@@ -144,20 +144,20 @@ async fn an_invalid_token_fails_the_whole_request() {
     let running = Running::new();
     let expired = running.shop.token_until(Role::Admin, 1);
     for token in ["x.y.z", expired.as_str()] {
-        for accept in [HONEST, LEGACY] {
+        for accept in [GRAPHQL_JSON, LEGACY] {
             let request = post(json!({"query": "{ __typename }"}), accept, Some(token));
             let (status, headers, body) = running.send(request).await;
             assert_eq!(status, StatusCode::UNAUTHORIZED);
             assert!(headers.contains_key(WWW_AUTHENTICATE));
-            let answer: Value = serde_json::from_str(&body).unwrap();
-            assert_eq!(answer["errors"][0]["extensions"]["code"], "UNAUTHENTICATED");
+            let response: Value = serde_json::from_str(&body).unwrap();
+            assert_eq!(response["errors"][0]["extensions"]["code"], "UNAUTHENTICATED");
         }
     }
 }
 
 async fn refusal(running: &Running, query: &str) -> Option<Value> {
-    let (status, _, answer) = send(running, post(json!({"query": query}), HONEST, None)).await;
-    let (error, details) = (&answer["errors"][0], &answer["errors"][0]["extensions"]);
+    let (status, _, response) = send(running, post(json!({"query": query}), GRAPHQL_JSON, None)).await;
+    let (error, details) = (&response["errors"][0], &response["errors"][0]["extensions"]);
     (status == 400).then(|| {
         let figures = format!("cost is {}; the limit is 20000 (GRAPHQL_MAX_COMPLEXITY). Ask for", details["cost"]);
         assert!(error["message"].as_str().unwrap().contains(&figures), "{error}");
@@ -209,9 +209,9 @@ async fn the_complexity_limit_admits_page_queries_and_rejects_larger_ones() {
 
 /// The codes of all errors.
 async fn codes(running: &Running, body: Value) -> Vec<Value> {
-    let (status, _, answer) = send(running, post(body, HONEST, None)).await;
+    let (status, _, response) = send(running, post(body, GRAPHQL_JSON, None)).await;
     assert_eq!(status, 400);
-    answer["errors"].as_array().unwrap().iter().map(|error| error["extensions"]["code"].clone()).collect()
+    response["errors"].as_array().unwrap().iter().map(|error| error["extensions"]["code"].clone()).collect()
 }
 
 #[tokio::test]
@@ -248,9 +248,9 @@ async fn a_large_variable_is_rejected_when_used_more_than_once() {
     let largest = "A".repeat(700_000_usize.div_ceil(3) * 4);
     let variables = json!({"input": {"contentBase64": largest, "contentType": "image/png"}});
     let request =
-        post(json!({"query": upload, "variables": variables}), HONEST, Some(&running.shop.token(Role::Admin)));
-    let (_, _, answer) = send(&running, request).await;
-    assert_eq!(answer, json!({"data": {"uploadPicture": {"userErrors": []}}}));
+        post(json!({"query": upload, "variables": variables}), GRAPHQL_JSON, Some(&running.shop.token(Role::Admin)));
+    let (_, _, response) = send(&running, request).await;
+    assert_eq!(response, json!({"data": {"uploadPicture": {"userErrors": []}}}));
 }
 
 #[tokio::test]
@@ -273,8 +273,8 @@ async fn the_standard_introspection_is_within_the_limits() {
         deprecationReason }}
         fragment TypeRef on __Type {{ {of_type} }}"
     );
-    let answer = Running::new().post(&query, None).await;
-    assert_eq!(answer["data"]["__schema"]["queryType"]["name"], "Query", "{}", answer["errors"]);
+    let response = Running::new().post(&query, None).await;
+    assert_eq!(response["data"]["__schema"]["queryType"]["name"], "Query", "{}", response["errors"]);
 }
 
 #[tokio::test]
@@ -298,8 +298,8 @@ async fn images_have_cache_headers() {
     assert_eq!(running.send(picture(Some("W/\"one\""))).await.0, StatusCode::NOT_MODIFIED);
     assert_eq!(running.send(picture(Some("\"two\""))).await.0, StatusCode::OK);
     let missing = Request::get("/images/b.svg").body(Body::empty()).unwrap();
-    let (status, _, answer) = send(&running, missing).await;
-    assert_eq!((status, &answer["error"]), (404, &json!("picture_not_found")));
+    let (status, _, response) = send(&running, missing).await;
+    assert_eq!((status, &response["error"]), (404, &json!("picture_not_found")));
 }
 
 #[tokio::test]
@@ -322,13 +322,13 @@ async fn browsers_are_redirected_to_graphiql() {
 #[tokio::test]
 async fn only_browser_navigation_gets_the_storefront_page() {
     let running = Running::new();
-    let ask = |method: &str, path: &str, accept: &str| {
+    let request_for = |method: &str, path: &str, accept: &str| {
         Request::builder().method(method).uri(path).header(ACCEPT, accept).body(Body::empty()).unwrap()
     };
     // Without Node.js the storefront is not built, and a notice is served instead.
     let is_built = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../web/dist/shop/index.html")).exists();
     for path in ["/cart", "/products?q=1", "/console/orders/1", "/checkout/address"] {
-        let (status, headers, body) = running.send(ask("GET", path, BROWSER)).await;
+        let (status, headers, body) = running.send(request_for("GET", path, BROWSER)).await;
         assert_eq!(status, if is_built { StatusCode::OK } else { StatusCode::NOT_FOUND }, "{path}");
         assert_eq!(headers[CONTENT_TYPE], "text/html; charset=utf-8", "{path}");
         let policy = headers["content-security-policy"].to_str().unwrap();
@@ -337,16 +337,16 @@ async fn only_browser_navigation_gets_the_storefront_page() {
         assert!(!body.contains("<script>") && !body.contains("https://"), "{body}");
     }
     let missing = [
-        ask("GET", "/api/products", "*/*"),
-        ask("GET", "/products/chair", "application/json"),
-        ask("POST", "/products", BROWSER),
-        ask("GET", "/assets/gone-1a2b.js", BROWSER),
-        ask("GET", "/../Cargo.toml", "*/*"),
-        ask("GET", "/%2e%2e/%2e%2e/Cargo.toml", "*/*"),
+        request_for("GET", "/api/products", "*/*"),
+        request_for("GET", "/products/chair", "application/json"),
+        request_for("POST", "/products", BROWSER),
+        request_for("GET", "/assets/gone-1a2b.js", BROWSER),
+        request_for("GET", "/../Cargo.toml", "*/*"),
+        request_for("GET", "/%2e%2e/%2e%2e/Cargo.toml", "*/*"),
     ];
     for request in missing {
         let what = format!("{} {}", request.method(), request.uri());
-        let (status, _, answer) = send(&running, request).await;
-        assert_eq!((status, &answer["error"], &answer["code"]), (404, &json!("not_found"), &json!(404)), "{what}");
+        let (status, _, response) = send(&running, request).await;
+        assert_eq!((status, &response["error"], &response["code"]), (404, &json!("not_found"), &json!(404)), "{what}");
     }
 }

@@ -12,7 +12,7 @@ use crate::shop::REFRESH_TOKEN;
 use crate::support::{Running, post};
 
 /// Mutations that do not forward their key; see `sending_a_poison_message_is_idempotent`.
-const NOT_HANDED_ON: &str = "sendPoisonMessage";
+const NOT_FORWARDED: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
 const OF_REAL_SERVICES: &[&str] = &[
@@ -97,7 +97,7 @@ fn mutations(running: &Running) -> Vec<(&'static str, String, &'static [&'static
     let (order, user) = (shop.order.lock().unwrap().id, shop.buyer.id);
     let address = "{fullName: \"Ann\", line1: \"1 Lane\", city: \"Town\", postalCode: \"1\", countryCode: \"DE\"}";
     let price = "{amount: \"1\", currencyCode: \"EUR\"}";
-    let letters = "service: \"orders\", all: true".to_owned();
+    let selection = "service: \"orders\", all: true".to_owned();
     let event = format!("service: \"orders\", eventId: \"{order}\"");
     vec![
         (
@@ -149,8 +149,8 @@ fn mutations(running: &Running) -> Vec<(&'static str, String, &'static [&'static
             format!("paymentId: \"{payment}\", refundId: \"{payment}\", reason: \"not sent\""),
             &["take_back_refund"],
         ),
-        ("replayDeadLetters", letters.clone(), &["replay"]),
-        ("discardDeadLetters", format!("{letters}, reason: \"old\""), &["discard"]),
+        ("replayDeadLetters", selection.clone(), &["replay"]),
+        ("discardDeadLetters", format!("{selection}, reason: \"old\""), &["discard"]),
         ("retryOutboxEvent", event.clone(), &["retry_event"]),
         ("discardOutboxEvent", format!("{event}, reason: \"old\""), &["discard_event"]),
         ("retrySaga", format!("id: \"{order}\""), &["retry_saga"]),
@@ -174,15 +174,15 @@ fn request(running: &Running, field: &str, input: &str, key: &str) -> Request<Bo
 async fn every_mutation_forwards_its_idempotency_key() {
     let running = Running::new();
     for (field, input, calls) in mutations(&running) {
-        let (_, _, answer) = running.send(request(&running, field, &input, "once")).await;
+        let (_, _, response) = running.send(request(&running, field, &input, "once")).await;
         let with_key: Vec<(&str, String)> = calls.iter().map(|call| (*call, "once".to_owned())).collect();
-        assert_eq!(running.shop.take_keys(), with_key, "{field}: {answer}");
+        assert_eq!(running.shop.take_keys(), with_key, "{field}: {response}");
 
         running.shop.take_calls();
-        let (_, _, answer) = running.send(request(&running, field, &input, "")).await;
-        let answer: Value = serde_json::from_str(&answer).unwrap();
+        let (_, _, response) = running.send(request(&running, field, &input, "")).await;
+        let response: Value = serde_json::from_str(&response).unwrap();
         let refused = json!([{"code": "INVALID_IDEMPOTENCY_KEY", "field": ["idempotencyKey"]}]);
-        assert_eq!(answer["data"][field]["userErrors"], refused, "{answer}");
+        assert_eq!(response["data"][field]["userErrors"], refused, "{response}");
         assert_eq!(running.shop.take_calls(), Vec::<&str>::new(), "{field}");
     }
 }
@@ -191,14 +191,14 @@ async fn every_mutation_forwards_its_idempotency_key() {
 async fn the_test_list_covers_every_mutation_with_an_idempotency_key() {
     let running = Running::new();
     let query = "{__schema{mutationType{fields{name args{type{inputFields{name} ofType{inputFields{name}}}}}}}}";
-    let answer = running.post(query, None).await;
+    let response = running.post(query, None).await;
     let takes_key = |mutation: &&Value| {
         let kind = &mutation["args"][0]["type"];
         let fields = kind["inputFields"].as_array().or_else(|| kind["ofType"]["inputFields"].as_array());
         fields.unwrap().iter().any(|field| field["name"] == "idempotencyKey")
     };
-    let all = answer["data"]["__schema"]["mutationType"]["fields"].as_array().unwrap();
+    let all = response["data"]["__schema"]["mutationType"]["fields"].as_array().unwrap();
     let with_key: BTreeSet<&str> = all.iter().filter(takes_key).map(|field| field["name"].as_str().unwrap()).collect();
     let tried = mutations(&running).into_iter().map(|(field, ..)| field);
-    assert_eq!(with_key, tried.chain([NOT_HANDED_ON]).chain(OF_REAL_SERVICES.iter().copied()).collect());
+    assert_eq!(with_key, tried.chain([NOT_FORWARDED]).chain(OF_REAL_SERVICES.iter().copied()).collect());
 }

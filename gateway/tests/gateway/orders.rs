@@ -14,9 +14,9 @@ async fn payments_and_customers_of_all_orders_are_one_call_each() {
     let query = "{ orders { edges { node { id cancellable customer { email } payments { status method amount { amount }
         captured { amount } refunded { amount } createdAt failureCode failureReason
         refunds { amount { amount } status reason failureReason returnedElsewhere } } } } } }";
-    let answer = running.post(query, Some(&token)).await;
-    assert_eq!(answer["errors"], Value::Null, "{answer}");
-    let edges = answer["data"]["orders"]["edges"].as_array().unwrap();
+    let response = running.post(query, Some(&token)).await;
+    assert_eq!(response["errors"], Value::Null, "{response}");
+    let edges = response["data"]["orders"]["edges"].as_array().unwrap();
     assert_eq!(edges.len(), 3);
     for edge in edges {
         let node = &edge["node"];
@@ -36,10 +36,10 @@ async fn payments_and_customers_of_all_orders_are_one_call_each() {
 async fn order_items_have_names_without_a_catalogue_call() {
     let running = Running::new();
     let query = "{ orders(first: 1) { edges { node { items { productId sku } } } } }";
-    let answer = running.post(query, Some(&running.shop.token(Role::User))).await;
+    let response = running.post(query, Some(&running.shop.token(Role::User))).await;
     let bought = &running.shop.products[0];
-    let items = &answer["data"]["orders"]["edges"][0]["node"]["items"];
-    assert_eq!(items[0], json!({"productId": bought.id, "sku": bought.sku}), "{answer}");
+    let items = &response["data"]["orders"]["edges"][0]["node"]["items"];
+    assert_eq!(items[0], json!({"productId": bought.id, "sku": bought.sku}), "{response}");
     assert_eq!(running.shop.take_calls(), ["orders"]);
 }
 
@@ -49,8 +49,8 @@ async fn orders_are_searched_by_ids_by_email_and_by_time() {
     let (admin, customer) = (running.shop.token(Role::Admin), running.shop.token(Role::User));
     let search = async |arguments: &str, token: &str| {
         let query = format!("{{ orders({arguments}) {{ edges {{ node {{ id }} }} }} }}");
-        let answer = running.post(&query, Some(token)).await;
-        (answer, running.shop.take_calls(), running.shop.order_filter.lock().unwrap().take())
+        let response = running.post(&query, Some(token)).await;
+        (response, running.shop.take_calls(), running.shop.order_filter.lock().unwrap().take())
     };
     let id = uuid::Uuid::now_v7();
     let (_, calls, filter) = search(&format!("q: \" {id} \""), &customer).await;
@@ -61,22 +61,22 @@ async fn orders_are_searched_by_ids_by_email_and_by_time() {
     assert_eq!((calls, filter), (vec!["users"], None), "no email address has this prefix");
     let (_, calls, filter) = search("q: \"ann@example.com\"", &admin).await;
     assert_eq!((calls, filter.unwrap().user_id), (vec!["users", "orders"], Some(running.shop.buyer.id)));
-    let (answer, _, filter) = search("q: \"ann@example\"", &admin).await;
+    let (response, _, filter) = search("q: \"ann@example\"", &admin).await;
     assert_eq!(
-        (&answer["data"]["orders"]["edges"], filter),
+        (&response["data"]["orders"]["edges"], filter),
         (&json!([]), None),
         "only the complete email address matches"
     );
-    let (answer, _, filter) = search("q: \"ann@example.com\"", &customer).await;
-    assert_eq!((&answer["errors"][0]["extensions"]["code"], filter), (&json!("FORBIDDEN"), None));
+    let (response, _, filter) = search("q: \"ann@example.com\"", &customer).await;
+    assert_eq!((&response["errors"][0]["extensions"]["code"], filter), (&json!("FORBIDDEN"), None));
     let (_, calls, filter) =
         search("q: \"\", from: \"2026-03-01T00:00:00Z\", to: \"2026-04-01T00:00:00+02:00\"", &customer).await;
     let filter = filter.unwrap();
     assert_eq!((calls, filter.about, filter.user_id), (vec!["orders"], None, None));
     assert_eq!(filter.from.unwrap().to_rfc3339(), "2026-03-01T00:00:00+00:00");
     assert_eq!(filter.to.unwrap().to_rfc3339(), "2026-03-31T22:00:00+00:00");
-    let (answer, calls, _) = search("from: \"yesterday\"", &customer).await;
-    assert_eq!((answer["data"].is_null(), calls), (true, vec![]), "{answer}");
+    let (response, calls, _) = search("from: \"yesterday\"", &customer).await;
+    assert_eq!((response["data"].is_null(), calls), (true, vec![]), "{response}");
 }
 
 #[tokio::test]
@@ -150,8 +150,8 @@ async fn a_customer_corrects_the_shipping_address_of_their_order() {
         city: \"Town\", postalCode: \"1\", countryCode: \"DE\"}}}}) {{ order {{ id shippingAddress {{ line1 }} }}
         userErrors {{ code field }} }} }}"
     );
-    let answer = running.post(&correct, None).await;
-    assert_eq!(answer["errors"][0]["extensions"]["code"], "UNAUTHENTICATED");
+    let response = running.post(&correct, None).await;
+    assert_eq!(response["errors"][0]["extensions"]["code"], "UNAUTHENTICATED");
     let payload = async || running.post(&correct, Some(&customer)).await["data"]["correctOrderAddress"].clone();
     let corrected = json!({"id": order, "shippingAddress": {"line1": "2 Lane"}});
     assert_eq!(payload().await, json!({"order": corrected, "userErrors": []}));
@@ -173,8 +173,8 @@ async fn the_search_reads_only_the_sources_that_the_caller_may_read() {
     ] {
         let scopes = [permission].into_iter().collect();
         let token = keys().sign(&Claims { scopes, ..Claims::new(id, "sam@example.com", "sam", Role::User) }).unwrap();
-        let answer = running.post(&query, Some(token.reveal())).await;
-        assert_eq!(answer["errors"], Value::Null, "{answer}");
+        let response = running.post(&query, Some(token.reveal())).await;
+        assert_eq!(response["errors"], Value::Null, "{response}");
         assert_eq!(running.shop.take_calls(), calls, "{permission}");
     }
 }

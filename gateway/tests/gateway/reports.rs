@@ -10,8 +10,8 @@ async fn reports_are_for_admins() {
     let running = Running::new();
     let customer = running.shop.token(Role::User);
     for (token, code) in [(None, "UNAUTHENTICATED"), (Some(customer.as_str()), "FORBIDDEN")] {
-        let answer = running.post("{ reports { asOf } }", token).await;
-        assert_eq!((&answer["errors"][0]["extensions"]["code"], &answer["data"]), (&json!(code), &Value::Null));
+        let response = running.post("{ reports { asOf } }", token).await;
+        assert_eq!((&response["errors"][0]["extensions"]["code"], &response["data"]), (&json!(code), &Value::Null));
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
 }
@@ -25,9 +25,9 @@ async fn every_report_is_one_call_and_money_is_exact() {
         checkoutFunnel { cartsFilled checkouts confirmed delivered }
         abandonedCarts { carts value { amount currencyCode } perDay { carts } }
         sagaOutcomes { outcome code sagas meanDurationMs } asOf } }";
-    let answer = running.post(query, Some(&running.shop.token(Role::Admin))).await;
-    assert_eq!(answer["errors"], Value::Null, "{answer}");
-    let reports = &answer["data"]["reports"];
+    let response = running.post(query, Some(&running.shop.token(Role::Admin))).await;
+    assert_eq!(response["errors"], Value::Null, "{response}");
+    let reports = &response["data"]["reports"];
     let day = &reports["salesPerDay"][0];
     assert_eq!(day["day"], json!(chrono::Utc::now().date_naive().to_string()));
     assert_eq!((&day["orders"], &day["revenue"]), (&json!(3), &json!({"amount": "-5.00", "currencyCode": "EUR"})));
@@ -53,9 +53,9 @@ async fn ranges_have_limits() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);
     for days in [0, -1, 367] {
-        let answer =
+        let response =
             running.post(&format!("{{ reports {{ checkoutFunnel(days: {days}) {{ paid }} }} }}"), Some(&admin)).await;
-        assert_eq!(answer["errors"][0]["extensions"]["code"], "VALIDATION_FAILED", "{days}");
+        assert_eq!(response["errors"][0]["extensions"]["code"], "VALIDATION_FAILED", "{days}");
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
 }

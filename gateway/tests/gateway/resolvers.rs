@@ -7,8 +7,8 @@ use service::{Error, Role};
 
 use crate::support::Running;
 
-fn code(answer: &Value) -> &str {
-    answer["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")
+fn code(response: &Value) -> &str {
+    response["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")
 }
 
 #[tokio::test]
@@ -17,9 +17,9 @@ async fn nested_fields_are_loaded_in_one_call_per_level() {
     let token = running.shop.token(Role::User);
     let query = "{ orders { edges { node { items { product { name category { name products(first: 1) {
         edges { node { sku } } } } } } } } } }";
-    let answer = running.post(query, Some(&token)).await;
-    assert_eq!(answer["errors"], Value::Null, "{answer}");
-    let items = answer["data"]["orders"]["edges"][0]["node"]["items"].as_array().unwrap();
+    let response = running.post(query, Some(&token)).await;
+    assert_eq!(response["errors"], Value::Null, "{response}");
+    let items = response["data"]["orders"]["edges"][0]["node"]["items"].as_array().unwrap();
     assert_eq!(items.len(), 6);
     assert_eq!(items[4]["product"]["category"]["products"]["edges"][0]["node"]["sku"], "SKU-1");
     let calls = running.shop.take_calls();
@@ -30,9 +30,9 @@ async fn nested_fields_are_loaded_in_one_call_per_level() {
 async fn timelines_of_all_orders_are_one_call() {
     let running = Running::new();
     let token = running.shop.token(Role::User);
-    let answer = running.post("{ orders { edges { node { id timeline { event detail } } } } }", Some(&token)).await;
-    let edges = answer["data"]["orders"]["edges"].as_array().unwrap();
-    assert_eq!(edges.len(), 3, "{answer}");
+    let response = running.post("{ orders { edges { node { id timeline { event detail } } } } }", Some(&token)).await;
+    let edges = response["data"]["orders"]["edges"].as_array().unwrap();
+    assert_eq!(edges.len(), 3, "{response}");
     for edge in edges {
         let node = &edge["node"];
         assert_eq!(
@@ -49,8 +49,8 @@ async fn category_product_pages_are_batched_per_set_of_arguments() {
     let running = Running::new();
     let query = "{ categories { a: products(first: 1) { edges { node { id } } }
         b: products(first: 2) { edges { node { id } } } } }";
-    let answer = running.post(query, None).await;
-    assert_eq!(answer["data"]["categories"][2]["b"]["edges"].as_array().unwrap().len(), 2);
+    let response = running.post(query, None).await;
+    assert_eq!(response["data"]["categories"][2]["b"]["edges"].as_array().unwrap().len(), 2);
     let calls = running.shop.take_calls();
     assert_eq!(calls, ["categories", "products_by_categories", "products_by_categories"]);
 }
@@ -60,8 +60,8 @@ async fn a_mutation_clears_the_loader_cache() {
     let running = Running::new();
     let add = "addToCart(input: {productId: \"01951e7a-0000-7000-8000-000000000001\"}) {
         cart { items { product { stockQuantity } } } }";
-    let answer = running.post(&format!("mutation {{ a: {add} b: {add} }}"), None).await;
-    assert_eq!(answer["errors"], Value::Null, "{answer}");
+    let response = running.post(&format!("mutation {{ a: {add} b: {add} }}"), None).await;
+    assert_eq!(response["errors"], Value::Null, "{response}");
     assert_eq!(running.shop.take_calls(), ["add_item", "products_by_ids", "add_item", "products_by_ids"]);
 }
 
@@ -96,9 +96,9 @@ async fn pages_have_limits() {
     let running = Running::new();
     let products = |arguments: &str| format!("{{ products({arguments}) {{ edges {{ node {{ id }} }} }} }}");
     for first in [-1, 101, i32::MIN] {
-        let answer = running.post(&products(&format!("first: {first}")), None).await;
-        assert_eq!((code(&answer), &answer["data"]), ("VALIDATION_FAILED", &Value::Null), "{first}");
-        assert!(answer["errors"][0]["message"].as_str().unwrap().contains("between 0 and 100"));
+        let response = running.post(&products(&format!("first: {first}")), None).await;
+        assert_eq!((code(&response), &response["data"]), ("VALIDATION_FAILED", &Value::Null), "{first}");
+        assert!(response["errors"][0]["message"].as_str().unwrap().contains("between 0 and 100"));
     }
     assert_eq!(code(&running.post(&products("after: \"?\""), None).await), "INVALID_CURSOR");
     let none = running.post("{ products(first: 0) { edges { cursor } pageInfo { hasNextPage } } }", None).await;
@@ -116,9 +116,9 @@ async fn missing_objects_and_those_of_other_users_are_null() {
             "{{ product(id: \"{id}\") {{ id }} category(id: \"{id}\") {{ id }} cart(id: \"{id}\") {{ id }}
             order(id: \"{id}\") {{ id }} user(id: \"{id}\") {{ id }} }}"
         );
-        let answer = running.post(&query, Some(&token)).await;
+        let response = running.post(&query, Some(&token)).await;
         let nothing = json!({"product": null, "category": null, "cart": null, "order": null, "user": null});
-        assert_eq!(answer, json!({"data": nothing}), "{id}");
+        assert_eq!(response, json!({"data": nothing}), "{id}");
     }
     assert_eq!(running.post("{ me { id } }", None).await, json!({"data": {"me": null}}));
 }
@@ -205,8 +205,8 @@ async fn wrong_credentials_are_a_user_error_and_rate_limiting_is_a_top_level_err
     let refused = json!({"user": null, "token": null, "userErrors": [{"code": "INVALID_CREDENTIALS"}]});
     assert_eq!(running.post(query, None).await["data"]["loginUser"], refused);
     running.shop.refuse("login", Error::too_many_requests("slow down", std::time::Duration::from_secs(60)));
-    let answer = running.post(query, None).await;
-    assert_eq!((code(&answer), &answer["errors"][0]["extensions"]["retryAfter"]), ("RATE_LIMITED", &json!(60)));
+    let response = running.post(query, None).await;
+    assert_eq!((code(&response), &response["errors"][0]["extensions"]["retryAfter"]), ("RATE_LIMITED", &json!(60)));
 }
 
 #[tokio::test]
@@ -218,23 +218,23 @@ async fn registration_succeeds_even_if_adopting_the_cart_fails() {
         running.shop.cart_id
     );
     running.shop.refuse("adopt", Error::not_found("cart_not_found", "there is no such cart"));
-    let answer = running.post(&query, None).await["data"]["registerUser"].clone();
-    assert!(answer["token"].is_string());
-    assert_eq!(answer["userErrors"], json!([{"code": "CART_NOT_FOUND", "field": ["cartId"]}]));
+    let response = running.post(&query, None).await["data"]["registerUser"].clone();
+    assert!(response["token"].is_string());
+    assert_eq!(response["userErrors"], json!([{"code": "CART_NOT_FOUND", "field": ["cartId"]}]));
 
     running.shop.refuse("adopt", Error::unavailable("cart is away"));
-    let answer = running.post(&query, None).await;
-    assert!(answer["data"]["registerUser"]["token"].is_string());
-    assert_eq!((code(&answer), &answer["errors"][0]["path"]), ("UNAVAILABLE", &json!(["registerUser"])));
+    let response = running.post(&query, None).await;
+    assert!(response["data"]["registerUser"]["token"].is_string());
+    assert_eq!((code(&response), &response["errors"][0]["path"]), ("UNAVAILABLE", &json!(["registerUser"])));
 }
 
 #[tokio::test]
 async fn internal_error_causes_are_not_exposed() {
     let running = Running::new();
     running.shop.refuse("products", Error::internal("relation \"products\" does not exist"));
-    let answer = running.post("{ products { edges { cursor } } }", None).await;
-    assert_eq!(code(&answer), "INTERNAL");
-    assert!(!answer.to_string().contains("relation"), "{answer}");
+    let response = running.post("{ products { edges { cursor } } }", None).await;
+    assert_eq!(code(&response), "INTERNAL");
+    assert!(!response.to_string().contains("relation"), "{response}");
 }
 
 #[tokio::test]
@@ -246,8 +246,8 @@ async fn a_product_update_distinguishes_null_from_absent() {
         let query = format!(
             "mutation {{ updateProduct(input: {{id: \"{id}\" {fields}}}) {{ product {{ id }} userErrors {{ code }} }} }}"
         );
-        let answer = running.post(&query, Some(&admin)).await;
-        assert_eq!(answer["data"]["updateProduct"]["userErrors"], json!([]), "{answer}");
+        let response = running.post(&query, Some(&admin)).await;
+        assert_eq!(response["data"]["updateProduct"]["userErrors"], json!([]), "{response}");
         running.shop.take_calls()
     };
     assert_eq!(update("description: null").await, ["update_product"]);
@@ -269,6 +269,6 @@ async fn the_sellers_address_has_the_layout_of_its_country() {
     let seller = json!({"company": "Acme LLC", "line1": "1 Way", "city": "Portland", "region_code": "OR",
         "postal_code": "97201", "country_code": "US"});
     let running = Running::with(|config| config.shop.set(serde_json::from_value(json!({"seller": seller})).unwrap()));
-    let answer = running.post("{ shop { seller { formatted } } }", None).await;
-    assert_eq!(answer["data"]["shop"]["seller"]["formatted"], json!(["Acme LLC", "1 Way", "Portland, OR 97201"]));
+    let response = running.post("{ shop { seller { formatted } } }", None).await;
+    assert_eq!(response["data"]["shop"]["seller"]["formatted"], json!(["Acme LLC", "1 Way", "Portland, OR 97201"]));
 }

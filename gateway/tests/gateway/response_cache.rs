@@ -28,20 +28,20 @@ fn set(running: &Running, version: Option<u128>) {
     *running.shop.version.lock().unwrap() = version.map(CatalogueVersion);
 }
 
-async fn ask(running: &Running, body: &Value) -> String {
+async fn execute(running: &Running, body: &Value) -> String {
     running.send(post(body.clone(), JSON, None)).await.2
 }
 
 /// Returns the service calls made when a body is posted twice.
-async fn asked_twice(running: &Running, body: Value, token: Option<&str>) -> Vec<&'static str> {
+async fn calls_of_two_posts(running: &Running, body: Value, token: Option<&str>) -> Vec<&'static str> {
     running.shop.take_calls();
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for _ in 0..2 {
-        let (status, _, answer) = running.send(post(body.clone(), JSON, token)).await;
-        assert_eq!(status, StatusCode::OK, "{answer}");
-        answers.push(answer);
+        let (status, _, response) = running.send(post(body.clone(), JSON, token)).await;
+        assert_eq!(status, StatusCode::OK, "{response}");
+        responses.push(response);
     }
-    assert_eq!(answers[0], answers[1]);
+    assert_eq!(responses[0], responses[1]);
     running.shop.take_calls()
 }
 
@@ -62,8 +62,8 @@ async fn a_cached_response_is_identical_until_the_catalogue_changes() {
     assert_eq!(running.shop.take_calls(), ["products"]);
 
     set(&running, Some(2));
-    assert_eq!(ask(&running, &list).await, first.2);
-    assert_eq!(ask(&running, &list).await, first.2);
+    assert_eq!(execute(&running, &list).await, first.2);
+    assert_eq!(execute(&running, &list).await, first.2);
     assert_eq!(running.shop.take_calls(), ["products"]);
 }
 
@@ -71,19 +71,19 @@ async fn a_cached_response_is_identical_until_the_catalogue_changes() {
 async fn the_cache_is_bypassed_while_the_catalogue_has_no_version() {
     let running = at(1);
     let list = json!({"query": LIST});
-    ask(&running, &list).await;
+    execute(&running, &list).await;
     set(&running, None);
-    assert_eq!(asked_twice(&running, list.clone(), None).await, ["products", "products"]);
+    assert_eq!(calls_of_two_posts(&running, list.clone(), None).await, ["products", "products"]);
     // Responses without a version were not cached. The earlier entry is still valid, because nothing changed.
     set(&running, Some(1));
-    assert_eq!(asked_twice(&running, list, None).await, Vec::<&str>::new());
+    assert_eq!(calls_of_two_posts(&running, list, None).await, Vec::<&str>::new());
 }
 
 #[tokio::test]
 async fn a_change_while_the_request_body_arrives_invalidates_the_cache() {
     let running = at(1);
     let list = json!({"query": LIST});
-    ask(&running, &list).await;
+    execute(&running, &list).await;
     let shop = running.shop.clone();
     let text = list.to_string();
     let slow = stream::once(async move {
@@ -100,8 +100,12 @@ async fn a_response_is_not_reused_if_the_catalogue_changed_during_execution() {
     let running = at(1);
     let list = json!({"query": LIST});
     *running.shop.next_version.lock().unwrap() = Some(CatalogueVersion(2));
-    ask(&running, &list).await;
-    assert_eq!(asked_twice(&running, list, None).await, ["products"], "the first response may predate the change");
+    execute(&running, &list).await;
+    assert_eq!(
+        calls_of_two_posts(&running, list, None).await,
+        ["products"],
+        "the first response may predate the change"
+    );
 }
 
 #[tokio::test]
@@ -115,7 +119,7 @@ async fn every_catalogue_field_is_cached() {
         ("{ suggestions(q: \"t\") { name } }".to_owned(), "suggestions"),
         ("query Q { all: products(first: 1) { edges { cursor } } }".to_owned(), "products"),
     ] {
-        assert_eq!(asked_twice(&running, json!({"query": query}), None).await, [call], "{query}");
+        assert_eq!(calls_of_two_posts(&running, json!({"query": query}), None).await, [call], "{query}");
     }
 }
 
@@ -125,11 +129,11 @@ async fn authenticated_requests_neither_read_nor_fill_the_cache() {
     let list = json!({"query": LIST});
     for role in [Role::User, Role::Admin] {
         let token = running.shop.token(role);
-        assert_eq!(asked_twice(&running, list.clone(), Some(&token)).await, ["products", "products"]);
+        assert_eq!(calls_of_two_posts(&running, list.clone(), Some(&token)).await, ["products", "products"]);
     }
-    assert_eq!(asked_twice(&running, list.clone(), None).await, ["products"]);
+    assert_eq!(calls_of_two_posts(&running, list.clone(), None).await, ["products"]);
     let admin = running.shop.token(Role::Admin);
-    assert_eq!(asked_twice(&running, list.clone(), Some(&admin)).await, ["products", "products"]);
+    assert_eq!(calls_of_two_posts(&running, list.clone(), Some(&admin)).await, ["products", "products"]);
     let (status, ..) = running.send(post(list, JSON, Some("x.y.z"))).await;
     assert_eq!(status, StatusCode::UNAUTHORIZED, "an invalid token is not treated as anonymous");
 }
@@ -139,16 +143,16 @@ async fn errors_are_never_cached() {
     let running = at(1);
     let list = json!({"query": LIST});
     running.shop.refuse("products", Error::internal("away"));
-    assert!(ask(&running, &list).await.contains("errors"));
+    assert!(execute(&running, &list).await.contains("errors"));
     running.shop.refusal.lock().unwrap().clear();
-    assert!(!ask(&running, &list).await.contains("errors"));
+    assert!(!execute(&running, &list).await.contains("errors"));
     assert_eq!(running.shop.take_calls(), ["products", "products"]);
 
     // A partial error is not cached either.
     let history = json!({"query": "{ products(first: 1) { edges { node { stockHistory { edges { cursor } } } } } }"});
-    assert_eq!(asked_twice(&running, history, None).await, ["products", "products"]);
+    assert_eq!(calls_of_two_posts(&running, history, None).await, ["products", "products"]);
     for bad in ["{", "{ nothing }", "{ products { nothing } }"] {
-        assert_eq!(asked_twice(&running, json!({"query": bad}), None).await, Vec::<&str>::new());
+        assert_eq!(calls_of_two_posts(&running, json!({"query": bad}), None).await, Vec::<&str>::new());
     }
 }
 
@@ -165,7 +169,7 @@ async fn queries_with_non_catalogue_fields_are_not_cached() {
         (add.to_owned(), vec!["add_item"]),
     ] {
         let mut expected = [calls.clone(), calls].concat();
-        let mut calls = asked_twice(&running, json!({"query": query}), None).await;
+        let mut calls = calls_of_two_posts(&running, json!({"query": query}), None).await;
         expected.sort_unstable();
         calls.sort_unstable(); // siblings, in any order
         assert_eq!(calls, expected, "{query}");
@@ -186,16 +190,16 @@ async fn the_cache_key_includes_query_operation_name_and_variables() {
         query A($n: Int, $c: Boolean!) { products(first: $n) { edges { node { sku } cursor @include(if: $c) } } }
         query B { categories { name } }";
     let of = |name: &str, variables: Value| json!({"query": query, "operationName": name, "variables": variables});
-    let edges = |answer: &str| {
-        let answer: Value = serde_json::from_str(answer).unwrap();
-        answer["data"]["products"]["edges"].as_array().map(|edges| (edges.len(), edges[0].get("cursor").is_some()))
+    let edges = |response: &str| {
+        let response: Value = serde_json::from_str(response).unwrap();
+        response["data"]["products"]["edges"].as_array().map(|edges| (edges.len(), edges[0].get("cursor").is_some()))
     };
     for _ in 0..2 {
-        assert_eq!(edges(&ask(&running, &of("A", json!({"n": 1, "c": true}))).await), Some((1, true)));
-        assert_eq!(edges(&ask(&running, &of("A", json!({"n": 2, "c": true}))).await), Some((2, true)));
-        assert_eq!(edges(&ask(&running, &of("A", json!({"n": 2, "c": false}))).await), Some((2, false)));
-        assert!(ask(&running, &of("B", json!({"n": 2}))).await.contains("Category 0"));
-        assert!(ask(&running, &of("C", json!({"n": 2}))).await.contains("errors"));
+        assert_eq!(edges(&execute(&running, &of("A", json!({"n": 1, "c": true}))).await), Some((1, true)));
+        assert_eq!(edges(&execute(&running, &of("A", json!({"n": 2, "c": true}))).await), Some((2, true)));
+        assert_eq!(edges(&execute(&running, &of("A", json!({"n": 2, "c": false}))).await), Some((2, false)));
+        assert!(execute(&running, &of("B", json!({"n": 2}))).await.contains("Category 0"));
+        assert!(execute(&running, &of("C", json!({"n": 2}))).await.contains("errors"));
     }
     assert_eq!(running.shop.take_calls(), ["products", "products", "products", "categories"]);
     // Reordered variables give a different cache key and the same response.
@@ -209,9 +213,9 @@ async fn the_cache_key_includes_query_operation_name_and_variables() {
 async fn request_headers_affect_only_the_headers_of_a_cached_response() {
     let running = at(1);
     let list = json!({"query": LIST});
-    let body = ask(&running, &list).await;
-    let honest = "application/graphql-response+json";
-    let (_, headers, again) = running.send(post(list.clone(), honest, None)).await;
+    let body = execute(&running, &list).await;
+    let graphql_json = "application/graphql-response+json";
+    let (_, headers, again) = running.send(post(list.clone(), graphql_json, None)).await;
     assert_eq!(
         (headers[CONTENT_TYPE].to_str().unwrap(), &again),
         ("application/graphql-response+json; charset=utf-8", &body)
@@ -261,8 +265,8 @@ const TYPES: [&str; 20] = [
 async fn cached_fields_reach_only_catalogue_types() {
     let deep = "kind name ofType { kind name ofType { kind name ofType { kind name } } }";
     let query = format!("{{ __schema {{ types {{ name fields {{ name type {{ {deep} }} }} }} }} }}");
-    let answer = Running::new().post(&query, None).await;
-    let types = answer["data"]["__schema"]["types"].as_array().unwrap();
+    let response = Running::new().post(&query, None).await;
+    let types = response["data"]["__schema"]["types"].as_array().unwrap();
     let fields = |of: &str| types.iter().find(|known| known["name"] == of).unwrap()["fields"].as_array();
     let kept = ["products", "product", "productGroup", "suggestions", "categories", "category"];
     let mut to_visit: Vec<&Value> =

@@ -21,8 +21,8 @@ async fn every_schema_element_has_a_description() {
         fields{name description args{name description}}
         inputFields{name description}
         enumValues{name description}}}}";
-    let answer = Running::new().post(query, None).await;
-    let types = answer["data"]["__schema"]["types"].as_array().unwrap();
+    let response = Running::new().post(query, None).await;
+    let types = response["data"]["__schema"]["types"].as_array().unwrap();
     let mut silent = Vec::new();
     // `ID` is a built-in scalar.
     let ours = |of: &&Value| of["name"].as_str().is_some_and(|name| !name.starts_with("__") && name != "ID");
@@ -67,12 +67,12 @@ async fn event_schemas_are_served() {
 /// none either.
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
-    const ANEW: [&str; 3] = ["testConnection", "loginUser", "refreshSession"];
+    const WITHOUT_KEY: [&str; 3] = ["testConnection", "loginUser", "refreshSession"];
     let query = "{__schema{mutationType{fields{name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}
         fragment F on __InputValue{name type{kind name}}";
-    let answer = Running::new().post(query, None).await;
-    let mutations = answer["data"]["__schema"]["mutationType"]["fields"].as_array().unwrap();
+    let response = Running::new().post(query, None).await;
+    let mutations = response["data"]["__schema"]["mutationType"]["fields"].as_array().unwrap();
     assert!(mutations.len() > 25, "{}", mutations.len());
     for mutation in mutations {
         let name = mutation["name"].as_str().unwrap();
@@ -87,7 +87,7 @@ async fn mutations_follow_the_input_and_payload_convention() {
         let is_required = fields.iter().any(|field| field["type"]["kind"] == "NON_NULL");
         assert!(!is_optional || !is_required, "{name} needs an input");
         let key = fields.iter().find(|field| field["name"] == "idempotencyKey").map(|key| &key["type"]["name"]);
-        assert_eq!(key, (!ANEW.contains(&name)).then_some(&"String".into()), "{name}");
+        assert_eq!(key, (!WITHOUT_KEY.contains(&name)).then_some(&"String".into()), "{name}");
 
         assert_eq!(mutation["type"]["kind"], "NON_NULL", "{name}");
         let payload = &mutation["type"]["ofType"];

@@ -34,9 +34,9 @@ pub async fn send(running: &Running, request: Request<Body>) -> (Value, Option<S
         assert!(!body.contains(token), "the response must not contain the refresh token: {body}");
     }
     let cookie = headers.get(SET_COOKIE).map(|cookie| cookie.to_str().unwrap().to_owned());
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    assert_eq!(answer["errors"], Value::Null, "{answer}");
-    (answer["data"].clone(), cookie)
+    let response: Value = serde_json::from_str(&body).unwrap();
+    assert_eq!(response["errors"], Value::Null, "{response}");
+    (response["data"].clone(), cookie)
 }
 
 #[tokio::test]
@@ -169,8 +169,8 @@ async fn own_account_operations_require_a_login() {
         "{ exportMyData }",
     ];
     for query in operations {
-        let answer = running.post(query, None).await;
-        assert_eq!(answer["errors"][0]["extensions"]["code"], "UNAUTHENTICATED", "{query}");
+        let response = running.post(query, None).await;
+        assert_eq!(response["errors"][0]["extensions"]["code"], "UNAUTHENTICATED", "{query}");
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
     let export = running.post("{ exportMyData }", Some(&running.shop.token(Role::User))).await;
@@ -192,8 +192,8 @@ async fn managing_accounts_and_roles_requires_an_admin() {
     let customer = running.shop.token(Role::User);
     for query in [list, &set] {
         for (token, code) in [(None, "UNAUTHENTICATED"), (Some(customer.as_str()), "FORBIDDEN")] {
-            let answer = running.post(query, token).await;
-            assert_eq!(answer["errors"][0]["extensions"]["code"], code, "{query}");
+            let response = running.post(query, token).await;
+            assert_eq!(response["errors"][0]["extensions"]["code"], code, "{query}");
         }
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());

@@ -156,7 +156,7 @@ impl Shop {
         self.refusal.lock().unwrap().insert(name, error);
     }
 
-    pub fn refuse_no_more(&self, name: &'static str) {
+    pub fn stop_refusing(&self, name: &'static str) {
         self.refusal.lock().unwrap().remove(name);
     }
 

@@ -6,9 +6,9 @@ use sha2::{Digest, Sha256};
 
 use crate::support::{Running, post};
 
-async fn ask(running: &Running, body: Value, token: Option<&str>) -> (u16, Value) {
-    let (status, _, answer) = running.send(post(body, "application/graphql-response+json", token)).await;
-    (status.as_u16(), serde_json::from_str(&answer).unwrap())
+async fn execute(running: &Running, body: Value, token: Option<&str>) -> (u16, Value) {
+    let (status, _, response) = running.send(post(body, "application/graphql-response+json", token)).await;
+    (status.as_u16(), serde_json::from_str(&response).unwrap())
 }
 
 #[tokio::test]
@@ -34,8 +34,8 @@ async fn a_failed_field_makes_its_nearest_nullable_ancestor_null() {
         // A nullable field is null itself, even if it is the only one.
         ("{ product(id: \"a\") { id } }".to_owned(), json!({"product": null})),
     ] {
-        let (status, answer) = ask(&running, json!({"query": query}), Some(&token)).await;
-        assert_eq!((status, answer.get("data")), (200, Some(&data)), "{query}: {answer}");
+        let (status, response) = execute(&running, json!({"query": query}), Some(&token)).await;
+        assert_eq!((status, response.get("data")), (200, Some(&data)), "{query}: {response}");
     }
 }
 
@@ -71,9 +71,9 @@ async fn a_default_value_of_an_unknown_type_is_a_validation_error() {
         "query A($v: Nope = 1) { __typename }",
         "query A { __typename } query B($v: [Nope] = [1]) { __typename }",
     ] {
-        let (status, answer) = ask(&running, json!({"query": query, "operationName": "A"}), None).await;
-        let code = &answer["errors"][0]["extensions"]["code"];
-        assert_eq!((status, code), (400, &json!("GRAPHQL_VALIDATION_FAILED")), "{query}: {answer}");
+        let (status, response) = execute(&running, json!({"query": query, "operationName": "A"}), None).await;
+        let code = &response["errors"][0]["extensions"]["code"];
+        assert_eq!((status, code), (400, &json!("GRAPHQL_VALIDATION_FAILED")), "{query}: {response}");
     }
 }
 
@@ -98,14 +98,14 @@ async fn no_mutation_runs_if_a_variable_is_missing_or_invalid() {
             "mutation($v: {declared}) {{ first: addToCart(input: {{productId: \"{id}\"}}) {{ __typename }}
             {second} {{ __typename }} }}"
         );
-        let (status, answer) = ask(&running, json!({"query": query, "variables": variables}), None).await;
-        assert_eq!((status, running.shop.take_calls()), (400, vec![]), "{second} with {variables}: {answer}");
+        let (status, response) = execute(&running, json!({"query": query, "variables": variables}), None).await;
+        assert_eq!((status, running.shop.take_calls()), (400, vec![]), "{second} with {variables}: {response}");
     }
     // Null is judged by the argument that receives it, and `cartId` is optional.
     let query =
         format!("mutation($v: ID!) {{ addToCart(input: {{cartId: $v, productId: \"{id}\"}}) {{ __typename }} }}");
-    let (status, answer) = ask(&running, json!({"query": query, "variables": {"v": null}}), None).await;
-    assert_eq!((status, running.shop.take_calls()), (200, vec!["add_item"]), "{answer}");
+    let (status, response) = execute(&running, json!({"query": query, "variables": {"v": null}}), None).await;
+    assert_eq!((status, running.shop.take_calls()), (200, vec!["add_item"]), "{response}");
 }
 
 #[tokio::test]
@@ -113,8 +113,8 @@ async fn no_mutation_runs_after_one_that_made_the_data_null() {
     let running = Running::new();
     running.shop.refuse("add_item", Error::unavailable("cart is away"));
     let add = format!("addToCart(input: {{productId: \"{}\"}}) {{ cart {{ id }} }}", running.shop.products[0].id);
-    let answer = running.post(&format!("mutation {{ a: {add} b: {add} }}"), None).await;
-    assert_eq!((&answer["data"], &answer["errors"][0]["path"]), (&Value::Null, &json!(["a"])));
+    let response = running.post(&format!("mutation {{ a: {add} b: {add} }}"), None).await;
+    assert_eq!((&response["data"], &response["errors"][0]["path"]), (&Value::Null, &json!(["a"])));
     assert_eq!(running.shop.take_calls(), ["add_item"]);
 }
 
@@ -125,8 +125,8 @@ async fn unusual_syntax_and_loose_types_are_accepted() {
         product(id: $id) { ... on # a comment\n Product { sku related(first: $first) { sku } } }
         __type(name: $name) { name } }";
     let variables = json!({"id": running.shop.products[0].id, "first": 1});
-    let (_, answer) = ask(&running, json!({"query": query, "variables": variables}), None).await;
-    assert_eq!(answer, json!({"data": {"product": {"sku": "SKU-0", "related": [{"sku": "SKU-1"}]}, "__type": null}}));
+    let (_, response) = execute(&running, json!({"query": query, "variables": variables}), None).await;
+    assert_eq!(response, json!({"data": {"product": {"sku": "SKU-0", "related": [{"sku": "SKU-1"}]}, "__type": null}}));
 }
 
 #[tokio::test]
@@ -134,11 +134,11 @@ async fn a_persisted_query_is_found_only_under_its_own_hash() {
     let running = Running::new();
     let query = "{ __typename }";
     let extensions = json!({"persistedQuery": {"version": 1, "sha256Hash": hex::encode(Sha256::digest(query))}});
-    let (status, _) = ask(&running, json!({"query": "{ me { id } }", "extensions": extensions}), None).await;
+    let (status, _) = execute(&running, json!({"query": "{ me { id } }", "extensions": extensions}), None).await;
     assert_eq!(status, 400);
-    let (status, answer) = ask(&running, json!({"extensions": extensions}), None).await;
-    assert_eq!((status, &answer["errors"][0]["message"]), (200, &json!("PersistedQueryNotFound")));
+    let (status, response) = execute(&running, json!({"extensions": extensions}), None).await;
+    assert_eq!((status, &response["errors"][0]["message"]), (200, &json!("PersistedQueryNotFound")));
     for body in [json!({"query": query, "extensions": extensions}), json!({"extensions": extensions})] {
-        assert_eq!(ask(&running, body, None).await, (200, json!({"data": {"__typename": "Query"}})));
+        assert_eq!(execute(&running, body, None).await, (200, json!({"data": {"__typename": "Query"}})));
     }
 }

@@ -17,7 +17,7 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 use crate::support::{Running, TapIs};
 
 /// Timeout for anything that a test waits for.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 struct Client(WebSocketStream<MaybeTlsStream<TcpStream>>);
 
@@ -30,7 +30,7 @@ impl Client {
     async fn open_with(running: &Running, headers: &[(&'static str, &str)]) -> Result<Client, u16> {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        let serving = service::server::serve(listener, running.router.clone(), running.shutdown.token(), PATIENCE);
+        let serving = service::server::serve(listener, running.router.clone(), running.shutdown.token(), TIMEOUT);
         tokio::spawn(serving);
         let mut request = format!("ws://{address}/graphql").into_client_request().unwrap();
         for (name, value) in [("sec-websocket-protocol", "graphql-transport-ws")].iter().chain(headers) {
@@ -46,17 +46,17 @@ impl Client {
     /// Opens a connection and initialises it with a token.
     async fn ready(running: &Running, token: &str) -> Client {
         let mut client = Client::open(running).await;
-        client.say(json!({"type": "connection_init", "payload": {"authorization": format!("Bearer {token}")}})).await;
-        assert_eq!(client.hear().await, json!({"type": "connection_ack"}));
+        client.send(json!({"type": "connection_init", "payload": {"authorization": format!("Bearer {token}")}})).await;
+        assert_eq!(client.receive().await, json!({"type": "connection_ack"}));
         client
     }
 
-    async fn say(&mut self, message: Value) {
+    async fn send(&mut self, message: Value) {
         self.0.send(Message::text(message.to_string())).await.unwrap();
     }
 
     /// Sends one message in frames of `bytes` bytes.
-    async fn say_in_pieces(&mut self, message: Value, bytes: usize) {
+    async fn send_fragmented(&mut self, message: Value, bytes: usize) {
         let text = message.to_string();
         let pieces: Vec<&[u8]> = text.as_bytes().chunks(bytes).collect();
         for (index, piece) in pieces.iter().enumerate() {
@@ -68,13 +68,12 @@ impl Client {
     }
 
     async fn subscribe(&mut self, id: &str, query: &str) {
-        self.say(json!({"id": id, "type": "subscribe", "payload": {"query": query}})).await;
+        self.send(json!({"id": id, "type": "subscribe", "payload": {"query": query}})).await;
     }
 
     async fn next(&mut self) -> Message {
         loop {
-            let message =
-                tokio::time::timeout(PATIENCE, self.0.next()).await.expect("the gateway sent nothing in time");
+            let message = tokio::time::timeout(TIMEOUT, self.0.next()).await.expect("the gateway sent nothing in time");
             match message.unwrap().unwrap() {
                 Message::Ping(_) | Message::Pong(_) => {}
                 message => return message,
@@ -82,12 +81,12 @@ impl Client {
         }
     }
 
-    async fn hear(&mut self) -> Value {
+    async fn receive(&mut self) -> Value {
         serde_json::from_str(self.next().await.to_text().unwrap()).unwrap()
     }
 
     async fn status(&mut self) -> String {
-        let message = self.hear().await;
+        let message = self.receive().await;
         let status = message["payload"]["data"]["orderStatus"]["status"].as_str();
         status.unwrap_or_else(|| panic!("{message}")).to_owned()
     }
@@ -111,13 +110,13 @@ fn order_status(running: &Running) -> String {
 }
 
 async fn tap(running: &mut Running) -> TapIs {
-    tokio::time::timeout(PATIENCE, running.tap.recv())
+    tokio::time::timeout(TIMEOUT, running.tap.recv())
         .await
         .expect("the tap was neither opened nor closed in time")
         .unwrap()
 }
 
-fn tell(running: &Running, statuses: &[OrderStatus]) {
+fn publish(running: &Running, statuses: &[OrderStatus]) {
     running.events.send(running.shop.move_order(statuses)).unwrap();
 }
 
@@ -126,18 +125,18 @@ async fn every_state_of_an_order_arrives_and_the_stream_ends() {
     let mut running = Running::new();
     let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
     client.subscribe("1", &order_status(&running)).await;
-    let first = client.hear().await;
+    let first = client.receive().await;
     assert_eq!((&first["id"], &first["type"]), (&json!("1"), &json!("next")));
     assert_eq!(first["payload"]["data"]["orderStatus"]["status"], "PENDING");
     assert_eq!(first["payload"]["data"]["orderStatus"]["items"][5]["product"]["name"], "Product 5");
     assert_eq!(tap(&mut running).await, TapIs::Open);
-    tell(&running, &[CartValidated]);
-    tell(&running, &[InventoryReserved]);
-    tell(&running, &[PaymentProcessed, Confirmed]);
+    publish(&running, &[CartValidated]);
+    publish(&running, &[InventoryReserved]);
+    publish(&running, &[PaymentProcessed, Confirmed]);
     for status in ["CART_VALIDATED", "INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED"] {
         assert_eq!(client.status().await, status);
     }
-    assert_eq!(client.hear().await, json!({"id": "1", "type": "complete"}));
+    assert_eq!(client.receive().await, json!({"id": "1", "type": "complete"}));
 }
 
 #[tokio::test]
@@ -163,16 +162,16 @@ async fn each_event_is_metered_and_has_its_nulls_propagated() {
     assert_eq!(tap(&mut running).await, TapIs::Open);
     // Together, these events cost more than the limit.
     for (status, name) in [(InventoryReserved, "INVENTORY_RESERVED"), (CartValidated, "CART_VALIDATED")].repeat(5) {
-        tell(&running, &[status]);
+        publish(&running, &[status]);
         assert_eq!(client.status().await, name);
     }
     running.shop.refuse("timelines", service::Error::unavailable("it restarts"));
-    tell(&running, &[InventoryReserved]);
-    let failed = client.hear().await;
+    publish(&running, &[InventoryReserved]);
+    let failed = client.receive().await;
     assert_eq!((&failed["type"], failed["payload"].get("data")), (&json!("next"), Some(&Value::Null)), "{failed}");
 
     client.subscribe("2", &subscription("items { product { related { related { id } } } }")).await;
-    let refused = client.hear().await;
+    let refused = client.receive().await;
     assert_eq!(refused["payload"][0]["extensions"]["code"], "COMPLEXITY_LIMIT_EXCEEDED", "{refused}");
 }
 
@@ -187,11 +186,11 @@ async fn a_missed_event_causes_the_order_to_be_reloaded() {
     running.shop.move_order(&[InventoryReserved]);
     running.events.send(Tapped::Gap).unwrap();
     assert_eq!(client.status().await, "INVENTORY_RESERVED");
-    tell(&running, &[Failed]);
-    tell(&running, &[Compensated]);
-    assert_eq!(client.hear().await["payload"]["data"]["orderStatus"]["failureCode"], "PAYMENT_DECLINED");
+    publish(&running, &[Failed]);
+    publish(&running, &[Compensated]);
+    assert_eq!(client.receive().await["payload"]["data"]["orderStatus"]["failureCode"], "PAYMENT_DECLINED");
     assert_eq!(client.status().await, "COMPENSATED");
-    assert_eq!(client.hear().await["type"], "complete");
+    assert_eq!(client.receive().await["type"], "complete");
 }
 
 #[tokio::test]
@@ -205,16 +204,16 @@ async fn a_service_that_fails_for_a_moment_does_not_end_the_stream() {
     assert_eq!(client.status().await, "PENDING");
     assert_eq!(tap(&mut running).await, TapIs::Open);
     running.shop.refuse("payments_of_orders", service::Error::unavailable("it restarts"));
-    tell(&running, &[CartValidated]);
-    let failed = client.hear().await;
+    publish(&running, &[CartValidated]);
+    let failed = client.receive().await;
     assert_eq!(
         failed["payload"]["data"],
         json!({"orderStatus": {"status": "CART_VALIDATED", "payments": null}}),
         "{failed}"
     );
     assert_eq!(failed["payload"]["errors"][0]["extensions"]["code"], "UNAVAILABLE", "{failed}");
-    running.shop.refuse_no_more("payments_of_orders");
-    tell(&running, &[InventoryReserved]);
+    running.shop.stop_refusing("payments_of_orders");
+    publish(&running, &[InventoryReserved]);
     assert_eq!(client.status().await, "INVENTORY_RESERVED");
 }
 
@@ -229,12 +228,12 @@ async fn subscriptions_share_one_tap_that_closes_after_the_last_unsubscribes() {
     }
     assert_eq!(tap(&mut running).await, TapIs::Open);
     assert!(running.tap.try_recv().is_err(), "a second tap was opened");
-    tell(&running, &[CartValidated]);
+    publish(&running, &[CartValidated]);
     for client in &mut clients {
         assert_eq!(client.status().await, "CART_VALIDATED");
-        client.say(json!({"id": "1", "type": "complete"})).await;
-        client.say(json!({"type": "ping", "payload": {"n": 1}})).await;
-        assert_eq!(client.hear().await, json!({"type": "pong", "payload": {"n": 1}}));
+        client.send(json!({"id": "1", "type": "complete"})).await;
+        client.send(json!({"type": "ping", "payload": {"n": 1}})).await;
+        assert_eq!(client.receive().await, json!({"type": "pong", "payload": {"n": 1}}));
     }
     // No subscription is left.
     assert_eq!(tap(&mut running).await, TapIs::Closed);
@@ -249,19 +248,19 @@ async fn subscriptions_are_authorised_per_order() {
     let foreign = "subscription { orderStatus(orderId: \"01951e7a-0000-7000-8000-000000000001\") { id } }";
     let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
     client.subscribe("1", foreign).await;
-    let message = client.hear().await;
+    let message = client.receive().await;
     assert_eq!((&message["id"], &message["type"]), (&json!("1"), &json!("error")));
     assert_eq!(message["payload"][0]["extensions"]["code"], "ORDER_NOT_FOUND");
     // The connection and the id are still usable.
     client.subscribe("1", "{ __typename }").await;
-    assert_eq!(client.hear().await["payload"], json!({"data": {"__typename": "Query"}}));
-    assert_eq!(client.hear().await["type"], "complete");
+    assert_eq!(client.receive().await["payload"], json!({"data": {"__typename": "Query"}}));
+    assert_eq!(client.receive().await["type"], "complete");
 
     let mut anonymous = Client::open(&running).await;
-    anonymous.say(json!({"type": "connection_init"})).await;
-    assert_eq!(anonymous.hear().await["type"], "connection_ack");
+    anonymous.send(json!({"type": "connection_init"})).await;
+    assert_eq!(anonymous.receive().await["type"], "connection_ack");
     anonymous.subscribe("1", &order_status(&running)).await;
-    assert_eq!(anonymous.hear().await["payload"][0]["extensions"]["code"], "UNAUTHENTICATED");
+    assert_eq!(anonymous.receive().await["payload"][0]["extensions"]["code"], "UNAUTHENTICATED");
 }
 
 #[tokio::test]
@@ -276,7 +275,7 @@ async fn mutations_and_bad_documents_are_refused() {
     ];
     for (query, code) in refused {
         client.subscribe("1", query).await;
-        let message = client.hear().await;
+        let message = client.receive().await;
         assert_eq!((&message["type"], &message["payload"][0]["extensions"]["code"]), (&json!("error"), &json!(code)));
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
@@ -290,15 +289,15 @@ async fn a_fragmented_message_is_reassembled() {
     for characters in [1_000, 3_000, 30_000] {
         let payload = json!({"x": "ü".repeat(characters)});
         let (ping, pong) = (json!({"type": "ping", "payload": payload}), json!({"type": "pong", "payload": payload}));
-        client.say(ping.clone()).await;
-        assert_eq!(client.hear().await, pong);
+        client.send(ping.clone()).await;
+        assert_eq!(client.receive().await, pong);
         for bytes in [501, 4_097, 20_001] {
-            client.say_in_pieces(ping.clone(), bytes).await;
-            assert_eq!(client.hear().await, pong);
+            client.send_fragmented(ping.clone(), bytes).await;
+            assert_eq!(client.receive().await, pong);
         }
     }
     // The size limit applies to messages, not to frames.
-    client.say_in_pieces(json!({"type": "ping", "payload": {"x": "x".repeat(64 * 1024)}}), 20_001).await;
+    client.send_fragmented(json!({"type": "ping", "payload": {"x": "x".repeat(64 * 1024)}}), 20_001).await;
     assert_eq!(client.close_code().await, 4400);
 }
 
@@ -319,16 +318,16 @@ async fn protocol_violations_close_the_connection() {
     for (messages, code) in breaches {
         let mut client = Client::open(&running).await;
         for message in messages {
-            client.say((*message).clone()).await;
+            client.send((*message).clone()).await;
         }
         assert_eq!(client.close_code().await, code);
     }
     let mut client = Client::ready(&running, &token).await;
-    client.say(subscribe.clone()).await;
-    client.say(subscribe).await;
+    client.send(subscribe.clone()).await;
+    client.send(subscribe).await;
     assert_eq!(client.close_code().await, 4409);
-    let impatient = Running::with(|config| config.websocket.init_timeout = Duration::from_millis(100));
-    let mut silent = Client::open(&impatient).await;
+    let short_timeout = Running::with(|config| config.websocket.init_timeout = Duration::from_millis(100));
+    let mut silent = Client::open(&short_timeout).await;
     assert_eq!(silent.close_code().await, 4408);
 }
 
@@ -358,7 +357,7 @@ async fn operations_and_connections_are_bounded() {
         assert_eq!(client.status().await, "PENDING");
     }
     client.subscribe("3", &order_status(&running)).await;
-    assert_eq!(client.hear().await["payload"][0]["extensions"]["code"], "TOO_MANY_OPERATIONS");
+    assert_eq!(client.receive().await["payload"][0]["extensions"]["code"], "TOO_MANY_OPERATIONS");
     assert_eq!(Client::open_with(&running, &[]).await.err(), Some(503));
 }
 
@@ -380,7 +379,7 @@ async fn one_client_address_cannot_take_all_connections() {
     // A connection's permit is released whether the client drops it or the gateway closes it.
     drop(greedy);
     let mut rude = others.remove(0);
-    rude.say(json!({"type": "nothing"})).await;
+    rude.send(json!({"type": "nothing"})).await;
     assert_eq!(rude.close_code().await, 4400);
     let five_more = async {
         let mut again = Vec::new();
@@ -388,7 +387,7 @@ async fn one_client_address_cannot_take_all_connections() {
             again.extend(from(&format!("198.51.100.{}", again.len())).await);
         }
     };
-    tokio::time::timeout(PATIENCE, five_more).await.expect("permits are released");
+    tokio::time::timeout(TIMEOUT, five_more).await.expect("permits are released");
 }
 
 #[tokio::test]
@@ -404,16 +403,16 @@ async fn an_api_key_opens_a_connection_until_it_is_revoked() {
     let running = Running::with(|config| config.keys = crate::support::keys().with_revocations(revocations.clone()));
     let mut client = Client::ready(&running, crate::api_keys::KEY).await;
     client.subscribe("1", "{ apiKeys { edges { node { id } } } }").await;
-    assert_eq!(client.hear().await["payload"], json!({"data": {"apiKeys": {"edges": []}}}));
+    assert_eq!(client.receive().await["payload"], json!({"data": {"apiKeys": {"edges": []}}}));
     running.api_keys.revoke(&revocations);
     assert_eq!(client.close_code().await, 4403);
 
     let init = json!({"type": "connection_init", "payload": {"authorization": "Bearer prost_sk_other"}});
     let mut refused = Client::open(&running).await;
-    refused.say(init.clone()).await;
+    refused.send(init.clone()).await;
     assert_eq!(refused.close_code().await, 4403);
     *running.api_keys.failure.lock().unwrap() = Some(service::Error::unavailable("users is down"));
     let mut postponed = Client::open(&running).await;
-    postponed.say(init).await;
+    postponed.send(init).await;
     assert_eq!(postponed.close_code().await, 1013);
 }

@@ -502,11 +502,11 @@ mod tests {
     #[test]
     fn the_compensation_retry_delay_grows_with_each_attempt() {
         let config = OrdersConfig::default();
-        let patience = |asked| {
+        let retry_delay = |asked| {
             deadline(&State::Undoing(Ending::Failure, Undoing { owed: vec![Undo::Reopen], asked }), &config).unwrap()
         };
-        assert!(patience(1) < patience(2) && patience(2) < patience(3));
-        assert_eq!(patience(10), config.undo_patience_max);
+        assert!(retry_delay(1) < retry_delay(2) && retry_delay(2) < retry_delay(3));
+        assert_eq!(retry_delay(10), config.undo_patience_max);
     }
 
     #[test]

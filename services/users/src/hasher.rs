@@ -199,8 +199,8 @@ mod tests {
     async fn only_a_lower_cost_hash_is_outdated() {
         let hasher = hasher(UsersConfig::default());
         let hash = hasher.hash(None, Secret::new("correct horse")).await.unwrap();
-        let dearer = Hasher::start(&UsersConfig { bcrypt_cost: 5, ..UsersConfig::default() });
-        assert!(!hasher.is_outdated(&hash) && dearer.is_outdated(&hash));
+        let higher_cost = Hasher::start(&UsersConfig { bcrypt_cost: 5, ..UsersConfig::default() });
+        assert!(!hasher.is_outdated(&hash) && higher_cost.is_outdated(&hash));
     }
 
     fn at(number: u8) -> Option<IpAddr> {

@@ -63,7 +63,7 @@ fn of(report: ReportName, tally: &Tally) -> Vec<(&str, i64, i64, String)> {
 }
 
 /// One possible event history of an order.
-fn life() -> Vec<OrderChange> {
+fn order_history() -> Vec<OrderChange> {
     vec![
         OrderChange::CheckoutStarted(at(0)),
         OrderChange::StockReserved(at(1)),
@@ -86,7 +86,7 @@ fn life() -> Vec<OrderChange> {
     ]
 }
 
-fn cart_life() -> Vec<CartChange> {
+fn cart_history() -> Vec<CartChange> {
     let filled = |version, minute, minor| CartChange::Filled {
         version,
         addition: Addition { at: at(minute), value: eur(minor) },
@@ -104,9 +104,9 @@ fn cart_life() -> Vec<CartChange> {
 }
 
 /// A subset of these changes, shuffled and with duplicates.
-fn told<C: Clone + std::fmt::Debug + 'static>(life: Vec<C>) -> impl Strategy<Value = (Vec<C>, Vec<C>)> {
-    let length = life.len();
-    subsequence(life, 0..=length).prop_flat_map(|some| {
+fn deliveries<C: Clone + std::fmt::Debug + 'static>(history: Vec<C>) -> impl Strategy<Value = (Vec<C>, Vec<C>)> {
+    let length = history.len();
+    subsequence(history, 0..=length).prop_flat_map(|some| {
         let again = proptest::collection::vec(any::<Index>(), 0..4);
         (Just(some.clone()), again).prop_flat_map(move |(some, again)| {
             let mut all = some.clone();
@@ -133,7 +133,7 @@ fn table<F: Facts>(changes: Vec<F::Change>, sizes: &[usize]) -> Tally {
 proptest! {
     #[test]
     fn order_figures_do_not_depend_on_event_order_or_duplicates(
-        (straight, shuffled) in told(life()), sizes in proptest::collection::vec(1_usize..4, 0..8)
+        (straight, shuffled) in deliveries(order_history()), sizes in proptest::collection::vec(1_usize..4, 0..8)
     ) {
         let (straight, shuffled) = (table::<OrderFacts>(straight, &[]), table::<OrderFacts>(shuffled, &sizes));
         prop_assert_eq!(rows(&straight), rows(&shuffled));
@@ -141,7 +141,7 @@ proptest! {
 
     #[test]
     fn cart_figures_do_not_depend_on_event_order_or_duplicates(
-        (straight, shuffled) in told(cart_life()), sizes in proptest::collection::vec(1_usize..4, 0..8)
+        (straight, shuffled) in deliveries(cart_history()), sizes in proptest::collection::vec(1_usize..4, 0..8)
     ) {
         let (straight, shuffled) = (table::<CartFacts>(straight, &[]), table::<CartFacts>(shuffled, &sizes));
         prop_assert_eq!(rows(&straight), rows(&shuffled));
@@ -150,7 +150,7 @@ proptest! {
 
 #[test]
 fn a_confirmed_order_is_a_sale() {
-    let tally = known::<OrderFacts>(life().into_iter().take(4)).figures(Tz::UTC);
+    let tally = known::<OrderFacts>(order_history().into_iter().take(4)).figures(Tz::UTC);
     assert_eq!(of(ReportName::SalesPerDay, &tally), [(GROSS, 1, 0, "20".to_owned())]);
     let product = uuid::Uuid::nil().to_string();
     assert_eq!(of(ReportName::TopProducts, &tally), [(product.as_str(), 1, 2, "20".to_owned())]);
@@ -227,7 +227,7 @@ fn a_failed_order_is_reported_with_its_reason() {
 #[test]
 fn a_cart_counts_as_abandoned_until_it_is_cleared_or_checked_out() {
     let left = |count: usize| {
-        let tally = known::<CartFacts>(cart_life().into_iter().take(count)).figures(Tz::UTC);
+        let tally = known::<CartFacts>(cart_history().into_iter().take(count)).figures(Tz::UTC);
         of(ReportName::AbandonedCarts, &tally).first().map(|row| row.3.clone())
     };
     let left: Vec<_> = (0..=8).map(left).collect();

@@ -155,10 +155,10 @@ async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
         }
     };
     for calls in [1, 2] {
-        let mut told = 0;
+        let mut reported = 0;
         let stop = |_| {
-            told += 1;
-            if told == calls { Next::Stop } else { Next::Go }
+            reported += 1;
+            if reported == calls { Next::Stop } else { Next::Go }
         };
         assert_eq!(world.analytics.rebuild("shell:test".into(), stop).await.unwrap(), Rebuilt::GivenUp);
         assert_eq!(world.reports().await, before);
@@ -172,8 +172,8 @@ async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
     assert_eq!(rebuild(&world).await, drafts.len());
     assert_eq!(world.reports().await, expected(product));
     nothing_else_is_left().await;
-    let acts = "SELECT count(*) FROM operator_acts WHERE action = 'reports.rebuild' AND actor = 'shell:test'";
-    assert_eq!(owner.query_one(acts, &[]).await.unwrap().get::<_, i64>(0), 3);
+    let audit_entries = "SELECT count(*) FROM operator_acts WHERE action = 'reports.rebuild' AND actor = 'shell:test'";
+    assert_eq!(owner.query_one(audit_entries, &[]).await.unwrap().get::<_, i64>(0), 3);
     world.stop().await;
 }
 
@@ -182,7 +182,7 @@ async fn a_stopped_rebuild_keeps_the_current_reports_and_leaves_no_rows() {
 async fn the_number_of_events_to_rebuild_from_is_estimated() {
     let world = World::new().await;
     let owner = world.db.owner().await;
-    for (statistics, told) in [(-1, 0), (90_000_000, 90_000_000)] {
+    for (statistics, reported) in [(-1, 0), (90_000_000, 90_000_000)] {
         let sql = format!("UPDATE pg_class SET reltuples = {statistics} WHERE oid = 'events_archive'::regclass");
         owner.batch_execute(&sql).await.unwrap();
         let mut events = None;
@@ -191,7 +191,7 @@ async fn the_number_of_events_to_rebuild_from_is_estimated() {
             Next::Stop
         };
         assert_eq!(world.analytics.rebuild("shell:test".into(), stop).await.unwrap(), Rebuilt::GivenUp);
-        assert_eq!(events, Some(told));
+        assert_eq!(events, Some(reported));
     }
 }
 
@@ -205,8 +205,8 @@ async fn a_rebuild_can_start_while_an_aborted_one_is_being_cleaned_up() {
     let given_up = "INSERT INTO facts (generation, id, state) SELECT shown + 1, id, state FROM facts, generations;
         INSERT INTO reports (generation, name, day, dimension, currency, label, count, quantity, amount)
             SELECT shown + 1, name, day, dimension, currency, label, count, quantity, amount FROM reports, generations";
-    let held = "BEGIN; SELECT FROM facts, generations WHERE generation > shown FOR UPDATE OF facts";
-    for sql in [given_up, held] {
+    let lock = "BEGIN; SELECT FROM facts, generations WHERE generation > shown FOR UPDATE OF facts";
+    for sql in [given_up, lock] {
         owner.batch_execute(sql).await.unwrap();
     }
     let is = async |sql: &str| {
@@ -285,7 +285,7 @@ async fn an_unreadable_event_is_dead_lettered_alone() {
     world.publish(&drafts).await;
     world.start();
     world.idle().await;
-    assert_eq!(world.dead().await, 2);
+    assert_eq!(world.dead_letters().await, 2);
     assert_eq!(world.reports().await, expected(product));
     world.stop().await;
 }

@@ -98,7 +98,7 @@ impl World {
         .await;
     }
 
-    pub async fn dead(&self) -> i64 {
+    pub async fn dead_letters(&self) -> i64 {
         let depths = self.transport.depths().await.unwrap();
         depths.iter().filter(|depth| depth.service == analytics::SERVICE).map(|depth| depth.dead).sum()
     }

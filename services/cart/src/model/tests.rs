@@ -263,17 +263,17 @@ fn only_its_own_order_can_change_a_cart_in_checkout() {
     for status in CartStatus::ALL {
         for order_id in [Some(current), Some(earlier), None] {
             let cart = CartState { cart_id: CartId::new(), status, order_id, version: 4 };
-            let acts = status == CartStatus::CheckingOut && order_id == Some(current);
+            let applies = status == CartStatus::CheckingOut && order_id == Some(current);
 
             let mut confirmed = cart.clone();
-            assert_eq!(confirmed.confirm(current), acts);
+            assert_eq!(confirmed.confirm(current), applies);
             let ordered = CartState { status: CartStatus::Ordered, version: 5, ..cart.clone() };
-            assert_eq!(confirmed, if acts { ordered } else { cart.clone() });
+            assert_eq!(confirmed, if applies { ordered } else { cart.clone() });
 
             let mut reopened = cart.clone();
-            assert_eq!(reopened.reopen(current), acts);
+            assert_eq!(reopened.reopen(current), applies);
             let active = CartState { status: CartStatus::Active, order_id: None, version: 5, ..cart.clone() };
-            assert_eq!(reopened, if acts { active } else { cart });
+            assert_eq!(reopened, if applies { active } else { cart });
         }
     }
 }

@@ -22,8 +22,8 @@ async fn a_checkout_fixes_the_order_and_freezes_the_cart() {
     assert_eq!(begun.lines[0].sku, Some(format!("SKU-{product}")));
     assert_eq!(begun.shipping_address.country_code, "GB");
     assert_ne!(begun.correlation_id, ada.correlation_id, "a saga has its own id");
-    let (envelope, told): (_, CartCheckoutInitiated) = shop.latest().await;
-    assert_eq!(told, begun);
+    let (envelope, event): (_, CartCheckoutInitiated) = shop.latest().await;
+    assert_eq!(event, begun);
     assert_eq!((envelope.correlation_id, envelope.aggregate_version), (begun.correlation_id, 2));
 
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::CheckingOut);
@@ -46,8 +46,8 @@ async fn twenty_parallel_checkouts_create_one_order() {
         let caller = if number % 2 == 0 { &ada } else { &keyed };
         shop.carts.checkout(caller, cart.id, checkout())
     });
-    let answers = join_all(tries).await;
-    let orders: HashSet<_> = answers.into_iter().map(|answer| answer.expect("answered").order_id).collect();
+    let results = join_all(tries).await;
+    let orders: HashSet<_> = results.into_iter().map(|response| response.expect("a response").order_id).collect();
     assert_eq!(orders.len(), 1);
     assert_eq!(shop.recorded("CartCheckoutInitiated").await, 1);
     assert_eq!(shop.number("SELECT count(*) FROM saga_states WHERE status = 'started'").await, 1);
@@ -63,7 +63,7 @@ async fn concurrent_shoppers_each_get_their_own_result() {
         shoppers.push((shop.cart_with(&shopper, product, quantity).await, shopper));
     }
     let empty = shop.carts.create(&eve).await.expect("created");
-    let (refused, answers) = tokio::join!(
+    let (refused, results) = tokio::join!(
         join_all([
             shop.carts.checkout(&eve, empty.id, checkout()),
             shop.carts.checkout(&eve, shoppers[0].0.id, checkout())
@@ -72,8 +72,8 @@ async fn concurrent_shoppers_each_get_their_own_result() {
     );
     let refused: Vec<String> = refused.into_iter().map(refusal).collect();
     assert_eq!(refused, ["cart_empty", "cart_not_found"]);
-    for ((cart, shopper), answer) in shoppers.iter().zip(answers) {
-        let begun = answer.expect("begun");
+    for ((cart, shopper), response) in shoppers.iter().zip(results) {
+        let begun = response.expect("begun");
         assert_eq!((begun.cart_id, Some(begun.user_id), begun.total), (cart.id, shopper.user_id(), cart.total));
         assert_eq!(shop.carts.checkout(shopper, cart.id, checkout()).await.expect("the same"), begun);
     }
@@ -85,21 +85,21 @@ async fn concurrent_shoppers_each_get_their_own_result() {
 async fn a_locked_cart_does_not_block_other_checkouts() {
     let shop = Shop::open().await;
     let (ada, bob, product) = (shop.shopper(), shop.shopper(), shop.product("1.00").await);
-    let (held, free) = (shop.cart_with(&ada, product, 1).await, shop.cart_with(&bob, product, 1).await);
+    let (locked, free) = (shop.cart_with(&ada, product, 1).await, shop.cart_with(&bob, product, 1).await);
     let (taken, is_taken) = oneshot::channel();
     let (release, is_released) = oneshot::channel::<()>();
-    let id = held.id;
-    let holder = shop.database.write(move |tx| {
+    let id = locked.id;
+    let locker = shop.database.write(move |tx| {
         Box::pin(async move {
             tx.query("SELECT FROM carts WHERE id = $1 FOR UPDATE", &[&id]).await?;
             taken.send(()).expect("awaited");
-            is_released.await.expect("told");
+            is_released.await.expect("published");
             Ok::<(), database::Error>(())
         })
     });
     let shoppers = async {
         is_taken.await.expect("taken");
-        let waiting = shop.carts.checkout(&ada, held.id, checkout());
+        let waiting = shop.carts.checkout(&ada, locked.id, checkout());
         let passing = async {
             let begun = shop.carts.checkout(&bob, free.id, checkout()).await;
             release.send(()).expect("the lock is still held");
@@ -108,9 +108,9 @@ async fn a_locked_cart_does_not_block_other_checkouts() {
         // The first request is the one that is blocked.
         tokio::join!(biased; waiting, passing)
     };
-    let (kept, (waited, passed)) = tokio::join!(holder, shoppers);
+    let (kept, (waited, passed)) = tokio::join!(locker, shoppers);
     kept.expect("committed");
-    assert_eq!((waited.expect("begun").cart_id, passed.expect("begun").cart_id), (held.id, free.id));
+    assert_eq!((waited.expect("begun").cart_id, passed.expect("begun").cart_id), (locked.id, free.id));
 }
 
 #[tokio::test]
@@ -160,7 +160,7 @@ async fn the_shopper_may_expect_the_old_or_the_lowered_total() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("12.50").await);
     let (one, other) = (shop.cart_with(&ada, product, 2).await, shop.cart_with(&ada, product, 2).await);
-    shop.tell(&created(product, "10.00"), 2).await;
+    shop.deliver_event(&created(product, "10.00"), 2).await;
     let order = async |cart_id, total| {
         shop.carts.checkout(&ada, cart_id, CheckoutCart { expected_total: Some(eur(total)), ..checkout() }).await
     };
@@ -175,14 +175,14 @@ async fn the_shopper_may_expect_the_old_or_the_lowered_total() {
 #[tokio::test]
 async fn checkout_assigns_an_anonymous_cart_to_the_buyer() {
     let shop = Shop::open().await;
-    let (ada, bob, nobody, product) = (shop.shopper(), shop.shopper(), shop.nobody(), shop.product("1.00").await);
-    let cart = shop.cart_with(&nobody, product, 1).await;
-    let refused = shop.carts.checkout(&nobody, cart.id, checkout()).await.expect_err("needs a login");
+    let (ada, bob, anonymous, product) = (shop.shopper(), shop.shopper(), shop.anonymous(), shop.product("1.00").await);
+    let cart = shop.cart_with(&anonymous, product, 1).await;
+    let refused = shop.carts.checkout(&anonymous, cart.id, checkout()).await.expect_err("needs a login");
     assert_eq!(refused.status.as_u16(), 401);
     shop.carts.checkout(&ada, cart.id, checkout()).await.expect("begun");
     assert_eq!(shop.get(&ada, cart.id).await.user_id, ada.user_id());
     assert_eq!(refusal(shop.carts.checkout(&bob, cart.id, checkout()).await), "cart_not_found");
-    assert_eq!(refusal(shop.carts.get(&nobody, cart.id).await), "cart_not_found");
+    assert_eq!(refusal(shop.carts.get(&anonymous, cart.id).await), "cart_not_found");
 }
 
 #[tokio::test]

@@ -82,13 +82,13 @@ async fn a_confirmed_order_makes_the_cart_ordered() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
-    shop.tell(&confirmed(&begun), 3).await;
+    shop.deliver_event(&confirmed(&begun), 3).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Ordered);
     assert_eq!(shop.number("SELECT count(*) FROM saga_states WHERE status = 'completed'").await, 1);
     assert_eq!(refusal(shop.carts.checkout(&ada, cart.id, checkout()).await), "cart_already_ordered");
 
     // A cancelled order leaves the cart ordered but still gets a reply.
-    shop.tell(&reopen(&begun), 9).await;
+    shop.deliver_event(&reopen(&begun), 9).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Ordered);
     assert_eq!(shop.recorded("CartReopened").await, 1);
 }
@@ -99,14 +99,14 @@ async fn a_rejected_order_reopens_the_cart() {
     let ada = shop.shopper();
     let (cart, first) = begun(&shop, &ada).await;
     let request = Draft::new(&reopen(&first), 4, first.correlation_id, "orders");
-    shop.tell_all(vec![request.clone()]).await;
+    shop.deliver_events(vec![request.clone()]).await;
 
     let back = shop.get(&ada, cart.id).await;
     assert_eq!((back.status, back.items.len(), back.total), (CartStatus::Active, 1, eur("20.00")));
-    let (answer, told): (_, CartReopened) = shop.latest().await;
-    assert_eq!(told, CartReopened { cart_id: cart.id, order_id: first.order_id });
-    assert_eq!((answer.correlation_id, answer.causation_id), (first.correlation_id, Some(request.envelope.event_id)));
-    assert_eq!(answer.aggregate_version, 3);
+    let (reply, event): (_, CartReopened) = shop.latest().await;
+    assert_eq!(event, CartReopened { cart_id: cart.id, order_id: first.order_id });
+    assert_eq!((reply.correlation_id, reply.causation_id), (first.correlation_id, Some(request.envelope.event_id)));
+    assert_eq!(reply.aggregate_version, 3);
     let logged =
         "SELECT count(*) FROM saga_states WHERE status = 'compensated' AND jsonb_array_length(compensation_log) = 1";
     assert_eq!(shop.number(logged).await, 1);
@@ -115,11 +115,11 @@ async fn a_rejected_order_reopens_the_cart() {
     assert_ne!(second.order_id, first.order_id);
     assert_ne!(second.correlation_id, first.correlation_id);
     // The orders service retries for the first order: it gets a reply, and the second checkout is untouched.
-    shop.tell(&reopen(&first), 5).await;
-    shop.tell(&confirmed(&first), 6).await;
+    shop.deliver_event(&reopen(&first), 5).await;
+    shop.deliver_event(&confirmed(&first), 6).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::CheckingOut);
     assert_eq!(shop.recorded("CartReopened").await, 2);
-    shop.tell(&confirmed(&second), 3).await;
+    shop.deliver_event(&confirmed(&second), 3).await;
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Ordered);
 }
 
@@ -128,12 +128,12 @@ async fn a_reopen_request_for_a_deleted_cart_gets_a_reply() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, first) = begun(&shop, &ada).await;
-    shop.tell(&reopen(&first), 4).await;
+    shop.deliver_event(&reopen(&first), 4).await;
     shop.carts.delete(&ada, cart.id).await.expect("deleted");
-    shop.tell(&reopen(&first), 5).await;
+    shop.deliver_event(&reopen(&first), 5).await;
     assert_eq!(shop.recorded("CartReopened").await, 2);
     let unknown = ReopenRequested { order_id: OrderId::new(), ..reopen(&first) };
-    shop.tell(&unknown, 1).await;
+    shop.deliver_event(&unknown, 1).await;
     assert_eq!(shop.recorded("CartReopened").await, 3);
     assert_eq!(shop.number("SELECT count(*) FROM saga_states WHERE cart_id IS NULL").await, 1);
 }
@@ -144,11 +144,11 @@ async fn the_price_stays_until_an_order_is_refused() {
     let ada = shop.shopper();
     let product = shop.product("10.00").await;
     let cart = shop.cart_with(&ada, product, 2).await;
-    shop.tell(&repriced(product, "11.00"), 2).await;
+    shop.deliver_event(&repriced(product, "11.00"), 2).await;
     assert_eq!(shop.get(&ada, cart.id).await.total, eur("20.00"));
     let begun = shop.carts.checkout(&ada, cart.id, checkout()).await.expect("begun");
     assert_eq!(begun.lines[0].unit_price, eur("10.00"));
-    shop.tell(&reopen(&begun), 4).await;
+    shop.deliver_event(&reopen(&begun), 4).await;
     let back = shop.get(&ada, cart.id).await;
     assert_eq!((back.items[0].unit_price, back.total), (eur("11.00"), eur("22.00")));
 }
@@ -158,8 +158,8 @@ async fn a_price_event_that_arrives_after_the_rejection_it_caused_updates_the_ca
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
-    shop.tell(&reopen(&begun), 4).await;
-    shop.tell(&repriced(begun.lines[0].product_id, "12.00"), 2).await;
+    shop.deliver_event(&reopen(&begun), 4).await;
+    shop.deliver_event(&repriced(begun.lines[0].product_id, "12.00"), 2).await;
     let back = shop.get(&ada, cart.id).await;
     assert_eq!((back.items[0].unit_price, back.total), (eur("12.00"), eur("24.00")));
 }
@@ -169,18 +169,18 @@ async fn a_line_takes_the_current_price_on_request_once_per_key() {
     let shop = Shop::open().await;
     let (http, ada, product) = (shop.over_http().await, shop.shopper(), shop.product("2.00").await);
     let line = shop.cart_with(&ada, product, 999).await.items[0].id;
-    shop.tell(&repriced(product, "3.00"), 2).await;
+    shop.deliver_event(&repriced(product, "3.00"), 2).await;
     assert_eq!(http.update_item(&ada, line, set(998)).await.expect("changed").items[0].unit_price, eur("2.00"));
 
     let accept = UpdateItem { take_present_price: true, ..set(999) };
     let keyed = with_key(&ada, "accept-1");
     let accepted = http.update_item(&keyed, line, accept.clone()).await.expect("accepted");
     assert_eq!((accepted.items[0].unit_price, accepted.item_count), (eur("3.00"), 999));
-    shop.tell(&repriced(product, "4.00"), 3).await;
+    shop.deliver_event(&repriced(product, "4.00"), 3).await;
     assert_eq!(http.update_item(&keyed, line, accept.clone()).await.expect("replayed"), accepted);
     assert_eq!(shop.get(&ada, accepted.id).await, accepted, "the repetition took no newer price");
 
-    shop.tell(&ProductUpdated { deleted: true, ..repriced(product, "4.00") }, 4).await;
+    shop.deliver_event(&ProductUpdated { deleted: true, ..repriced(product, "4.00") }, 4).await;
     assert_eq!(refusal(http.update_item(&ada, line, accept).await), "product_not_found");
 }
 
@@ -200,13 +200,13 @@ async fn a_late_price_event_applies_only_if_it_predates_the_reopening() {
         [(120, -1, "24.00"), (590, -30, "24.00"), (610, -30, "20.00"), (300, 61, "20.00")]
     {
         let (cart, begun) = begun(&shop, &ada).await;
-        shop.tell(&reopen(&begun), 4).await;
+        shop.deliver_event(&reopen(&begun), 4).await;
         let long_ago = "UPDATE cart.carts SET reopened_at = now() - $2 * interval '1 second',
             updated_at = now() - $2 * interval '1 second' WHERE id = $1";
         owner.execute(long_ago, &[&cart.id, &f64::from(reopened_s_ago)]).await.expect("aged");
         let back = shop.get(&ada, cart.id).await;
         let product = begun.lines[0].product_id;
-        shop.tell_all(vec![repriced_after(&back, changed_s_later, product, "12.00", 2)]).await;
+        shop.deliver_events(vec![repriced_after(&back, changed_s_later, product, "12.00", 2)]).await;
         assert_eq!(
             shop.get(&ada, cart.id).await.total,
             eur(total),
@@ -220,7 +220,7 @@ async fn a_late_price_event_applies_only_if_it_predates_the_reopening() {
 async fn is_waiting(owner: &tokio_postgres::Client) -> bool {
     let sql = "SELECT EXISTS (SELECT 1 FROM pg_stat_activity
         WHERE datname = current_database() AND wait_event_type = 'Lock')";
-    owner.query_one(sql, &[]).await.expect("asked").get(0)
+    owner.query_one(sql, &[]).await.expect("requested").get(0)
 }
 
 #[tokio::test]
@@ -228,17 +228,17 @@ async fn a_price_written_while_the_cart_reopens_is_not_lost() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
-    let (mut owner, onlooker) = (shop.testbed.owner().await, shop.testbed.owner().await);
+    let (mut owner, observer) = (shop.testbed.owner().await, shop.testbed.owner().await);
     // Another process has written the price and looked for reopened carts, but has not committed yet.
     let writing = owner.transaction().await.expect("begun");
     let put = "UPDATE cart.products SET price = 12, version = 2 WHERE product_id = $1";
     writing.execute(put, &[&begun.lines[0].product_id]).await.expect("written");
     let request = reopen(&begun);
-    let reopening = shop.tell(&request, 4);
+    let reopening = shop.deliver_event(&request, 4);
     let committing = async {
         testkit::eventually(SOON, || async {
             let came_back = shop.get(&ada, cart.id).await.status == CartStatus::Active;
-            if came_back || is_waiting(&onlooker).await {
+            if came_back || is_waiting(&observer).await {
                 Ok(())
             } else {
                 Err("the cart is neither blocked nor reopened".to_owned())
@@ -257,15 +257,15 @@ async fn deleting_a_cart_takes_locks_in_the_same_order_as_its_event_handler() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (cart, begun) = begun(&shop, &ada).await;
-    shop.tell(&reopen(&begun), 4).await;
-    let (mut owner, onlooker) = (shop.testbed.owner().await, shop.testbed.owner().await);
+    shop.deliver_event(&reopen(&begun), 4).await;
+    let (mut owner, observer) = (shop.testbed.owner().await, shop.testbed.owner().await);
     // An event for its checkout is being applied: the checkout is locked, and the cart is next.
     let applying = owner.transaction().await.expect("begun");
     let lock = "SELECT 1 FROM cart.saga_states WHERE order_id = $1 FOR NO KEY UPDATE";
     applying.execute(lock, &[&begun.order_id]).await.expect("locked");
     let committing = async {
         testkit::eventually(SOON, || async {
-            if is_waiting(&onlooker).await { Ok(()) } else { Err("the deletion is not blocked".to_owned()) }
+            if is_waiting(&observer).await { Ok(()) } else { Err("the deletion is not blocked".to_owned()) }
         })
         .await;
         let lock = "SELECT 1 FROM cart.carts WHERE id = $1 FOR NO KEY UPDATE NOWAIT";
@@ -284,14 +284,14 @@ async fn stock_reservations_are_mirrored_in_any_event_order() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let (_, first) = begun(&shop, &ada).await;
-    let hold = ReservationId::new();
-    shop.tell(&reserved(&first, hold), 1).await;
+    let reservation = ReservationId::new();
+    shop.deliver_event(&reserved(&first, reservation), 1).await;
     assert_eq!(locks(&shop).await, [("held".to_owned(), 2)]);
-    shop.tell(&confirmed(&first), 3).await;
+    shop.deliver_event(&confirmed(&first), 3).await;
     assert_eq!(locks(&shop).await, [("committed".to_owned(), 2)]);
-    shop.tell(&released(&first, hold), 2).await;
+    shop.deliver_event(&released(&first, reservation), 2).await;
     assert_eq!(locks(&shop).await, [("released".to_owned(), 2)]);
-    shop.tell(&reserved(&first, hold), 1).await;
+    shop.deliver_event(&reserved(&first, reservation), 1).await;
     assert_eq!(
         locks(&shop).await,
         [("released".to_owned(), 2)],
@@ -299,11 +299,11 @@ async fn stock_reservations_are_mirrored_in_any_event_order() {
     );
 
     let (_, second) = begun(&shop, &ada).await;
-    shop.tell(&confirmed(&second), 3).await;
-    shop.tell(&reserved(&second, ReservationId::new()), 1).await;
+    shop.deliver_event(&confirmed(&second), 3).await;
+    shop.deliver_event(&reserved(&second, ReservationId::new()), 1).await;
     assert_eq!(locks(&shop).await[1].0, "committed", "a late reservation event does not override the sale");
     let nothing = StockReleased { order_id: second.order_id, reservation_id: None, lines: vec![] };
-    shop.tell(&nothing, 2).await;
+    shop.deliver_event(&nothing, 2).await;
     assert_eq!(locks(&shop).await.len(), 2);
 }
 
@@ -324,7 +324,7 @@ async fn one_batch_may_contain_events_of_many_orders() {
             _ => Draft::new(&reopen(&begun), 4, correlation, "orders"),
         });
     }
-    shop.tell_all(drafts).await;
+    shop.deliver_events(drafts).await;
     for (cart_id, is_ordered) in carts {
         let expected = if is_ordered { CartStatus::Ordered } else { CartStatus::Active };
         assert_eq!(shop.get(&ada, cart_id).await.status, expected);

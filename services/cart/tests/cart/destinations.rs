@@ -24,7 +24,7 @@ fn to(country: &str) -> CheckoutCart {
 }
 
 /// Sets up two zones: Germany with tax included, and the rest of the world with a different tax added.
-async fn sending() -> (Shop, Caller) {
+async fn shop_with_zones() -> (Shop, Caller) {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
     for (region, rate) in [(GERMANY, rate("4.90", "19", true)), (Region::Elsewhere, rate("15.00", "8.875", false))] {
@@ -39,13 +39,13 @@ async fn cart_of(shop: &Shop, caller: &Caller, price: &str) -> Cart {
 }
 
 fn amounts(begun: &CartCheckoutInitiated) -> [String; 4] {
-    let Charges { shipping_total, tax_total, included_tax } = begun.charges.expect("told");
+    let Charges { shipping_total, tax_total, included_tax } = begun.charges.expect("published");
     [shipping_total, tax_total, included_tax, begun.total].map(Money::amount)
 }
 
 #[tokio::test]
 async fn a_checkout_costs_what_was_quoted_for_its_country() {
-    let (shop, _) = sending().await;
+    let (shop, _) = shop_with_zones().await;
     let (http, ada) = (shop.over_http().await, shop.shopper());
     for (country, price, expected) in [
         ("de", "14.14", ["4.90", "0.00", "3.04", "19.04"]),
@@ -60,8 +60,8 @@ async fn a_checkout_costs_what_was_quoted_for_its_country() {
         let order = CheckoutCart { expected_total: Some(quote.total), ..to(country) };
         let begun = http.checkout(&ada, cart.id, order).await.expect("begun");
         assert_eq!((amounts(&begun), begun.charges), (expected.map(str::to_owned), Some(quote.charges)), "{country}");
-        let (_, told): (_, CartCheckoutInitiated) = shop.latest().await;
-        assert_eq!(told, begun);
+        let (_, event): (_, CartCheckoutInitiated) = shop.latest().await;
+        assert_eq!(event, begun);
         assert_eq!(shop.get(&ada, cart.id).await.total, eur(price), "the cart's own total is the sum of its lines");
     }
 }
@@ -79,7 +79,7 @@ async fn a_shop_without_zones_ships_everywhere_for_free() {
 
 #[tokio::test]
 async fn checkout_is_rejected_for_a_country_without_a_zone() {
-    let (shop, admin) = sending().await;
+    let (shop, admin) = shop_with_zones().await;
     let ada = shop.shopper();
     shop.carts.remove_destination(&admin, Region::Elsewhere, Currency::EUR).await.expect("removed");
     let cart = cart_of(&shop, &ada, "9.00").await;
@@ -88,7 +88,8 @@ async fn checkout_is_rejected_for_a_country_without_a_zone() {
     assert!(refused.message.contains("AT"), "{}", refused.message);
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Active);
     assert_eq!(
-        shop.carts.quotes(&ada, &SendTo::country(Region::Country(*b"AT")), &[cart.id]).await.expect("asked")[0].quote,
+        shop.carts.quotes(&ada, &SendTo::country(Region::Country(*b"AT")), &[cart.id]).await.expect("requested")[0]
+            .quote,
         None
     );
 
@@ -101,7 +102,7 @@ async fn checkout_is_rejected_for_a_country_without_a_zone() {
 
 #[tokio::test]
 async fn uk_means_gb_and_unknown_countries_are_refused() {
-    let (shop, admin) = sending().await;
+    let (shop, admin) = shop_with_zones().await;
     let ada = shop.shopper();
     let cart = cart_of(&shop, &ada, "10.00").await;
     let set = shop.carts.set_destination(&admin, Region::UK, rate("2.00", "20", false)).await.expect("set");
@@ -122,7 +123,7 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
 
 #[tokio::test]
 async fn checkout_is_rejected_if_the_rate_changed_since_the_quote() {
-    let (shop, admin) = sending().await;
+    let (shop, admin) = shop_with_zones().await;
     let ada = shop.shopper();
     let (earlier, cart) = (cart_of(&shop, &ada, "10.00").await, cart_of(&shop, &ada, "10.00").await);
     let order = |total| CheckoutCart { expected_total: Some(eur(total)), ..to("DE") };
@@ -136,13 +137,13 @@ async fn checkout_is_rejected_if_the_rate_changed_since_the_quote() {
 
 #[tokio::test]
 async fn concurrent_checkouts_to_two_countries_each_pay_their_own_rate() {
-    let (shop, _) = sending().await;
+    let (shop, _) = shop_with_zones().await;
     for _ in 0..5 {
         let ada = shop.shopper();
         let cart = cart_of(&shop, &ada, "10.00").await;
-        let answers =
+        let results =
             join_all(["US", "DE", "US", "DE"].map(|country| shop.carts.checkout(&ada, cart.id, to(country)))).await;
-        let begun: Vec<_> = answers.into_iter().collect::<Result<_, Error>>().expect("begun");
+        let begun: Vec<_> = results.into_iter().collect::<Result<_, Error>>().expect("begun");
         assert!(begun.iter().all(|other| *other == begun[0]), "one order");
         let total = if begun[0].shipping_address.country_code == "DE" { "14.90" } else { "27.22" };
         assert_eq!(begun[0].total, eur(total));
@@ -151,13 +152,13 @@ async fn concurrent_checkouts_to_two_countries_each_pay_their_own_rate() {
 
 #[tokio::test]
 async fn admins_manage_shipping_zones_and_anyone_can_read_them() {
-    let (shop, admin) = sending().await;
-    let (http, nobody) = (shop.over_http().await, shop.nobody());
+    let (shop, admin) = shop_with_zones().await;
+    let (http, anonymous) = (shop.over_http().await, shop.anonymous());
     let keyed = with_key(&admin, "austria");
     let set = http.set_destination(&keyed, Region::Country(*b"AT"), rate("9.90", "20", true)).await.expect("set");
     let again = http.set_destination(&keyed, Region::Country(*b"AT"), rate("9.90", "20", true)).await;
     assert_eq!(again.expect("the same response"), set);
-    let listed = http.destinations(&nobody).await.expect("public");
+    let listed = http.destinations(&anonymous).await.expect("public");
     let regions: Vec<String> = listed.iter().map(|found| found.country_code.to_string()).collect();
     assert_eq!((regions, &listed[0]), (["AT", "DE", "*"].map(str::to_owned).to_vec(), &set));
 
@@ -172,8 +173,8 @@ async fn admins_manage_shipping_zones_and_anyone_can_read_them() {
     assert_eq!(refusal(http.set_destination(&admin, GERMANY, rate("-1", "0", true)).await), "validation_failed");
 
     let db = shop.database.read().await.expect("connected");
-    let acts = db.query("SELECT action, reason FROM operator_acts ORDER BY id", &[]).await.expect("read");
-    let told: Vec<(String, String)> = acts.iter().map(|act| (act.get("action"), act.get("reason"))).collect();
-    assert_eq!(told[0].1, "DE: 4.90 EUR, free shipping from 50.00 EUR, 19 % tax included");
-    assert_eq!((told.len(), told[3].clone()), (4, ("destination.remove".to_owned(), "*, EUR".to_owned())));
+    let entries = db.query("SELECT action, reason FROM operator_acts ORDER BY id", &[]).await.expect("read");
+    let event: Vec<(String, String)> = entries.iter().map(|entry| (entry.get("action"), entry.get("reason"))).collect();
+    assert_eq!(event[0].1, "DE: 4.90 EUR, free shipping from 50.00 EUR, 19 % tax included");
+    assert_eq!((event.len(), event[3].clone()), (4, ("destination.remove".to_owned(), "*, EUR".to_owned())));
 }

@@ -62,7 +62,7 @@ async fn second_instance(shop: &Shop, categories: Arc<Mutex<Vec<Category>>>) -> 
 }
 
 fn guest(shop: &Shop, email: &str) -> Caller {
-    Caller { claims: Some(Arc::new(Claims::new(UserId::new(), email, "guest", Role::User))), ..shop.nobody() }
+    Caller { claims: Some(Arc::new(Claims::new(UserId::new(), email, "guest", Role::User))), ..shop.anonymous() }
 }
 
 async fn buyer(shop: &Shop, caller: Caller, product: ProductId, code: &str) -> Buyer {
@@ -164,10 +164,10 @@ async fn declined_orders_give_their_uses_back_while_others_take_them() {
             }
         }
     };
-    tokio::join!(shop.tell_all(declines), take);
+    tokio::join!(shop.deliver_events(declines), take);
     assert_eq!(shop.number(USED).await, shop.number(LIVE).await);
     // The orders service repeats its request, with a new event id, until it gets a reply.
-    shop.tell(&declined(&first[0]), 2).await;
+    shop.deliver_event(&declined(&first[0]), 2).await;
     race(&shop, &all[40..], "discount_exhausted").await;
     assert_eq!((shop.number(USED).await, shop.number(LIVE).await), (10, 10));
     assert_eq!(shop.number("SELECT count(*) FROM redemptions WHERE state = 'released'").await, 10);
@@ -181,14 +181,14 @@ async fn usage_and_revenue_follow_order_events_in_any_order_and_outlive_the_cart
     let cancelled = |at: usize| DiscountReleaseRequested { order_id: begun[at].order_id };
     let mut cheaper = confirmed(&begun[0]);
     (cheaper.total, cheaper.discounts[0].amount) = (eur("4.50"), eur("0.50"));
-    shop.tell(&cheaper, 1).await;
-    shop.tell(&confirmed(&begun[1]), 1).await;
+    shop.deliver_event(&cheaper, 1).await;
+    shop.deliver_event(&confirmed(&begun[1]), 1).await;
     let prune = "DELETE FROM cart.saga_states; DELETE FROM cart.carts";
     shop.testbed.owner().await.batch_execute(prune).await.expect("pruned");
-    shop.tell(&cancelled(1), 2).await;
-    shop.tell(&cancelled(2), 2).await;
-    shop.tell(&confirmed(&begun[2]), 1).await;
-    shop.tell(&declined(&begun[3]), 1).await;
+    shop.deliver_event(&cancelled(1), 2).await;
+    shop.deliver_event(&cancelled(2), 2).await;
+    shop.deliver_event(&confirmed(&begun[2]), 1).await;
+    shop.deliver_event(&declined(&begun[3]), 1).await;
 
     let found = reread(&shop, &discount).await;
     assert_eq!((found.usage_count, found.revenue, found.discounted), (2, vec![eur("4.50")], vec![eur("0.50")]));
@@ -211,7 +211,7 @@ async fn guests_with_one_email_address_are_one_customer() {
     let late = guest(&shop, "ines@example.com");
     let cart = shop.cart_with(&late, product, 1).await;
     assert_eq!(refusal(shop.carts.apply_code(&late, cart.id, entered("ONCE")).await), "discount_customer_limit");
-    shop.tell(&declined(&begun[0]), 1).await;
+    shop.deliver_event(&declined(&begun[0]), 1).await;
     shop.carts.apply_code(&late, cart.id, entered("ONCE")).await.expect("the use is released");
 }
 
@@ -241,7 +241,7 @@ async fn a_generated_code_serves_one_order() {
     let used: Vec<_> = first.items.iter().chain(&last.items).filter(|one| one.used).map(|one| &one.code).collect();
     assert_eq!(used, [&codes[0]]);
 
-    shop.tell(&declined(&begun[0]), 1).await;
+    shop.deliver_event(&declined(&begun[0]), 1).await;
     assert_eq!(race(&shop, &all, "discount_exhausted").await.len(), 1);
 }
 
@@ -368,7 +368,7 @@ async fn a_category_includes_its_subcategories_even_later_ones() {
     let (ada, mut cart_ids) = (shop.shopper(), Vec::new());
     for id in [green.id, matcha.id] {
         let product = ProductId::new();
-        shop.tell(&ProductCreated { category_id: Some(id), ..created(product, "10.00") }, 1).await;
+        shop.deliver_event(&ProductCreated { category_id: Some(id), ..created(product, "10.00") }, 1).await;
         cart_ids.push(shop.cart_with(&ada, product, 1).await.id);
     }
     let apply = |at: usize| shop.carts.apply_code(&ada, cart_ids[at], entered("TEA"));
@@ -385,7 +385,7 @@ async fn wrong_codes_are_limited_per_network_across_instances() {
     create(&shop, ten_percent("RIGHT")).await;
     let instances = [Arc::clone(&shop.carts), second_instance(&shop, Arc::default()).await];
     // The addresses are only labels of the callers.
-    let from = |address: &str| Caller { address: address.parse().ok(), ..shop.nobody() };
+    let from = |address: &str| Caller { address: address.parse().ok(), ..shop.anonymous() };
     let (guesser, neighbour, other) = (from("2001:db8::1"), from("2001:db8::2"), from("2001:db8:1::1"));
     let cart_id = shop.cart_with(&guesser, shop.product("10.00").await, 1).await.id;
     for _ in 0..11 {

@@ -14,9 +14,9 @@ use crate::support::{Shop, checkout, created, eur, refusal, set, with_key};
 #[tokio::test]
 async fn adding_without_a_cart_creates_a_new_one_each_time() {
     let shop = Shop::open().await;
-    let (nobody, product) = (shop.nobody(), shop.product("12.99").await);
-    let first = shop.cart_with(&nobody, product, 2).await;
-    let second = shop.cart_with(&nobody, product, 1).await;
+    let (anonymous, product) = (shop.anonymous(), shop.product("12.99").await);
+    let first = shop.cart_with(&anonymous, product, 2).await;
+    let second = shop.cart_with(&anonymous, product, 1).await;
 
     assert_ne!(first.id, second.id);
     assert_eq!((first.status, first.user_id, first.item_count), (CartStatus::Active, None, 2));
@@ -24,10 +24,13 @@ async fn adding_without_a_cart_creates_a_new_one_each_time() {
         (first.total, first.items[0].unit_price, first.items[0].line_total),
         (eur("25.98"), eur("12.99"), eur("25.98"))
     );
-    assert_eq!(shop.get(&nobody, first.id).await, first, "the response matches the stored cart");
-    let (envelope, told): (_, ItemAddedToCart) = shop.latest().await;
+    assert_eq!(shop.get(&anonymous, first.id).await, first, "the response matches the stored cart");
+    let (envelope, event): (_, ItemAddedToCart) = shop.latest().await;
     assert_eq!((envelope.aggregate_id, envelope.aggregate_version), (second.id.uuid(), 1));
-    assert_eq!((told.cart_id, told.product_id, told.quantity, told.unit_price), (second.id, product, 1, eur("12.99")));
+    assert_eq!(
+        (event.cart_id, event.product_id, event.quantity, event.unit_price),
+        (second.id, product, 1, eur("12.99"))
+    );
     assert_eq!(shop.recorded("ItemAddedToCart").await, 2);
 }
 
@@ -53,12 +56,12 @@ async fn the_same_product_adds_up_in_one_line() {
 #[tokio::test]
 async fn parallel_adds_to_one_cart_are_all_counted() {
     let shop = Shop::open().await;
-    let (nobody, product) = (shop.nobody(), shop.product("1.00").await);
-    let cart = shop.cart_with(&nobody, product, 1).await;
+    let (anonymous, product) = (shop.anonymous(), shop.product("1.00").await);
+    let cart = shop.cart_with(&anonymous, product, 1).await;
     let adds = (0..20).map(|_| async {
         shop.carts
             .add_item(
-                &nobody,
+                &anonymous,
                 AddItem { cart_id: Some(cart.id), product_id: product, quantity: 1, metadata: Vec::new() },
             )
             .await
@@ -66,21 +69,22 @@ async fn parallel_adds_to_one_cart_are_all_counted() {
     for result in futures_util::future::join_all(adds).await {
         result.expect("added");
     }
-    let cart = shop.get(&nobody, cart.id).await;
+    let cart = shop.get(&anonymous, cart.id).await;
     assert_eq!((cart.item_count, cart.total, cart.items.len()), (21, eur("21.00"), 1));
 }
 
 #[tokio::test]
 async fn a_cart_is_limited_to_a_hundred_lines_and_one_currency() {
     let shop = Shop::open().await;
-    let nobody = shop.nobody();
-    let cart = shop.carts.create(&nobody).await.expect("created");
+    let anonymous = shop.anonymous();
+    let cart = shop.carts.create(&anonymous).await.expect("created");
     assert_eq!((cart.total, cart.item_count), (eur("0.00"), 0));
     let yen = ProductId::new();
     let price = Money::parse("500", "JPY".parse::<Currency>().expect("known")).expect("an amount");
-    shop.tell(&events::ProductCreated { price, ..created(yen, "1.00") }, 1).await;
+    shop.deliver_event(&events::ProductCreated { price, ..created(yen, "1.00") }, 1).await;
     let add = |product_id| {
-        shop.carts.add_item(&nobody, AddItem { cart_id: Some(cart.id), product_id, quantity: 1, metadata: Vec::new() })
+        shop.carts
+            .add_item(&anonymous, AddItem { cart_id: Some(cart.id), product_id, quantity: 1, metadata: Vec::new() })
     };
     for _ in 0..100 {
         let product = ProductId::new();
@@ -89,7 +93,7 @@ async fn a_cart_is_limited_to_a_hundred_lines_and_one_currency() {
     }
     assert_eq!(refusal(add(shop.product("1.00").await).await), "cart_full");
     assert_eq!(refusal(add(yen).await), "currency_mismatch");
-    let empty = shop.carts.clear(&nobody, cart.id).await.expect("cleared");
+    let empty = shop.carts.clear(&anonymous, cart.id).await.expect("cleared");
     assert!(empty.items.is_empty() && empty.total.is_zero());
     assert_eq!(shop.recorded("CartCleared").await, 1);
     assert_eq!(add(yen).await.expect("an empty cart takes any currency").total, price);
@@ -102,10 +106,11 @@ fn product_elsewhere(id: ProductId, price: &str) -> Product {
 #[tokio::test]
 async fn an_unknown_product_is_fetched_once_and_stock_is_not_checked() {
     let shop = Shop::open().await;
-    let nobody = shop.nobody();
+    let anonymous = shop.anonymous();
     let product = ProductId::new();
     let add = || {
-        shop.carts.add_item(&nobody, AddItem { cart_id: None, product_id: product, quantity: 1, metadata: Vec::new() })
+        shop.carts
+            .add_item(&anonymous, AddItem { cart_id: None, product_id: product, quantity: 1, metadata: Vec::new() })
     };
     assert_eq!(refusal(add().await), "product_not_found");
     shop.catalogue.put(product_elsewhere(product, "8.00"));
@@ -113,13 +118,13 @@ async fn an_unknown_product_is_fetched_once_and_stock_is_not_checked() {
         let cart = add().await.expect("added");
         assert_eq!((cart.total, cart.items[0].name.as_str()), (eur("8.00"), "Evening Tea"));
     }
-    assert_eq!(shop.catalogue.asked.load(Ordering::Relaxed), 2, "fetched once before it existed and once after");
+    assert_eq!(shop.catalogue.calls.load(Ordering::Relaxed), 2, "fetched once before it existed and once after");
 }
 
 #[tokio::test]
 async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_be_added() {
     let shop = Shop::open().await;
-    let (nobody, product) = (shop.nobody(), ProductId::new());
+    let (anonymous, product) = (shop.anonymous(), ProductId::new());
     let update = |price: &str, deleted| ProductUpdated {
         product_id: product,
         sku: "S".to_owned(),
@@ -136,25 +141,25 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
         needs_no_shipping: false,
         stock_change: None,
     };
-    shop.tell(&update("5.00", false), 3).await;
-    shop.tell(&update("4.00", false), 2).await;
-    shop.tell(&created(product, "3.00"), 1).await;
-    assert_eq!(shop.cart_with(&nobody, product, 1).await.total, eur("5.00"));
-    shop.tell(&update("6.00", true), 4).await;
+    shop.deliver_event(&update("5.00", false), 3).await;
+    shop.deliver_event(&update("4.00", false), 2).await;
+    shop.deliver_event(&created(product, "3.00"), 1).await;
+    assert_eq!(shop.cart_with(&anonymous, product, 1).await.total, eur("5.00"));
+    shop.deliver_event(&update("6.00", true), 4).await;
     let add = AddItem { cart_id: None, product_id: product, quantity: 1, metadata: Vec::new() };
-    assert_eq!(refusal(shop.carts.add_item(&nobody, add).await), "product_not_found");
+    assert_eq!(refusal(shop.carts.add_item(&anonymous, add).await), "product_not_found");
 }
 
 #[tokio::test]
 async fn a_stale_cached_price_is_detected() {
     let shop = Shop::open().await;
-    let (nobody, product) = (shop.nobody(), shop.product("5.00").await);
-    shop.cart_with(&nobody, product, 1).await; // now it is cached
+    let (anonymous, product) = (shop.anonymous(), shop.product("5.00").await);
+    shop.cart_with(&anonymous, product, 1).await; // now it is cached
     let owner = shop.testbed.owner().await;
     // As if another process had consumed the event.
     let sql = "UPDATE cart.products SET price = 6, version = version + 1";
     owner.execute(sql, &[]).await.expect("updated");
-    assert_eq!(shop.cart_with(&nobody, product, 1).await.total, eur("6.00"));
+    assert_eq!(shop.cart_with(&anonymous, product, 1).await.total, eur("6.00"));
 }
 
 #[tokio::test]
@@ -184,10 +189,10 @@ async fn lines_can_be_updated_and_removed() {
 #[tokio::test]
 async fn another_users_cart_is_not_found_and_an_anonymous_cart_is_open_to_anyone() {
     let shop = Shop::open().await;
-    let (ada, bob, nobody, product) = (shop.shopper(), shop.shopper(), shop.nobody(), shop.product("2.00").await);
+    let (ada, bob, anonymous, product) = (shop.shopper(), shop.shopper(), shop.anonymous(), shop.product("2.00").await);
     let hers = shop.cart_with(&ada, product, 1).await;
-    let free = shop.cart_with(&nobody, product, 1).await;
-    for stranger in [&bob, &nobody] {
+    let free = shop.cart_with(&anonymous, product, 1).await;
+    for stranger in [&bob, &anonymous] {
         assert_eq!(refusal(shop.carts.get(stranger, hers.id).await), "cart_not_found");
         let add = AddItem { cart_id: Some(hers.id), product_id: product, quantity: 1, metadata: Vec::new() };
         assert_eq!(refusal(shop.carts.add_item(stranger, add).await), "cart_not_found");
@@ -216,22 +221,25 @@ async fn another_users_cart_is_not_found_and_an_anonymous_cart_is_open_to_anyone
 #[tokio::test]
 async fn adopting_an_anonymous_cart_assigns_it_or_merges_it_into_the_latest() {
     let shop = Shop::open().await;
-    let (ada, bob, nobody) = (shop.shopper(), shop.shopper(), shop.nobody());
+    let (ada, bob, anonymous) = (shop.shopper(), shop.shopper(), shop.anonymous());
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
-    let first = shop.cart_with(&nobody, product, 600).await;
-    assert_eq!(shop.carts.adopt(&nobody, first.id).await.expect_err("refused").status.as_u16(), 401);
+    let first = shop.cart_with(&anonymous, product, 600).await;
+    assert_eq!(shop.carts.adopt(&anonymous, first.id).await.expect_err("refused").status.as_u16(), 401);
     let owned = shop.carts.adopt(&ada, first.id).await.expect("adopted");
     assert_eq!((owned.id, owned.user_id), (first.id, ada.user_id()));
     assert_eq!(shop.carts.adopt(&ada, first.id).await.expect("again").id, first.id);
     assert_eq!(refusal(shop.carts.adopt(&bob, first.id).await), "cart_not_found");
 
-    let too_many = shop.cart_with(&nobody, product, 400).await;
+    let too_many = shop.cart_with(&anonymous, product, 400).await;
     assert_eq!(refusal(shop.carts.adopt(&ada, too_many.id).await), "quantity_too_large");
-    assert_eq!((shop.get(&nobody, too_many.id).await.item_count, shop.get(&ada, first.id).await), (400, owned));
+    assert_eq!((shop.get(&anonymous, too_many.id).await.item_count, shop.get(&ada, first.id).await), (400, owned));
 
-    let second = shop.cart_with(&nobody, product, 399).await;
+    let second = shop.cart_with(&anonymous, product, 399).await;
     shop.carts
-        .add_item(&nobody, AddItem { cart_id: Some(second.id), product_id: other, quantity: 2, metadata: Vec::new() })
+        .add_item(
+            &anonymous,
+            AddItem { cart_id: Some(second.id), product_id: other, quantity: 2, metadata: Vec::new() },
+        )
         .await
         .expect("added");
     let key = with_key(&ada, "login-1");
@@ -270,43 +278,43 @@ async fn adopting_an_older_cart_merges_it_into_the_latest() {
 #[tokio::test]
 async fn cart_events_report_the_total_until_the_cart_is_cleared() {
     let shop = Shop::open().await;
-    let (nobody, product, other) = (shop.nobody(), shop.product("2.00").await, shop.product("5.00").await);
-    let cart = shop.cart_with(&nobody, product, 1).await;
+    let (anonymous, product, other) = (shop.anonymous(), shop.product("2.00").await, shop.product("5.00").await);
+    let cart = shop.cart_with(&anonymous, product, 1).await;
     let cart = shop
         .carts
-        .add_item(&nobody, AddItem { cart_id: Some(cart.id), product_id: other, quantity: 1, metadata: Vec::new() })
+        .add_item(&anonymous, AddItem { cart_id: Some(cart.id), product_id: other, quantity: 1, metadata: Vec::new() })
         .await;
     let cart = cart.expect("added");
-    shop.carts.update_item(&nobody, cart.items[1].id, set(3)).await.expect("changed");
-    let (envelope, told): (_, CartChanged) = shop.latest().await;
-    assert_eq!((told.cart_id, told.total, envelope.aggregate_version), (cart.id, eur("17.00"), 3));
-    shop.carts.remove_item(&nobody, cart.items[0].id).await.expect("removed");
-    let (_, told): (_, CartChanged) = shop.latest().await;
-    assert_eq!(told.total, eur("15.00"));
+    shop.carts.update_item(&anonymous, cart.items[1].id, set(3)).await.expect("changed");
+    let (envelope, event): (_, CartChanged) = shop.latest().await;
+    assert_eq!((event.cart_id, event.total, envelope.aggregate_version), (cart.id, eur("17.00"), 3));
+    shop.carts.remove_item(&anonymous, cart.items[0].id).await.expect("removed");
+    let (_, event): (_, CartChanged) = shop.latest().await;
+    assert_eq!(event.total, eur("15.00"));
     assert_eq!(shop.recorded("CartCleared").await, 0, "something is left");
-    shop.carts.remove_item(&nobody, cart.items[1].id).await.expect("removed");
-    let (envelope, told): (_, CartCleared) = shop.latest().await;
-    assert_eq!((told.cart_id, envelope.aggregate_version), (cart.id, 5));
+    shop.carts.remove_item(&anonymous, cart.items[1].id).await.expect("removed");
+    let (envelope, event): (_, CartCleared) = shop.latest().await;
+    assert_eq!((event.cart_id, envelope.aggregate_version), (cart.id, 5));
 }
 
 #[tokio::test]
 async fn merging_publishes_events_for_both_carts() {
     let shop = Shop::open().await;
-    let (ada, nobody, product, other) =
-        (shop.shopper(), shop.nobody(), shop.product("2.00").await, shop.product("5.00").await);
+    let (ada, anonymous, product, other) =
+        (shop.shopper(), shop.anonymous(), shop.product("2.00").await, shop.product("5.00").await);
     let hers = shop.cart_with(&ada, product, 1).await;
-    let free = shop.cart_with(&nobody, product, 3).await;
+    let free = shop.cart_with(&anonymous, product, 3).await;
     shop.carts
-        .add_item(&nobody, AddItem { cart_id: Some(free.id), product_id: other, quantity: 2, metadata: Vec::new() })
+        .add_item(&anonymous, AddItem { cart_id: Some(free.id), product_id: other, quantity: 2, metadata: Vec::new() })
         .await
         .expect("added");
     assert_eq!(shop.carts.adopt(&ada, free.id).await.expect("merged").id, hers.id);
 
-    let (envelope, told): (_, CartCleared) = shop.latest().await;
-    assert_eq!((told.cart_id, envelope.aggregate_version), (free.id, 3));
-    let (envelope, told): (_, ItemAddedToCart) = shop.latest().await;
-    assert_eq!((told.cart_id, told.user_id, envelope.aggregate_version), (hers.id, ada.user_id(), 3));
-    assert_eq!((told.product_id, told.quantity, told.unit_price), (other, 2, eur("5.00")));
+    let (envelope, event): (_, CartCleared) = shop.latest().await;
+    assert_eq!((event.cart_id, envelope.aggregate_version), (free.id, 3));
+    let (envelope, event): (_, ItemAddedToCart) = shop.latest().await;
+    assert_eq!((event.cart_id, event.user_id, envelope.aggregate_version), (hers.id, ada.user_id(), 3));
+    assert_eq!((event.product_id, event.quantity, event.unit_price), (other, 2, eur("5.00")));
     assert_eq!(shop.recorded("ItemAddedToCart").await, 5, "three added directly and two by merging");
 }
 
@@ -332,7 +340,7 @@ async fn every_cart_change_is_idempotent() {
     let (product, other) = (shop.product("2.00").await, shop.product("5.00").await);
     let http = shop.over_http().await;
     // An anonymous caller's idempotency key is scoped to the line or cart, so short keys are honoured.
-    for caller in [shop.shopper(), shop.nobody()] {
+    for caller in [shop.shopper(), shop.anonymous()] {
         let cart = shop.cart_with(&caller, product, 1).await;
         let add = |product_id| AddItem { cart_id: Some(cart.id), product_id, quantity: 1, metadata: Vec::new() };
         let cart = shop.carts.add_item(&caller, add(other)).await.expect("added");

@@ -76,11 +76,11 @@ async fn private_metadata_is_for_staff_and_only_in_the_checkout_event() {
 #[tokio::test]
 async fn merging_carts_loses_no_metadata() {
     let shop = Shop::open().await;
-    let (ada, nobody, admin) = (shop.shopper(), shop.nobody(), shop.someone(Role::Admin));
+    let (ada, anonymous, admin) = (shop.shopper(), shop.anonymous(), shop.someone(Role::Admin));
     let ring = shop.product("90.00").await;
     let own = shop.carts.add_item(&ada, engraved(None, ring, Some("Ada"))).await.expect("added").id;
     shop.carts.update_metadata(&ada, own, public("note", "Hello")).await.expect("set");
-    let given = shop.carts.add_item(&nobody, engraved(None, ring, Some("Eve"))).await.expect("added").id;
+    let given = shop.carts.add_item(&anonymous, engraved(None, ring, Some("Eve"))).await.expect("added").id;
     assert_eq!(refusal(shop.carts.adopt(&ada, given).await), "line_metadata_conflict");
 
     let same = UpdateCartMetadata { product_id: Some(ring), ..public("engraving", "Ada") };
@@ -89,7 +89,7 @@ async fn merging_carts_loses_no_metadata() {
     }
     assert_eq!(refusal(shop.carts.adopt(&ada, given).await), "cart_metadata_conflict");
 
-    shop.carts.update_metadata(&nobody, given, public("note", "Hello")).await.expect("set");
+    shop.carts.update_metadata(&anonymous, given, public("note", "Hello")).await.expect("set");
     shop.carts.adopt(&ada, given).await.expect("merged");
     let merged = shop.get(&ada, own).await;
     assert_eq!(merged.metadata, Metadata::from_iter([("note", "Hello"), ("wrap", "red")]));
@@ -132,7 +132,7 @@ async fn a_reopened_cart_takes_its_metadata_to_the_next_order() {
     let first = shop.carts.checkout(&ada, id, checkout()).await.expect("begun");
     assert_eq!(refusal(shop.carts.update_metadata(&admin, id, private(None, "late")).await), "cart_not_active");
     let failed = ReopenRequested { order_id: first.order_id, user_id: first.user_id, cart_id: id, statuses: vec![] };
-    shop.tell(&failed, 4).await;
+    shop.deliver_event(&failed, 4).await;
 
     shop.carts.checkout(&ada, id, checkout()).await.expect("begun again");
     let (_, second): (_, CartCheckoutInitiated) = shop.latest().await;

@@ -18,17 +18,17 @@ fn edit(page: &Page, markdown: &str) -> SavePage {
 #[tokio::test]
 async fn shoppers_see_published_pages_without_their_source() {
     let shop = Shop::open().await;
-    let (pages, admin, nobody) = (shop.over_http().await, shop.someone(Role::Admin), shop.nobody());
+    let (pages, admin, anonymous) = (shop.over_http().await, shop.someone(Role::Admin), shop.anonymous());
     pages.save_page(&admin, "about", new(PageKind::Other, "**Tea** <!-- a note -->")).await.expect("saved");
     let draft = SavePage { published: false, ..new(PageKind::Terms, "Not yet") };
     let draft = pages.save_page(&admin, "terms", draft).await.expect("saved");
 
-    let about = pages.get_page(&nobody, "about").await.expect("published");
+    let about = pages.get_page(&anonymous, "about").await.expect("published");
     assert_eq!((about.text.as_str(), about.markdown.as_str()), ("Tea", ""));
-    assert_eq!(pages.list_pages(&nobody).await.expect("listed").items.len(), 1);
+    assert_eq!(pages.list_pages(&anonymous).await.expect("listed").items.len(), 1);
     assert_eq!(pages.list_pages(&admin).await.expect("listed").items[0].slug, "terms");
-    assert_eq!(refusal(pages.get_page(&nobody, "terms").await), "page_not_found");
-    assert_eq!(refusal(pages.get_terms(&nobody, draft.version).await), "page_not_found");
+    assert_eq!(refusal(pages.get_page(&anonymous, "terms").await), "page_not_found");
+    assert_eq!(refusal(pages.get_terms(&anonymous, draft.version).await), "page_not_found");
 }
 
 #[tokio::test]

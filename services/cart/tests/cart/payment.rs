@@ -60,7 +60,7 @@ async fn concurrent_guests_with_one_email_address_share_the_limit() {
     assert_eq!(&shop.carts.checkout(guest, first.cart_id, paying("hosted")).await.expect("a repeat"), first);
     let by_card = shop.carts.checkout(refused[0].0, refused[0].1, checkout()).await.expect("cards have no limit");
     assert_eq!(by_card.email, None);
-    shop.tell(&reopen(first), 5).await;
+    shop.deliver_event(&reopen(first), 5).await;
     shop.carts.checkout(refused[1].0, refused[1].1, paying("hosted")).await.expect("one order has ended");
     assert_eq!(
         refusal(shop.carts.checkout(refused[2].0, refused[2].1, paying("hosted")).await),
@@ -85,7 +85,7 @@ async fn a_bank_transfer_is_not_overdue_and_does_not_displace_the_next_cart() {
         async || shop.carts.active_cart_of_user(&ada, waiting.user_id).await.expect("read").map(|cart| cart.id);
     assert_eq!(current().await, None);
     let second = shop.cart_with(&ada, coffee, 2).await;
-    shop.tell(&reopen(&waiting), 5).await;
+    shop.deliver_event(&reopen(&waiting), 5).await;
     assert_eq!(current().await, Some(second.id));
     shop.carts.checkout(&ada, second.id, checkout()).await.expect("begun");
     assert_eq!(current().await, Some(first.id));

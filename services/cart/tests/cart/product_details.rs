@@ -45,11 +45,11 @@ async fn details_come_from_events_and_are_backfilled_after_an_older_release() {
         needs_no_shipping: true,
         ..created(edited, "5.00")
     };
-    shop.tell(&event, 1).await;
+    shop.deliver_event(&event, 1).await;
     assert_eq!(details(&shop, edited).await.as_ref(), Some(&expected));
 
     let from_old_event = ProductId::new();
-    shop.tell(&ProductCreated { group_id: None, ..created(from_old_event, "5.00") }, 2).await;
+    shop.deliver_event(&ProductCreated { group_id: None, ..created(from_old_event, "5.00") }, 2).await;
     for id in [edited, old, deleted] {
         write_as_released(&shop, id, 2).await;
     }

@@ -33,21 +33,21 @@ async fn pruning_deletes_finished_checkouts_and_their_ordered_carts() {
     let undecided = shop.carts.checkout(&ada, open.id, checkout()).await.expect("begun");
     let ordered = shop.cart_with(&ada, product, 1).await;
     let order = shop.carts.checkout(&ada, ordered.id, checkout()).await.expect("begun");
-    shop.tell(&confirmed(&order), 2).await;
+    shop.deliver_event(&confirmed(&order), 2).await;
     let returned = shop.cart_with(&ada, product, 3).await;
     let refused = shop.carts.checkout(&ada, returned.id, checkout()).await.expect("begun");
-    shop.tell(&reopen(&refused), 2).await;
+    shop.deliver_event(&reopen(&refused), 2).await;
 
     assert_eq!(shop.carts.prune_checkouts().await.expect("pruned"), 2);
     assert_eq!(shop.carts.prune_checkouts().await.expect("once"), 0);
     assert_eq!(refusal(shop.carts.get(&ada, ordered.id).await), "cart_not_found");
     assert_eq!(shop.number("SELECT count(*) FROM inventory_locks").await, 0);
     assert_eq!(shop.get(&ada, returned.id).await.items[0].quantity, 3, "a reopened cart is kept");
-    let asked_again = shop.carts.checkout(&ada, open.id, checkout()).await.expect("the same");
-    assert_eq!(asked_again, undecided, "a pending checkout is unchanged");
+    let repeated = shop.carts.checkout(&ada, open.id, checkout()).await.expect("the same");
+    assert_eq!(repeated, undecided, "a pending checkout is unchanged");
 
     // A late request to reopen a deleted cart still gets a reply; otherwise it would be retried for ever.
-    shop.tell(&reopen(&order), 3).await;
+    shop.deliver_event(&reopen(&order), 3).await;
     assert_eq!(shop.recorded("CartReopened").await, 2);
 }
 

@@ -10,21 +10,21 @@ use crate::support::{Shop, checkout, eur, refusal, set, with_key};
 async fn the_http_client_behaves_like_the_service() {
     let shop = Shop::open().await;
     let http = shop.over_http().await;
-    let (ada, nobody, product) = (shop.shopper(), shop.nobody(), shop.product("2.50").await);
+    let (ada, anonymous, product) = (shop.shopper(), shop.anonymous(), shop.product("2.50").await);
     let ada_id = ada.user_id().expect("logged in");
 
-    assert_eq!(http.active_cart_of_user(&ada, ada_id).await.expect("asked"), None);
-    let empty = http.create(&nobody).await.expect("created");
-    assert_eq!(http.get(&nobody, empty.id).await.expect("read"), empty);
+    assert_eq!(http.active_cart_of_user(&ada, ada_id).await.expect("requested"), None);
+    let empty = http.create(&anonymous).await.expect("created");
+    assert_eq!(http.get(&anonymous, empty.id).await.expect("read"), empty);
     let add = AddItem { cart_id: Some(empty.id), product_id: product, quantity: 3, metadata: Vec::new() };
-    let filled = http.add_item(&nobody, add).await.expect("added");
+    let filled = http.add_item(&anonymous, add).await.expect("added");
     let item = filled.items[0].id;
-    let changed = http.update_item(&nobody, item, set(4)).await.expect("changed");
+    let changed = http.update_item(&anonymous, item, set(4)).await.expect("changed");
     assert_eq!((changed.total, changed.item_count), (eur("10.00"), 4));
     let adopted = http.adopt(&ada, empty.id).await.expect("adopted");
     assert_eq!(adopted.user_id, Some(ada_id));
     let admin = shop.someone(Role::Admin);
-    assert_eq!(http.active_cart_of_user(&admin, ada_id).await.expect("asked").map(|cart| cart.id), Some(empty.id));
+    assert_eq!(http.active_cart_of_user(&admin, ada_id).await.expect("requested").map(|cart| cart.id), Some(empty.id));
     assert_eq!(http.carts_by_ids(&ada, &[empty.id, CartId::new()]).await.expect("read"), [adopted]);
 
     let spare = http
@@ -42,7 +42,7 @@ async fn the_http_client_behaves_like_the_service() {
     assert_eq!(shop.carts.checkout(&ada, empty.id, checkout()).await.expect("the same result in process"), begun);
     assert_eq!(http.get(&ada, empty.id).await.expect("read").status, CartStatus::CheckingOut);
     assert_eq!(refusal(http.remove_item(&ada, item).await), "cart_not_active");
-    assert_eq!(http.checkout(&nobody, empty.id, checkout()).await.expect_err("no login").status.as_u16(), 401);
+    assert_eq!(http.checkout(&anonymous, empty.id, checkout()).await.expect_err("no login").status.as_u16(), 401);
 }
 
 #[tokio::test]

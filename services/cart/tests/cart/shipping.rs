@@ -45,7 +45,7 @@ async fn add_method(shop: &Shop, admin: &Caller, fields: Value) -> ShippingMetho
 async fn product(shop: &Shop, price: &str, edit: impl FnOnce(&mut ProductCreated)) -> ProductId {
     let mut event = created(ProductId::new(), price);
     edit(&mut event);
-    shop.tell(&event, 1).await;
+    shop.deliver_event(&event, 1).await;
     event.product_id
 }
 
@@ -206,7 +206,7 @@ async fn admins_manage_the_methods_of_a_zone() {
     let clear = UpdateShippingMethod { min_days: Some(None), ..UpdateShippingMethod::default() };
     let updated = http.update_shipping_method(&admin, express_id, clear).await.expect("updated");
     assert_eq!((updated.terms.min_days, updated.terms.max_days), (None, Some(2)));
-    let listed = http.shipping_methods(&shop.nobody()).await.expect("public");
+    let listed = http.shipping_methods(&shop.anonymous()).await.expect("public");
     assert_eq!((listed.len(), listed[0].is_default, &listed[1]), (2, true, &updated));
 
     let raised = UpdateShippingMethod { price: Some(eur("5.90")), ..UpdateShippingMethod::default() };

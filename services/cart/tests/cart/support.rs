@@ -27,7 +27,7 @@ pub const SOON: Duration = Duration::from_secs(20);
 #[derive(Clone, Default)]
 pub struct OtherCatalogue {
     products: Arc<Mutex<HashMap<ProductId, Product>>>,
-    pub asked: Arc<AtomicUsize>,
+    pub calls: Arc<AtomicUsize>,
 }
 
 impl OtherCatalogue {
@@ -40,7 +40,7 @@ impl OtherCatalogue {
             State(catalogue): State<OtherCatalogue>,
             Query(query): Query<IdsQuery<ProductId>>,
         ) -> Json<Vec<Product>> {
-            catalogue.asked.fetch_add(1, Ordering::Relaxed);
+            catalogue.calls.fetch_add(1, Ordering::Relaxed);
             let products = catalogue.products.lock().expect("not poisoned");
             Json(query.ids.iter().filter_map(|id| products.get(id).cloned()).collect())
         }
@@ -101,7 +101,7 @@ impl Shop {
         cart_client::Http::new(&format!("http://{address}")).expect("a URL")
     }
 
-    pub fn nobody(&self) -> Caller {
+    pub fn anonymous(&self) -> Caller {
         Caller::anonymous(CorrelationId::new())
     }
 
@@ -112,23 +112,23 @@ impl Shop {
     pub fn someone(&self, role: Role) -> Caller {
         let claims = Claims::new(UserId::new(), "ada@example.com", "ada", role);
         let token = self.keys.sign(&claims).expect("signs");
-        self.nobody().with_token(&self.keys, token.reveal()).expect("valid")
+        self.anonymous().with_token(&self.keys, token.reveal()).expect("valid")
     }
 
     /// Adds a product to the read model by publishing its event.
     pub async fn product(&self, price: &str) -> ProductId {
         let product_id = ProductId::new();
-        self.tell(&created(product_id, price), 1).await;
+        self.deliver_event(&created(product_id, price), 1).await;
         product_id
     }
 
     /// Delivers an event from another service twice, as a broker may, and waits until it is applied.
-    pub async fn tell<E: Event>(&self, event: &E, version: i64) {
-        self.tell_all(vec![Draft::new(event, version, CorrelationId::new(), "elsewhere")]).await;
+    pub async fn deliver_event<E: Event>(&self, event: &E, version: i64) {
+        self.deliver_events(vec![Draft::new(event, version, CorrelationId::new(), "elsewhere")]).await;
     }
 
     /// Delivers several events at once, each twice.
-    pub async fn tell_all(&self, drafts: Vec<Draft>) {
+    pub async fn deliver_events(&self, drafts: Vec<Draft>) {
         let owner = self.testbed.owner().await;
         for draft in drafts.iter().rev() {
             let body = serde_json::to_string(&draft.envelope).expect("serialises");
@@ -137,10 +137,10 @@ impl Shop {
         // The duplicate goes through the cart's own outbox, which wakes the consumers.
         let record = self.database.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await }));
         record.await.expect("recorded");
-        self.rest().await;
+        self.wait_until_idle().await;
     }
 
-    pub async fn rest(&self) {
+    pub async fn wait_until_idle(&self) {
         testkit::drain_until_idle(&self.testbed, &self.transport, &[cart::SERVICE], SOON).await;
     }
 
@@ -159,14 +159,14 @@ impl Shop {
     /// Runs a query that returns one number in the cart's schema.
     pub async fn number(&self, sql: &str) -> i64 {
         let db = self.database.read().await.expect("connected");
-        db.query_one(sql, &[]).await.expect("answered").get(0)
+        db.query_one(sql, &[]).await.expect("a response").get(0)
     }
 
     /// Counts the recorded events of this type.
     pub async fn recorded(&self, event_type: &str) -> i64 {
         let db = self.database.read().await.expect("connected");
         let sql = "SELECT count(*) FROM events WHERE event_type = $1";
-        db.query_one(sql, &[&event_type]).await.expect("answered").get(0)
+        db.query_one(sql, &[&event_type]).await.expect("a response").get(0)
     }
 
     /// Returns the latest event of this type.

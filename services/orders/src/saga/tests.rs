@@ -100,12 +100,12 @@ fn stock_and_payment_are_compensated_whenever_they_may_have_been_taken() {
         if !fails {
             continue;
         }
-        let stock_asked = !matches!(from, State::Pending);
+        let stock_requested = !matches!(from, State::Pending);
         let stock_refused = input == Input::StockRefused;
-        assert_eq!(to.owed().contains(&Undo::Release), stock_asked && !stock_refused, "{from:?} + {input:?}");
-        let money_asked = matches!(from, State::InventoryReserved | State::Confirmed);
+        assert_eq!(to.owed().contains(&Undo::Release), stock_requested && !stock_refused, "{from:?} + {input:?}");
+        let payment_requested = matches!(from, State::InventoryReserved | State::Confirmed);
         let money_refused = input == Input::PaymentFailed;
-        assert_eq!(to.owed().contains(&Undo::Refund), money_asked && !money_refused, "{from:?} + {input:?}");
+        assert_eq!(to.owed().contains(&Undo::Refund), payment_requested && !money_refused, "{from:?} + {input:?}");
         assert!(to.owed().is_sorted(), "compensations run in reverse order of the steps: {:?}", to.owed());
     }
 }
@@ -145,7 +145,7 @@ fn the_state_diagram_matches_its_snapshot() {
     let mut lines: Vec<String> = reachable()
         .into_iter()
         .filter(|(from, _, to, commands)| from != to || !commands.is_empty())
-        .filter(|(from, ..)| !matches!(from, State::Undoing(_, undoing) if undoing.asked > 1))
+        .filter(|(from, ..)| !matches!(from, State::Undoing(_, progress) if progress.asked > 1))
         .map(|(from, input, to, commands)| {
             format!("    {} --> {}: {input:?}{}", label(&from), label(&to), outcome(&commands))
         })
@@ -157,10 +157,10 @@ fn the_state_diagram_matches_its_snapshot() {
 }
 
 fn label(state: &State) -> String {
-    let undos = state.owed().iter().map(|undo| undo.as_str()).collect::<Vec<_>>().join("_");
+    let compensations = state.owed().iter().map(|compensation| compensation.as_str()).collect::<Vec<_>>().join("_");
     match state {
-        State::Stuck(..) => format!("STUCK_{undos}"),
-        State::Undoing(..) => format!("{}_{undos}", state.order_status()),
+        State::Stuck(..) => format!("STUCK_{compensations}"),
+        State::Undoing(..) => format!("{}_{compensations}", state.order_status()),
         State::PartlyShipped => "PARTLY_SHIPPED".to_owned(),
         _ => state.order_status().to_string(),
     }

@@ -8,13 +8,13 @@ use service::{Caller, Error};
 use crate::support::{Checkout, Shop, refusal, with_key};
 
 /// Returns the corrected address.
-fn right(it: &Checkout) -> Address {
+fn new_address(it: &Checkout) -> Address {
     Address { line1: "Ockham Park 1".to_owned(), city: "Ockham".to_owned(), ..it.0.shipping_address.clone() }
 }
 
 async fn correct(shop: &Shop, caller: &Caller, it: &Checkout) -> Result<Order, Error> {
     shop.orders
-        .correct_address(caller, it.id(), CorrectAddress { shipping_address: right(it), billing_address: None })
+        .correct_address(caller, it.id(), CorrectAddress { shipping_address: new_address(it), billing_address: None })
         .await
 }
 
@@ -34,7 +34,7 @@ async fn an_address_can_be_corrected_until_the_order_ships() {
             _ if !before.cancellable => "order_undone",
             _ => {
                 assert_eq!(corrected.unwrap(), after, "{status}");
-                let expected = (Some(right(&it)), status, before.version + 1);
+                let expected = (Some(new_address(&it)), status, before.version + 1);
                 assert_eq!((after.shipping_address, after.status, after.version), expected);
                 continue;
             }
@@ -44,7 +44,7 @@ async fn an_address_can_be_corrected_until_the_order_ships() {
 }
 
 /// Returns the tables of the orders schema that contain this text.
-async fn holding(shop: &Shop, text: &str) -> Vec<&'static str> {
+async fn tables_containing(shop: &Shop, text: &str) -> Vec<&'static str> {
     let mut found = Vec::new();
     for table in orders::TABLES.iter().chain(&["events", "operator_acts", "idempotency_records"]) {
         let sql = format!("SELECT count(*) FROM orders.{table} t WHERE t::text LIKE '%{text}%'");
@@ -60,25 +60,25 @@ async fn a_replaced_address_is_not_stored_and_the_new_one_is_erased_on_schedule(
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
-    assert_eq!(holding(&shop, "Square 12").await, ["orders", "saga_states"]);
+    assert_eq!(tables_containing(&shop, "Square 12").await, ["orders", "saga_states"]);
     correct(&shop, &shop.admin, &it).await.unwrap();
-    assert_eq!(holding(&shop, "Square 12").await, Vec::<&str>::new());
+    assert_eq!(tables_containing(&shop, "Square 12").await, Vec::<&str>::new());
 
-    shop.tell(vec![it.processed()]).await;
+    shop.deliver_events(vec![it.processed()]).await;
     let order = shop.order(&it).await;
     assert_eq!(
         (order.status, order.shipping_address),
-        (OrderStatus::Confirmed, Some(right(&it))),
+        (OrderStatus::Confirmed, Some(new_address(&it))),
         "its saga continues"
     );
-    assert_eq!(holding(&shop, "Ockham").await, ["orders", "saga_states"]);
+    assert_eq!(tables_containing(&shop, "Ockham").await, ["orders", "saga_states"]);
     let timeline = shop.saga(&it).await.timeline;
-    let told: Vec<_> = timeline.iter().filter(|entry| entry.event == "AddressCorrected").collect();
-    assert_eq!((told.len(), told[0].service.as_str(), &told[0].detail), (1, "orders", &None));
+    let recorded: Vec<_> = timeline.iter().filter(|entry| entry.event == "AddressCorrected").collect();
+    assert_eq!((recorded.len(), recorded[0].service.as_str(), &recorded[0].detail), (1, "orders", &None));
 
     shop.orders.ship(&shop.admin, it.id(), ShipOrder::default()).await.unwrap();
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1);
-    assert_eq!(holding(&shop, "Ockham").await, Vec::<&str>::new());
+    assert_eq!(tables_containing(&shop, "Ockham").await, Vec::<&str>::new());
 }
 
 #[tokio::test]
@@ -94,18 +94,18 @@ async fn a_billing_address_is_stored_corrected_and_erased() {
     let corrected = correct(&shop, &shop.admin, &it).await.unwrap();
     assert_eq!(corrected.billing_address, first, "an absent billing address changes nothing");
 
-    let input = CorrectAddress { shipping_address: right(&it), billing_address: second.clone() };
+    let input = CorrectAddress { shipping_address: new_address(&it), billing_address: second.clone() };
     let billed = shop.orders.correct_address(&shop.admin, it.id(), input).await.unwrap();
     assert_eq!((billed.billing_address, billed.address_stamp), (second, corrected.address_stamp));
-    assert!(!holding(&shop, "Babbage").await.contains(&"saga_states"));
-    assert_eq!(holding(&shop, "Engines").await, ["orders", "saga_states"]);
+    assert!(!tables_containing(&shop, "Babbage").await.contains(&"saga_states"));
+    assert_eq!(tables_containing(&shop, "Engines").await, ["orders", "saga_states"]);
 
     for event in [it.initiated(), it.reserved(), it.processed()] {
-        shop.tell(vec![event]).await;
+        shop.deliver_events(vec![event]).await;
     }
     shop.orders.ship(&shop.admin, it.id(), ShipOrder::default()).await.unwrap();
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1);
-    assert_eq!(holding(&shop, "Engines").await, Vec::<&str>::new());
+    assert_eq!(tables_containing(&shop, "Engines").await, Vec::<&str>::new());
 }
 
 #[tokio::test]
@@ -121,9 +121,9 @@ async fn a_correction_blocked_by_a_concurrent_shipment_is_rejected() {
         tx.execute(ship, &[&it.id()]).await.unwrap();
     }
     let (orders, caller, id) = (shop.orders.clone(), shop.user(it.0.user_id), it.id());
-    let input = CorrectAddress { shipping_address: right(&it), billing_address: None };
+    let input = CorrectAddress { shipping_address: new_address(&it), billing_address: None };
     let correcting = tokio::spawn(async move { orders.correct_address(&caller, id, input).await });
-    shop.somebody_waits_for_a_saga().await;
+    shop.wait_for_blocked_saga().await;
     tx.commit().await.unwrap();
     assert_eq!(refusal(correcting.await.unwrap()), "order_already_shipped");
     assert_eq!(shop.order(&it).await.shipping_address.as_ref(), Some(&it.0.shipping_address));
@@ -161,7 +161,7 @@ async fn a_corrected_address_is_validated_and_normalised_as_at_checkout() {
         http.correct_address(&owner, it.id(), CorrectAddress { shipping_address, billing_address: None }).await
     };
 
-    let wrong = Address { city: " ".to_owned(), country_code: "England".to_owned(), ..right(&it) };
+    let wrong = Address { city: " ".to_owned(), country_code: "England".to_owned(), ..new_address(&it) };
     let refused = send(wrong).await.unwrap_err();
     let fields: Vec<&str> = refused.fields.iter().map(|field| field.field.as_str()).collect();
     assert_eq!(fields, ["shipping_address.city", "shipping_address.country_code"]);
@@ -170,9 +170,9 @@ async fn a_corrected_address_is_validated_and_normalised_as_at_checkout() {
         full_name: " Ada Lovelace ".to_owned(),
         line2: Some("  ".to_owned()),
         country_code: "gb".to_owned(),
-        ..right(&it)
+        ..new_address(&it)
     };
-    assert_eq!(send(typed).await.unwrap().shipping_address, Some(right(&it)));
+    assert_eq!(send(typed).await.unwrap().shipping_address, Some(new_address(&it)));
 }
 
 #[tokio::test]
@@ -198,9 +198,9 @@ async fn correcting_another_users_order_is_recorded_in_the_audit_log() {
     correct(&shop, &shop.user(own.0.user_id), &own).await.unwrap();
 
     let sql = "SELECT action, actor, subject_id, correlation_id FROM orders.operator_acts";
-    let acts = shop.owner.query(sql, &[]).await.unwrap();
-    let told: Vec<(String, String, uuid::Uuid, uuid::Uuid)> =
-        acts.iter().map(|row| (row.get(0), row.get(1), row.get(2), row.get(3))).collect();
+    let entries = shop.owner.query(sql, &[]).await.unwrap();
+    let recorded: Vec<(String, String, uuid::Uuid, uuid::Uuid)> =
+        entries.iter().map(|row| (row.get(0), row.get(1), row.get(2), row.get(3))).collect();
     let (actor, saga) = (shop.admin.actor().unwrap(), corrected.correlation_id.uuid());
-    assert_eq!(told, [("order.correct_address".to_owned(), actor, it.id().uuid(), saga)]);
+    assert_eq!(recorded, [("order.correct_address".to_owned(), actor, it.id().uuid(), saga)]);
 }

@@ -18,12 +18,12 @@ async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
         shop.publish(&checkout.initiated()).await;
     }
     shop.consume(&shop.orders);
-    shop.rest().await;
+    shop.wait_until_idle().await;
     expect(&shop, &orders, |_| OrderStatus::CartValidated).await;
     assert!(transactions(&shop).await <= 2, "they were written in batches");
 
     // Each event arrives twice, and some are replies to requests that were not sent yet.
-    shop.tell(words(&orders, |at, it| match at % 3 {
+    shop.deliver_events(drafts_for(&orders, |at, it| match at % 3 {
         0 => vec![it.reserved()],
         1 => vec![it.refused(StockRefusal::OutOfStock)],
         _ => vec![it.reserved(), it.reserved(), it.released()],
@@ -32,7 +32,7 @@ async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
     let failed = |at: usize| at % 3 == 1;
     expect(&shop, &orders, |at| if failed(at) { OrderStatus::Failed } else { OrderStatus::InventoryReserved }).await;
 
-    shop.tell(words(&orders, |at, it| match at % 3 {
+    shop.deliver_events(drafts_for(&orders, |at, it| match at % 3 {
         0 => vec![it.processed(), it.processed()],
         1 => vec![],
         _ => vec![it.declined(), it.partly_refunded()],
@@ -40,26 +40,30 @@ async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
     .await;
     expect(&shop, &orders, |at| if at % 3 == 0 { OrderStatus::Confirmed } else { OrderStatus::Failed }).await;
 
-    shop.tell(words(&orders, |at, it| if at % 3 == 2 { vec![it.released()] } else { vec![] })).await;
-    shop.tell(words(&orders, |at, it| if at % 3 == 0 { vec![] } else { vec![it.reopened(), it.initiated()] })).await;
+    shop.deliver_events(drafts_for(&orders, |at, it| if at % 3 == 2 { vec![it.released()] } else { vec![] })).await;
+    shop.deliver_events(drafts_for(
+        &orders,
+        |at, it| if at % 3 == 0 { vec![] } else { vec![it.reopened(), it.initiated()] },
+    ))
+    .await;
     expect(&shop, &orders, |at| if at % 3 == 0 { OrderStatus::Confirmed } else { OrderStatus::Compensated }).await;
     for (at, it) in orders.iter().enumerate() {
-        let holds = shop.holds(it).await;
+        let reservations = shop.reservation_statuses(it).await;
         let expected: &[&str] = match at % 3 {
             0 => &["committed", "committed"],
             1 => &[],
             _ => &["released", "released"],
         };
-        assert_eq!(holds, expected);
+        assert_eq!(reservations, expected);
         let versions: Vec<i64> =
-            shop.told(it).await.iter().map(|(_, event)| event["aggregate_version"].as_i64().unwrap()).collect();
+            shop.events_of(it).await.iter().map(|(_, event)| event["aggregate_version"].as_i64().unwrap()).collect();
         assert!(versions.is_sorted(), "{versions:?}");
         assert_eq!(versions.last(), Some(&shop.order(it).await.version));
     }
 }
 
-fn words(orders: &[Checkout], say: impl Fn(usize, &Checkout) -> Vec<Draft>) -> Vec<Draft> {
-    orders.iter().enumerate().flat_map(|(at, it)| say(at, it)).collect()
+fn drafts_for(orders: &[Checkout], build: impl Fn(usize, &Checkout) -> Vec<Draft>) -> Vec<Draft> {
+    orders.iter().enumerate().flat_map(|(at, it)| build(at, it)).collect()
 }
 
 async fn expect(shop: &Shop, orders: &[Checkout], status: impl Fn(usize) -> OrderStatus) {
@@ -102,7 +106,7 @@ async fn storing_the_same_orders_concurrently_does_not_deadlock() {
     .await;
     other.execute(store, &[&orders[1].id(), &known.id()]).await.expect("the order is not stored yet");
     other.batch_execute("ROLLBACK").await.unwrap();
-    shop.rest().await;
+    shop.wait_until_idle().await;
     expect(&shop, &orders, |_| OrderStatus::CartValidated).await;
 }
 
@@ -114,13 +118,13 @@ async fn checkout_and_compensation_events_in_reverse_order_give_the_same_result(
     shop.place(&it).await;
     // Early messages are dropped, so the other services reply again, as they do when a request is repeated.
     eventually(SOON, || async {
-        shop.tell(all()).await;
+        shop.deliver_events(all()).await;
         let status = shop.status(&it).await;
         if status == OrderStatus::Compensated { Ok(()) } else { Err(status.to_string()) }
     })
     .await;
-    let told = shop.types_told(&it).await;
+    let published = shop.event_types(&it).await;
     let expected =
         ["OrderPlaced", "PaymentRequested", "OrderFailed", "ReleaseRequested", "ReopenRequested", "OrderRolledBack"];
-    assert_eq!(told, expected);
+    assert_eq!(published, expected);
 }

@@ -22,7 +22,7 @@ async fn the_feed_lists_every_change_even_if_it_commits_late() {
     assert!(changes(&shop, &mut query).await.is_empty());
     let first = shop.order_in(OrderStatus::Confirmed).await.id();
     let second = shop.order_in(OrderStatus::Confirmed).await.id();
-    shop.rest().await;
+    shop.wait_until_idle().await;
     assert_eq!(changes(&shop, &mut query).await, [(first, OrderStatus::Confirmed), (second, OrderStatus::Confirmed)]);
 
     let late = shop.test.owner().await;

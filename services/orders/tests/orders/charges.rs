@@ -13,7 +13,7 @@ fn charged(shop: &Shop, total: &str, tax_total: &str, included_tax: &str) -> Che
 }
 
 fn amounts(order: &Order) -> [String; 5] {
-    let included_tax = order.included_tax.expect("told");
+    let included_tax = order.included_tax.expect("published");
     [order.subtotal, order.shipping_total, order.tax_total, included_tax, order.total].map(|amount| amount.amount())
 }
 
@@ -22,15 +22,15 @@ async fn an_order_costs_the_same_whether_the_response_or_the_event_stores_it() {
     let shop = Shop::open().await;
     for (total, tax_total, included_tax) in [("31.99", "2.61", "0.00"), ("29.38", "0.00", "4.69")] {
         let expected = ["24.48", "4.90", tax_total, included_tax, total].map(str::to_owned);
-        let (asked, told) =
+        let (by_request, by_event) =
             (charged(&shop, total, tax_total, included_tax), charged(&shop, total, tax_total, included_tax));
-        assert_eq!(amounts(&shop.place(&asked).await), expected, "in the response");
-        assert_eq!(amounts(&shop.order(&asked).await), expected, "as stored from the response");
-        shop.tell(vec![told.initiated()]).await;
-        assert_eq!(amounts(&shop.order(&told).await), expected, "as stored from the event");
+        assert_eq!(amounts(&shop.place(&by_request).await), expected, "in the response");
+        assert_eq!(amounts(&shop.order(&by_request).await), expected, "as stored from the response");
+        shop.deliver_events(vec![by_event.initiated()]).await;
+        assert_eq!(amounts(&shop.order(&by_event).await), expected, "as stored from the event");
 
-        shop.tell(vec![told.reserved()]).await;
-        let (event, envelope) = shop.told(&told).await.pop().expect("told");
+        shop.deliver_events(vec![by_event.reserved()]).await;
+        let (event, envelope) = shop.events_of(&by_event).await.pop().expect("published");
         let paid = (event.as_str(), &envelope["payload"]["amount"]["amount"]);
         assert_eq!(paid, ("PaymentRequested", &total.into()), "the payment request covers the total");
     }
@@ -69,18 +69,18 @@ async fn lower_prices_are_stored_charged_and_confirmed_once() {
     let agreed = CartCheckoutInitiated { total: eur("31.99"), charges: Some(charges), tax_rate, ..Checkout::new().0 };
     let it = shop.cart_of(Checkout(agreed));
     let coffee_at = |price| vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur(price) }];
-    shop.tell(vec![it.initiated()]).await;
-    shop.tell(vec![it.reserved_at(coffee_at("5.00"))]).await;
-    let (event, envelope) = shop.told(&it).await.pop().expect("an event");
+    shop.deliver_events(vec![it.initiated()]).await;
+    shop.deliver_events(vec![it.reserved_at(coffee_at("5.00"))]).await;
+    let (event, envelope) = shop.events_of(&it).await.pop().expect("an event");
     assert_eq!((event.as_str(), &envelope["payload"]["amount"]["amount"]), ("PaymentRequested", &"21.12".into()));
 
     // The payment has been requested, so a second reply must not change the amounts.
-    shop.tell(vec![it.reserved_at(coffee_at("1.00"))]).await;
-    shop.tell(vec![it.processed()]).await;
+    shop.deliver_events(vec![it.reserved_at(coffee_at("1.00"))]).await;
+    shop.deliver_events(vec![it.processed()]).await;
     let order = shop.order(&it).await;
     assert_eq!(amounts(&order), ["14.50", "4.90", "1.72", "0.00", "21.12"]);
     assert_eq!(Vec::from_iter(order.items.iter().map(|item| item.unit_price)), [eur("5.00"), eur("4.50")]);
-    let (event, envelope) = shop.told(&it).await.pop().expect("an event");
+    let (event, envelope) = shop.events_of(&it).await.pop().expect("an event");
     assert_eq!((event.as_str(), &envelope["payload"]["total"]["amount"]), ("OrderConfirmed", &"21.12".into()));
     assert_eq!(envelope["payload"]["lines"][0]["unit_price"]["amount"], "5.00");
 }

@@ -8,7 +8,7 @@ use crate::support::{Shop, refusal, with_key};
 #[tokio::test]
 async fn cancelling_compensates_the_completed_steps() {
     let shop = Shop::open().await;
-    for (status, owed) in [
+    for (status, pending) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
         (OrderStatus::CartValidated, vec!["RELEASE", "REOPEN"]),
         (OrderStatus::InventoryReserved, vec!["REFUND", "RELEASE", "REOPEN"]),
@@ -17,10 +17,10 @@ async fn cancelling_compensates_the_completed_steps() {
         let it = shop.order_in(status).await;
         let order = shop.cancel(&it, Some("changed my mind")).await.unwrap();
         assert_eq!(order.status, OrderStatus::Cancelling, "{status}");
-        assert_eq!(shop.saga(&it).await.saga.owed, owed, "{status}");
+        assert_eq!(shop.saga(&it).await.saga.owed, pending, "{status}");
         assert_eq!(shop.cancel(&it, Some("twice")).await.unwrap(), order, "a second cancellation changes nothing");
-        for undo in owed {
-            shop.tell(vec![match undo {
+        for compensation in pending {
+            shop.deliver_events(vec![match compensation {
                 "REFUND" => it.refunded(),
                 "RELEASE" => it.released(),
                 _ => it.reopened(),
@@ -30,10 +30,10 @@ async fn cancelling_compensates_the_completed_steps() {
         let order = shop.order(&it).await;
         assert_eq!(order.status, OrderStatus::Cancelled);
         assert!(order.cancelled_at.is_some() && order.failure_code.is_none());
-        assert!(shop.holds(&it).await.iter().all(|hold| hold == "released"));
-        let (last, envelope) = shop.told(&it).await.pop().unwrap();
-        let told: OrderCancelled = serde_json::from_value(envelope["payload"].clone()).unwrap();
-        assert_eq!((last.as_str(), told.reason.as_deref()), ("OrderCancelled", Some("changed my mind")));
+        assert!(shop.reservation_statuses(&it).await.iter().all(|reservation| reservation == "released"));
+        let (last, envelope) = shop.events_of(&it).await.pop().unwrap();
+        let published: OrderCancelled = serde_json::from_value(envelope["payload"].clone()).unwrap();
+        assert_eq!((last.as_str(), published.reason.as_deref()), ("OrderCancelled", Some("changed my mind")));
         let end = shop.saga(&it).await.timeline.pop().unwrap();
         assert_eq!((end.event.as_str(), end.detail.as_deref()), ("OrderCancelled", Some("changed my mind")));
         assert_eq!(shop.cancel(&it, None).await.unwrap(), order, "a cancelled order stays cancelled");
@@ -45,9 +45,9 @@ async fn failed_and_shipped_orders_cannot_be_cancelled() {
     let shop = Shop::open().await;
     for status in [OrderStatus::Failed, OrderStatus::Compensated, OrderStatus::Shipped, OrderStatus::Delivered] {
         let it = shop.order_in(status).await;
-        let told = shop.types_told(&it).await;
+        let published = shop.event_types(&it).await;
         assert_eq!(refusal(shop.cancel(&it, None).await), "order_not_cancellable", "{status}");
-        assert_eq!(shop.types_told(&it).await, told);
+        assert_eq!(shop.event_types(&it).await, published);
     }
 }
 
@@ -76,7 +76,7 @@ async fn only_confirmed_orders_ship_and_only_shipped_orders_are_delivered() {
         let delivered = shop.orders.deliver(admin, it.id()).await.unwrap();
         assert!(delivered.status == OrderStatus::Delivered && delivered.delivered_at.is_some());
         assert_eq!((delivered.shipped_at, delivered.version), (shipped.shipped_at, 6));
-        assert_eq!(shop.types_told(&it).await[3..], ["OrderShipped", "OrderDelivered"]);
+        assert_eq!(shop.event_types(&it).await[3..], ["OrderShipped", "OrderDelivered"]);
     }
 }
 
@@ -101,14 +101,14 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
     }
 
     let sql = "SELECT action, subject_id, correlation_id, actor, reason FROM orders.operator_acts ORDER BY id";
-    let acts = shop.owner.query(sql, &[]).await.unwrap();
-    let told: Vec<(String, uuid::Uuid, Option<String>)> =
-        acts.iter().map(|row| (row.get("action"), row.get("subject_id"), row.get("reason"))).collect();
+    let entries = shop.owner.query(sql, &[]).await.unwrap();
+    let published: Vec<(String, uuid::Uuid, Option<String>)> =
+        entries.iter().map(|row| (row.get("action"), row.get("subject_id"), row.get("reason"))).collect();
     let is = |action: &str, id: events::OrderId, reason: Option<&str>| {
         (action.to_owned(), id.uuid(), reason.map(str::to_owned))
     };
     assert_eq!(
-        told,
+        published,
         [
             is("order.ship", sent.id(), None),
             is("order.deliver", sent.id(), None),
@@ -116,9 +116,9 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
         ],
         "shoppers' own actions and actions without effect are not audited"
     );
-    assert!(acts.iter().all(|row| row.get::<_, String>("actor") == admin.actor().unwrap()));
+    assert!(entries.iter().all(|row| row.get::<_, String>("actor") == admin.actor().unwrap()));
     let saga = shop.order(&sent).await.correlation_id.uuid();
-    assert_eq!(acts[0].get::<_, Option<uuid::Uuid>>("correlation_id"), Some(saga), "found by the order");
+    assert_eq!(entries[0].get::<_, Option<uuid::Uuid>>("correlation_id"), Some(saga), "found by the order");
 }
 
 #[tokio::test]

@@ -7,12 +7,12 @@ use serde_json::json;
 use service::Caller;
 use testkit::{eventually, polled};
 
-use crate::support::{Answer, Checkout, SOON, Shop, ask, with_key};
+use crate::support::{Checkout, SOON, Shop, TestResponse, send_request, with_key};
 
-async fn place(app: &Router, caller: &Caller, it: &Checkout) -> Answer {
+async fn place(app: &Router, caller: &Caller, it: &Checkout) -> TestResponse {
     let body = json!({ "cart_id": it.0.cart_id, "payment_method": it.0.payment_method,
         "shipping_address": it.0.shipping_address });
-    ask(app.clone(), Some(caller), "POST", "/orders", Some(body)).await
+    send_request(app.clone(), Some(caller), "POST", "/orders", Some(body)).await
 }
 
 /// Counts the rows of an order, its saga and its lines in one snapshot.
@@ -25,7 +25,7 @@ async fn stored(shop: &Shop, it: &Checkout) -> [i64; 3] {
 }
 
 /// Waits until no transaction is open.
-async fn until_quiet(shop: &Shop, after: &str) {
+async fn wait_for_no_transaction(shop: &Shop, after: &str) {
     let sql = "SELECT count(*) FROM pg_stat_activity
                WHERE datname = current_database() AND state LIKE 'idle in transaction%'";
     eventually(SOON, || async {
@@ -37,22 +37,22 @@ async fn until_quiet(shop: &Shop, after: &str) {
     .await;
 }
 
-async fn whoever_hangs_up(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) {
+async fn disconnect_at_every_await(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) {
     let app = shop.app_over_a_pool_of_one();
     for times in 0.. {
         let it = shop.cart();
         let caller = caller_of(&it);
-        let answered = polled(times, place(&app, &caller, &it)).await;
+        let response = polled(times, place(&app, &caller, &it)).await;
         let after = format!("hung up after {times} polls");
         let found = stored(shop, &it).await;
         assert!(matches!(found, [0, 0, 0] | [1, 1, 2]), "{after}: incomplete order, {found:?}");
-        until_quiet(shop, &after).await;
+        wait_for_no_transaction(shop, &after).await;
 
         let again = place(&app, &caller, &it).await;
         assert_eq!(again.status, 202, "{after}: {:?}", again.json());
         assert_eq!(again.json()["id"], it.id().to_string(), "{after}");
         assert_eq!(stored(shop, &it).await, [1, 1, 2], "{after}");
-        if let Some(first) = answered {
+        if let Some(first) = response {
             assert_eq!(first.json()["id"], again.json()["id"]);
             assert!(times > 2, "expected disconnects at several awaits, got {times}");
             return;
@@ -63,6 +63,6 @@ async fn whoever_hangs_up(shop: &Shop, caller_of: impl Fn(&Checkout) -> Caller) 
 #[tokio::test]
 async fn a_client_disconnect_at_any_await_leaves_a_complete_order_or_none() {
     let shop = Shop::closed(OrdersConfig::default()).await;
-    whoever_hangs_up(&shop, |it| shop.user(it.0.user_id)).await;
-    whoever_hangs_up(&shop, |it| with_key(&shop.user(it.0.user_id), &it.id().to_string())).await;
+    disconnect_at_every_await(&shop, |it| shop.user(it.0.user_id)).await;
+    disconnect_at_every_await(&shop, |it| with_key(&shop.user(it.0.user_id), &it.id().to_string())).await;
 }

@@ -9,25 +9,25 @@ use shop_settings::CurrentShop;
 
 use crate::support::{Checkout, Shop};
 
-async fn writing() -> Shop {
+async fn shop_with_mail() -> Shop {
     let shop = Shop::closed(OrdersConfig { sends_email: true, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
     shop
 }
 
 /// Returns the queued emails about an order, oldest first.
-async fn letters(shop: &Shop, it: &Checkout) -> Vec<Email> {
+async fn queued_emails(shop: &Shop, it: &Checkout) -> Vec<Email> {
     let db = shop.database.read().await.unwrap();
     let filter = EmailFilter { about: Some(it.id().uuid()), status: None };
-    let mut letters = mail::list(&db, &filter, 100).await.unwrap();
-    letters.reverse();
-    assert!(letters.iter().all(|letter| letter.user_id == it.0.user_id));
-    letters
+    let mut emails = mail::list(&db, &filter, 100).await.unwrap();
+    emails.reverse();
+    assert!(emails.iter().all(|email| email.user_id == it.0.user_id));
+    emails
 }
 
 #[tokio::test]
 async fn a_shopper_gets_one_email_per_order_event() {
-    let shop = writing().await;
+    let shop = shop_with_mail().await;
     for (status, written) in [
         (OrderStatus::InventoryReserved, &[][..]),
         (OrderStatus::Confirmed, &["order_confirmed"]),
@@ -38,22 +38,22 @@ async fn a_shopper_gets_one_email_per_order_event() {
         (OrderStatus::Compensated, &["order_failed"]),
     ] {
         let it = shop.order_in(status).await;
-        let found = letters(&shop, &it).await;
-        let found: Vec<&str> = found.iter().map(|letter| letter.template.as_str()).collect();
+        let found = queued_emails(&shop, &it).await;
+        let found: Vec<&str> = found.iter().map(|email| email.template.as_str()).collect();
         assert_eq!(found, written, "{status}");
     }
 }
 
 #[tokio::test]
 async fn an_order_created_from_its_event_keeps_the_shoppers_language() {
-    let shop = writing().await;
+    let shop = shop_with_mail().await;
     let mut it = Checkout::new();
     it.0.language = Some(Language::German);
-    for word in [it.initiated(), it.reserved(), it.processed()] {
-        shop.tell(vec![word]).await;
+    for step in [it.initiated(), it.reserved(), it.processed()] {
+        shop.deliver_events(vec![step]).await;
     }
-    let [letter] = &letters(&shop, &it).await[..] else { panic!("one email") };
-    assert_eq!((letter.template.as_str(), letter.language.as_str()), ("order_confirmed", "de"));
+    let [email] = &queued_emails(&shop, &it).await[..] else { panic!("one email") };
+    assert_eq!((email.template.as_str(), email.language.as_str()), ("order_confirmed", "de"));
 }
 
 #[tokio::test]
@@ -69,19 +69,19 @@ async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_on
     ] {
         let mut it = Checkout::new();
         it.0.payment_method = method.to_owned();
-        shop.tell(vec![it.initiated()]).await;
-        shop.tell(vec![it.reserved()]).await;
+        shop.deliver_events(vec![it.initiated()]).await;
+        shop.deliver_events(vec![it.reserved()]).await;
         if is_paid {
-            shop.tell(vec![it.processed()]).await;
+            shop.deliver_events(vec![it.processed()]).await;
         } else {
-            shop.time_passes(&it).await;
+            shop.expire_deadline(&it).await;
             testkit::eventually(std::time::Duration::from_secs(30), async || {
                 let status = shop.status(&it).await;
                 if status == OrderStatus::Failed { Ok(()) } else { Err(format!("still {status}")) }
             })
             .await;
             for event in [it.refunded(), it.released(), it.reopened()] {
-                shop.tell(vec![event]).await;
+                shop.deliver_events(vec![event]).await;
             }
             assert_eq!(shop.status(&it).await, OrderStatus::Compensated);
         }
@@ -107,5 +107,5 @@ fn every_template_renders_its_examples() {
 async fn a_shop_without_mail_queues_no_email() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Shipped).await;
-    assert!(letters(&shop, &it).await.is_empty());
+    assert!(queued_emails(&shop, &it).await.is_empty());
 }

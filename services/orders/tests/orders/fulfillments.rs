@@ -60,7 +60,7 @@ async fn an_order_ships_in_parcels_with_one_email_each() {
     let order = shop.orders.ship(&shop.admin, it.id(), rest).await.unwrap();
     assert_eq!((order.status, order.fulfillment_status), (OrderStatus::Shipped, Some(FulfillmentStatus::Fulfilled)));
     assert_eq!(counts(&order), [(2, 0), (1, 0)]);
-    assert_eq!(shop.types_told(&it).await.iter().filter(|event| *event == "OrderShipped").count(), 1);
+    assert_eq!(shop.event_types(&it).await.iter().filter(|event| *event == "OrderShipped").count(), 1);
     assert_eq!(shop.number("SELECT count(*) FROM orders.mails WHERE template = 'parcel_shipped'").await, 2);
     assert_eq!(shop.number("SELECT count(*) FROM orders.mails WHERE template = 'order_shipped'").await, 0);
 

@@ -13,7 +13,7 @@ async fn requests_are_authenticated_then_authorised_then_validated() {
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let (owner, stranger) = (shop.user(it.0.user_id), shop.shopper());
     let (own, unknown) = (it.id().to_string(), OrderId::new().to_string());
-    let everybodys = |id: &str| {
+    let customer_routes = |id: &str| {
         vec![
             ("GET", "/orders".to_owned()),
             ("GET", "/orders?status=NONSENSE".to_owned()),
@@ -35,32 +35,32 @@ async fn requests_are_authenticated_then_authorised_then_validated() {
         ]
     };
     for id in [own.as_str(), "not-an-id"] {
-        for (method, path) in everybodys(id).into_iter().chain(admins(id)) {
-            let answer = shop.http(None, method, &path, None).await;
-            assert_eq!(answer.refusal(), (401, "unauthenticated".to_owned()), "{method} {path}");
-            assert!(answer.challenges, "{method} {path}");
+        for (method, path) in customer_routes(id).into_iter().chain(admins(id)) {
+            let response = shop.http(None, method, &path, None).await;
+            assert_eq!(response.refusal(), (401, "unauthenticated".to_owned()), "{method} {path}");
+            assert!(response.challenges, "{method} {path}");
         }
         for (method, path) in admins(id) {
-            let answer = shop.http(Some(&owner), method, &path, None).await;
-            assert_eq!(answer.refusal(), (403, "forbidden".to_owned()), "{method} {path}");
+            let response = shop.http(Some(&owner), method, &path, None).await;
+            assert_eq!(response.refusal(), (403, "forbidden".to_owned()), "{method} {path}");
         }
     }
     for (id, caller) in [(&own, &stranger), (&unknown, &stranger), (&unknown, &shop.admin)] {
-        for (method, path) in &everybodys(id)[5..] {
-            let answer = shop.http(Some(caller), method, path, None).await;
-            assert_eq!(answer.refusal(), (404, "order_not_found".to_owned()), "{method} {path}");
+        for (method, path) in &customer_routes(id)[5..] {
+            let response = shop.http(Some(caller), method, path, None).await;
+            assert_eq!(response.refusal(), (404, "order_not_found".to_owned()), "{method} {path}");
         }
     }
-    let answer = shop.http(Some(&shop.admin), "GET", &format!("/admin/sagas/{unknown}"), None).await;
-    assert_eq!(answer.refusal(), (404, "saga_not_found".to_owned()));
-    let answer = shop.http(Some(&owner), "GET", "/orders/not-an-id", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_path".to_owned()));
-    let answer = shop.http(Some(&owner), "GET", "/orders?status=NONSENSE", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
-    let answer = shop.http(Some(&owner), "POST", "/orders", Some(json!({ "cart_id": it.0.cart_id }))).await;
-    assert_eq!(answer.refusal(), (422, "validation_failed".to_owned()));
-    let answer = shop.http(Some(&owner), "GET", &format!("/orders/{own}"), None).await;
-    assert_eq!((answer.status, answer.json()["status"].as_str()), (200, Some("CONFIRMED")));
+    let response = shop.http(Some(&shop.admin), "GET", &format!("/admin/sagas/{unknown}"), None).await;
+    assert_eq!(response.refusal(), (404, "saga_not_found".to_owned()));
+    let response = shop.http(Some(&owner), "GET", "/orders/not-an-id", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_path".to_owned()));
+    let response = shop.http(Some(&owner), "GET", "/orders?status=NONSENSE", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_query".to_owned()));
+    let response = shop.http(Some(&owner), "POST", "/orders", Some(json!({ "cart_id": it.0.cart_id }))).await;
+    assert_eq!(response.refusal(), (422, "validation_failed".to_owned()));
+    let response = shop.http(Some(&owner), "GET", &format!("/orders/{own}"), None).await;
+    assert_eq!((response.status, response.json()["status"].as_str()), (200, Some("CONFIRMED")));
 }
 
 #[tokio::test]
@@ -69,9 +69,9 @@ async fn an_order_is_found_by_its_ids_and_by_when_it_was_placed() {
     let (it, other) = (shop.cart(), shop.cart());
     let reserved = it.reserved();
     let event = reserved.envelope.event_id;
-    shop.tell(vec![it.initiated()]).await;
-    shop.tell(vec![reserved]).await;
-    shop.tell(vec![other.initiated()]).await;
+    shop.deliver_events(vec![it.initiated()]).await;
+    shop.deliver_events(vec![reserved]).await;
+    shop.deliver_events(vec![other.initiated()]).await;
     let order = shop.order(&it).await;
     let client = shop.client().await;
     let find = async |caller: &Caller, filter: OrderFilter| {
@@ -90,8 +90,8 @@ async fn an_order_is_found_by_its_ids_and_by_when_it_was_placed() {
     let numbered = OrderFilter { number: number.parse().ok(), ..OrderFilter::default() };
     assert_eq!(find(&shop.admin, numbered.clone()).await, [it.id()], "{number}");
     assert_eq!(find(&shop.shopper(), numbered).await, [], "another user's {number}");
-    let answer = shop.http(Some(&shop.admin), "GET", "/orders?number=12345", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
+    let response = shop.http(Some(&shop.admin), "GET", "/orders?number=12345", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_query".to_owned()));
 
     let second = shop.order(&other).await.created_at;
     assert!(order.created_at <= second);
@@ -100,10 +100,10 @@ async fn an_order_is_found_by_its_ids_and_by_when_it_was_placed() {
     assert_eq!(find(&shop.admin, placed(Some(order.created_at), Some(second + a_moment))).await.len(), 2);
     assert_eq!(find(&shop.admin, placed(None, Some(order.created_at))).await, []);
     assert_eq!(find(&shop.admin, placed(Some(second + a_moment), None)).await, []);
-    let answer = shop.http(Some(&shop.admin), "GET", "/orders?from=yesterday", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
-    let answer = shop.http(Some(&shop.admin), "GET", "/orders?about=1", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
+    let response = shop.http(Some(&shop.admin), "GET", "/orders?from=yesterday", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_query".to_owned()));
+    let response = shop.http(Some(&shop.admin), "GET", "/orders?about=1", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_query".to_owned()));
 }
 
 #[tokio::test]
@@ -116,13 +116,13 @@ async fn users_list_their_own_orders_newest_first_by_status_and_in_pages() {
         it.0.user_id = ada.user_id().unwrap();
         orders.push(it);
     }
-    shop.tell(orders.iter().map(Checkout::initiated).collect()).await;
-    shop.tell(vec![orders[1].reserved(), orders[3].reserved()]).await;
+    shop.deliver_events(orders.iter().map(Checkout::initiated).collect()).await;
+    shop.deliver_events(vec![orders[1].reserved(), orders[3].reserved()]).await;
     let others = shop.order_in(OrderStatus::InventoryReserved).await;
     let list = async |caller, path: &str| -> Page<Order> {
-        let answer = shop.http(Some(caller), "GET", path, None).await;
-        assert_eq!(answer.status, 200, "{path}");
-        serde_json::from_slice(&answer.body).unwrap()
+        let response = shop.http(Some(caller), "GET", path, None).await;
+        assert_eq!(response.status, 200, "{path}");
+        serde_json::from_slice(&response.body).unwrap()
     };
     let ids = |page: &Page<Order>| page.items.iter().map(|order| order.id).collect::<Vec<_>>();
     let own = |at: &[usize]| at.iter().map(|at| orders[*at].id()).collect::<Vec<_>>();
@@ -152,8 +152,8 @@ async fn users_list_their_own_orders_newest_first_by_status_and_in_pages() {
     let next = of_users(&ada, &next).await;
     assert_eq!(next.len(), 1, "only the caller's own orders");
     assert_eq!((ids(&next[0].1), &next[0].1.next_cursor), (own(&[1, 0]), &None));
-    let answer = shop.http(None, "GET", "/orders/by-users?user_ids=1", None).await;
-    assert_eq!(answer.refusal(), (401, "unauthenticated".to_owned()));
+    let response = shop.http(None, "GET", "/orders/by-users?user_ids=1", None).await;
+    assert_eq!(response.refusal(), (401, "unauthenticated".to_owned()));
 
     let mut seen = Vec::new();
     let mut path = "/orders?limit=2".to_owned();
@@ -165,8 +165,8 @@ async fn users_list_their_own_orders_newest_first_by_status_and_in_pages() {
         path = format!("/orders?limit=2&cursor={cursor}");
     }
     assert_eq!(seen, [own(&[4, 3]), own(&[2, 1]), own(&[0])]);
-    let answer = shop.http(Some(&ada), "GET", "/orders?cursor=bm90IGFuIGlk", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_cursor".to_owned()));
+    let response = shop.http(Some(&ada), "GET", "/orders?cursor=bm90IGFuIGlk", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_cursor".to_owned()));
     assert_eq!(shop.http(Some(&ada), "GET", "/orders?limit=101", None).await.status, 422);
 }
 
@@ -181,16 +181,16 @@ async fn placing_an_order_is_idempotent() {
     let keyed = with_key(&shop.user(it.0.user_id), "checkout-1");
     let first = shop.http(Some(&keyed), "POST", "/orders", body(&it)).await;
     assert_eq!((first.status, first.json()["status"].as_str()), (202, Some("PENDING")));
-    shop.tell(vec![it.initiated()]).await;
+    shop.deliver_events(vec![it.initiated()]).await;
     let again = shop.http(Some(&keyed), "POST", "/orders", body(&it)).await;
     assert_eq!((again.status, again.body), (202, first.body), "the replay is identical although the order has changed");
 
     let other = shop.cart();
-    let answer = shop.http(Some(&keyed), "POST", "/orders", body(&other)).await;
-    assert_eq!(answer.refusal(), (422, "idempotency_key_reused".to_owned()));
+    let response = shop.http(Some(&keyed), "POST", "/orders", body(&other)).await;
+    assert_eq!(response.refusal(), (422, "idempotency_key_reused".to_owned()));
     let stranger = with_key(&shop.user(other.0.user_id), "checkout-1");
-    let answer = shop.http(Some(&stranger), "POST", "/orders", body(&other)).await;
-    assert_eq!(answer.status, 202, "keys are scoped to their user");
+    let response = shop.http(Some(&stranger), "POST", "/orders", body(&other)).await;
+    assert_eq!(response.status, 202, "keys are scoped to their user");
 }
 
 #[tokio::test]
@@ -203,14 +203,14 @@ async fn cancelling_an_order_is_idempotent() {
     let first = shop.http(Some(&keyed), "POST", &path, reason("too slow")).await;
     assert_eq!((first.status, first.json()["status"].as_str()), (200, Some("CANCELLING")));
     for word in [it.released(), it.reopened()] {
-        shop.tell(vec![word]).await;
+        shop.deliver_events(vec![word]).await;
     }
     let again = shop.http(Some(&keyed), "POST", &path, reason("too slow")).await;
     assert_eq!((again.status, again.body), (200, first.body));
-    let answer = shop.http(Some(&keyed), "POST", &path, reason("too dear")).await;
-    assert_eq!(answer.refusal(), (422, "idempotency_key_reused".to_owned()));
-    let answer = shop.http(Some(&owner), "POST", &path, None).await;
-    assert_eq!(answer.json()["status"], "CANCELLED", "without a key and a body, the current order is returned");
+    let response = shop.http(Some(&keyed), "POST", &path, reason("too dear")).await;
+    assert_eq!(response.refusal(), (422, "idempotency_key_reused".to_owned()));
+    let response = shop.http(Some(&owner), "POST", &path, None).await;
+    assert_eq!(response.json()["status"], "CANCELLED", "without a key and a body, the current order is returned");
 
     // An error response is stored and replayed like any other.
     let shipped = shop.order_in(OrderStatus::Confirmed).await;
@@ -232,7 +232,7 @@ async fn retrying_a_saga_is_idempotent() {
     let first = shop.http(Some(&keyed), "POST", &path, None).await;
     assert_eq!((first.status, first.json()["saga"]["status"].as_str()), (200, Some("FAILED")));
     for word in [it.released(), it.reopened()] {
-        shop.tell(vec![word]).await;
+        shop.deliver_events(vec![word]).await;
     }
     let again = shop.http(Some(&keyed), "POST", &path, None).await;
     assert_eq!((again.status, again.body), (200, first.body));
@@ -261,7 +261,7 @@ async fn users_read_only_their_own_timelines_and_admins_read_all() {
     let timeline = async |it: &Checkout| (it.id(), shop.orders.timeline(&shop.admin, it.id()).await.unwrap());
     let both = [timeline(&first).await, timeline(&second).await];
     assert!(both.iter().all(|(_, entries)| entries.len() > 1));
-    let told = async |caller: &Caller| {
+    let timelines_for = async |caller: &Caller| {
         let timelines = http.timelines(caller, &ids).await.unwrap();
         assert_eq!(
             timelines,
@@ -270,13 +270,13 @@ async fn users_read_only_their_own_timelines_and_admins_read_all() {
         );
         timelines.into_iter().map(|timeline| (timeline.order_id, timeline.entries)).collect::<Vec<_>>()
     };
-    assert_eq!(told(&shop.admin).await, both);
-    assert_eq!(told(&shop.user(first.0.user_id)).await, both[..1]);
-    assert_eq!(told(&shop.shopper()).await, []);
+    assert_eq!(timelines_for(&shop.admin).await, both);
+    assert_eq!(timelines_for(&shop.user(first.0.user_id)).await, both[..1]);
+    assert_eq!(timelines_for(&shop.shopper()).await, []);
     let many = vec![first.id(); 101];
     assert_eq!(refusal(http.timelines(&shop.admin, &many).await), "validation_failed");
-    let answer = shop.http(Some(&shop.admin), "GET", "/orders/timelines?ids=nonsense", None).await;
-    assert_eq!(answer.refusal(), (400, "invalid_query".to_owned()));
+    let response = shop.http(Some(&shop.admin), "GET", "/orders/timelines?ids=nonsense", None).await;
+    assert_eq!(response.refusal(), (400, "invalid_query".to_owned()));
 }
 
 #[tokio::test]
@@ -300,7 +300,7 @@ async fn the_http_client_behaves_like_the_service() {
     assert!(both.contains(&it.id()) && both.contains(&earlier.id()) && second.next_cursor.is_none());
 
     for word in [Checkout::initiated, Checkout::reserved, Checkout::processed] {
-        shop.tell(vec![word(&it)]).await;
+        shop.deliver_events(vec![word(&it)]).await;
     }
     assert_eq!(http.ship(admin, it.id(), ShipOrder::default()).await.unwrap().status, OrderStatus::Shipped);
     assert_eq!(http.deliver(admin, it.id()).await.unwrap().status, OrderStatus::Delivered);

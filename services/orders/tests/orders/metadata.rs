@@ -39,7 +39,7 @@ async fn an_order_gets_its_carts_metadata_whether_the_response_or_the_event_come
     assert_eq!(placed, shop.order(&direct).await);
     shop.place(&edited).await;
     shop.orders.update_metadata(&shop.admin, edited.id(), set_private("erp", "17")).await.unwrap();
-    shop.tell(vec![direct.initiated(), by_event.initiated(), edited.initiated()]).await;
+    shop.deliver_events(vec![direct.initiated(), by_event.initiated(), edited.initiated()]).await;
 
     for it in [&direct, &by_event] {
         let order = shop.order(it).await;
@@ -57,7 +57,7 @@ async fn staff_change_metadata_and_the_public_lists_are_erased_with_the_address(
     shop.consume(&shop.orders);
     let it = with_metadata(&shop);
     for event in [it.initiated(), it.reserved(), it.processed()] {
-        shop.tell(vec![event]).await;
+        shop.deliver_events(vec![event]).await;
     }
     let before = shop.order(&it).await;
     let metadata = vec![MetadataChange::set("serial", "A1")];

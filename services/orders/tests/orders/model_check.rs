@@ -32,7 +32,7 @@ enum Message {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum Stock {
     Unknown,
-    Held,
+    Reserved,
     Refused,
     Committed,
     /// Released or never reserved. No later reservation is possible.
@@ -45,17 +45,17 @@ enum Money {
     /// The intent is stored; the provider's result is unknown, or the shopper has yet to pay.
     Pending,
     /// Pending, and the order has requested a refund of anything that is captured.
-    PendingCalledOff,
+    PendingCancelled,
     Captured,
     /// Staff refunded part of it.
     PartlyReturned,
     /// Staff refunded all of it, although the order stays confirmed.
-    GivenBack,
+    RefundedByStaff,
     /// The refund is under way.
-    CapturedCalledOff,
+    CapturedCancelled,
     Declined,
     /// Nothing was captured, and nothing ever will be.
-    CalledOff,
+    Cancelled,
     /// The money arrived after the payment had failed, and its refund is under way.
     Late,
     /// Refunded, or flagged for staff to send back.
@@ -64,7 +64,7 @@ enum Money {
 
 impl Money {
     fn is_kept(self) -> bool {
-        matches!(self, Money::Captured | Money::PartlyReturned | Money::CapturedCalledOff)
+        matches!(self, Money::Captured | Money::PartlyReturned | Money::CapturedCancelled)
     }
 }
 
@@ -99,18 +99,18 @@ enum Action {
     /// The provider declines, or its page expires.
     Decline,
     /// The provider completes the refund.
-    GiveBack,
+    CompleteRefund,
     /// Staff refund part of the payment.
     RefundPart,
     /// Staff refund all of it.
     RefundAll,
     /// A deadline passes, or a user sends a command.
-    Wish(Input),
+    External(Input),
 }
 
 impl Action {
     /// Whether the action eventually happens without a user.
-    fn needs_nobody(self) -> bool {
+    fn is_automatic(self) -> bool {
         use Input::{Cancel, CancelOnlyParcel, CancelParcel, Deliver, Retry, Ship, ShipPart};
         !matches!(
             self,
@@ -118,7 +118,7 @@ impl Action {
                 | Action::PayLate
                 | Action::RefundPart
                 | Action::RefundAll
-                | Action::Wish(Cancel | ShipPart | Ship | CancelParcel | CancelOnlyParcel | Deliver | Retry)
+                | Action::External(Cancel | ShipPart | Ship | CancelParcel | CancelOnlyParcel | Deliver | Retry)
         )
     }
 }
@@ -169,12 +169,12 @@ impl Shop {
             Message::Refunded => self.feed(world, Input::Refunded),
             Message::PartlyRefunded => self.feed(world, Input::PartlyRefunded),
             Message::CartReopened => self.feed(world, Input::CartReopened),
-            Message::OrderPlaced => world.hold(),
+            Message::OrderPlaced => world.reserve(),
             Message::ReleaseRequested => world.release(self.memory),
-            Message::PaymentRequested => world.ask_for_money(),
-            Message::RefundRequested => world.call_off(self.memory),
+            Message::PaymentRequested => world.request_payment(),
+            Message::RefundRequested => world.request_refund(self.memory),
             Message::OrderConfirmed => {
-                if world.stock == Stock::Held {
+                if world.stock == Stock::Reserved {
                     world.stock = Stock::Committed;
                 }
                 if world.cart == Cart::CheckingOut {
@@ -193,17 +193,17 @@ impl Shop {
 
 /// The other services.
 impl World {
-    fn hold(&mut self) {
-        let answer = match self.stock {
+    fn reserve(&mut self) {
+        let reply = match self.stock {
             Stock::Unknown => {
-                self.stock = Stock::Held;
+                self.stock = Stock::Reserved;
                 Message::StockReserved
             }
-            Stock::Held | Stock::Committed => Message::StockReserved,
+            Stock::Reserved | Stock::Committed => Message::StockReserved,
             Stock::Refused => Message::StockRefused,
             Stock::Released => return,
         };
-        self.sent.insert(answer);
+        self.sent.insert(reply);
     }
 
     fn release(&mut self, memory: Memory) {
@@ -213,7 +213,7 @@ impl World {
         self.sent.insert(Message::StockReleased);
     }
 
-    fn ask_for_money(&mut self) {
+    fn request_payment(&mut self) {
         match self.money {
             Money::Unknown => self.money = Money::Pending,
             Money::Captured | Money::PartlyReturned => {
@@ -222,27 +222,27 @@ impl World {
             Money::Declined => {
                 self.sent.insert(Message::PaymentFailed);
             }
-            Money::GivenBack | Money::Returned => {
+            Money::RefundedByStaff | Money::Returned => {
                 self.sent.insert(Message::Refunded);
             }
-            Money::Pending | Money::PendingCalledOff | Money::CapturedCalledOff | Money::CalledOff | Money::Late => {}
+            Money::Pending | Money::PendingCancelled | Money::CapturedCancelled | Money::Cancelled | Money::Late => {}
         }
     }
 
-    fn call_off(&mut self, memory: Memory) {
+    fn request_refund(&mut self, memory: Memory) {
         match self.money {
             Money::Late => {}
-            Money::Pending | Money::PendingCalledOff => self.money = Money::PendingCalledOff,
-            Money::Captured | Money::PartlyReturned | Money::CapturedCalledOff => {
-                self.money = Money::CapturedCalledOff;
+            Money::Pending | Money::PendingCancelled => self.money = Money::PendingCancelled,
+            Money::Captured | Money::PartlyReturned | Money::CapturedCancelled => {
+                self.money = Money::CapturedCancelled;
             }
-            Money::Unknown | Money::Declined | Money::CalledOff => {
+            Money::Unknown | Money::Declined | Money::Cancelled => {
                 if !(memory == Memory::NoTombstones && self.money == Money::Unknown) {
-                    self.money = Money::CalledOff;
+                    self.money = Money::Cancelled;
                 }
                 self.sent.insert(Message::Refunded);
             }
-            Money::GivenBack | Money::Returned => {
+            Money::RefundedByStaff | Money::Returned => {
                 self.sent.insert(Message::Refunded);
             }
         }
@@ -254,22 +254,22 @@ impl World {
             self.money = Money::Captured;
             self.sent.insert(Message::PaymentProcessed);
         } else {
-            self.money = Money::CapturedCalledOff;
+            self.money = Money::CapturedCancelled;
         }
     }
 
     fn decline(&mut self) {
         if self.money == Money::Pending {
-            self.say(Money::Declined, Message::PaymentFailed);
+            self.reply(Money::Declined, Message::PaymentFailed);
         } else {
-            self.say(Money::CalledOff, Message::Refunded);
+            self.reply(Money::Cancelled, Message::Refunded);
         }
     }
 
     /// Sets the payment's state and sends its reply.
-    fn say(&mut self, money: Money, answer: Message) {
+    fn reply(&mut self, money: Money, reply: Message) {
         self.money = money;
-        self.sent.insert(answer);
+        self.sent.insert(reply);
     }
 
     fn is_sold(&self) -> bool {
@@ -277,18 +277,18 @@ impl World {
     }
 
     /// Whether all money is returned and all stock released.
-    fn is_undone(&self) -> bool {
-        !self.money.is_kept() && !matches!(self.stock, Stock::Held | Stock::Committed)
+    fn is_compensated(&self) -> bool {
+        !self.money.is_kept() && !matches!(self.stock, Stock::Reserved | Stock::Committed)
     }
 
     /// Whether no service has pending work for the order.
     fn is_settled(&self) -> bool {
-        let money_is_decided = !matches!(self.money, Money::Pending | Money::PendingCalledOff | Money::Late);
+        let money_is_decided = !matches!(self.money, Money::Pending | Money::PendingCancelled | Money::Late);
         let sold = self.is_sold() && self.stock == Stock::Committed && self.cart == Cart::Ordered;
-        let undone = matches!(self.saga, State::Compensated | State::Cancelled)
-            && self.is_undone()
+        let compensated = matches!(self.saga, State::Compensated | State::Cancelled)
+            && self.is_compensated()
             && self.cart != Cart::CheckingOut;
-        money_is_decided && (sold || undone)
+        money_is_decided && (sold || compensated)
     }
 }
 
@@ -314,18 +314,18 @@ impl Model for Shop {
             actions.push(Action::RefuseStock);
         }
         match world.money {
-            Money::Pending | Money::PendingCalledOff => actions.extend([Action::Capture, Action::Decline]),
-            Money::CapturedCalledOff | Money::Late => actions.push(Action::GiveBack),
-            Money::Declined | Money::CalledOff if world.sent.contains(&Message::PaymentRequested) => {
+            Money::Pending | Money::PendingCancelled => actions.extend([Action::Capture, Action::Decline]),
+            Money::CapturedCancelled | Money::Late => actions.push(Action::CompleteRefund),
+            Money::Declined | Money::Cancelled if world.sent.contains(&Message::PaymentRequested) => {
                 actions.push(Action::PayLate);
             }
             Money::Captured => actions.extend([Action::RefundPart, Action::RefundAll]),
             Money::PartlyReturned => actions.push(Action::RefundAll),
-            Money::Unknown | Money::GivenBack | Money::Declined | Money::CalledOff | Money::Returned => {}
+            Money::Unknown | Money::RefundedByStaff | Money::Declined | Money::Cancelled | Money::Returned => {}
         }
-        let wishes = [Input::Deadline, Input::Cancel, Input::Ship, Input::Deliver, Input::Retry];
+        let inputs = [Input::Deadline, Input::Cancel, Input::Ship, Input::Deliver, Input::Retry];
         let parcels = [Input::ShipPart, Input::CancelParcel, Input::CancelOnlyParcel];
-        actions.extend(wishes.into_iter().chain(parcels).map(Action::Wish));
+        actions.extend(inputs.into_iter().chain(parcels).map(Action::External));
     }
 
     fn next_state(&self, before: &World, action: Action) -> Option<World> {
@@ -342,10 +342,10 @@ impl Model for Shop {
                 world.money = Money::Late;
             }
             Action::Decline => world.decline(),
-            Action::GiveBack => world.say(Money::Returned, Message::Refunded),
-            Action::RefundPart => world.say(Money::PartlyReturned, Message::PartlyRefunded),
-            Action::RefundAll => world.say(Money::GivenBack, Message::Refunded),
-            Action::Wish(input) => self.feed(&mut world, input),
+            Action::CompleteRefund => world.reply(Money::Returned, Message::Refunded),
+            Action::RefundPart => world.reply(Money::PartlyReturned, Message::PartlyRefunded),
+            Action::RefundAll => world.reply(Money::RefundedByStaff, Message::Refunded),
+            Action::External(input) => self.feed(&mut world, input),
         }
         (world != *before).then_some(world)
     }
@@ -354,17 +354,17 @@ impl Model for Shop {
         vec![
             Property::always("at most one capture", |_, world: &World| world.captures <= 1),
             Property::always("a sold order is paid and reserved", |_, world: &World| {
-                let paid = matches!(world.money, Money::Captured | Money::PartlyReturned | Money::GivenBack);
-                let held = matches!(world.stock, Stock::Held | Stock::Committed);
-                !world.is_sold() || paid && held
+                let paid = matches!(world.money, Money::Captured | Money::PartlyReturned | Money::RefundedByStaff);
+                let reserved = matches!(world.stock, Stock::Reserved | Stock::Committed);
+                !world.is_sold() || paid && reserved
             }),
             Property::always("a compensated order keeps nothing", |_, world: &World| {
-                world.saga != State::Compensated || world.is_undone() && world.cart == Cart::Active
+                world.saga != State::Compensated || world.is_compensated() && world.cart == Cart::Active
             }),
             // Only OrderConfirmed may still be in flight: the cart of a cancelled sale stays ordered.
             Property::always("a cancelled order keeps nothing", |_, world: &World| {
                 let released = world.cart != Cart::CheckingOut || world.sent.contains(&Message::OrderConfirmed);
-                world.saga != State::Cancelled || world.is_undone() && released
+                world.saga != State::Cancelled || world.is_compensated() && released
             }),
             Property::always("no sale without a capture", |_, world: &World| {
                 world.stock != Stock::Committed || world.captures == 1
@@ -419,7 +419,7 @@ fn explore(shop: &Shop) -> (usize, Option<World>) {
             if to == seen {
                 todo.push_back(to);
             }
-            if action.needs_nobody() {
+            if action.is_automatic() {
                 before[to].push(at);
             }
         }
@@ -458,12 +458,12 @@ macro_rules! mutant {
     };
 }
 
-fn undo(ending: Ending, owed: &[Undo]) -> Result<Transition, Illegal> {
-    let undoing = Undoing { owed: owed.to_vec(), asked: 1 };
-    Ok(Transition { to: State::Undoing(ending, undoing), commands: vec![Command::Ask(owed[0])] })
+fn compensate(ending: Ending, owed: &[Undo]) -> Result<Transition, Illegal> {
+    let progress = Undoing { owed: owed.to_vec(), asked: 1 };
+    Ok(Transition { to: State::Undoing(ending, progress), commands: vec![Command::Ask(owed[0])] })
 }
 
-fn go(to: State, command: Command) -> Result<Transition, Illegal> {
+fn transition_to(to: State, command: Command) -> Result<Transition, Illegal> {
     Ok(Transition { to, commands: vec![command] })
 }
 
@@ -473,39 +473,42 @@ fn the_model_check_detects_injected_bugs() {
     let mistakes: [(&str, Next); 9] = [
         (
             "a partly shipped order is cancelled",
-            mutant!(State::PartlyShipped, Input::Cancel => undo(Ending::Cancellation, &[Undo::Refund, Undo::Release])),
+            mutant!(State::PartlyShipped, Input::Cancel =>
+                compensate(Ending::Cancellation, &[Undo::Refund, Undo::Release])),
         ),
         (
             "an unknown payment is taken for a failed one",
-            mutant!(State::InventoryReserved, Input::Deadline => undo(Ending::Failure, &[Undo::Release, Undo::Reopen])),
+            mutant!(State::InventoryReserved, Input::Deadline =>
+                compensate(Ending::Failure, &[Undo::Release, Undo::Reopen])),
         ),
         (
             "a cancelled sale keeps its stock",
-            mutant!(State::Confirmed, Input::Cancel => undo(Ending::Cancellation, &[Undo::Refund])),
+            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Refund])),
         ),
         (
             "a cancelled sale keeps its money",
-            mutant!(State::Confirmed, Input::Cancel => undo(Ending::Cancellation, &[Undo::Release])),
+            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Release])),
         ),
         (
             "stock that may be reserved is not released",
-            mutant!(State::CartValidated, Input::Deadline => undo(Ending::Failure, &[Undo::Reopen])),
+            mutant!(State::CartValidated, Input::Deadline => compensate(Ending::Failure, &[Undo::Reopen])),
         ),
         (
             "the cart is forgotten",
-            mutant!(State::CartValidated, Input::Cancel => undo(Ending::Cancellation, &[Undo::Release])),
+            mutant!(State::CartValidated, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Release])),
         ),
         (
             "a late payment revives the order",
-            mutant!(State::Undoing(..), Input::PaymentProcessed => go(State::Confirmed, Command::Confirm)),
+            mutant!(State::Undoing(..), Input::PaymentProcessed => transition_to(State::Confirmed, Command::Confirm)),
         ),
         (
             "a late reservation revives the order",
-            mutant!(State::Undoing(..), Input::StockReserved => go(State::InventoryReserved, Command::RequestPayment)),
+            mutant!(State::Undoing(..), Input::StockReserved =>
+                transition_to(State::InventoryReserved, Command::RequestPayment)),
         ),
         (
             "the deadline ends a compensation",
-            mutant!(State::Undoing(..), Input::Deadline => go(State::Compensated, Command::RollBack)),
+            mutant!(State::Undoing(..), Input::Deadline => transition_to(State::Compensated, Command::RollBack)),
         ),
     ];
     for (mistake, next) in mistakes {

@@ -19,7 +19,7 @@ async fn orders_of_one_user(shop: &Shop) -> UserId {
             it
         })
         .collect();
-    shop.tell(checkouts.iter().map(Checkout::initiated).collect()).await;
+    shop.deliver_events(checkouts.iter().map(Checkout::initiated).collect()).await;
     user
 }
 
@@ -32,7 +32,7 @@ fn of_orders(page: Page<Order>) -> PageOfIds {
 }
 
 /// Adds orders next to the last one read and at both ends of the time range, and advances all others.
-async fn trade_goes_on(shop: &Shop, last: Uuid, new: NewIds) {
+async fn write_between_pages(shop: &Shop, last: Uuid, new: NewIds) {
     for id in [new.beside, new.at_the_ends].concat() {
         let other = json!({"id": id, "saga_correlation_id": Uuid::new_v4()});
         copy_row(&shop.owner, "orders.orders", "id", last, other).await;
@@ -55,13 +55,13 @@ async fn pages_of_orders_survive_writes() {
     for (caller, filter) in &lists {
         let read =
             async |cursor| of_orders(shop.orders.orders(caller, filter.clone(), two_after(cursor)).await.unwrap());
-        pages_survive_writes(read, async |last, new| trade_goes_on(&shop, last, new).await).await;
+        pages_survive_writes(read, async |last, new| write_between_pages(&shop, last, new).await).await;
     }
     let read = async |cursor| {
         let mut pages = shop.orders.orders_of_users(&shop.admin, &[user_id], &two_after(cursor)).await.unwrap();
         of_orders(pages.remove(0).orders)
     };
-    pages_survive_writes(read, async |last, new| trade_goes_on(&shop, last, new).await).await;
+    pages_survive_writes(read, async |last, new| write_between_pages(&shop, last, new).await).await;
 }
 
 #[tokio::test]

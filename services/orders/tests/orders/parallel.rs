@@ -21,7 +21,7 @@ async fn a_writer_blocked_on_a_saga_sees_the_committed_version() {
 
     let (orders, caller, id) = (shop.orders.clone(), shop.user(it.0.user_id), it.id());
     let cancelling = tokio::spawn(async move { orders.cancel(&caller, id, Default::default()).await });
-    shop.somebody_waits_for_a_saga().await;
+    shop.wait_for_blocked_saga().await;
     tx.commit().await.unwrap();
     let cancelled = cancelling.await.unwrap().unwrap();
     assert_eq!((cancelled.status, cancelled.version), (OrderStatus::Cancelling, before + 2));
@@ -42,7 +42,7 @@ async fn a_staff_cancellation_that_loses_to_the_shoppers_is_not_audited() {
     }
     let (orders, admin, id) = (shop.orders.clone(), shop.admin.clone(), it.id());
     let cancelling = tokio::spawn(async move { orders.cancel(&admin, id, Default::default()).await });
-    shop.somebody_waits_for_a_saga().await;
+    shop.wait_for_blocked_saga().await;
     tx.commit().await.unwrap();
     assert_eq!(cancelling.await.unwrap().unwrap().status, OrderStatus::Cancelling);
     assert_eq!(
@@ -59,8 +59,8 @@ async fn two_consumers_of_each_queue_move_every_saga_once() {
     let (first, second) = (shop.replica(), shop.replica());
     shop.consume(&first);
     shop.consume(&second);
-    let say = |word: fn(&Checkout) -> events::Draft| orders.iter().map(word).collect::<Vec<_>>();
-    for round in [say(Checkout::initiated), say(Checkout::reserved), say(Checkout::processed)] {
+    let drafts_for = |step: fn(&Checkout) -> events::Draft| orders.iter().map(step).collect::<Vec<_>>();
+    for round in [drafts_for(Checkout::initiated), drafts_for(Checkout::reserved), drafts_for(Checkout::processed)] {
         // Each event is repeated under a new id and delivered twice, so that both consumers have work.
         let again = round.iter().map(|draft| {
             let mut again = draft.clone();
@@ -68,12 +68,12 @@ async fn two_consumers_of_each_queue_move_every_saga_once() {
             again
         });
         let both: Vec<_> = round.iter().cloned().chain(again).collect();
-        shop.tell(both).await;
+        shop.deliver_events(both).await;
     }
     for it in &orders {
         let order = shop.order(it).await;
         assert_eq!((order.status, order.version), (OrderStatus::Confirmed, 4));
-        assert_eq!(shop.types_told(it).await, ["OrderPlaced", "PaymentRequested", "OrderConfirmed"]);
+        assert_eq!(shop.event_types(it).await, ["OrderPlaced", "PaymentRequested", "OrderConfirmed"]);
     }
 }
 
@@ -94,7 +94,7 @@ async fn two_watchdogs_expire_every_saga_once() {
     })
     .await;
     for it in &orders {
-        assert_eq!(shop.types_told(it).await, ["OrderFailed", "ReopenRequested"]);
+        assert_eq!(shop.event_types(it).await, ["OrderFailed", "ReopenRequested"]);
         assert_eq!(shop.order(it).await.version, 2);
     }
 }

@@ -55,7 +55,7 @@ impl FakePayments {
     /// Stores the refunds that the order has requested, as pending. One that exceeds what is left fails.
     pub async fn receive(&self, shop: &Shop, it: &Checkout) {
         let mut wants_all = false;
-        for (event_type, envelope) in shop.told(it).await {
+        for (event_type, envelope) in shop.events_of(it).await {
             wants_all |= event_type == "RefundRequested";
             if event_type == "ItemRefundRequested" {
                 let request: ItemRefundRequested = serde_json::from_value(envelope["payload"].clone()).unwrap();
@@ -76,7 +76,7 @@ impl FakePayments {
         let complete = payment.refunded == payment.captured;
         let amount = payment.refunds.last().map(|refund| refund.amount);
         let event = PaymentRefunded { order_id: it.id(), payment_id: Some(payment.id), amount, complete };
-        shop.tell(vec![Draft::new(&event, 2, it.0.correlation_id, "payments")]).await;
+        shop.deliver_events(vec![Draft::new(&event, 2, it.0.correlation_id, "payments")]).await;
         self.feature().sync(it.id()).await.unwrap();
     }
 

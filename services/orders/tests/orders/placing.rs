@@ -25,7 +25,7 @@ async fn a_checkout_is_stored_once_as_pending() {
     assert_eq!(shop.order(&checkout).await, order, "the order is readable once the response is sent");
     assert_eq!(shop.number("SELECT count(*) FROM orders.order_items").await, 2);
     assert_eq!(shop.saga(&checkout).await.saga.status, "PENDING");
-    assert!(shop.told(&checkout).await.is_empty(), "nothing is published before the cart's event arrives");
+    assert!(shop.events_of(&checkout).await.is_empty(), "nothing is published before the cart's event arrives");
 }
 
 #[tokio::test]
@@ -34,23 +34,23 @@ async fn parallel_checkouts_of_one_cart_create_one_order() {
     let checkout = shop.cart();
     let (placed, ()) = tokio::join!(
         join_all((0..20).map(|_| shop.place(&checkout))),
-        shop.tell(vec![checkout.initiated()]) // the event arrives among the requests
+        shop.deliver_events(vec![checkout.initiated()]) // the event arrives among the requests
     );
     assert!(placed.iter().all(|order| order.id == checkout.id() && order.items.len() == 2));
     assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 1);
     assert_eq!(shop.status(&checkout).await, OrderStatus::CartValidated);
-    assert_eq!(shop.types_told(&checkout).await, ["OrderPlaced"]);
+    assert_eq!(shop.event_types(&checkout).await, ["OrderPlaced"]);
 }
 
 #[tokio::test]
 async fn the_event_creates_the_order_if_the_request_died() {
     let shop = Shop::open().await;
     let checkout = shop.cart();
-    shop.tell(vec![checkout.initiated()]).await;
+    shop.deliver_events(vec![checkout.initiated()]).await;
     let order = shop.order(&checkout).await;
     assert_eq!((order.status, order.items.len(), order.total), (OrderStatus::CartValidated, 2, eur("24.48")));
     assert_eq!(shop.place(&checkout).await, order, "a late request gets the current order");
-    assert_eq!(shop.types_told(&checkout).await, ["OrderPlaced"]);
+    assert_eq!(shop.event_types(&checkout).await, ["OrderPlaced"]);
 }
 
 #[tokio::test]
@@ -87,5 +87,5 @@ async fn a_reused_idempotency_key_is_rejected_before_the_cart_is_checked_out() {
     shop.place(&earlier).await;
     shop.orders.cancel(&owner, earlier.id(), CancelOrder { reason: None }).await.unwrap();
     assert_eq!(refusal(shop.orders.place(&owner, it.input()).await), "idempotency_key_reused");
-    assert!(shop.was_asked(&earlier) && !shop.was_asked(&it));
+    assert!(shop.checkout_was_called(&earlier) && !shop.checkout_was_called(&it));
 }

@@ -75,7 +75,7 @@ fn lines(order: &Order) -> Vec<[String; 3]> {
 
 pub async fn confirm(shop: &Shop, it: &Checkout) {
     for event in [it.initiated(), it.reserved(), it.processed()] {
-        shop.tell(vec![event]).await;
+        shop.deliver_events(vec![event]).await;
     }
 }
 
@@ -118,14 +118,14 @@ async fn a_discount_follows_a_price_that_falls() {
     let it = discounted(&shop, "10", "4.90");
     let lowered = vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur("5.00") }];
     for event in [it.initiated(), it.reserved_at(lowered), it.processed()] {
-        shop.tell(vec![event]).await;
+        shop.deliver_events(vec![event]).await;
     }
     let order = shop.order(&it).await;
     assert_eq!((order.discount_total, order.total), (Some(eur("2.75")), eur("29.65")));
     assert_eq!((order.items[0].discount, order.items[0].total), (Some(eur("1.50")), Some(eur("13.50"))));
     let tax = Money::sum(Currency::EUR, order.tax_lines.iter().map(|line| line.amount)).unwrap();
     assert_eq!(Some(tax), order.included_tax);
-    let events = shop.told(&it).await;
+    let events = shop.events_of(&it).await;
     let payload = |name: &str| &events.iter().find(|(event, _)| event == name).unwrap().1["payload"];
     assert_eq!(payload("PaymentRequested")["amount"]["amount"], "29.65");
     let saving = json!([{ "discount_id": order.discounts[0].id, "amount": eur("2.75") }]);
@@ -143,13 +143,13 @@ async fn a_free_order_is_confirmed_and_gives_its_discount_back_when_cancelled() 
 
     shop.cancel(&it, None).await.unwrap();
     for event in [it.refunded(), it.released()] {
-        shop.tell(vec![event]).await;
+        shop.deliver_events(vec![event]).await;
     }
     let releases = |events: Vec<String>| events.iter().filter(|event| *event == "DiscountReleaseRequested").count();
-    assert_eq!(releases(shop.types_told(&it).await), 1);
+    assert_eq!(releases(shop.event_types(&it).await), 1);
     assert_eq!(releases(shop.saga(&it).await.timeline.into_iter().map(|entry| entry.event).collect()), 0);
     let undiscounted = shop.order_in(OrderStatus::Cancelled).await;
-    assert_eq!(releases(shop.types_told(&undiscounted).await), 0);
+    assert_eq!(releases(shop.event_types(&undiscounted).await), 0);
 }
 
 #[tokio::test]

@@ -38,8 +38,8 @@ async fn only_old_finished_orders_are_deleted_with_one_event_each() {
     }
     for (it, was_shipped) in over.iter().zip([true, true, false, false]) {
         assert_eq!(refusal(shop.orders.order(&shop.admin, it.id()).await), "order_not_found");
-        assert_eq!(shop.types_told(it).await.iter().filter(|told| *told == "OrderDeleted").count(), 1);
-        assert_eq!(shop.told(it).await.last().unwrap().1["payload"]["was_shipped"], was_shipped);
+        assert_eq!(shop.event_types(it).await.iter().filter(|published| *published == "OrderDeleted").count(), 1);
+        assert_eq!(shop.events_of(it).await.last().unwrap().1["payload"]["was_shipped"], was_shipped);
     }
     assert_eq!(shop.number("SELECT count(*) FROM orders.saga_states").await, 4);
 }
@@ -64,13 +64,13 @@ async fn a_checkout_older_than_the_retention_period_creates_no_order() {
     let (mut late, mut too_late) = (Checkout::new(), Checkout::new());
     late.0.order_id = OrderId(id_of_days_ago(300));
     too_late.0.order_id = OrderId(id_of_days_ago(365));
-    shop.tell(vec![late.initiated(), too_late.initiated()]).await;
+    shop.deliver_events(vec![late.initiated(), too_late.initiated()]).await;
     let too_late = shop.cart_of(too_late);
-    let asked_again = shop.orders.place(&shop.user(too_late.0.user_id), too_late.input()).await;
-    assert_eq!(refusal(asked_again), "order_not_found");
+    let repeated = shop.orders.place(&shop.user(too_late.0.user_id), too_late.input()).await;
+    assert_eq!(refusal(repeated), "order_not_found");
     assert_eq!(shop.status(&late).await, OrderStatus::CartValidated);
     assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 1);
-    assert_eq!(shop.dead().await, 2, "both deliveries");
+    assert_eq!(shop.dead_letters().await, 2, "both deliveries");
 }
 
 #[tokio::test]

@@ -16,11 +16,11 @@ const AT_ONCE: usize = 50;
 const CLEAR: usize = 25;
 
 /// Returns the sorted types of the events published for each order.
-async fn told(shop: &Shop) -> BTreeMap<String, Vec<String>> {
-    let sql = "SELECT aggregate_id::text AS id, array_agg(event_type ORDER BY event_type) AS told FROM orders.events
+async fn event_types_by_order(shop: &Shop) -> BTreeMap<String, Vec<String>> {
+    let sql = "SELECT aggregate_id::text AS id, array_agg(event_type ORDER BY event_type) AS types FROM orders.events
                WHERE event_type NOT IN ('OrderPlaced', 'PaymentRequested') GROUP BY aggregate_id";
     let rows = shop.owner.query(sql, &[]).await.unwrap();
-    rows.iter().map(|row| (row.get("id"), row.get("told"))).collect()
+    rows.iter().map(|row| (row.get("id"), row.get("types"))).collect()
 }
 
 fn ids(orders: &[Checkout]) -> Vec<Uuid> {
@@ -43,7 +43,7 @@ async fn pay_clearly(shop: &Shop, late: &[Checkout], in_time: &[Checkout]) {
     shop.owner.execute(set, &[&ids(in_time), &3_600.0]).await.unwrap();
     shop.owner.execute(set, &[&ids(late), &0.0]).await.unwrap();
     counts(shop, "SELECT count(*) FROM orders.orders WHERE status = 'FAILED'", CLEAR).await;
-    shop.tell(late.iter().chain(in_time).map(Checkout::processed).collect()).await;
+    shop.deliver_events(late.iter().chain(in_time).map(Checkout::processed).collect()).await;
 }
 
 /// The reservation's expiry is the saga's deadline. Whichever comes first decides; the other changes nothing.
@@ -57,9 +57,9 @@ async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
     shop.consume(&other);
     shop.watch(&other);
     let orders: Vec<Checkout> = (0..ORDERS + 2 * CLEAR).map(|_| shop.cart()).collect();
-    let say = |word: fn(&Checkout) -> Draft| orders.iter().map(word).collect::<Vec<_>>();
-    shop.tell(say(Checkout::initiated)).await;
-    shop.tell(say(Checkout::reserved)).await;
+    let drafts_for = |build: fn(&Checkout) -> Draft| orders.iter().map(build).collect::<Vec<_>>();
+    shop.deliver_events(drafts_for(Checkout::initiated)).await;
+    shop.deliver_events(drafts_for(Checkout::reserved)).await;
     let (racing, clear) = orders.split_at(ORDERS);
     let (late, in_time) = clear.split_at(CLEAR);
     pay_clearly(&shop, late, in_time).await;
@@ -70,11 +70,11 @@ async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
         let sql = "UPDATE orders.saga_states SET expires_at = now() + random() * $2::float8 * interval '1 second'
                    WHERE order_id = ANY ($1)";
         shop.owner.execute(sql, &[&ids, &takes.as_secs_f64()]).await.unwrap();
-        shop.tell(round.iter().map(Checkout::processed).collect()).await;
+        shop.deliver_events(round.iter().map(Checkout::processed).collect()).await;
         takes = begun.elapsed();
     }
     counts(&shop, "SELECT count(*) FROM orders.orders WHERE status NOT IN ('CONFIRMED', 'FAILED')", 0).await;
-    shop.rest().await;
+    shop.wait_until_idle().await;
 
     for (orders, status) in [(late, OrderStatus::Failed), (in_time, OrderStatus::Confirmed)] {
         for order in orders {
@@ -82,7 +82,7 @@ async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
         }
     }
     let statuses = shop.owner.query("SELECT id::text, status FROM orders.orders", &[]).await.unwrap();
-    let told = told(&shop).await;
+    let published = event_types_by_order(&shop).await;
     let mut confirmed = 0;
     for row in &statuses {
         let (id, status): (String, String) = (row.get("id"), row.get("status"));
@@ -90,7 +90,7 @@ async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
             "CONFIRMED" => &["OrderConfirmed"],
             _ => &["OrderFailed", "RefundRequested"],
         };
-        assert_eq!(told[&id], expected, "order {id} is {status}");
+        assert_eq!(published[&id], expected, "order {id} is {status}");
         confirmed += usize::from(status == "CONFIRMED");
     }
     println!("{confirmed} of {} orders were paid in time", statuses.len());

@@ -76,7 +76,7 @@ impl Fixture {
     }
 
     async fn published(&self, event_type: &str) -> Vec<Value> {
-        let events = self.shop.told(&self.it).await.into_iter().filter(|(found, _)| found == event_type);
+        let events = self.shop.events_of(&self.it).await.into_iter().filter(|(found, _)| found == event_type);
         events.map(|(_, envelope)| envelope["payload"].clone()).collect()
     }
 
@@ -173,7 +173,7 @@ async fn cancelling_two_of_three_units_and_then_the_rest_returns_money_and_stock
     assert_eq!((rest.order.status, rest.refund), (OrderStatus::Cancelling, None));
 
     sale.payments.settle(shop, &sale.it).await;
-    shop.tell(vec![sale.it.released()]).await;
+    shop.deliver_events(vec![sale.it.released()]).await;
     assert_eq!(shop.status(&sale.it).await, OrderStatus::Cancelled);
     assert_eq!(sale.totals().await, ["43.12".to_owned(), rest.order.included_tax.unwrap().amount()]);
     let [restock] = &sale.published("RestockRequested").await[..] else { panic!("one restock") };
@@ -279,7 +279,7 @@ async fn the_worker_repeats_requests_until_both_services_have_replied() {
     assert_eq!(sale.open_checks().await, 1, "the restock has no reply yet");
     let lines = vec![StockLine { product_id: sale.it.0.lines[0].product_id, quantity: 1 }];
     let reply = StockRestocked { order_id: sale.it.id(), lines };
-    sale.shop.tell(vec![Draft::new(&reply, 2, sale.it.0.correlation_id, "products")]).await;
+    sale.shop.deliver_events(vec![Draft::new(&reply, 2, sale.it.0.correlation_id, "products")]).await;
     sale.run_worker().await;
     assert_eq!(sale.open_checks().await, 0);
 }

@@ -135,9 +135,9 @@ async fn a_return_refunds_and_restocks_the_units_that_arrive() {
     assert_eq!((closed.status, item.received_quantity, item.restocked_quantity), (ReturnStatus::Closed, 1, 1));
     assert!(closed.refund_id.is_some());
     assert_eq!(desk.of(&it).await.returns, [closed]);
-    let told = desk.shop.types_told(&it).await;
+    let published = desk.shop.event_types(&it).await;
     for event in ["RestockRequested", "ItemRefundRequested"] {
-        assert_eq!(told.iter().filter(|told| *told == event).count(), 1, "{event}");
+        assert_eq!(published.iter().filter(|published| *published == event).count(), 1, "{event}");
     }
     for template in
         ["return_requested", "staff_return_requested", "return_approved", "return_received", "return_refunded"]

@@ -39,13 +39,13 @@ pub const SOON: Duration = Duration::from_secs(20);
 #[derive(Clone, Default)]
 pub struct OtherCarts {
     checkouts: Arc<Mutex<HashMap<CartId, CartCheckoutInitiated>>>,
-    asked: Arc<Mutex<HashSet<CartId>>>,
+    calls: Arc<Mutex<HashSet<CartId>>>,
 }
 
 impl OtherCarts {
     async fn serve(&self) -> String {
         async fn checkout(State(carts): State<OtherCarts>, Path(id): Path<CartId>) -> Response {
-            carts.asked.lock().unwrap().insert(id);
+            carts.calls.lock().unwrap().insert(id);
             match carts.checkouts.lock().unwrap().get(&id) {
                 Some(checkout) => Json(checkout.clone()).into_response(),
                 None => {
@@ -211,8 +211,8 @@ impl Shop {
     }
 
     /// Returns whether checkout was ever called for this cart.
-    pub fn was_asked(&self, checkout: &Checkout) -> bool {
-        self.carts.asked.lock().unwrap().contains(&checkout.0.cart_id)
+    pub fn checkout_was_called(&self, checkout: &Checkout) -> bool {
+        self.carts.calls.lock().unwrap().contains(&checkout.0.cart_id)
     }
 
     pub async fn place(&self, checkout: &Checkout) -> Order {
@@ -220,12 +220,12 @@ impl Shop {
     }
 
     /// Publishes events in one batch, each twice to simulate redelivery, and waits until they are handled.
-    pub async fn tell(&self, drafts: Vec<Draft>) {
+    pub async fn deliver_events(&self, drafts: Vec<Draft>) {
         for draft in drafts.iter().rev() {
             self.publish(draft).await;
         }
         self.elsewhere.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await })).await.unwrap();
-        self.rest().await;
+        self.wait_until_idle().await;
     }
 
     /// Enqueues a message without waking a consumer.
@@ -234,12 +234,12 @@ impl Shop {
         publish_to_postgres(&self.owner, draft.exchange.name(), draft.routing_key, &body).await;
     }
 
-    pub async fn rest(&self) {
+    pub async fn wait_until_idle(&self) {
         drain_until_idle(&self.test, &self.transport, &["orders"], SOON).await;
     }
 
     /// Counts the service's dead letters.
-    pub async fn dead(&self) -> i64 {
+    pub async fn dead_letters(&self) -> i64 {
         let depths = self.transport.depths().await.unwrap();
         depths.iter().filter(|depth| depth.service == "orders").map(|depth| depth.dead).sum()
     }
@@ -249,7 +249,7 @@ impl Shop {
         let it = self.cart();
         self.place(&it).await;
         // Published one at a time, because each event carries its own timestamp.
-        let words: &[fn(&Checkout) -> Draft] = match status {
+        let steps: &[fn(&Checkout) -> Draft] = match status {
             OrderStatus::Pending => &[],
             OrderStatus::CartValidated => &[Checkout::initiated],
             OrderStatus::InventoryReserved | OrderStatus::Cancelling | OrderStatus::Cancelled => {
@@ -263,15 +263,15 @@ impl Shop {
                 &[Checkout::initiated, Checkout::reserved, Checkout::declined, Checkout::released, Checkout::reopened]
             }
         };
-        for word in words {
-            self.tell(vec![word(&it)]).await;
+        for step in steps {
+            self.deliver_events(vec![step(&it)]).await;
         }
         match status {
             OrderStatus::Cancelling => self.cancel(&it, None).await.map(drop).unwrap(),
             OrderStatus::Cancelled => {
                 self.cancel(&it, Some("by mistake")).await.unwrap();
-                for word in [it.refunded(), it.released(), it.reopened()] {
-                    self.tell(vec![word]).await;
+                for step in [it.refunded(), it.released(), it.reopened()] {
+                    self.deliver_events(vec![step]).await;
                 }
             }
             OrderStatus::Shipped => {
@@ -305,18 +305,18 @@ impl Shop {
     }
 
     /// Returns the types and envelopes of the events published for this order, oldest first.
-    pub async fn told(&self, checkout: &Checkout) -> Vec<(String, Value)> {
+    pub async fn events_of(&self, checkout: &Checkout) -> Vec<(String, Value)> {
         let sql = "SELECT event_type, envelope FROM orders.events WHERE aggregate_id = $1 ORDER BY event_id";
         let rows = self.owner.query(sql, &[&checkout.id()]).await.unwrap();
         rows.iter().map(|row| (row.get("event_type"), row.get("envelope"))).collect()
     }
 
-    pub async fn types_told(&self, checkout: &Checkout) -> Vec<String> {
-        self.told(checkout).await.into_iter().map(|(event_type, _)| event_type).collect()
+    pub async fn event_types(&self, checkout: &Checkout) -> Vec<String> {
+        self.events_of(checkout).await.into_iter().map(|(event_type, _)| event_type).collect()
     }
 
     /// Returns the status of each line of the order's stock reservation.
-    pub async fn holds(&self, checkout: &Checkout) -> Vec<String> {
+    pub async fn reservation_statuses(&self, checkout: &Checkout) -> Vec<String> {
         let sql = "SELECT status FROM orders.inventory_reservations WHERE order_id = $1 ORDER BY id";
         let rows = self.owner.query(sql, &[&checkout.id()]).await.unwrap();
         rows.iter().map(|row| row.get("status")).collect()
@@ -326,7 +326,7 @@ impl Shop {
         self.owner.query_one(sql, &[]).await.unwrap().get(0)
     }
 
-    pub async fn somebody_waits_for_a_saga(&self) {
+    pub async fn wait_for_blocked_saga(&self) {
         let sql = "SELECT count(*) FROM pg_stat_activity
                    WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%saga_states%'";
         eventually(SOON, || async {
@@ -336,7 +336,7 @@ impl Shop {
     }
 
     /// Expires the deadline of the order's current state.
-    pub async fn time_passes(&self, checkout: &Checkout) {
+    pub async fn expire_deadline(&self, checkout: &Checkout) {
         let sql = "UPDATE orders.saga_states SET expires_at = now() WHERE order_id = $1 AND expires_at IS NOT NULL";
         assert_eq!(self.owner.execute(sql, &[&checkout.id()]).await.unwrap(), 1, "no deadline is set");
     }
@@ -380,13 +380,19 @@ impl Shop {
     }
 
     /// Sends an HTTP request. Returns the status, whether `WWW-Authenticate` is set, and the body.
-    pub async fn http(&self, caller: Option<&Caller>, method: &str, path: &str, body: Option<Value>) -> Answer {
-        ask(self.app(), caller, method, path, body).await
+    pub async fn http(&self, caller: Option<&Caller>, method: &str, path: &str, body: Option<Value>) -> TestResponse {
+        send_request(self.app(), caller, method, path, body).await
     }
 }
 
 /// Sends an HTTP request to a router.
-pub async fn ask(app: Router, caller: Option<&Caller>, method: &str, path: &str, body: Option<Value>) -> Answer {
+pub async fn send_request(
+    app: Router,
+    caller: Option<&Caller>,
+    method: &str,
+    path: &str,
+    body: Option<Value>,
+) -> TestResponse {
     let mut request = Request::builder().method(method).uri(path);
     if let Some(token) = caller.and_then(|caller| caller.token.as_ref()) {
         request = request.header("authorization", format!("Bearer {}", token.reveal()));
@@ -400,21 +406,21 @@ pub async fn ask(app: Router, caller: Option<&Caller>, method: &str, path: &str,
     };
     let response = app.oneshot(request.unwrap()).await.unwrap();
     let (head, body) = response.into_parts();
-    Answer {
+    TestResponse {
         status: head.status.as_u16(),
         challenges: head.headers.contains_key("www-authenticate"),
         body: body.collect().await.unwrap().to_bytes().to_vec(),
     }
 }
 
-pub struct Answer {
+pub struct TestResponse {
     pub status: u16,
     /// Whether the response has a `WWW-Authenticate` challenge.
     pub challenges: bool,
     pub body: Vec<u8>,
 }
 
-impl Answer {
+impl TestResponse {
     pub fn json(&self) -> Value {
         serde_json::from_slice(&self.body).unwrap()
     }

@@ -26,7 +26,7 @@ async fn the_customer_sees_the_tracking_number_and_staff_can_correct_it() {
     let shipped = ship(&shop, admin, &it, "1Z-WRONG").await.unwrap();
     assert_eq!((shipped.status, &shipped.tracking), (OrderStatus::Shipped, &Some(parcel("1Z-WRONG"))));
     assert_eq!(shop.orders.order(&shop.user(it.0.user_id), it.id()).await.unwrap(), shipped);
-    let (event, envelope) = shop.told(&it).await.pop().unwrap();
+    let (event, envelope) = shop.events_of(&it).await.pop().unwrap();
     assert_eq!(event, "OrderShipped");
     assert_eq!(envelope["payload"]["tracking"], serde_json::to_value(parcel("1Z-WRONG")).unwrap());
 
@@ -44,9 +44,9 @@ async fn the_customer_sees_the_tracking_number_and_staff_can_correct_it() {
         "the same tracking number changes nothing"
     );
     assert_eq!(refusal(shop.orders.ship(admin, it.id(), ShipOrder::default()).await), "order_not_shippable");
-    assert_eq!(shop.types_told(&it).await.iter().filter(|event| *event == "OrderShipped").count(), 1);
-    let acts = "SELECT count(*) FROM orders.operator_acts WHERE action = 'order.ship'";
-    assert_eq!(shop.number(acts).await, 2);
+    assert_eq!(shop.event_types(&it).await.iter().filter(|event| *event == "OrderShipped").count(), 1);
+    let entries = "SELECT count(*) FROM orders.operator_acts WHERE action = 'order.ship'";
+    assert_eq!(shop.number(entries).await, 2);
 
     shop.orders.deliver(admin, it.id()).await.unwrap();
     assert_eq!(refusal(ship(&shop, admin, &it, "1Z-LATE").await), "order_not_shippable");
@@ -65,15 +65,15 @@ async fn shipping_accepts_an_empty_body_and_rejects_an_invalid_one() {
         (json!({"carrier": "DHL", "number": "1", "url": "javascript:alert(1)"}), "tracking.url"),
         (json!({"carrier": "DHL", "number": "1", "url": "https://a b"}), "tracking.url"),
     ] {
-        let answer = send(Some(json!({ "tracking": tracking }))).await;
-        assert_eq!(answer.refusal(), (422, "validation_failed".to_owned()), "{tracking}");
-        assert_eq!(answer.json()["fields"][0]["field"], field, "{tracking}");
+        let response = send(Some(json!({ "tracking": tracking }))).await;
+        assert_eq!(response.refusal(), (422, "validation_failed".to_owned()), "{tracking}");
+        assert_eq!(response.json()["fields"][0]["field"], field, "{tracking}");
     }
     assert_eq!(shop.status(&it).await, OrderStatus::Confirmed);
     let shipped = send(None).await;
     assert_eq!((shipped.status, &shipped.json()["tracking"]), (200, &Value::Null));
     assert!(
-        shop.told(&it).await.pop().unwrap().1["payload"].get("tracking").is_none(),
+        shop.events_of(&it).await.pop().unwrap().1["payload"].get("tracking").is_none(),
         "the event has no tracking field"
     );
 }
@@ -96,9 +96,9 @@ async fn a_shipment_response_stored_by_the_previous_release_is_replayed() {
     let it = shop.order_in(OrderStatus::Shipped).await;
     let (keyed, route) = (with_key(&shop.admin, "ship-1"), "POST /orders/{id}/ship");
     let before = Operation::new(orders::SERVICE, route, StatusCode::OK, &keyed, None, &it.id()).unwrap();
-    let mut answer = serde_json::to_value(shop.order(&it).await).unwrap();
-    answer.as_object_mut().unwrap().remove("tracking");
-    idempotency::write(&shop.database, before, move |_| Box::pin(async move { Ok(answer) })).await.unwrap();
+    let mut response = serde_json::to_value(shop.order(&it).await).unwrap();
+    response.as_object_mut().unwrap().remove("tracking");
+    idempotency::write(&shop.database, before, move |_| Box::pin(async move { Ok(response) })).await.unwrap();
     assert_eq!(shop.orders.ship(&keyed, it.id(), ShipOrder::default()).await.unwrap(), shop.order(&it).await);
 }
 

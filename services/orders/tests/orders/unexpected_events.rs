@@ -9,16 +9,22 @@ use crate::support::{Checkout, SOON, Shop};
 async fn a_late_payment_triggers_another_refund_request() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Cancelled).await;
-    shop.tell(vec![it.processed()]).await;
+    shop.deliver_events(vec![it.processed()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Cancelled);
     assert_eq!(
-        shop.types_told(&it).await[2..],
+        shop.event_types(&it).await[2..],
         ["RefundRequested", "ReleaseRequested", "ReopenRequested", "OrderCancelled", "RefundRequested"]
     );
     let order = shop.order(&it).await;
-    shop.tell(vec![it.refunded()]).await;
+    shop.deliver_events(vec![it.refunded()]).await;
     assert_eq!(shop.order(&it).await, order, "the reply changes nothing");
-    let log: Vec<_> = shop.saga(&it).await.compensations.into_iter().map(|undo| (undo.event, undo.status)).collect();
+    let log: Vec<_> = shop
+        .saga(&it)
+        .await
+        .compensations
+        .into_iter()
+        .map(|compensation| (compensation.event, compensation.status))
+        .collect();
     let done = |event: &str| (event.to_owned(), "completed".to_owned());
     assert_eq!(log, [done("RefundRequested"), done("ReleaseRequested"), done("ReopenRequested")]);
 }
@@ -28,25 +34,25 @@ async fn a_late_payment_triggers_another_refund_request() {
 async fn a_confirmed_order_whose_stock_is_released_is_cancelled_again() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
-    shop.tell(vec![it.refunded()]).await;
+    shop.deliver_events(vec![it.refunded()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Confirmed, "staff may have refunded it as goodwill");
-    shop.tell(vec![it.released()]).await;
+    shop.deliver_events(vec![it.released()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Cancelling, "it can no longer be shipped");
     assert_eq!(shop.saga(&it).await.saga.owed, ["REFUND", "RELEASE"]);
-    shop.tell(vec![it.refunded()]).await;
-    shop.tell(vec![it.released()]).await;
+    shop.deliver_events(vec![it.refunded()]).await;
+    shop.deliver_events(vec![it.released()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::Cancelled);
-    assert_eq!(shop.types_told(&it).await[3..], ["RefundRequested", "ReleaseRequested", "OrderCancelled"]);
-    assert_eq!(shop.holds(&it).await, ["released", "released"]);
+    assert_eq!(shop.event_types(&it).await[3..], ["RefundRequested", "ReleaseRequested", "OrderCancelled"]);
+    assert_eq!(shop.reservation_statuses(&it).await, ["released", "released"]);
 }
 
 #[tokio::test]
 async fn a_partial_refund_does_not_complete_the_refund_compensation() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Cancelling).await;
-    shop.tell(vec![it.partly_refunded()]).await;
+    shop.deliver_events(vec![it.partly_refunded()]).await;
     assert_eq!(shop.saga(&it).await.saga.owed, ["REFUND", "RELEASE", "REOPEN"]);
-    shop.tell(vec![it.refunded()]).await;
+    shop.deliver_events(vec![it.refunded()]).await;
     assert_eq!(shop.saga(&it).await.saga.owed, ["RELEASE", "REOPEN"]);
 }
 
@@ -58,13 +64,13 @@ async fn a_reservation_event_after_the_release_is_ignored() {
         let it = shop.order_in(OrderStatus::CartValidated).await;
         shop.cancel(&it, None).await.unwrap();
         if together {
-            shop.tell(vec![it.released(), it.reserved()]).await;
+            shop.deliver_events(vec![it.released(), it.reserved()]).await;
         } else {
-            shop.tell(vec![it.released()]).await;
-            shop.tell(vec![it.reserved()]).await;
+            shop.deliver_events(vec![it.released()]).await;
+            shop.deliver_events(vec![it.reserved()]).await;
         }
-        assert_eq!(shop.holds(&it).await, ["released", "released"], "together: {together}");
-        shop.tell(vec![it.reopened()]).await;
+        assert_eq!(shop.reservation_statuses(&it).await, ["released", "released"], "together: {together}");
+        shop.deliver_events(vec![it.reopened()]).await;
         assert_eq!(shop.status(&it).await, OrderStatus::Cancelled);
     }
 }
@@ -74,11 +80,11 @@ async fn a_reservation_event_during_compensation_counts_until_the_release() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;
     shop.cancel(&it, None).await.unwrap();
-    shop.tell(vec![it.reserved()]).await;
-    assert_eq!(shop.holds(&it).await, ["held", "held"]);
-    assert_eq!(shop.types_told(&it).await, ["OrderPlaced", "ReleaseRequested"], "no payment is requested");
-    shop.tell(vec![it.released()]).await;
-    assert_eq!(shop.holds(&it).await, ["released", "released"]);
+    shop.deliver_events(vec![it.reserved()]).await;
+    assert_eq!(shop.reservation_statuses(&it).await, ["held", "held"]);
+    assert_eq!(shop.event_types(&it).await, ["OrderPlaced", "ReleaseRequested"], "no payment is requested");
+    shop.deliver_events(vec![it.released()]).await;
+    assert_eq!(shop.reservation_statuses(&it).await, ["released", "released"]);
 }
 
 /// Returns the event ids and reasons of the dead letters.
@@ -108,7 +114,7 @@ async fn an_event_of_an_unknown_order_is_retried_then_dead_lettered_alone() {
         assert!(parked(&shop).await.is_empty());
         shop.retries_are_due().await;
     }
-    shop.rest().await;
+    shop.wait_until_idle().await;
     assert_eq!(shop.status(&it).await, OrderStatus::InventoryReserved, "the other event was handled");
     let dead = parked(&shop).await;
     assert_eq!(dead.len(), 1);
@@ -127,7 +133,7 @@ async fn an_event_that_came_before_its_order_waits_for_it() {
     delayed(&shop, 1).await;
     shop.place(&it).await;
     shop.retries_are_due().await;
-    shop.rest().await;
+    shop.wait_until_idle().await;
     assert!(parked(&shop).await.is_empty());
     assert_eq!(shop.saga(&it).await.timeline.len(), 1);
 }
@@ -152,7 +158,7 @@ async fn a_poison_message_is_dead_lettered_alone() {
     }
     let Draft { exchange, routing_key, .. } = it.reserved();
     assert_eq!((exchange.name(), routing_key), ("products.events", <StockReserved as events::Event>::ROUTING_KEY));
-    shop.tell(vec![it.reserved()]).await;
+    shop.deliver_events(vec![it.reserved()]).await;
     assert_eq!(shop.status(&it).await, OrderStatus::InventoryReserved);
     let sql = "SELECT count(*) FROM messaging.dead_letters d JOIN messaging.queues q ON q.id = d.queue_id
                WHERE q.name = 'orders.products.events.queue'";

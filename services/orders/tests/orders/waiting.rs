@@ -15,8 +15,8 @@ async fn waiting(shop: &Shop, method: &str, transfer_days: Option<u32>) -> Check
     let checkout = CartCheckoutInitiated { payment_method: method.to_owned(), transfer_days, ..Checkout::new().0 };
     let it = shop.cart_of(Checkout(checkout));
     assert!(!shop.place(&it).await.awaiting_payment, "its stock is not reserved yet");
-    shop.tell(vec![it.initiated()]).await;
-    shop.tell(vec![it.reserved()]).await;
+    shop.deliver_events(vec![it.initiated()]).await;
+    shop.deliver_events(vec![it.reserved()]).await;
     it
 }
 
@@ -34,13 +34,13 @@ async fn a_bank_transfer_waits_for_its_days_and_then_expires() {
     assert_eq!((transfer.instructions.as_str(), transfer.amount), ("IBAN DE02", order.total));
     assert_eq!((Some(transfer.reference), Some(transfer.due_at)), (order.number.clone(), order.payment_due_at));
     assert!((71..=72).contains(&(transfer.due_at - Utc::now()).num_hours()), "the days agreed at checkout");
-    let told = shop.told(&it).await;
-    assert_eq!(told[0].1["payload"]["payment_wait_s"], 3 * 86_400);
-    assert_eq!(told[1].1["payload"]["order_number"].as_str(), order.number.as_deref());
-    let due_at: DateTime<Utc> = serde_json::from_value(told[1].1["payload"]["due_at"].clone()).unwrap();
+    let published = shop.events_of(&it).await;
+    assert_eq!(published[0].1["payload"]["payment_wait_s"], 3 * 86_400);
+    assert_eq!(published[1].1["payload"]["order_number"].as_str(), order.number.as_deref());
+    let due_at: DateTime<Utc> = serde_json::from_value(published[1].1["payload"]["due_at"].clone()).unwrap();
     assert_eq!(due_at, transfer.due_at);
 
-    shop.time_passes(&it).await;
+    shop.expire_deadline(&it).await;
     let expired = eventually(SOON, || async {
         let order = shop.order(&it).await;
         if order.status == OrderStatus::Failed { Ok(order) } else { Err(format!("{:?}", order.status)) }
@@ -89,6 +89,6 @@ async fn a_live_shop_refuses_cards_before_checkout_only_if_it_is_known_to_lack_s
         let input = PlaceOrder { payment_method: method.to_owned(), ..it.input() };
         let refusal = orders.place(&shop.user(it.0.user_id), input).await.err().map(|error| error.code.to_string());
         let expected = is_refused.then_some("payment_method_unavailable");
-        assert_eq!((refusal.as_deref(), shop.was_asked(&it)), (expected, !is_refused), "{status:?} {method}");
+        assert_eq!((refusal.as_deref(), shop.checkout_was_called(&it)), (expected, !is_refused), "{status:?} {method}");
     }
 }

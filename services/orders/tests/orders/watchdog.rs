@@ -22,17 +22,17 @@ async fn wait_for(shop: &Shop, it: &Checkout, status: &str) {
 #[tokio::test]
 async fn an_expired_deadline_fails_the_order_and_compensates_possible_effects() {
     let shop = Shop::watched(OrdersConfig::default()).await;
-    for (status, owed) in [
+    for (status, pending) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
         (OrderStatus::CartValidated, vec!["RELEASE", "REOPEN"]),
-        (OrderStatus::InventoryReserved, vec!["REFUND", "RELEASE", "REOPEN"]), // a payment with an unknown outcome has not failed
+        (OrderStatus::InventoryReserved, vec!["REFUND", "RELEASE", "REOPEN"]), // the payment may have succeeded
     ] {
         let it = shop.order_in(status).await;
-        shop.time_passes(&it).await;
+        shop.expire_deadline(&it).await;
         wait_for(&shop, &it, "FAILED").await;
         let (order, saga) = (shop.order(&it).await, shop.saga(&it).await);
         assert_eq!((order.status, order.failure_code.as_deref()), (OrderStatus::Failed, Some("EXPIRED")));
-        assert_eq!(saga.saga.owed, owed, "{status}");
+        assert_eq!(saga.saga.owed, pending, "{status}");
         let failed = saga.timeline.iter().find(|entry| entry.event == "OrderFailed").unwrap();
         assert_eq!(failed.detail.as_deref(), Some("EXPIRED"));
     }
@@ -51,9 +51,13 @@ async fn deadlines_come_from_the_configuration() {
     shop.place(&it).await;
     wait_for(&shop, &it, "STUCK").await;
     assert_eq!(shop.order(&it).await.failure_code.as_deref(), Some("EXPIRED"));
-    shop.rest().await;
-    let told = shop.types_told(&it).await;
-    assert_eq!(told.len(), 1 + usize::from(MAX_ASKED), "expected one failure and {MAX_ASKED} attempts: {told:?}");
+    shop.wait_until_idle().await;
+    let published = shop.event_types(&it).await;
+    assert_eq!(
+        published.len(),
+        1 + usize::from(MAX_ASKED),
+        "expected one failure and {MAX_ASKED} attempts: {published:?}"
+    );
 }
 
 /// After an outage, the reply may still be waiting in a queue.
@@ -65,7 +69,7 @@ async fn deadlines_are_enforced_only_after_the_startup_grace_period() {
     let shop = Shop::closed(config).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
-    shop.time_passes(&it).await;
+    shop.expire_deadline(&it).await;
     let begun = std::time::Instant::now();
     shop.watch(&shop.orders);
     wait_for(&shop, &it, "FAILED").await;
@@ -86,24 +90,24 @@ async fn resting_states_have_no_deadline() {
 async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resumed() {
     let shop = Shop::watched(OrdersConfig::default()).await;
     let it = shop.order_in(OrderStatus::Failed).await;
-    let mut patience = Vec::new();
-    for asked in 1..=i32::from(MAX_ASKED) {
+    let mut delays = Vec::new();
+    for attempts in 1..=i32::from(MAX_ASKED) {
         eventually(SOON, || async {
             let now = shop.saga(&it).await.saga.asked;
-            if now == asked { Ok(()) } else { Err(format!("{now} attempts, not {asked}")) }
+            if now == attempts { Ok(()) } else { Err(format!("{now} attempts, not {attempts}")) }
         })
         .await;
         let saga = shop.saga(&it).await.saga;
-        patience.push((saga.expires_at.unwrap() - saga.updated_at).num_seconds());
-        shop.time_passes(&it).await;
+        delays.push((saga.expires_at.unwrap() - saga.updated_at).num_seconds());
+        shop.expire_deadline(&it).await;
     }
-    assert_eq!(patience, [10, 20, 40, 80, 160, 300, 300, 300, 300, 300]);
+    assert_eq!(delays, [10, 20, 40, 80, 160, 300, 300, 300, 300, 300]);
     wait_for(&shop, &it, "STUCK").await;
     let stuck = shop.saga(&it).await;
     assert_eq!((stuck.saga.expires_at, shop.status(&it).await), (None, OrderStatus::Failed));
     assert_eq!(stuck.compensations.len(), 1, "one compensation, regardless of its attempts");
-    let asked = |told: Vec<String>| told.iter().filter(|event| *event == "ReleaseRequested").count();
-    assert_eq!(asked(shop.types_told(&it).await), usize::from(MAX_ASKED));
+    let attempts = |published: Vec<String>| published.iter().filter(|event| *event == "ReleaseRequested").count();
+    assert_eq!(attempts(shop.event_types(&it).await), usize::from(MAX_ASKED));
     let filter = SagaFilter { status: Some("STUCK".to_owned()), user_id: None };
     let listed = shop.orders.sagas(&shop.admin, filter, PageQuery::default()).await.unwrap();
     assert_eq!(listed.items, std::slice::from_ref(&stuck.saga));
@@ -111,10 +115,10 @@ async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resum
     let resumed = shop.orders.retry_saga(&shop.admin, it.0.correlation_id.uuid()).await.unwrap();
     assert_eq!((resumed.saga.status.as_str(), resumed.saga.asked), ("FAILED", 1));
     assert!(resumed.saga.expires_at.is_some());
-    assert_eq!(asked(shop.types_told(&it).await), usize::from(MAX_ASKED) + 1);
+    assert_eq!(attempts(shop.event_types(&it).await), usize::from(MAX_ASKED) + 1);
     assert_eq!(refusal(shop.orders.retry_saga(&shop.admin, stuck.saga.id).await), "saga_not_stuck");
     for word in [it.released(), it.reopened()] {
-        shop.tell(vec![word]).await;
+        shop.deliver_events(vec![word]).await;
     }
     assert_eq!(shop.status(&it).await, OrderStatus::Compensated);
     assert_eq!(refusal(shop.orders.retry_saga(&shop.admin, it.id().uuid()).await), "saga_not_stuck");
@@ -128,7 +132,7 @@ async fn a_stuck_saga_accepts_a_late_reply() {
     shop.owner.execute(jump, &[&it.id(), &i32::from(MAX_ASKED)]).await.unwrap();
     wait_for(&shop, &it, "STUCK").await;
     assert_eq!(shop.status(&it).await, OrderStatus::Cancelling, "stuck is never an order's status");
-    shop.tell(vec![it.refunded()]).await;
+    shop.deliver_events(vec![it.refunded()]).await;
     wait_for(&shop, &it, "CANCELLING").await;
     assert_eq!(shop.saga(&it).await.saga.owed, ["RELEASE", "REOPEN"]);
 }
@@ -144,7 +148,7 @@ async fn an_unreadable_saga_does_not_block_the_deadlines_of_others() {
         );
         shop.owner.execute(&damage, &[&it.id()]).await.unwrap();
     }
-    shop.time_passes(&sound).await;
+    shop.expire_deadline(&sound).await;
     wait_for(&shop, &sound, "FAILED").await;
     let postponed = "SELECT count(*) FROM orders.saga_states WHERE expires_at > now() + interval '4 minutes'
         AND (ending IS NULL AND status = 'FAILED' OR payload = '{}')";
@@ -152,13 +156,13 @@ async fn an_unreadable_saga_does_not_block_the_deadlines_of_others() {
 
     // Nor does it block the events of other sagas. Its own are dead-lettered until it is repaired and they are
     // replayed.
-    shop.tell(vec![broken.released(), sound.released()]).await;
+    shop.deliver_events(vec![broken.released(), sound.released()]).await;
     assert_eq!(shop.saga(&sound).await.saga.owed, ["REOPEN"]);
     assert_eq!(shop.saga(&broken).await.saga.owed, ["RELEASE", "REOPEN"]);
-    assert_eq!(shop.dead().await, 2, "both deliveries");
+    assert_eq!(shop.dead_letters().await, 2, "both deliveries");
     assert_eq!(refusal(shop.orders.ship(&shop.admin, broken.id(), ShipOrder::default()).await), "internal_error");
     let mend = "UPDATE orders.saga_states SET ending = 'FAILURE', expires_at = now() WHERE order_id = $1";
     shop.owner.execute(mend, &[&broken.id()]).await.unwrap();
-    shop.tell(vec![broken.released()]).await;
+    shop.deliver_events(vec![broken.released()]).await;
     assert_eq!(shop.saga(&broken).await.saga.owed, ["REOPEN"]);
 }

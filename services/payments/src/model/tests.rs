@@ -67,16 +67,16 @@ fn an_unknown_outcome_is_never_a_failure() {
 #[test]
 fn a_settled_payment_never_changes_its_outcome() {
     for status in PaymentStatus::ALL {
-        for said in [captured(), declined(), voided(), lost()] {
+        for outcome in [captured(), declined(), voided(), lost()] {
             let mut before = payment(status, 0);
             if !before.is_settled() {
                 continue;
             }
             before.version = 1;
             let mut after = before.clone();
-            let verdict = after.settle(&said);
+            let verdict = after.settle(&outcome);
             assert!(matches!(verdict, Verdict::Keep | Verdict::Contradiction));
-            assert_eq!(before, after, "{status:?} {said:?}");
+            assert_eq!(before, after, "{status:?} {outcome:?}");
         }
     }
 }
@@ -151,21 +151,22 @@ fn the_retry_delay_grows_with_each_attempt() {
 
 #[derive(Debug, Clone)]
 enum Step {
-    Said(Result<ChargeOutcome, UnknownOutcome>),
+    ChargeResult(Result<ChargeOutcome, UnknownOutcome>),
     OrderWantsRefund,
     AdminRefunds(Option<i64>),
-    SaidOfRefund(usize, Result<ReversalOutcome, UnknownOutcome>),
+    RefundResult(usize, Result<ReversalOutcome, UnknownOutcome>),
 }
 
 fn step() -> impl Strategy<Value = Step> {
     let reversed = || Ok(ReversalOutcome::Reversed { reference: "re_1".to_owned() });
     let refused = || Ok(ReversalOutcome::Refused { reason: "closed account".to_owned() });
     prop_oneof![
-        3 => prop::sample::select(vec![captured(), captured(), declined(), voided(), lost()]).prop_map(Step::Said),
+        3 => prop::sample::select(vec![captured(), captured(), declined(), voided(), lost()])
+            .prop_map(Step::ChargeResult),
         1 => Just(Step::OrderWantsRefund),
         4 => prop::option::of(-10i64..1200).prop_map(Step::AdminRefunds),
         6 => (0usize..8, prop::sample::select(vec![reversed(), refused(), lost()]))
-            .prop_map(|(which, said)| Step::SaidOfRefund(which, said)),
+            .prop_map(|(which, outcome)| Step::RefundResult(which, outcome)),
     ]
 }
 
@@ -179,7 +180,7 @@ proptest! {
         for step in steps {
             let before = (payment.version, payment.is_settled());
             match step {
-                Step::Said(said) => match payment.settle(&said) {
+                Step::ChargeResult(outcome) => match payment.settle(&outcome) {
                     Verdict::Settle(_, Answer::Processed) => processed += 1,
                     Verdict::CaptureAndRefund => begin(&mut payment, &mut refunds),
                     _ => {}
@@ -194,10 +195,10 @@ proptest! {
                         refunds.push(refund);
                     }
                 }
-                Step::SaidOfRefund(which, said) => {
+                Step::RefundResult(which, outcome) => {
                     if let Some(refund) = refunds.get_mut(which) {
                         let was = refund.status;
-                        settle_refund(&mut payment, refund, &said).unwrap();
+                        settle_refund(&mut payment, refund, &outcome).unwrap();
                         prop_assert!(was == RefundStatus::Pending || was == refund.status);
                     }
                 }

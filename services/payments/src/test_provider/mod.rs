@@ -230,23 +230,23 @@ fn unanswered(error: impl std::fmt::Display) -> UnknownOutcome {
 mod tests {
     use super::*;
 
-    fn answer(method: &str, status: Status, calls: i32) -> Result<ChargeOutcome, UnknownOutcome> {
+    fn outcome_of(method: &str, status: Status, calls: i32) -> Result<ChargeOutcome, UnknownOutcome> {
         Entry { key: PaymentId::new(), status, method: Method::of(method), calls }.answer()
     }
 
     #[test]
     fn each_test_method_has_its_documented_outcome() {
-        let captured = |answer| matches!(answer, Ok(ChargeOutcome::Captured { .. }));
-        assert!(captured(answer("pm_card_visa", Status::Captured, 1)));
-        assert!(captured(answer("pm_test_slow", Status::Captured, 1)));
-        assert!(answer("pm_test_timeout", Status::Captured, 1).is_err(), "the first response is lost");
-        assert!(captured(answer("pm_test_timeout", Status::Captured, 2)));
-        assert!(answer("pm_test_error", Status::Faulty, 1).is_err());
-        assert!(captured(answer("pm_test_error", Status::Captured, 3)));
+        let captured = |outcome| matches!(outcome, Ok(ChargeOutcome::Captured { .. }));
+        assert!(captured(outcome_of("pm_card_visa", Status::Captured, 1)));
+        assert!(captured(outcome_of("pm_test_slow", Status::Captured, 1)));
+        assert!(outcome_of("pm_test_timeout", Status::Captured, 1).is_err(), "the first response is lost");
+        assert!(captured(outcome_of("pm_test_timeout", Status::Captured, 2)));
+        assert!(outcome_of("pm_test_error", Status::Faulty, 1).is_err());
+        assert!(captured(outcome_of("pm_test_error", Status::Captured, 3)));
         for (method, expected) in
             [("pm_card_chargeDeclined", "PAYMENT_DECLINED"), ("pm_card_of_mars", "INVALID_PAYMENT_METHOD")]
         {
-            let Ok(ChargeOutcome::Declined { code, reason }) = answer(method, Status::Declined, 1) else {
+            let Ok(ChargeOutcome::Declined { code, reason }) = outcome_of(method, Status::Declined, 1) else {
                 panic!("{method} must be declined")
             };
             assert_eq!(code, expected);
@@ -257,7 +257,7 @@ mod tests {
     #[test]
     fn a_voided_key_stays_voided_whatever_the_method() {
         for method in ["pm_card_visa", "pm_test_timeout", "pm_test_error", "pm_card_chargeDeclined", "x"] {
-            assert_eq!(answer(method, Status::Voided, 1), Ok(ChargeOutcome::Voided));
+            assert_eq!(outcome_of(method, Status::Voided, 1), Ok(ChargeOutcome::Voided));
         }
     }
 }

@@ -9,7 +9,7 @@ use payments::{
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, SOON, Shop, attentive, forgetful};
+use crate::support::{Order, SOON, Shop, fast_polling, short_leases};
 
 fn captured(calls: i32) -> Vec<(String, i32)> {
     vec![("captured".to_owned(), calls)]
@@ -23,15 +23,15 @@ async fn a_valid_card_is_charged_once_and_the_result_is_published() {
     let cause = request.envelope.event_id;
     shop.send(vec![request]).await;
 
-    let told = shop.hear(&order, "PaymentProcessed", 1).await;
-    assert_eq!(told["amount"]["amount"], "12.99");
-    let (_, envelope) = shop.told(&order).await.remove(0);
+    let published = shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    assert_eq!(published["amount"]["amount"], "12.99");
+    let (_, envelope) = shop.events_of(&order).await.remove(0);
     assert_eq!(envelope["correlation_id"], order.correlation.to_string());
     assert_eq!(envelope["causation_id"], cause.to_string());
     assert_eq!(envelope["aggregate_version"], 1);
-    shop.come_to_rest().await;
-    assert_eq!(shop.books(&order).await, captured(1));
-    assert_eq!(shop.told(&order).await.len(), 1, "the duplicate changed nothing");
+    shop.wait_until_idle().await;
+    assert_eq!(shop.provider_charges(&order).await, captured(1));
+    assert_eq!(shop.events_of(&order).await.len(), 1, "the duplicate changed nothing");
     shop.close().await;
 }
 
@@ -43,9 +43,9 @@ async fn a_declined_card_and_an_unknown_method_fail_with_a_message_for_the_shopp
     {
         let order = Order::new(method, "5.00");
         shop.request(&order).await;
-        let told = shop.hear(&order, "PaymentFailed", 1).await;
-        assert_eq!(told["code"], code);
-        assert!(told["reason"].as_str().unwrap().ends_with('.'));
+        let published = shop.wait_for_event(&order, "PaymentFailed", 1).await;
+        assert_eq!(published["code"], code);
+        assert!(published["reason"].as_str().unwrap().ends_with('.'));
         assert_eq!(shop.status(&order).await, "declined");
         assert_eq!(shop.net(&order).await, "0.00");
     }
@@ -60,12 +60,12 @@ async fn an_order_past_its_deadline_is_not_charged() {
     let late = Order { due_at, ..Order::new("pm_card_visa", "5.00") };
     let in_time = Order::new("pm_card_visa", "6.00");
     shop.send(vec![late.payment_requested(), in_time.payment_requested()]).await;
-    shop.hear(&in_time, "PaymentProcessed", 1).await;
-    assert_eq!(shop.hear(&late, "PaymentFailed", 1).await["code"], "EXPIRED");
+    shop.wait_for_event(&in_time, "PaymentProcessed", 1).await;
+    assert_eq!(shop.wait_for_event(&late, "PaymentFailed", 1).await["code"], "EXPIRED");
     shop.request_refund(&late).await;
-    assert_eq!(shop.hear(&late, "PaymentRefunded", 1).await["complete"], true);
-    shop.come_to_rest().await;
-    assert_eq!((shop.status(&late).await.as_str(), shop.books(&late).await), ("failed", Vec::new()));
+    assert_eq!(shop.wait_for_event(&late, "PaymentRefunded", 1).await["complete"], true);
+    shop.wait_until_idle().await;
+    assert_eq!((shop.status(&late).await.as_str(), shop.provider_charges(&late).await), ("failed", Vec::new()));
     shop.close().await;
 }
 
@@ -79,11 +79,11 @@ async fn an_order_that_expires_while_pending_is_not_charged_but_an_earlier_charg
                   VALUES ($1, $1, 6, 'EUR', 'pm_card_visa', 'captured')";
     shop.owner.execute(charge, &[&charged.id]).await.unwrap();
     for order in [&uncharged, &charged] {
-        leave_behind(&shop, order).await;
+        store_leased_payment(&shop, order).await;
     }
-    assert_eq!(shop.hear(&uncharged, "PaymentFailed", 1).await["code"], "EXPIRED");
-    assert_eq!(shop.books(&uncharged).await, [("voided".to_owned(), 1)]);
-    shop.hear(&charged, "PaymentProcessed", 1).await;
+    assert_eq!(shop.wait_for_event(&uncharged, "PaymentFailed", 1).await["code"], "EXPIRED");
+    assert_eq!(shop.provider_charges(&uncharged).await, [("voided".to_owned(), 1)]);
+    shop.wait_for_event(&charged, "PaymentProcessed", 1).await;
     assert_eq!((shop.status(&charged).await.as_str(), shop.net(&charged).await.as_str()), ("captured", "6.00"));
     shop.close().await;
 }
@@ -94,11 +94,11 @@ async fn a_payment_lost_by_the_database_is_requested_again_and_charged_once() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "8.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     shop.owner.execute("DELETE FROM payments.payments", &[]).await.unwrap();
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 2).await;
-    assert_eq!(shop.books(&order).await, captured(2));
+    shop.wait_for_event(&order, "PaymentProcessed", 2).await;
+    assert_eq!(shop.provider_charges(&order).await, captured(2));
     shop.close().await;
 }
 
@@ -108,8 +108,8 @@ async fn slow_lost_and_failed_responses_each_end_in_one_charge() {
     for (method, calls) in [("pm_test_slow", 1), ("pm_test_timeout", 2), ("pm_test_error", 3)] {
         let order = Order::new(method, "7.50");
         shop.request(&order).await;
-        shop.hear(&order, "PaymentProcessed", 1).await;
-        assert_eq!(shop.books(&order).await, captured(calls), "{method}");
+        shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+        assert_eq!(shop.provider_charges(&order).await, captured(calls), "{method}");
         assert_eq!(shop.net(&order).await, "7.50");
     }
     shop.close().await;
@@ -120,8 +120,8 @@ async fn a_zero_total_is_paid_without_the_provider() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "0.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
-    assert_eq!(shop.books(&order).await, []);
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    assert_eq!(shop.provider_charges(&order).await, []);
     shop.close().await;
 }
 
@@ -131,34 +131,34 @@ async fn a_repeated_payment_request_gets_a_new_reply_and_no_second_charge() {
     let paid = Order::new("pm_card_visa", "3.00");
     let refused = Order::new("pm_card_chargeDeclined", "3.00");
     shop.send(vec![paid.payment_requested(), refused.payment_requested()]).await;
-    shop.hear(&paid, "PaymentProcessed", 1).await;
-    shop.hear(&refused, "PaymentFailed", 1).await;
+    shop.wait_for_event(&paid, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&refused, "PaymentFailed", 1).await;
 
     let again = paid.payment_requested();
     let cause = again.envelope.event_id;
     shop.send(vec![again, refused.payment_requested()]).await;
-    shop.hear(&paid, "PaymentProcessed", 2).await;
-    shop.hear(&refused, "PaymentFailed", 2).await;
-    assert_eq!(shop.told(&paid).await[1].1["causation_id"], cause.to_string());
-    assert_eq!(shop.books(&paid).await, captured(1));
+    shop.wait_for_event(&paid, "PaymentProcessed", 2).await;
+    shop.wait_for_event(&refused, "PaymentFailed", 2).await;
+    assert_eq!(shop.events_of(&paid).await[1].1["causation_id"], cause.to_string());
+    assert_eq!(shop.provider_charges(&paid).await, captured(1));
     shop.close().await;
 }
 
 #[tokio::test]
 async fn two_hundred_orders_through_two_slots_are_each_charged_once() {
-    let shop = Shop::open_with(PaymentsConfig { concurrency: 2, ..attentive() }, |provider| provider).await;
+    let shop = Shop::open_with(PaymentsConfig { concurrency: 2, ..fast_polling() }, |provider| provider).await;
     let methods = ["pm_card_visa", "pm_card_chargeDeclined", "pm_card_visa", "pm_test_timeout"];
     let orders: Vec<Order> = (0..200).map(|n| Order::new(methods[n % methods.len()], "1.00")).collect();
     shop.send(orders.iter().map(Order::payment_requested).collect()).await;
     eventually(SOON, || async {
         let row = shop
             .owner
-            .query_one("SELECT count(DISTINCT aggregate_id) AS told, count(*) AS events FROM payments.events", &[])
+            .query_one("SELECT count(DISTINCT aggregate_id) AS published, count(*) AS events FROM payments.events", &[])
             .await
             .unwrap();
-        let (told, events): (i64, i64) = (row.get("told"), row.get("events"));
-        assert_eq!(told, events, "each order gets one event");
-        if told == 200 { Ok(()) } else { Err(format!("{told} of 200 orders have an event")) }
+        let (published, events): (i64, i64) = (row.get("published"), row.get("events"));
+        assert_eq!(published, events, "each order gets one event");
+        if published == 200 { Ok(()) } else { Err(format!("{published} of 200 orders have an event")) }
     })
     .await;
     let row = shop
@@ -183,11 +183,11 @@ async fn a_poison_message_is_dead_lettered_alone() {
     drafts.insert(2, poison.payment_requested());
     shop.send(drafts).await;
     for order in &healthy {
-        shop.hear(order, "PaymentProcessed", 1).await;
-        assert_eq!(shop.books(order).await, captured(1));
+        shop.wait_for_event(order, "PaymentProcessed", 1).await;
+        assert_eq!(shop.provider_charges(order).await, captured(1));
     }
-    shop.come_to_rest().await;
-    assert_eq!((shop.told(&poison).await, shop.books(&poison).await), (vec![], vec![]));
+    shop.wait_until_idle().await;
+    assert_eq!((shop.events_of(&poison).await, shop.provider_charges(&poison).await), (vec![], vec![]));
     let depths = shop.test.transport(&shop.database).depths().await.unwrap();
     let dead: Vec<i64> =
         depths.iter().filter(|depth| depth.service == payments::SERVICE).map(|depth| depth.dead).collect();
@@ -195,8 +195,8 @@ async fn a_poison_message_is_dead_lettered_alone() {
     shop.close().await;
 }
 
-/// Stores a payment as a process leaves it that dies after its commit: with a lease that then expires.
-async fn leave_behind(shop: &Shop, order: &Order) {
+/// Stores a payment whose lease then expires, as if its process had died after the commit.
+async fn store_leased_payment(shop: &Shop, order: &Order) {
     let payment = "
         INSERT INTO payments.payments (id, order_id, user_id, amount, currency, payment_method, provider, status,
             correlation_id, lease, next_attempt_at, due_at)
@@ -209,9 +209,9 @@ async fn leave_behind(shop: &Shop, order: &Order) {
 async fn the_sweep_finds_a_payment_with_an_expired_lease() {
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "6.00");
-    leave_behind(&shop, &order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
-    assert_eq!(shop.books(&order).await, captured(1));
+    store_leased_payment(&shop, &order).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    assert_eq!(shop.provider_charges(&order).await, captured(1));
     shop.close().await;
 }
 
@@ -237,24 +237,24 @@ impl PaymentProvider for Hanging {
 
 #[tokio::test]
 async fn a_crash_between_charge_and_record_results_in_one_charge_and_its_event() {
-    let config = PaymentsConfig { call_timeout: Duration::from_secs(3600), ..forgetful() };
+    let config = PaymentsConfig { call_timeout: Duration::from_secs(3600), ..short_leases() };
     let dying = Shop::open_with(config, |provider| Arc::new(Hanging(provider))).await;
     let order = Order::new("pm_card_visa", "99.00");
     dying.request(&order).await;
     eventually(SOON, || async {
-        if dying.books(&order).await == captured(1) { Ok(()) } else { Err("not charged yet".to_owned()) }
+        if dying.provider_charges(&order).await == captured(1) { Ok(()) } else { Err("not charged yet".to_owned()) }
     })
     .await;
     assert_eq!(dying.status(&order).await, "pending");
-    assert_eq!(dying.told(&order).await, []);
+    assert_eq!(dying.events_of(&order).await, []);
 
     let database = dying.test.database("payments", "payments");
     let provider = Arc::new(TestProvider::new(database.clone(), Duration::ZERO));
-    let restarted = Payments::new(database, Providers::new(provider), attentive());
+    let restarted = Payments::new(database, Providers::new(provider), fast_polling());
     let shutdown = CancellationToken::new();
     let background = tokio::spawn(payments::background(restarted, shutdown.clone()));
-    dying.hear(&order, "PaymentProcessed", 1).await;
-    let charges = dying.books(&order).await;
+    dying.wait_for_event(&order, "PaymentProcessed", 1).await;
+    let charges = dying.provider_charges(&order).await;
     assert_eq!(charges.len(), 1);
     assert_eq!(dying.net(&order).await, "99.00");
     shutdown.cancel();

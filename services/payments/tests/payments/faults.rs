@@ -11,14 +11,14 @@ use testkit::eventually;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 
-use crate::support::{Order, SOON, Shop, attentive, euro};
+use crate::support::{Order, SOON, Shop, euro, fast_polling};
 
 const FAILURES: usize = 50;
 
 /// Returns an unknown outcome for fifty refund calls, whether or not it makes the refund.
 struct Silent {
     inner: Arc<dyn PaymentProvider>,
-    asked: AtomicUsize,
+    calls: AtomicUsize,
 }
 
 #[async_trait]
@@ -33,7 +33,7 @@ impl PaymentProvider for Silent {
         self.inner.void(charge).await
     }
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
-        let before = self.asked.fetch_add(1, Ordering::SeqCst);
+        let before = self.calls.fetch_add(1, Ordering::SeqCst);
         if before >= FAILURES {
             return self.inner.refund(reversal).await;
         }
@@ -46,10 +46,10 @@ impl PaymentProvider for Silent {
 
 #[tokio::test]
 async fn a_refund_that_fails_fifty_times_is_paid_once() {
-    let shop = Shop::open_with(attentive(), |inner| Arc::new(Silent { inner, asked: AtomicUsize::new(0) })).await;
+    let shop = Shop::open_with(fast_polling(), |inner| Arc::new(Silent { inner, calls: AtomicUsize::new(0) })).await;
     let order = Order::new("pm_card_visa", "20.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     // Skips the minutes of backoff between the attempts.
     let hurry = "CREATE FUNCTION hurry() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.next_attempt_at := now(); RETURN NEW; END';
                  CREATE TRIGGER hurry BEFORE UPDATE ON payments.refunds
@@ -60,8 +60,8 @@ async fn a_refund_that_fails_fifty_times_is_paid_once() {
     for _ in 0..5 {
         shop.request_refund(&order).await;
     }
-    let told = shop.hear(&order, "PaymentRefunded", 1).await;
-    assert_eq!((&told["amount"]["amount"], &told["complete"]), (&"20.00".into(), &true.into()));
+    let published = shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+    assert_eq!((&published["amount"]["amount"], &published["complete"]), (&"20.00".into(), &true.into()));
     assert_eq!(shop.net(&order).await, "0.00");
     let shown = shop.shown(&order).await;
     assert_eq!((shown.status, shown.refunded), (PaymentStatus::Refunded, euro("20.00")));
@@ -77,7 +77,7 @@ const HANGING: &str = "6.66";
 /// Blocks the first two calls for such a charge until they are released. The first ends with an unknown outcome.
 struct Hanging {
     inner: Arc<dyn PaymentProvider>,
-    asked: AtomicUsize,
+    calls: AtomicUsize,
     gates: [Semaphore; 2],
 }
 
@@ -88,7 +88,7 @@ impl PaymentProvider for Hanging {
     }
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         if charge.amount == euro(HANGING) {
-            let number = self.asked.fetch_add(1, Ordering::SeqCst);
+            let number = self.calls.fetch_add(1, Ordering::SeqCst);
             if let Some(gate) = self.gates.get(number) {
                 gate.acquire().await.unwrap().forget();
             }
@@ -106,10 +106,10 @@ impl PaymentProvider for Hanging {
     }
 }
 
-async fn until_asked(provider: &Hanging, times: usize) {
+async fn wait_for_calls(provider: &Hanging, times: usize) {
     eventually(SOON, || async {
-        let asked = provider.asked.load(Ordering::SeqCst);
-        if asked == times { Ok(()) } else { Err(format!("{asked} calls, not {times}")) }
+        let calls = provider.calls.load(Ordering::SeqCst);
+        if calls == times { Ok(()) } else { Err(format!("{calls} calls, not {times}")) }
     })
     .await;
 }
@@ -123,31 +123,31 @@ async fn lease_of(shop: &Shop, order: &Order) -> (Option<Uuid>, i32) {
 #[tokio::test]
 async fn a_response_after_its_lease_expired_is_not_recorded() {
     let config =
-        PaymentsConfig { call_timeout: Duration::from_secs(3600), lease: Duration::from_secs(3600), ..attentive() };
+        PaymentsConfig { call_timeout: Duration::from_secs(3600), lease: Duration::from_secs(3600), ..fast_polling() };
     let mut hanging = None;
     let shop = Shop::open_with(config, |inner| {
         let gates = [Semaphore::new(0), Semaphore::new(0)];
-        hanging.insert(Arc::new(Hanging { inner, asked: AtomicUsize::new(0), gates })).clone()
+        hanging.insert(Arc::new(Hanging { inner, calls: AtomicUsize::new(0), gates })).clone()
     })
     .await;
     let provider = hanging.unwrap();
     let order = Order::new("pm_card_visa", HANGING);
     shop.request(&order).await;
-    until_asked(&provider, 1).await;
+    wait_for_calls(&provider, 1).await;
     let expire = "UPDATE payments.payments SET next_attempt_at = now() WHERE order_id = $1";
     shop.owner.execute(expire, &[&order.id]).await.unwrap();
-    until_asked(&provider, 2).await;
+    wait_for_calls(&provider, 2).await;
     let of_the_successor = lease_of(&shop, &order).await;
 
     provider.gates[0].add_permits(1);
     // Results are recorded in order, so the late one has been handled once this payment is processed.
     let other = Order::new("pm_card_visa", "1.00");
     shop.request(&other).await;
-    shop.hear(&other, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&other, "PaymentProcessed", 1).await;
     assert_eq!(lease_of(&shop, &order).await, of_the_successor, "the late response changes nothing");
 
     provider.gates[1].add_permits(1);
-    shop.hear(&order, "PaymentProcessed", 1).await;
-    assert_eq!((shop.net(&order).await.as_str(), provider.asked.load(Ordering::SeqCst)), (HANGING, 2));
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    assert_eq!((shop.net(&order).await.as_str(), provider.calls.load(Ordering::SeqCst)), (HANGING, 2));
     shop.close().await;
 }

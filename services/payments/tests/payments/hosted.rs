@@ -5,7 +5,7 @@ use payments_client::PaymentStatus;
 use payments_client::hosted::{HostedPaymentsApi, TestPageStatus};
 use service::Role;
 
-use crate::support::{Order, Shop, admin, attentive, caller, euro, test_provider};
+use crate::support::{Order, Shop, admin, caller, euro, fast_polling, test_provider};
 
 async fn token_of(shop: &Shop, order: &Order) -> String {
     shop.open_page(order).await.strip_prefix("/test-payments/").unwrap().to_owned()
@@ -21,7 +21,7 @@ async fn a_test_page_waits_quietly_and_is_paid_once() {
     assert_eq!((page.status, page.amount), (TestPageStatus::Open, euro("12.50")));
     let row = shop.owner.query_one("SELECT attempts, email FROM payments.payments", &[]).await.unwrap();
     assert_eq!((row.get::<_, i32>(0), row.get::<_, Option<&str>>(1)), (0, None));
-    assert!(shop.told(&order).await.is_empty());
+    assert!(shop.events_of(&order).await.is_empty());
 
     let stranger = caller(events::UserId::new(), Role::User);
     assert_eq!(shop.service.check_payment(&stranger, order.id).await.unwrap_err().code, "payment_not_found");
@@ -31,7 +31,7 @@ async fn a_test_page_waits_quietly_and_is_paid_once() {
     for _ in 0..3 {
         assert_eq!(shop.service.pay_test_page(&stranger, &token).await.unwrap().status, TestPageStatus::Paid);
     }
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     assert_eq!((shop.net(&order).await.as_str(), shop.shown(&order).await.payment_url), ("12.50", None));
     shop.close().await;
 }
@@ -43,7 +43,7 @@ async fn a_cancelled_test_page_expires_and_cannot_be_paid() {
     let order = Order::new("hosted", "5.00");
     let token = token_of(&shop, &order).await;
     shop.request_refund(&order).await;
-    assert_eq!(shop.hear(&order, "PaymentRefunded", 1).await["complete"], true);
+    assert_eq!(shop.wait_for_event(&order, "PaymentRefunded", 1).await["complete"], true);
     assert_eq!(shop.service.pay_test_page(&admin(), &token).await.unwrap().status, TestPageStatus::Expired);
     assert_eq!(shop.net(&order).await, "0.00");
     shop.close().await;
@@ -51,29 +51,29 @@ async fn a_cancelled_test_page_expires_and_cannot_be_paid() {
 
 #[tokio::test]
 async fn a_live_shop_refuses_the_test_provider_even_after_a_restart_without_settings() {
-    let config = attentive();
+    let config = fast_polling();
     let settings = config.shop.clone();
     let shop = Shop::open_with(config, |provider| provider).await;
     let open = Order::new("hosted", "5.00");
     let token = token_of(&shop, &open).await;
     settings.set(shop_settings::Shop { live: true, ..shop_settings::Shop::default() });
     assert_eq!(shop.service.pay_test_page(&admin(), &token).await.unwrap_err().code, "test_page_not_found");
-    assert_eq!(shop.hear(&open, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
+    assert_eq!(shop.wait_for_event(&open, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
 
-    let unloaded = PaymentsConfig { shop: shop_settings::CurrentShop::default(), ..attentive() };
+    let unloaded = PaymentsConfig { shop: shop_settings::CurrentShop::default(), ..fast_polling() };
     let shop = Shop::open_on(shop.close().await, unloaded, |database| Providers::new(test_provider(database))).await;
     for method in ["pm_card_visa", "hosted"] {
         let order = Order::new(method, "5.00");
         shop.request(&order).await;
-        assert_eq!(shop.hear(&order, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE", "{method}");
+        assert_eq!(shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE", "{method}");
         assert_eq!(shop.net(&order).await, "0.00");
     }
     for method in ["none", "hosted", "bank_transfer", "pm_card_visa"] {
         let free = Order::new(method, "0.00");
         shop.request(&free).await;
-        shop.hear(&free, "PaymentProcessed", 1).await;
+        shop.wait_for_event(&free, "PaymentProcessed", 1).await;
         assert_eq!(shop.shown(&free).await.status, PaymentStatus::Captured, "{method}");
-        assert!(shop.books(&free).await.is_empty(), "no provider is called for {method}");
+        assert!(shop.provider_charges(&free).await.is_empty(), "no provider is called for {method}");
     }
     shop.close().await;
 }

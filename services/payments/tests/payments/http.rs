@@ -34,7 +34,7 @@ async fn reading_and_refunding_payments_require_authorisation() {
     let http = client(&shop, &shutdown).await;
     let order = Order::new("pm_card_visa", "8.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     let request = CreateRefund { amount: Some(euro("1.00")), reason: "late".to_owned(), ..CreateRefund::default() };
 
     let nobody = Caller::anonymous(CorrelationId::new());
@@ -73,9 +73,9 @@ async fn a_batch_read_returns_only_the_callers_own_payments() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let http = client(&shop, &shutdown).await;
     let orders = [Order::new("pm_card_visa", "8.00"), Order::new("pm_card_chargeDeclined", "9.00")];
-    for (order, answer) in orders.iter().zip(["PaymentProcessed", "PaymentFailed"]) {
+    for (order, response) in orders.iter().zip(["PaymentProcessed", "PaymentFailed"]) {
         shop.request(order).await;
-        shop.hear(order, answer, 1).await;
+        shop.wait_for_event(order, response, 1).await;
     }
     let ids = [orders[0].id, orders[1].id, events::OrderId::new()];
     let admin = caller(UserId::new(), Role::Admin);
@@ -87,7 +87,7 @@ async fn a_batch_read_returns_only_the_callers_own_payments() {
     assert_eq!(
         all.iter().map(|payment| payment.refunds.len()).collect::<Vec<_>>(),
         [1, 0],
-        "each order has its own payment"
+        "each payment has its own refunds"
     );
     assert_eq!((all[0].refunds[0].amount, all[1].failure_code.as_deref()), (euro("3.00"), Some("PAYMENT_DECLINED")));
     let own = http.payments_of_orders(&caller(orders[1].user, Role::User), &ids).await.unwrap();
@@ -108,7 +108,7 @@ async fn creating_a_refund_is_idempotent() {
     let http = client(&shop, &shutdown).await;
     let order = Order::new("pm_card_visa", "8.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     let payment = shop.shown(&order).await;
     let key = IdempotencyKey::new("refund-1").unwrap();
     let admin = caller(UserId::new(), Role::Admin).with_idempotency_key(Some(key));
@@ -119,7 +119,7 @@ async fn creating_a_refund_is_idempotent() {
     assert_eq!(first, second);
     let other = CreateRefund { amount: None, ..request };
     assert_eq!(http.refund(&admin, payment.id, other).await.unwrap_err().code, "idempotency_key_reused");
-    shop.hear(&order, "PaymentRefunded", 1).await;
+    shop.wait_for_event(&order, "PaymentRefunded", 1).await;
     assert_eq!(shop.net(&order).await, "6.00");
     shutdown.cancel();
     shop.close().await;

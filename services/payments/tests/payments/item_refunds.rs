@@ -17,13 +17,13 @@ async fn a_refund_by_item_is_made_once_under_its_id_and_never_exceeds_the_captur
     let shop = Shop::open().await;
     let order = Order::new("pm_card_visa", "20.00");
     shop.request(&order).await;
-    shop.hear(&order, "PaymentProcessed", 1).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
 
     let (first, second) = (RefundId::new(), RefundId::new());
     shop.send(vec![request(&order, first, "12.00"), request(&order, first, "12.00")]).await;
-    assert_eq!(shop.hear(&order, "PaymentRefunded", 1).await["complete"], false);
+    assert_eq!(shop.wait_for_event(&order, "PaymentRefunded", 1).await["complete"], false);
     shop.send(vec![request(&order, first, "12.00"), request(&order, second, "8.01")]).await;
-    shop.come_to_rest().await;
+    shop.wait_until_idle().await;
 
     let refunds = shop.shown(&order).await.refunds;
     let found: Vec<_> = refunds.iter().map(|refund| (refund.id, refund.status)).collect();
@@ -32,7 +32,7 @@ async fn a_refund_by_item_is_made_once_under_its_id_and_never_exceeds_the_captur
     assert_eq!(shop.net(&order).await, "8.00");
 
     shop.request_refund(&order).await;
-    assert_eq!(shop.hear(&order, "PaymentRefunded", 2).await["complete"], true);
+    assert_eq!(shop.wait_for_event(&order, "PaymentRefunded", 2).await["complete"], true);
     assert_eq!(shop.net(&order).await, "0.00");
 }
 
@@ -41,12 +41,12 @@ async fn a_refund_by_item_of_a_bank_transfer_is_recorded_as_made_by_hand() {
     let shop = Shop::open().await;
     let order = Order::new("bank_transfer", "20.00");
     shop.request(&order).await;
-    shop.come_to_rest().await;
+    shop.wait_until_idle().await;
     shop.service.mark_paid(&admin(), order.id, MarkPaid::default()).await.unwrap();
 
     shop.send(vec![request(&order, RefundId::new(), "5.00")]).await;
-    shop.hear(&order, "PaymentRefunded", 1).await;
+    shop.wait_for_event(&order, "PaymentRefunded", 1).await;
     let payment = shop.shown(&order).await;
     assert_eq!((payment.refunded, payment.refunds[0].returned_elsewhere), (euro("5.00"), true));
-    assert!(shop.books(&order).await.is_empty(), "no provider is called");
+    assert!(shop.provider_charges(&order).await.is_empty(), "no provider is called");
 }

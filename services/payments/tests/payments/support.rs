@@ -23,13 +23,13 @@ pub fn migrations() -> Vec<Migrations> {
 }
 
 /// Returns production settings with a shorter polling interval.
-pub fn attentive() -> PaymentsConfig {
+pub fn fast_polling() -> PaymentsConfig {
     PaymentsConfig { sweep: Duration::from_millis(50), ..PaymentsConfig::default() }
 }
 
 /// Returns settings with short leases, for crash tests. On a busy machine a healthy call may then run twice.
-pub fn forgetful() -> PaymentsConfig {
-    PaymentsConfig { lease: Duration::from_millis(500), ..attentive() }
+pub fn short_leases() -> PaymentsConfig {
+    PaymentsConfig { lease: Duration::from_millis(500), ..fast_polling() }
 }
 
 pub fn euro(text: &str) -> Money {
@@ -52,7 +52,7 @@ pub struct Shop {
 
 impl Shop {
     pub async fn open() -> Shop {
-        Shop::open_with(attentive(), |provider| provider).await
+        Shop::open_with(fast_polling(), |provider| provider).await
     }
 
     /// Starts a shop with the test provider, optionally wrapped.
@@ -113,12 +113,12 @@ impl Shop {
     }
 
     /// Waits until every message is handled.
-    pub async fn come_to_rest(&self) {
+    pub async fn wait_until_idle(&self) {
         drain_until_idle(&self.test, &self.test.transport(&self.database), &["payments"], SOON).await;
     }
 
     /// Returns the type and payload of each event published for an order, oldest first.
-    pub async fn told(&self, order: &Order) -> Vec<(String, Value)> {
+    pub async fn events_of(&self, order: &Order) -> Vec<(String, Value)> {
         self.owner
             .query(
                 "SELECT event_type, envelope FROM payments.events WHERE aggregate_id = $1 ORDER BY event_id",
@@ -132,14 +132,14 @@ impl Shop {
     }
 
     /// Waits for `count` events of a type for the order. Returns the last payload.
-    pub async fn hear(&self, order: &Order, event_type: &str, count: usize) -> Value {
+    pub async fn wait_for_event(&self, order: &Order, event_type: &str, count: usize) -> Value {
         eventually(SOON, || async {
-            let told = self.told(order).await;
-            let heard: Vec<&Value> =
-                told.iter().filter(|(name, _)| name == event_type).map(|(_, envelope)| envelope).collect();
-            match heard.last() {
-                Some(last) if heard.len() >= count => Ok(last["payload"].clone()),
-                _ => Err(format!("{} of {count} {event_type}; published {told:?}", heard.len())),
+            let published = self.events_of(order).await;
+            let matching: Vec<&Value> =
+                published.iter().filter(|(name, _)| name == event_type).map(|(_, envelope)| envelope).collect();
+            match matching.last() {
+                Some(last) if matching.len() >= count => Ok(last["payload"].clone()),
+                _ => Err(format!("{} of {count} {event_type}; published {published:?}", matching.len())),
             }
         })
         .await
@@ -155,7 +155,7 @@ impl Shop {
     }
 
     /// Returns the status and call count of each of the order's charges in the provider's ledger.
-    pub async fn books(&self, order: &Order) -> Vec<(String, i32)> {
+    pub async fn provider_charges(&self, order: &Order) -> Vec<(String, i32)> {
         self.owner
             .query("SELECT status, calls FROM payments.test_provider_charges WHERE order_id = $1", &[&order.id])
             .await

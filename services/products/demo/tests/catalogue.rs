@@ -6,7 +6,7 @@ use demo_catalogue::{DemoProduct, View, categories, groups, pictures, products};
 use events::{Currency, Money};
 
 /// Calls `check` with every image.
-fn each_picture(mut check: impl FnMut(&DemoProduct, View, &str)) {
+fn each_image(mut check: impl FnMut(&DemoProduct, View, &str)) {
     for (product, view) in pictures() {
         check(&product, view, &product.view(view));
     }
@@ -86,12 +86,12 @@ fn stock_varies_from_none_to_plenty() {
 
 #[test]
 fn images_are_deterministic() {
-    each_picture(|product, view, svg| assert_eq!(svg, product.view(view)));
+    each_image(|product, view, svg| assert_eq!(svg, product.view(view)));
 }
 
 #[test]
 fn images_are_small() {
-    each_picture(|product, view, svg| {
+    each_image(|product, view, svg| {
         let limit = if view == View::Served { 14_000 } else { 10_000 };
         assert!(svg.len() < limit, "{} {view:?}: {}", product.sku, svg.len());
     });
@@ -99,7 +99,7 @@ fn images_are_small() {
 
 #[test]
 fn images_have_no_external_references_or_scripts() {
-    each_picture(|product, view, svg| {
+    each_image(|product, view, svg| {
         let start = r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 800""#;
         assert!(svg.starts_with(start), "{} {view:?}", product.sku);
         let rest = &svg[start.len()..];
@@ -113,7 +113,7 @@ fn images_have_no_external_references_or_scripts() {
 
 #[test]
 fn images_are_well_formed() {
-    each_picture(|product, view, svg| {
+    each_image(|product, view, svg| {
         if let Err(problem) = balance(svg) {
             panic!("{} {view:?}: {problem}", product.sku);
         }

@@ -60,8 +60,8 @@ fn release(n: u8) -> Request {
     Request::Release(order(n), cart(n))
 }
 
-fn refusals(answer: Option<Answer>) -> Vec<(ProductId, StockRefusal)> {
-    match answer {
+fn refusals(reply: Option<Answer>) -> Vec<(ProductId, StockRefusal)> {
+    match reply {
         Some(Answer::Failed(failed)) => failed.lines.iter().map(|line| (line.product_id, line.refusal)).collect(),
         other => panic!("not refused: {other:?}"),
     }
@@ -74,18 +74,18 @@ fn available(ledger: &Ledger) -> Vec<i32> {
 #[test]
 fn a_reservation_covers_all_lines_or_none() {
     let mut ledger = Ledger::new(shelf(&[5, 1]), BTreeMap::new());
-    let answer = ledger.apply(place(1, vec![line(0, 2, 500), line(1, 2, 500)])).unwrap();
-    assert_eq!(refusals(answer), [(product(1), StockRefusal::OutOfStock)]);
+    let reply = ledger.apply(place(1, vec![line(0, 2, 500), line(1, 2, 500)])).unwrap();
+    assert_eq!(refusals(reply), [(product(1), StockRefusal::OutOfStock)]);
     assert_eq!(available(&ledger), [5, 1]);
 }
 
 #[test]
 fn lines_of_one_product_add_up() {
     let mut ledger = Ledger::new(shelf(&[5]), BTreeMap::new());
-    let answer = ledger.apply(place(1, vec![line(0, 3, 500), line(0, 3, 500)])).unwrap();
-    assert_eq!(refusals(answer), [(product(0), StockRefusal::OutOfStock)]);
-    let answer = ledger.apply(place(2, vec![line(0, 3, 500), line(0, 2, 500)])).unwrap();
-    let Some(Answer::Reserved(reserved)) = answer else { panic!("{answer:?}") };
+    let reply = ledger.apply(place(1, vec![line(0, 3, 500), line(0, 3, 500)])).unwrap();
+    assert_eq!(refusals(reply), [(product(0), StockRefusal::OutOfStock)]);
+    let reply = ledger.apply(place(2, vec![line(0, 3, 500), line(0, 2, 500)])).unwrap();
+    let Some(Answer::Reserved(reserved)) = reply else { panic!("{reply:?}") };
     assert_eq!(reserved.lines, [StockLine { product_id: product(0), quantity: 5 }]);
     assert_eq!(available(&ledger), [0]);
 }
@@ -119,19 +119,19 @@ fn a_lower_price_is_reported_and_only_a_higher_one_refuses() {
     assert_eq!(refusals(mixed), [(product(1), StockRefusal::PriceChanged)]);
 
     let lowered = place(2, vec![line(0, 1, 501), line(1, 1, 500)]);
-    let answer = ledger.apply(lowered.clone()).unwrap();
-    let Some(Answer::Reserved(reserved)) = &answer else { panic!("{answer:?}") };
+    let reply = ledger.apply(lowered.clone()).unwrap();
+    let Some(Answer::Reserved(reserved)) = &reply else { panic!("{reply:?}") };
     assert_eq!(reserved.lowered_prices, [ProductPrice { product_id: product(0), unit_price: euros(500) }]);
-    assert_eq!(ledger.apply(lowered).unwrap(), answer);
+    assert_eq!(ledger.apply(lowered).unwrap(), reply);
 }
 
 #[test]
 fn a_line_in_another_currency_is_rejected() {
     let mut ledger = Ledger::new(shelf(&[5]), BTreeMap::new());
-    let mut asked = line(0, 1, 500);
-    asked.unit_price = Money::from_minor(500, "USD".parse().unwrap()).unwrap();
+    let mut requested = line(0, 1, 500);
+    requested.unit_price = Money::from_minor(500, "USD".parse().unwrap()).unwrap();
     assert_eq!(
-        refusals(ledger.apply(place(1, vec![asked])).unwrap()),
+        refusals(ledger.apply(place(1, vec![requested])).unwrap()),
         [(product(0), StockRefusal::ProductUnavailable)]
     );
 }
@@ -143,7 +143,7 @@ fn reservations_are_granted_in_arrival_order() {
         .into_iter()
         .zip(1..)
         .map(|(quantity, n)| ledger.apply(place(n, vec![line(0, quantity, 500)])).unwrap())
-        .map(|answer| matches!(answer, Some(Answer::Reserved(_))))
+        .map(|reply| matches!(reply, Some(Answer::Reserved(_))))
         .collect();
     assert_eq!(granted, [true, false, true]);
 }
@@ -219,18 +219,18 @@ fn request(step: &Step) -> Request {
 
 /// Counts a product's available, reserved and sold units from the ledger alone.
 fn count(ledger: &Ledger, id: ProductId) -> (i64, i64, i64) {
-    let of = |hold: &Reservation| -> i64 {
-        hold.lines.iter().filter(|line| line.product_id == id).map(|line| i64::from(line.quantity)).sum()
+    let of = |reservation: &Reservation| -> i64 {
+        reservation.lines.iter().filter(|line| line.product_id == id).map(|line| i64::from(line.quantity)).sum()
     };
-    let (mut held, mut sold) = (0, 0);
+    let (mut reserved, mut sold) = (0, 0);
     for order in ledger.orders.values() {
         match &order.standing {
-            ReservationState::Held(hold) => held += of(hold),
-            ReservationState::Committed(hold) => sold += of(hold),
+            ReservationState::Held(reservation) => reserved += of(reservation),
+            ReservationState::Committed(reservation) => sold += of(reservation),
             ReservationState::Refused(_) | ReservationState::Released(_) => {}
         }
     }
-    (i64::from(ledger.shelf.products[&id].available), held, sold)
+    (i64::from(ledger.shelf.products[&id].available), reserved, sold)
 }
 
 /// Writes the changes into `rows` as the database would, and creates a new ledger from them.
@@ -261,9 +261,9 @@ proptest! {
                 prop_assert_eq!(before.orders, ledger.orders.clone());
             }
             for (n, received) in stock.iter().enumerate() {
-                let (available, held, sold) = count(&ledger, product(n as u8));
+                let (available, reserved, sold) = count(&ledger, product(n as u8));
                 prop_assert!(available >= 0, "oversold by {step:?}");
-                prop_assert_eq!(available + held + sold, i64::from(*received), "{:?}", step);
+                prop_assert_eq!(available + reserved + sold, i64::from(*received), "{:?}", step);
             }
         }
     }
@@ -273,8 +273,8 @@ proptest! {
         let mut ledger = Ledger::new(shelf(&stock), BTreeMap::new());
         for step in &steps {
             let before = ledger.clone();
-            let answer = ledger.apply(request(step));
-            let (Step::Place(n, lines), Ok(Some(Answer::Failed(_)))) = (step, &answer) else { continue };
+            let reply = ledger.apply(request(step));
+            let (Step::Place(n, lines), Ok(Some(Answer::Failed(_)))) = (step, &reply) else { continue };
             if before.orders.contains_key(&order(*n)) { continue }
             let fits = |(p, _, is_current): &(u8, u32, bool)| {
                 let wanted: i64 = lines.iter().filter(|other| other.0 == *p).map(|other| i64::from(other.1)).sum();

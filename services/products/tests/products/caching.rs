@@ -45,7 +45,7 @@ fn by_stock() -> ProductFilter {
 }
 
 /// Reads the product's stock through one of the read paths.
-async fn seen(products: &Products, anyone: &Caller, id: events::ProductId, way: usize) -> i32 {
+async fn read_stock(products: &Products, anyone: &Caller, id: events::ProductId, way: usize) -> i32 {
     let of = |items: &[Product]| items.iter().find(|product| product.id == id).map_or(0, |found| found.stock_quantity);
     let page = PageQuery::default();
     match way % 4 {
@@ -59,16 +59,16 @@ async fn seen(products: &Products, anyone: &Caller, id: events::ProductId, way: 
 /// Reads through every service and path while writers increase a product's stock, and checks that no read is stale.
 async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
     let id = shop.product("RACE", 1).await.id;
-    let answered = Arc::new(AtomicI32::new(1));
+    let acknowledged = Arc::new(AtomicI32::new(1));
     let done = Arc::new(AtomicBool::new(false));
     let readers = (0..8_usize).map(|n| {
         let products = services[n / 4 % services.len()].clone();
-        let (anyone, answered, done) = (shop.anyone.clone(), answered.clone(), done.clone());
+        let (anyone, acknowledged, done) = (shop.anyone.clone(), acknowledged.clone(), done.clone());
         tokio::spawn(async move {
             let mut reads = 0;
             while !done.load(Ordering::SeqCst) {
-                let before = answered.load(Ordering::SeqCst);
-                let read = seen(&products, &anyone, id, n).await;
+                let before = acknowledged.load(Ordering::SeqCst);
+                let read = read_stock(&products, &anyone, id, n).await;
                 assert!(read >= before, "path {n} read {read} after {before} was acknowledged");
                 reads += 1;
                 tokio::task::yield_now().await;
@@ -81,7 +81,7 @@ async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
         let writer = &services[usize::try_from(units).unwrap() % services.len()];
         let set = StockAdjustment::set(units, "count");
         assert_eq!(writer.adjust_stock(&shop.admin, id, set).await.unwrap().stock_quantity, units);
-        answered.store(units, Ordering::SeqCst);
+        acknowledged.store(units, Ordering::SeqCst);
     }
     done.store(true, Ordering::SeqCst);
     for reader in readers {
@@ -91,13 +91,13 @@ async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn reads_are_never_stale_in_one_process() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     race(&shop, std::slice::from_ref(&shop.products), 300).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn reads_are_never_stale_across_two_processes_with_redis() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let url = testkit::redis_url().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let mut processes = Vec::new();
@@ -111,7 +111,7 @@ async fn reads_are_never_stale_across_two_processes_with_redis() {
 async fn flushing_or_killing_redis_affects_only_latency() {
     let redis = PrivateRedis::start().await;
     let url = redis.0.url().unwrap();
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let process = shop.another(products::redis_cache(&database, &url).await.unwrap()).await;
     let faults = async {
@@ -133,14 +133,14 @@ async fn flush(url: &str) {
     let (password, address) = url.trim_start_matches("redis://:").trim_end_matches('/').split_once('@').unwrap();
     let mut stream = tokio::net::TcpStream::connect(address).await.unwrap();
     stream.write_all(format!("AUTH {password}\r\nFLUSHALL\r\n").as_bytes()).await.unwrap();
-    let mut answer = [0; 10];
-    stream.read_exact(&mut answer).await.unwrap();
-    assert_eq!(&answer, b"+OK\r\n+OK\r\n");
+    let mut reply = [0; 10];
+    stream.read_exact(&mut reply).await.unwrap();
+    assert_eq!(&reply, b"+OK\r\n+OK\r\n");
 }
 
 #[tokio::test]
 async fn cached_reads_need_no_database() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let service = Products::with_cache(database.clone(), Default::default(), trusted());
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
@@ -171,7 +171,7 @@ async fn cached_reads_need_no_database() {
 
 #[tokio::test]
 async fn every_write_is_seen_at_once() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (anyone, page, all) = (&shop.anyone, PageQuery::default(), ProductFilter::default());
     let names = async || -> Vec<String> {
         let listed = shop.products.products(anyone, &all, &page).await.unwrap();
@@ -201,18 +201,18 @@ async fn every_write_is_seen_at_once() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_committed_reservation_is_visible_to_cached_reads() {
-    let shop = Shop::listening(1).await;
+    let shop = Shop::with_consumers(1).await;
     let tea = shop.product("TEA", 50).await;
     let mut sold = 0;
     for _ in 0..20 {
         assert_eq!(shop.products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 50 - sold);
         let order = Order::new();
-        shop.tell(vec![order.placed(&[(&tea, 1)])]).await;
+        shop.publish(vec![order.placed(&[(&tea, 1)])]).await;
         sold += 1;
         // The change is visible once the reply is committed, long before it is delivered.
         eventually(SOON, || async {
-            let answers = shop.said::<events::StockReserved>().await.len();
-            if answers == usize::try_from(sold).unwrap() { Ok(()) } else { Err(format!("{answers} replies")) }
+            let replies = shop.published::<events::StockReserved>().await.len();
+            if replies == usize::try_from(sold).unwrap() { Ok(()) } else { Err(format!("{replies} replies")) }
         })
         .await;
         assert_eq!(shop.products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 50 - sold);
@@ -238,22 +238,22 @@ async fn until(backend: &Backend, is_trusted: bool) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_in_process_cache_is_used_only_while_there_is_one_process() {
-    let shop = Shop::quiet().await;
-    let (first, copies, _first_ends) = process(&shop).await;
-    until(&copies, true).await;
+    let shop = Shop::without_consumers().await;
+    let (first, cache, _first_ends) = process(&shop).await;
+    until(&cache, true).await;
     let tea = first.create_product(&shop.admin, new_product("TEA", 1)).await.unwrap();
     assert_eq!(first.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 1);
     let alone = first.version();
 
-    let (second, its_copies, second_ends) = process(&shop).await;
-    assert!(!copies.is_trusted(), "the first cache is disabled before the second process may write");
+    let (second, second_cache, second_ends) = process(&shop).await;
+    assert!(!cache.is_trusted(), "the first cache is disabled before the second process may write");
     assert_eq!((first.version(), second.version()), (None, None));
     second.adjust_stock(&shop.admin, tea.id, StockAdjustment::set(9, "count")).await.unwrap();
     assert_eq!(first.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 9);
-    assert!(!its_copies.is_trusted());
+    assert!(!second_cache.is_trusted());
 
     second_ends.cancel();
-    until(&copies, true).await;
+    until(&cache, true).await;
     let again = first.version();
     assert!(again.is_none() || again != alone, "versions from before the second process started are outdated");
     assert_eq!(first.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, 9);
@@ -261,21 +261,21 @@ async fn the_in_process_cache_is_used_only_while_there_is_one_process() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn losing_the_advisory_lock_disables_the_cache_temporarily() {
-    let shop = Shop::quiet().await;
-    let (_products, copies, _ends) = process(&shop).await;
-    until(&copies, true).await;
+    let shop = Shop::without_consumers().await;
+    let (_products, cache, _ends) = process(&shop).await;
+    until(&cache, true).await;
     let kill = "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND classid = 7021
         AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
     assert!(!shop.owner.query(kill, &[]).await.unwrap().is_empty());
-    until(&copies, false).await;
-    until(&copies, true).await;
+    until(&cache, false).await;
+    until(&cache, true).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn seeding_by_another_process_is_visible_immediately() {
-    let shop = Shop::quiet().await;
-    let (first, copies, _ends) = process(&shop).await;
-    until(&copies, true).await;
+    let shop = Shop::without_consumers().await;
+    let (first, cache, _ends) = process(&shop).await;
+    until(&cache, true).await;
     assert!(first.all_categories(&shop.anyone).await.unwrap().is_empty());
     let other = shop.another(Backend::in_process()).await;
     products::seed(&other).await.unwrap();
@@ -285,8 +285,8 @@ async fn seeding_by_another_process_is_visible_immediately() {
 }
 
 /// Starts a shop with a single, caching process and running consumers.
-async fn alone() -> Shop {
-    let mut shop = Shop::quiet().await;
+async fn single_process() -> Shop {
+    let mut shop = Shop::without_consumers().await;
     shop.cache = trusted();
     shop.products = shop.another(shop.cache.clone()).await;
     shop.listen(1);
@@ -294,11 +294,11 @@ async fn alone() -> Shop {
 }
 
 /// A timeout that is long enough for a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Waits for a catalogue version that has not been seen before.
 async fn another_version(shop: &Shop, seen: &mut Vec<CatalogueVersion>, after: &str) {
-    let version = eventually(PATIENCE, || async {
+    let version = eventually(TIMEOUT, || async {
         let new = shop.products.version().filter(|version| !seen.contains(version));
         new.ok_or_else(|| format!("no other version after {after}"))
     });
@@ -307,7 +307,7 @@ async fn another_version(shop: &Shop, seen: &mut Vec<CatalogueVersion>, after: &
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_write_changes_the_catalogue_version_and_no_read_does() {
-    let shop = alone().await;
+    let shop = single_process().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let mut seen = vec![products.version().unwrap()];
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
@@ -332,7 +332,7 @@ async fn every_write_changes_the_catalogue_version_and_no_read_does() {
     another_version(&shop, &mut seen, "a count").await;
     let order = Order::new();
     for (step, left) in [(order.placed(&[(&tea, 2)]), 7), (order.release(), 9)] {
-        shop.tell(vec![step]).await;
+        shop.publish(vec![step]).await;
         shop.settle().await;
         another_version(&shop, &mut seen, "a reservation or its release").await;
         assert_eq!(products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, left);
@@ -351,22 +351,22 @@ async fn every_write_changes_the_catalogue_version_and_no_read_does() {
 
 /// Imitates the gateway's response cache: stores a value under the version that was read before the request.
 #[derive(Default)]
-struct Kept {
-    answer: Mutex<Option<(CatalogueVersion, i32)>>,
+struct ResponseCache {
+    entry: Mutex<Option<(CatalogueVersion, i32)>>,
     hits: AtomicI32,
 }
 
-impl Kept {
+impl ResponseCache {
     async fn stock(&self, shop: &Shop, id: events::ProductId, way: usize) -> i32 {
         let version = shop.products.version();
-        let kept = self.answer.lock().unwrap().filter(|(of, _)| Some(*of) == version);
-        if let Some((_, stock)) = kept {
+        let cached = self.entry.lock().unwrap().filter(|(of, _)| Some(*of) == version);
+        if let Some((_, stock)) = cached {
             self.hits.fetch_add(1, Ordering::SeqCst);
             return stock;
         }
-        let stock = seen(&shop.products, &shop.anyone, id, way).await;
+        let stock = read_stock(&shop.products, &shop.anyone, id, way).await;
         if let Some(version) = version {
-            *self.answer.lock().unwrap() = Some((version, stock));
+            *self.entry.lock().unwrap() = Some((version, stock));
         }
         stock
     }
@@ -374,15 +374,16 @@ impl Kept {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_value_cached_under_a_catalogue_version_is_never_stale() {
-    let shop = Arc::new(alone().await);
+    let shop = Arc::new(single_process().await);
     let tea = shop.product("TEA", 1).await.id;
-    let (kept, answered, done) = (Arc::new(Kept::default()), Arc::new(AtomicI32::new(1)), Arc::<AtomicBool>::default());
+    let (cached, acknowledged, done) =
+        (Arc::new(ResponseCache::default()), Arc::new(AtomicI32::new(1)), Arc::<AtomicBool>::default());
     let readers = (0..4_usize).map(|way| {
-        let (shop, kept, answered, done) = (shop.clone(), kept.clone(), answered.clone(), done.clone());
+        let (shop, cached, acknowledged, done) = (shop.clone(), cached.clone(), acknowledged.clone(), done.clone());
         tokio::spawn(async move {
             while !done.load(Ordering::SeqCst) {
-                let before = answered.load(Ordering::SeqCst);
-                let read = kept.stock(&shop, tea, way).await;
+                let before = acknowledged.load(Ordering::SeqCst);
+                let read = cached.stock(&shop, tea, way).await;
                 assert!(read >= before, "path {way} read {read} after {before} was acknowledged");
                 tokio::task::yield_now().await;
             }
@@ -391,11 +392,11 @@ async fn a_value_cached_under_a_catalogue_version_is_never_stale() {
     let readers: Vec<_> = readers.collect();
     for units in 2..=200 {
         shop.adjust(tea, 1).await.unwrap();
-        answered.store(units, Ordering::SeqCst);
+        acknowledged.store(units, Ordering::SeqCst);
         if units % 10 == 0 {
-            let before = kept.hits.load(Ordering::SeqCst);
-            eventually(PATIENCE, || async {
-                if kept.hits.load(Ordering::SeqCst) > before { Ok(()) } else { Err("no cache hit yet".to_owned()) }
+            let before = cached.hits.load(Ordering::SeqCst);
+            eventually(TIMEOUT, || async {
+                if cached.hits.load(Ordering::SeqCst) > before { Ok(()) } else { Err("no cache hit yet".to_owned()) }
             })
             .await;
         }

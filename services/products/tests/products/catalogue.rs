@@ -22,7 +22,7 @@ fn refusal(status: u16, code: &str) -> (u16, String) {
 
 #[tokio::test]
 async fn a_new_product_is_readable_and_has_an_event_and_stock_history() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct {
@@ -36,18 +36,18 @@ async fn a_new_product_is_readable_and_has_an_event_and_stock_history() {
     assert_eq!((created.stock_quantity, created.in_stock, created.version), (7, true, 1));
     assert_eq!((created.price, created.category_id), (euros("5.00"), Some(category.id)));
 
-    let published = shop.said::<ProductCreated>().await;
+    let published = shop.published::<ProductCreated>().await;
     assert_eq!(published.len(), 1);
     assert_eq!((published[0].product_id, published[0].sku.as_str()), (created.id, "TEA-1"));
     let history = shop.products.stock_history(&shop.admin, created.id, &PageQuery::default()).await.unwrap();
-    let told: Vec<_> = history.items.iter().map(|entry| (entry.change, entry.reason.as_str())).collect();
-    assert_eq!(told, [(7, "initial stock")]);
+    let found: Vec<_> = history.items.iter().map(|entry| (entry.change, entry.reason.as_str())).collect();
+    assert_eq!(found, [(7, "initial stock")]);
     assert_eq!(history.items[0].actor, shop.admin.user_id().unwrap().to_string());
 }
 
 #[tokio::test]
 async fn only_admins_write() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 1).await;
     let customer = caller(&shop.keys, Role::User);
     for (who, expected) in [(&shop.anyone, refusal(401, "unauthenticated")), (&customer, refusal(403, "forbidden"))] {
@@ -70,7 +70,7 @@ async fn only_admins_write() {
 
 #[tokio::test]
 async fn a_sku_is_unique_among_undeleted_products() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let first = shop.product("A", 1).await;
     let taken = refusal(409, "sku_already_exists");
     assert_eq!(code(shop.products.create_product(&shop.admin, new_product("A", 1)).await), taken);
@@ -82,13 +82,13 @@ async fn a_sku_is_unique_among_undeleted_products() {
     assert_eq!(code(shop.products.product(&shop.anyone, first.id).await), refusal(404, "product_not_found"));
     assert_eq!(code(shop.products.delete_product(&shop.admin, first.id).await), refusal(404, "product_not_found"));
     assert_eq!(shop.product("A", 1).await.version, 1);
-    let said = shop.said::<ProductUpdated>().await;
-    assert_eq!(said.iter().map(|event| (event.product_id, event.deleted)).collect::<Vec<_>>(), [(first.id, true)]);
+    let published = shop.published::<ProductUpdated>().await;
+    assert_eq!(published.iter().map(|event| (event.product_id, event.deleted)).collect::<Vec<_>>(), [(first.id, true)]);
 }
 
 #[tokio::test]
 async fn an_edit_requires_the_current_version() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), description: Some("?".into()), ..new_product("A", 3) };
@@ -96,19 +96,19 @@ async fn an_edit_requires_the_current_version() {
     let update = |seen, change| shop.products.update_product(&shop.admin, product.id, seen, change);
     let seen = Precondition::Version(product.version);
 
-    let dearer = UpdateProduct { price: Some(euros("6.00")), description: Some(None), ..Default::default() };
-    let changed = update(seen.clone(), dearer.clone()).await.unwrap();
+    let price_increase = UpdateProduct { price: Some(euros("6.00")), description: Some(None), ..Default::default() };
+    let changed = update(seen.clone(), price_increase.clone()).await.unwrap();
     assert_eq!((changed.price, changed.description.as_deref(), changed.version), (euros("6.00"), None, 2));
     assert_eq!(
         (changed.category_id, changed.name.as_str()),
         (Some(category.id), "Product A"),
         "an omitted field is unchanged"
     );
-    assert_eq!(code(update(seen.clone(), dearer.clone()).await), refusal(412, "product_changed"));
+    assert_eq!(code(update(seen.clone(), price_increase.clone()).await), refusal(412, "product_changed"));
 
-    let again = update(Precondition::Exists, dearer).await.unwrap();
+    let again = update(Precondition::Exists, price_increase).await.unwrap();
     assert_eq!(again, changed, "nothing changed, so nothing is written");
-    assert_eq!(shop.said::<ProductUpdated>().await.len(), 1);
+    assert_eq!(shop.published::<ProductUpdated>().await.len(), 1);
 
     let nowhere = UpdateProduct { category_id: Some(Some(CategoryId::new())), ..Default::default() };
     let error = update(Precondition::Exists, nowhere).await.unwrap_err();
@@ -119,7 +119,7 @@ async fn an_edit_requires_the_current_version() {
 
 #[tokio::test]
 async fn product_fields_and_stock_are_updated_atomically() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 3).await;
     shop.product("B", 1).await;
     let update = |change| shop.products.update_product(&shop.admin, product.id, Precondition::Exists, change);
@@ -144,7 +144,7 @@ async fn product_fields_and_stock_are_updated_atomically() {
     assert_eq!((none.stock_quantity, none.in_stock, none.version), (0, false, 2));
     assert_eq!(shop.products.product(&shop.anyone, product.id).await.unwrap(), none);
     assert_eq!(changes().await, [(-9, 0), (6, 9), (3, 3)]);
-    let flags: Vec<_> = shop.said::<ProductUpdated>().await.iter().map(|event| event.stock_change).collect();
+    let flags: Vec<_> = shop.published::<ProductUpdated>().await.iter().map(|event| event.stock_change).collect();
     assert_eq!(flags, [Some(StockChanged::Also), Some(StockChanged::Only)]);
     assert_eq!(shop.stock_of(product.id).await.available, 0);
     for wrong in [-1, i32::MAX] {
@@ -155,7 +155,7 @@ async fn product_fields_and_stock_are_updated_atomically() {
 
 #[tokio::test]
 async fn updating_a_product_is_idempotent() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 3).await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));
     let seen = Precondition::Version(product.version);
@@ -166,13 +166,13 @@ async fn updating_a_product_is_idempotent() {
     assert_eq!(update("Tea").await.unwrap(), first, "the stored response is replayed although the version has changed");
     assert_eq!(shop.stock_of(product.id).await.available, 0, "the replay has no effect");
     assert_eq!(code(update("Coffee").await), refusal(422, "idempotency_key_reused"));
-    let flags: Vec<_> = shop.said::<ProductUpdated>().await.iter().map(|event| event.stock_change).collect();
+    let flags: Vec<_> = shop.published::<ProductUpdated>().await.iter().map(|event| event.stock_change).collect();
     assert_eq!(flags, [Some(StockChanged::Also), Some(StockChanged::Only)], "one edit and one adjustment");
 }
 
 #[tokio::test]
 async fn setting_stock_is_rejected_if_it_changed_since_it_was_read() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 10).await;
     assert_eq!(shop.adjust(product.id, -8).await.unwrap(), 2);
     let seen = Precondition::parse(&product.etag()).expect("an entity tag");
@@ -186,7 +186,7 @@ async fn setting_stock_is_rejected_if_it_changed_since_it_was_read() {
 
 #[tokio::test]
 async fn only_one_of_two_concurrent_edits_succeeds() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 1).await;
     let rename = |name: &str| UpdateProduct { name: Some(name.to_owned()), ..Default::default() };
     let seen = Precondition::Version(product.version);
@@ -199,7 +199,7 @@ async fn only_one_of_two_concurrent_edits_succeeds() {
 
 #[tokio::test]
 async fn category_names_are_unique_ignoring_case() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let create = |name: &str| {
         shop.products
             .create_category(&shop.admin, CreateCategory { name: name.to_owned(), description: None, parent_id: None })
@@ -224,7 +224,7 @@ async fn category_names_are_unique_ignoring_case() {
 
 #[tokio::test]
 async fn renaming_a_category_updates_its_products_immediately() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (products, admin, anyone) = (&shop.products, &shop.admin, &shop.anyone);
     let new =
         |name: &str| CreateCategory { name: name.to_owned(), description: Some("Leaves".to_owned()), parent_id: None };
@@ -260,7 +260,7 @@ async fn renaming_a_category_updates_its_products_immediately() {
 
 #[tokio::test]
 async fn only_an_empty_category_is_deleted() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let new = || CreateCategory { name: "Tea".into(), description: None, parent_id: None };
     let tea = products.create_category(admin, new()).await.unwrap();
@@ -288,7 +288,7 @@ async fn only_an_empty_category_is_deleted() {
 /// Products are added to a category, changed and sold while it is renamed and then deleted concurrently.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
-    let shop = Arc::new(Shop::quiet().await);
+    let shop = Arc::new(Shop::without_consumers().await);
     let new = CreateCategory { name: "Name 0".into(), description: None, parent_id: None };
     let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
     let is_in = Some(Some(id));
@@ -313,10 +313,10 @@ async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
     for writer in writers {
         writer.await.unwrap();
     }
-    let copies = "SELECT category_name, count(*) FROM catalog.products GROUP BY category_name";
-    let copies = shop.owner.query(copies, &[]).await.unwrap();
-    let copies: Vec<(String, i64)> = copies.iter().map(|row| (row.get(0), row.get(1))).collect();
-    assert_eq!(copies, [("Name 30".to_owned(), 40)]);
+    let counts = "SELECT category_name, count(*) FROM catalog.products GROUP BY category_name";
+    let counts = shop.owner.query(counts, &[]).await.unwrap();
+    let counts: Vec<(String, i64)> = counts.iter().map(|row| (row.get(0), row.get(1))).collect();
+    assert_eq!(counts, [("Name 30".to_owned(), 40)]);
 
     for n in 0..20 {
         let new = CreateCategory { name: format!("Short-lived {n}"), description: None, parent_id: None };
@@ -332,7 +332,7 @@ async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
 
 #[tokio::test]
 async fn stock_is_set_and_adjusted_and_never_negative() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 5).await;
     let set = shop.products.adjust_stock(&shop.admin, product.id, StockAdjustment::set(9, " count ")).await.unwrap();
     assert_eq!((set.change, set.stock_quantity, set.reason.as_str()), (4, 9, "count"));
@@ -355,7 +355,7 @@ async fn stock_is_set_and_adjusted_and_never_negative() {
 
 #[tokio::test]
 async fn a_stock_count_requires_the_expected_quantity() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 5).await;
     let count = |units, read| {
         let set = StockAdjustment { expected_stock: Some(read), ..StockAdjustment::set(units, "count") };
@@ -366,14 +366,14 @@ async fn a_stock_count_requires_the_expected_quantity() {
     assert_eq!(shop.stock_of(product.id).await.available, 4);
 
     let (first, second) = tokio::join!(count(6, 4), count(7, 4));
-    let (held, late) = if first.is_ok() { (first, second) } else { (second, first) };
+    let (applied, late) = if first.is_ok() { (first, second) } else { (second, first) };
     assert_eq!(code(late), refusal(409, "stock_changed"));
-    assert_eq!(shop.stock_of(product.id).await.available, i64::from(held.unwrap().stock_quantity));
+    assert_eq!(shop.stock_of(product.id).await.available, i64::from(applied.unwrap().stock_quantity));
 }
 
 #[tokio::test]
 async fn concurrent_stock_adjustments_are_all_applied() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 0).await;
     let adjustments = (0..20).map(|_| shop.adjust(product.id, 3));
     for result in futures_util::future::join_all(adjustments).await {
@@ -384,23 +384,23 @@ async fn concurrent_stock_adjustments_are_all_applied() {
 
 #[tokio::test]
 async fn creating_a_product_is_idempotent() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));
     let create = |sku: &str| shop.products.create_product(&keyed, new_product(sku, 1));
     let (first, second) = tokio::join!(create("A"), create("A"));
     assert_eq!(first.unwrap(), second.unwrap());
     assert_eq!(code(create("B").await), refusal(422, "idempotency_key_reused"));
-    assert_eq!(shop.said::<ProductCreated>().await.len(), 1);
+    assert_eq!(shop.published::<ProductCreated>().await.len(), 1);
 }
 
 #[tokio::test]
 async fn deleting_is_idempotent_and_returns_the_deleted_object() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("A", 1).await;
     let keyed = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("k1").unwrap()));
     let first = shop.products.delete_product(&keyed, product.id).await.unwrap();
     assert_eq!((first.id, &first.name, first.version), (product.id, &product.name, product.version + 1));
     assert_eq!(shop.products.delete_product(&keyed, product.id).await.unwrap(), first);
     assert_eq!(code(shop.products.delete_product(&shop.admin, product.id).await), refusal(404, "product_not_found"));
-    assert_eq!(shop.said::<ProductUpdated>().await.len(), 1);
+    assert_eq!(shop.published::<ProductUpdated>().await.len(), 1);
 }

@@ -13,7 +13,7 @@ async fn category(shop: &Shop, name: &str, parent_id: Option<CategoryId>) -> Res
 
 #[tokio::test]
 async fn names_are_unique_among_siblings_and_pages_list_namesakes() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     for parent in ["Men", "Women"] {
         let parent = Some(category(&shop, parent, None).await.unwrap());
         category(&shop, "Shoes", parent).await.unwrap();
@@ -29,7 +29,7 @@ async fn names_are_unique_among_siblings_and_pages_list_namesakes() {
 
 #[tokio::test]
 async fn the_tree_has_no_cycles_orphans_or_more_than_ten_levels() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let mut chain = Vec::new();
     for _ in 0..10 {
         chain.push(category(&shop, "Level", chain.last().copied()).await.unwrap());
@@ -49,7 +49,7 @@ async fn the_tree_has_no_cycles_orphans_or_more_than_ten_levels() {
 
 #[tokio::test]
 async fn a_product_is_listed_and_counted_once_in_all_its_categories_and_their_ancestors() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let clothes = category(&shop, "Clothes", None).await.unwrap();
     let hats = category(&shop, "Hats", Some(clothes)).await.unwrap();
     let winter = category(&shop, "Winter", Some(clothes)).await.unwrap();

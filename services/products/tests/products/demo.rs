@@ -9,7 +9,7 @@ use crate::support::Shop;
 
 #[tokio::test]
 async fn the_demo_catalogue_is_seeded_once() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let variants: usize = demo_catalogue::groups().iter().map(|group| group.variants.len()).sum();
     let count = demo_catalogue::products().len() + variants;
     let (first, second) = tokio::join!(products::seed(&shop.products), products::seed(&shop.products));
@@ -17,7 +17,7 @@ async fn the_demo_catalogue_is_seeded_once() {
     assert_eq!(first.products + second.products, count as u64);
     assert_eq!(first.categories + second.categories, demo_catalogue::categories().len() as u64);
     assert_eq!(first.pictures + second.pictures, demo_catalogue::pictures().len() as u64);
-    assert_eq!(shop.said::<ProductCreated>().await.len(), count);
+    assert_eq!(shop.published::<ProductCreated>().await.len(), count);
 
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(20)).await.unwrap();
     for product in &page.items {
@@ -40,7 +40,7 @@ async fn the_demo_catalogue_is_seeded_once() {
 
 #[tokio::test]
 async fn a_second_seed_keeps_admin_changes() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     products::seed(&shop.products).await.unwrap();
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(2)).await.unwrap();
     let [gone, renamed] = &page.items[..] else { panic!("two products") };
@@ -58,7 +58,7 @@ async fn a_second_seed_keeps_admin_changes() {
 
 #[tokio::test]
 async fn removing_the_demo_keeps_what_the_merchant_made_their_own() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let seeded = products::seed(&shop.products).await.unwrap();
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(2)).await.unwrap();
     let [restocked, renamed] = &page.items[..] else { panic!("two products") };

@@ -23,13 +23,13 @@ fn routes(shop: &Shop) -> Router {
     app(router, AppConfig { upload_routes: &[products_client::PICTURE_UPLOAD], ..config })
 }
 
-struct Answer {
+struct TestResponse {
     status: StatusCode,
     headers: axum::http::HeaderMap,
     body: Vec<u8>,
 }
 
-impl Answer {
+impl TestResponse {
     fn json(&self) -> Value {
         serde_json::from_slice(&self.body).unwrap()
     }
@@ -45,7 +45,7 @@ impl Answer {
 }
 
 /// Sends a request as an admin.
-async fn call(shop: &Shop, method: Method, path: &str, headers: &[(&str, &str)], body: Option<Value>) -> Answer {
+async fn call(shop: &Shop, method: Method, path: &str, headers: &[(&str, &str)], body: Option<Value>) -> TestResponse {
     let token = shop.admin.token.as_ref().unwrap().reveal();
     let mut request = Request::builder().method(method).uri(path).header("authorization", format!("Bearer {token}"));
     for (name, value) in headers {
@@ -60,12 +60,12 @@ async fn call(shop: &Shop, method: Method, path: &str, headers: &[(&str, &str)],
     };
     let (parts, body) = routes(shop).oneshot(request.body(body).unwrap()).await.unwrap().into_parts();
     let body = body.collect().await.unwrap().to_bytes().to_vec();
-    Answer { status: parts.status, headers: parts.headers, body }
+    TestResponse { status: parts.status, headers: parts.headers, body }
 }
 
 #[tokio::test]
 async fn an_entity_tag_guards_edits_and_saves_reads() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let body =
         json!({"name": "Tea", "sku": "TEA-1", "price": {"amount": "5.50", "currency": "EUR"}, "stock_quantity": 3});
     let created = call(&shop, Method::POST, "/products", &[], Some(body)).await;
@@ -108,7 +108,7 @@ async fn an_entity_tag_guards_edits_and_saves_reads() {
 
 #[tokio::test]
 async fn invalid_requests_use_the_standard_error_format() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let price = json!({"amount": "5.50", "currency": "EUR"});
     let refused: [(Value, &str); 7] = [
         (json!({"name": "", "sku": "A", "price": price}), "name"),
@@ -120,9 +120,9 @@ async fn invalid_requests_use_the_standard_error_format() {
         (json!({"name": "A", "sku": "A", "price": price, "image_url": "javascript:alert(1)"}), "image_url"),
     ];
     for (body, field) in refused {
-        let answer = call(&shop, Method::POST, "/products", &[], Some(body)).await;
-        answer.assert_error(422, "validation_failed");
-        assert_eq!(answer.json()["fields"][0]["field"], field, "{}", answer.json());
+        let response = call(&shop, Method::POST, "/products", &[], Some(body)).await;
+        response.assert_error(422, "validation_failed");
+        assert_eq!(response.json()["fields"][0]["field"], field, "{}", response.json());
     }
     for (path, code) in [
         ("/products/7", "invalid_path"),
@@ -158,7 +158,7 @@ async fn invalid_requests_use_the_standard_error_format() {
 
 #[tokio::test]
 async fn an_image_is_cacheable_and_cannot_run_scripts() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     products::seed(&shop.products).await.unwrap();
     let page = call(&shop, Method::GET, "/products?limit=1", &[], None).await;
     let path = page.json()["items"][0]["image_url"].as_str().unwrap().to_owned();
@@ -172,7 +172,7 @@ async fn an_image_is_cacheable_and_cannot_run_scripts() {
 
 #[tokio::test]
 async fn the_openapi_document_is_complete() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (_, openapi) = products::router(shop.products.clone()).split_for_parts();
     let json = serde_json::to_value(&openapi).unwrap();
     assert_eq!(json["paths"].as_object().unwrap().len(), 28);
@@ -188,7 +188,7 @@ async fn the_openapi_document_is_complete() {
 /// The HTTP client and the in-process service return the same results.
 #[tokio::test]
 async fn the_http_client_behaves_like_the_service() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let shutdown = CancellationToken::new();
@@ -256,7 +256,7 @@ async fn the_http_client_behaves_like_the_service() {
         http.stock_history(&shop.admin, ids[1], &page).await,
         local.stock_history(&shop.admin, ids[1], &page).await
     );
-    both_tell_alike(&shop, &http, &filter, &ids, category.id).await;
+    assert_same_results(&shop, &http, &filter, &ids, category.id).await;
     let file = wide.items[0].image_url.as_deref().unwrap().strip_prefix("/images/").unwrap();
     assert_eq!(
         http.picture(&shop.anyone, file, Default::default()).await,
@@ -268,7 +268,13 @@ async fn the_http_client_behaves_like_the_service() {
 }
 
 /// Compares facets, related products and stock histories between the two.
-async fn both_tell_alike(shop: &Shop, http: &Http, filter: &ProductFilter, ids: &[ProductId], category: CategoryId) {
+async fn assert_same_results(
+    shop: &Shop,
+    http: &Http,
+    filter: &ProductFilter,
+    ids: &[ProductId],
+    category: CategoryId,
+) {
     let (local, anyone): (&dyn ProductsApi, _) = (&*shop.products, &shop.anyone);
     let several =
         ProductFilter { category: None, categories: Some(vec![category, CategoryId::new()]), ..filter.clone() };
@@ -289,14 +295,14 @@ async fn both_tell_alike(shop: &Shop, http: &Http, filter: &ProductFilter, ids: 
 
 #[tokio::test]
 async fn an_image_is_uploaded_as_a_raw_body() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let token = shop.admin.token.as_ref().unwrap().reveal();
     let post = async |content_type: &str, body: Vec<u8>| {
         let request = Request::post("/pictures").header("authorization", format!("Bearer {token}"));
         let request = request.header("content-type", content_type).body(Body::from(body)).unwrap();
         let (parts, body) = routes(&shop).oneshot(request).await.unwrap().into_parts();
         let body = body.collect().await.unwrap().to_bytes().to_vec();
-        Answer { status: parts.status, headers: parts.headers, body }
+        TestResponse { status: parts.status, headers: parts.headers, body }
     };
     let jpeg = b"\xff\xd8\xff\xe0 a picture".to_vec();
     let uploaded = post("image/jpeg", jpeg.clone()).await;

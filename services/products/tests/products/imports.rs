@@ -28,7 +28,7 @@ struct Importer {
 
 impl Importer {
     async fn new() -> Importer {
-        let importer = Importer::without_worker(Shop::quiet().await);
+        let importer = Importer::without_worker(Shop::without_consumers().await);
         importer.start_worker();
         importer
     }
@@ -164,7 +164,7 @@ async fn importing_twice_changes_nothing() {
     let small = importer.variant("Cap - S").await;
     assert_eq!((small.name.as_str(), small.description.as_deref(), small.images.len()), ("Cap - S", Some("Wool"), 2));
     assert_eq!(importer.shop.stock_of(small.id).await, stock(3, 0, 0));
-    assert_eq!(importer.shop.said::<ProductCreated>().await.len(), 5);
+    assert_eq!(importer.shop.published::<ProductCreated>().await.len(), 5);
     assert_eq!(importer.count("product_groups").await, 3, "two products are called Cap");
 }
 
@@ -200,7 +200,7 @@ async fn existing_products_are_matched_by_sku() {
     assert_eq!(importer.variant("MUG-1").await.price, euros("5.00"));
     importer.import(include_str!("imports/unknown-price-column.csv")).await.has([0, 1, 0, 0]);
     assert_eq!(importer.variant("MUG-1").await.price, euros("15.00"), "the cached product is replaced");
-    assert_eq!(importer.shop.said::<ProductUpdated>().await[0].price, euros("15.00"));
+    assert_eq!(importer.shop.published::<ProductUpdated>().await[0].price, euros("15.00"));
 
     let file = include_str!("imports/shopify-over-existing.csv");
     importer.import(file).await.has([1, 1, 0, 0]).says("3: The SKU \"PAN-2\" is already used");
@@ -214,7 +214,7 @@ async fn tax_classes_and_shipping_change_only_if_the_file_says_so() {
     let file = "sku,name,price,tax_class,requires_shipping\nA,Book,5,Reduced rate,false\nB,Stamp,1,zero-rate,\n";
     importer.import(file).await.has([2, 0, 0, 0]);
     importer.import("sku,price\nA,6\n").await.has([0, 1, 0, 0]);
-    let event = importer.shop.said::<ProductUpdated>().await.remove(0);
+    let event = importer.shop.published::<ProductUpdated>().await.remove(0);
     assert_eq!((event.tax_class.as_deref(), event.needs_no_shipping), (Some("Reduced rate"), true));
 
     importer.import("sku,price,tax status\nA,6,taxable\nB,1,taxable\n").await.has([0, 1, 1, 0]);
@@ -240,7 +240,7 @@ async fn an_import_flags_the_events_of_products_whose_stock_it_sets() {
     importer.import("sku,name,price,stock\nBOTH,Mug,5,2\nPRICE,Cup,5,2\nSAME,Jug,5,2\nSTOCK,Pot,5,2\n").await;
     let counted = "sku,price,stock,stock_counted\nBOTH,6,2,7\nPRICE,6,2,\nSAME,5,2,\nSTOCK,5,2,7\n";
     importer.import(counted).await.has([0, 3, 1, 0]);
-    let events = importer.shop.said::<ProductUpdated>().await;
+    let events = importer.shop.published::<ProductUpdated>().await;
     let mut flags: Vec<_> = events.iter().map(|event| (event.sku.as_str(), event.stock_change)).collect();
     flags.sort_by_key(|flag| flag.0);
     assert_eq!(flags, [("BOTH", Some(StockChanged::Also)), ("PRICE", None), ("STOCK", Some(StockChanged::Only))]);
@@ -298,12 +298,12 @@ async fn a_currency_replaces_that_of_existing_variants_only_when_it_is_chosen() 
 
 #[tokio::test]
 async fn sold_units_come_back_only_on_request() {
-    let importer = Importer::without_worker(Shop::listening(1).await);
+    let importer = Importer::without_worker(Shop::with_consumers(1).await);
     importer.start_worker();
     let (shop, file) = (&importer.shop, |units| format!("{SHOPIFY}cap,Cap,Size,S,C-1,shopify,{units},10\n"));
     importer.import(&file(10)).await;
     let (cap, order) = (importer.variant("C-1").await, Order::new());
-    shop.tell(vec![order.placed(&[(&cap, 3)])]).await;
+    shop.publish(vec![order.placed(&[(&cap, 3)])]).await;
     shop.settle().await;
     assert_eq!(importer.import(&file(10)).await.has([0, 0, 1, 0]).summary.stock_kept, 1);
     importer.import(&file(20)).await.has([0, 1, 0, 0]);
@@ -367,7 +367,7 @@ async fn a_file_with_unknown_headings_is_previewed_again_with_a_mapping() {
 
 #[tokio::test]
 async fn oversized_and_incomplete_files_are_refused() {
-    let Importer { shop, imports } = &Importer::without_worker(Shop::quiet().await);
+    let Importer { shop, imports } = &Importer::without_worker(Shop::without_consumers().await);
     let create =
         |size_bytes| imports.create_import(&shop.admin, CreateImport { file_name: "a.csv".to_owned(), size_bytes });
     assert!(create((200 << 20) + 1).await.unwrap_err().message.contains("200 MB"));
@@ -418,7 +418,7 @@ async fn a_product_that_the_database_rejects_is_refused_alone() {
 
 #[tokio::test]
 async fn cancelled_and_old_imports_leave_no_files() {
-    let importer = Importer::without_worker(Shop::quiet().await);
+    let importer = Importer::without_worker(Shop::without_consumers().await);
     let (cancelled, old) = (importer.upload(&list(1)).await, importer.upload(&list(1)).await);
     importer.imports.cancel_import(&importer.shop.admin, cancelled).await.unwrap();
     let age = "UPDATE catalog.imports SET updated_at = now() - interval '8 days' WHERE id = $1";

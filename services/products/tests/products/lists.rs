@@ -52,7 +52,7 @@ async fn names(shop: &Shop, filter: ProductFilter) -> Vec<String> {
 
 #[tokio::test]
 async fn every_sort_order_pages_without_gaps_or_duplicates() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let products = shelf(&shop).await;
     for sort in [ProductSort::Newest, ProductSort::Name, ProductSort::PriceAsc, ProductSort::PriceDesc] {
         let filter = ProductFilter { sort: Some(sort), ..Default::default() };
@@ -76,7 +76,7 @@ async fn every_sort_order_pages_without_gaps_or_duplicates() {
 
 #[tokio::test]
 async fn filters_narrow_the_list() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
     let by_name = ProductFilter { sort: Some(ProductSort::Name), ..Default::default() };
     let between = ProductFilter { min_price: Some("5".into()), max_price: Some("12.50".into()), ..by_name.clone() };
@@ -92,29 +92,29 @@ async fn filters_narrow_the_list() {
 
 #[tokio::test]
 async fn price_filters_default_to_the_shops_currency() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let francs: Currency = "CHF".parse().unwrap();
     let config = ProductsConfig::default();
     config.shop.set(shop_settings::Shop { currency: francs, ..Default::default() });
     let service = Products::with_cache(shop.db.database(products::SERVICE, products::SCHEMA), config, trusted());
-    let dear = ProductFilter { min_price: Some("5".into()), ..Default::default() };
-    let facets = async || service.facets(&shop.anyone, &dear).await.unwrap();
+    let expensive = ProductFilter { min_price: Some("5".into()), ..Default::default() };
+    let facets = async || service.facets(&shop.anyone, &expensive).await.unwrap();
     assert_eq!(facets().await.currency, francs, "also while the catalogue is empty");
 
     for (sku, price) in [("CHEAP", "4.50"), ("DEAR", "7.50")] {
         let new = CreateProduct { price: Money::parse(price, francs).unwrap(), ..new_product(sku, 1) };
         service.create_product(&shop.admin, new).await.unwrap();
     }
-    let found = service.products(&shop.anyone, &dear, &PageQuery::default()).await.unwrap().items;
+    let found = service.products(&shop.anyone, &expensive, &PageQuery::default()).await.unwrap().items;
     assert_eq!(found.iter().map(|product| product.sku.as_str()).collect::<Vec<_>>(), ["DEAR"]);
     assert_eq!(facets().await.max_price, Some(found[0].price));
-    let in_euros = ProductFilter { currency: Some(Currency::EUR), ..dear };
+    let in_euros = ProductFilter { currency: Some(Currency::EUR), ..expensive };
     assert!(service.products(&shop.anyone, &in_euros, &PageQuery::default()).await.unwrap().items.is_empty());
 }
 
 #[tokio::test]
 async fn text_search_matches_stems_substrings_and_skus() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
     let search = |q: &str| names(&shop, ProductFilter { q: Some(q.to_owned()), ..Default::default() });
     assert_eq!(search("espresso bean").await, ["Espresso beans"], "by stem");
@@ -131,7 +131,7 @@ async fn text_search_matches_stems_substrings_and_skus() {
 
 #[tokio::test]
 async fn products_of_several_categories_are_listed_in_one_call() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let mut categories = Vec::new();
     for name in ["Tea", "Coffee", "Empty"] {
         let category = CreateCategory { name: name.into(), description: None, parent_id: None };
@@ -142,7 +142,7 @@ async fn products_of_several_categories_are_listed_in_one_call() {
         shop.products.create_product(&shop.admin, new).await.unwrap();
     }
     let pages = shop.products.products_by_categories(&shop.anyone, &categories, &PageQuery::first(2)).await.unwrap();
-    let told: Vec<(CategoryId, Vec<&str>, bool)> = pages
+    let found: Vec<(CategoryId, Vec<&str>, bool)> = pages
         .iter()
         .map(|page| {
             let skus = page.products.items.iter().map(|product| product.sku.as_str()).collect();
@@ -154,7 +154,7 @@ async fn products_of_several_categories_are_listed_in_one_call() {
         (categories[1], vec!["1", "3"], false),
         (categories[2], vec![], false),
     ];
-    assert_eq!(told, expected);
+    assert_eq!(found, expected);
 
     let next = PageQuery { cursor: pages[0].products.next_cursor.clone(), ..PageQuery::first(2) };
     let tea = &categories[..1];
@@ -167,7 +167,7 @@ async fn products_of_several_categories_are_listed_in_one_call() {
 
 #[tokio::test]
 async fn several_products_are_read_by_id() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let products = shelf(&shop).await;
     shop.products.delete_product(&shop.admin, products[0].id).await.unwrap();
     let mut wanted: Vec<ProductId> = products.iter().map(|product| product.id).collect();

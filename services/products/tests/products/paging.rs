@@ -21,7 +21,7 @@ fn ids_of<T>(page: Page<T>, id: impl Fn(&T) -> Uuid) -> PageOfIds {
 
 /// Adds products that differ from the last one read only by id, and products that sort first and last in every order.
 /// Also changes the stock and description of the existing products.
-async fn the_shop_is_restocked(owner: &Client, last: Uuid, new: NewIds) {
+async fn write_between_pages(owner: &Client, last: Uuid, new: NewIds) {
     let [low, high] = new.at_the_ends;
     let first = json!({"id": low, "name": "Tea", "description": null, "price": "0.0100"});
     let end = json!({"id": high, "name": "Zz", "description": "Goes with tea", "price": "999.0000"});
@@ -38,7 +38,7 @@ async fn the_shop_is_restocked(owner: &Client, last: Uuid, new: NewIds) {
 
 #[tokio::test]
 async fn pages_of_products_survive_writes_in_every_order() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let category = CreateCategory { name: "Tea".to_owned(), description: None, parent_id: None };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap().id;
     for (number, (name, price)) in [
@@ -62,7 +62,7 @@ async fn pages_of_products_survive_writes_in_every_order() {
     }
     // A service without a cache sees direct database writes immediately.
     let products = shop.another(Backend::in_process()).await;
-    let write = async |last, new| the_shop_is_restocked(&shop.owner, last, new).await;
+    let write = async |last, new| write_between_pages(&shop.owner, last, new).await;
 
     let words = Some("tea".to_owned());
     let sorted = |sort| ProductFilter { sort: Some(sort), ..ProductFilter::default() };
@@ -96,7 +96,7 @@ async fn pages_of_products_survive_writes_in_every_order() {
 
 #[tokio::test]
 async fn pages_of_categories_survive_writes() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     for number in 0..5 {
         let category = CreateCategory { name: format!("Kind {number}"), description: None, parent_id: None };
         shop.products.create_category(&shop.admin, category).await.unwrap();
@@ -127,7 +127,7 @@ async fn pages_of_categories_survive_writes() {
 
 #[tokio::test]
 async fn pages_of_the_stock_history_survive_writes() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let product = shop.product("SKU-1", 5).await.id;
     for _ in 0..5 {
         shop.adjust(product, 1).await.unwrap();

@@ -30,7 +30,7 @@ struct Measured {
 
 impl Measured {
     async fn new() -> Measured {
-        let shop = Shop::quiet().await;
+        let shop = Shop::without_consumers().await;
         for statement in CATALOGUE.split_inclusive(';') {
             shop.owner.batch_execute(statement).await.unwrap();
         }
@@ -41,7 +41,7 @@ impl Measured {
     }
 
     /// Returns the number of sequential scans of the table so far.
-    async fn whole_reads(&self) -> i64 {
+    async fn sequential_scans(&self) -> i64 {
         let flush = "SELECT pg_stat_force_next_flush()";
         self.database.read().await.unwrap().query_one(flush, &[]).await.unwrap();
         let sql = "SELECT seq_scan FROM pg_stat_user_tables WHERE relid = 'catalog.products'::regclass";
@@ -50,11 +50,11 @@ impl Measured {
 
     /// Runs `read` often enough for the server to settle on one plan for all parameters.
     async fn assert_indexed<F: Future>(&self, what: &str, read: impl Fn() -> F) {
-        let before = self.whole_reads().await;
+        let before = self.sequential_scans().await;
         for _ in 0..8 {
             read().await;
         }
-        assert_eq!(self.whole_reads().await, before, "{what} reads the whole table");
+        assert_eq!(self.sequential_scans().await, before, "{what} reads the whole table");
     }
 }
 

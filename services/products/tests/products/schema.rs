@@ -7,7 +7,7 @@ use crate::support::Shop;
 
 #[tokio::test]
 async fn every_statement_fits_the_schema() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     prepare_all(&database, &products::statements()).await;
     database::startup::check(&database, &products::migrations().unwrap(), products::TABLES).await.unwrap();
@@ -30,7 +30,7 @@ async fn migrations_can_be_applied_reverted_and_reapplied() {
 /// Columns that a reservation changes must not be indexed, so that PostgreSQL can use HOT updates.
 #[tokio::test]
 async fn no_index_includes_stock_columns() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let sql = "SELECT pg_get_indexdef(indexrelid) AS definition FROM pg_index
         WHERE indrelid = 'catalog.products'::regclass";
     let rows = shop.owner.query(sql, &[]).await.unwrap();

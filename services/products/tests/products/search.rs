@@ -39,7 +39,7 @@ fn names(products: Vec<Product>) -> Vec<String> {
     products.into_iter().map(|product| product.name).collect()
 }
 
-fn looking_for(q: &str) -> ProductFilter {
+fn text_filter(q: &str) -> ProductFilter {
     ProductFilter { q: Some(q.to_owned()), ..Default::default() }
 }
 
@@ -54,25 +54,25 @@ async fn suggest(shop: &Shop, q: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn the_last_word_matches_as_a_prefix() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
-    assert_eq!(search(&shop, looking_for("milano espr")).await[0], "Espresso Milano");
-    assert_eq!(search(&shop, looking_for("kabinett ries")).await[0], "Riesling Kabinett");
-    assert_eq!(search(&shop, looking_for("müller-thur")).await, ["Müller-Thurgau"]);
-    assert_eq!(search(&shop, looking_for("g")).await.len(), 2, "one letter is a prefix");
-    assert_eq!(search(&shop, looking_for("espresso -milano")).await, ["Espresso Roma", "Cappuccino Cup"]);
+    assert_eq!(search(&shop, text_filter("milano espr")).await[0], "Espresso Milano");
+    assert_eq!(search(&shop, text_filter("kabinett ries")).await[0], "Riesling Kabinett");
+    assert_eq!(search(&shop, text_filter("müller-thur")).await, ["Müller-Thurgau"]);
+    assert_eq!(search(&shop, text_filter("g")).await.len(), 2, "one letter is a prefix");
+    assert_eq!(search(&shop, text_filter("espresso -milano")).await, ["Espresso Roma", "Cappuccino Cup"]);
 }
 
 #[tokio::test]
 async fn search_ignores_accents_even_with_many_unaccented_matches() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     for (n, name) in ["Rosé Cuvée", "Rose Hip", "Rose Water", "Rose Jam", "Rose Oil"].into_iter().enumerate() {
         let new = CreateProduct { name: name.into(), ..new_product(&format!("ROSE-{n}"), 1) };
         shop.products.create_product(&shop.admin, new).await.unwrap();
     }
-    assert_eq!(search(&shop, looking_for("rose")).await.len(), 5);
-    assert_eq!(search(&shop, looking_for("rose cuvee")).await[0], "Rosé Cuvée");
-    assert_eq!(search(&shop, looking_for("rosé")).await[0], "Rosé Cuvée");
+    assert_eq!(search(&shop, text_filter("rose")).await.len(), 5);
+    assert_eq!(search(&shop, text_filter("rose cuvee")).await[0], "Rosé Cuvée");
+    assert_eq!(search(&shop, text_filter("rosé")).await[0], "Rosé Cuvée");
 }
 
 async fn with_names(shop: &Shop, names: &[&str]) {
@@ -84,7 +84,7 @@ async fn with_names(shop: &Shop, names: &[&str]) {
 
 #[tokio::test]
 async fn words_are_found_in_any_script_and_with_any_punctuation() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let wheat_beers = ["Weißbier Hell", "Weissbier Dunkel", "Weissbier Kristall", "Weissbier Bock"];
     let others = [
         "Żubrówka",
@@ -115,16 +115,16 @@ async fn words_are_found_in_any_script_and_with_any_punctuation() {
         ("ほうじ", "ほうじ茶"),
         ("抹茶 -lamp", "宇治抹茶"),
     ] {
-        assert_eq!(search(&shop, looking_for(typed)).await, [found], "{typed}");
+        assert_eq!(search(&shop, text_filter(typed)).await, [found], "{typed}");
     }
     for typed in ["weissbier", "weißbier"] {
-        assert_eq!(search(&shop, looking_for(typed)).await.len(), wheat_beers.len(), "{typed}");
+        assert_eq!(search(&shop, text_filter(typed)).await.len(), wheat_beers.len(), "{typed}");
     }
 }
 
 #[tokio::test]
 async fn names_sort_alphabetically_across_pages() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let sorted = ["Apfelsaft", "banane", "Éclair", "Eis", "Łosoś", "Öl", "Zitrone", "Άλας", "βότανα", "Яблоко"];
     let mut shuffled = sorted;
     shuffled.reverse();
@@ -144,7 +144,7 @@ async fn names_sort_alphabetically_across_pages() {
 
 #[tokio::test]
 async fn search_tolerates_small_typos() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
     for (typed, meant) in [
         ("expresso", "Espresso"),
@@ -155,33 +155,33 @@ async fn search_tolerates_small_typos() {
         ("capuccino", "Cappuccino"),
         ("mueller thurgau", "Müller"),
     ] {
-        let found = search(&shop, looking_for(typed)).await;
+        let found = search(&shop, text_filter(typed)).await;
         assert!(found.first().is_some_and(|name| name.starts_with(meant)), "{typed}: {found:?}");
     }
-    assert_eq!(search(&shop, looking_for("xylophone")).await, Vec::<String>::new());
-    assert_eq!(search(&shop, looking_for("\"expresso\"")).await, Vec::<String>::new(), "quoted phrases match exactly");
+    assert_eq!(search(&shop, text_filter("xylophone")).await, Vec::<String>::new());
+    assert_eq!(search(&shop, text_filter("\"expresso\"")).await, Vec::<String>::new(), "quoted phrases match exactly");
 }
 
 #[tokio::test]
 async fn a_correctly_spelt_query_returns_no_fuzzy_matches() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
-    let found = search(&shop, looking_for("espresso")).await;
+    let found = search(&shop, text_filter("espresso")).await;
     assert_eq!(
         found,
         ["Espresso Roma", "Espresso Milano", "Cappuccino Cup"],
         "a name match ranks above a description match"
     );
-    let cheap = ProductFilter { max_price: Some("1.00".into()), ..looking_for("espresso") };
+    let cheap = ProductFilter { max_price: Some("1.00".into()), ..text_filter("espresso") };
     assert_eq!(search(&shop, cheap).await, Vec::<String>::new(), "a filter does not enable fuzzy matching");
 }
 
 #[tokio::test]
 async fn pages_of_a_misspelt_search_stay_exact_under_writes() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
     for sort in [None, Some(ProductSort::Name)] {
-        let filter = ProductFilter { sort, ..looking_for("expresso") };
+        let filter = ProductFilter { sort, ..text_filter("expresso") };
         let at_once = search(&shop, filter.clone()).await;
         assert!(at_once.len() >= 2, "{at_once:?}");
         let (mut found, mut page) = (Vec::new(), PageQuery::first(1));
@@ -208,7 +208,7 @@ async fn pages_of_a_misspelt_search_stay_exact_under_writes() {
 
 #[tokio::test]
 async fn suggestions_match_the_typed_prefix() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     shelf(&shop).await;
     assert_eq!(suggest(&shop, "t").await[0], "Teapot");
     assert_eq!(suggest(&shop, "ries").await, ["Riesling Kabinett", "Riesling Spätlese"]);
@@ -239,11 +239,11 @@ async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
         migrate::up(&owner, &deploy).await.unwrap();
         let database = db.database(products::SERVICE, products::SCHEMA);
         let service = Products::with_cache(database, ProductsConfig::default(), trusted());
-        let shop = Shop::quiet().await;
+        let shop = Shop::without_consumers().await;
         let new = CreateProduct { name: "Espresso Roma".into(), ..new_product("A", 1) };
         service.create_product(&shop.admin, new).await.unwrap();
         for (q, found) in [("espr", true), ("spress", true), ("expresso", is_lenient)] {
-            let page = service.products(&shop.anyone, &looking_for(q), &PageQuery::default()).await.unwrap();
+            let page = service.products(&shop.anyone, &text_filter(q), &PageQuery::default()).await.unwrap();
             assert_eq!(page.items.len(), usize::from(found), "{q}, {prepare}");
         }
     }
@@ -266,7 +266,7 @@ async fn category(shop: &Shop, name: &str) -> events::CategoryId {
 
 #[tokio::test]
 async fn a_category_is_found_by_its_name_also_together_with_other_words() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (coffee, juice) = (category(&shop, "Coffee").await, category(&shop, "Juice").await);
     let mut ids = Vec::new();
     for (name, description, category) in [
@@ -284,20 +284,20 @@ async fn a_category_is_found_by_its_name_also_together_with_other_words() {
         ids.push(shop.products.create_product(&shop.admin, new).await.unwrap().id);
     }
     assert_eq!(
-        search(&shop, looking_for("coffee")).await,
+        search(&shop, text_filter("coffee")).await,
         ["Tarrazu", "Huila", "Coffee Mug"],
         "products in the category rank before a mere name match"
     );
-    assert_eq!(search(&shop, looking_for("coffee beans")).await, ["Tarrazu"]);
+    assert_eq!(search(&shop, text_filter("coffee beans")).await, ["Tarrazu"]);
 
     let moved = UpdateProduct { category_id: Some(Some(juice)), ..Default::default() };
     shop.products.update_product(&shop.admin, ids[1], Precondition::Exists, moved).await.unwrap();
-    assert_eq!(search(&shop, looking_for("juice")).await.len(), 2, "the category name follows the product");
+    assert_eq!(search(&shop, text_filter("juice")).await.len(), 2, "the category name follows the product");
 }
 
 #[tokio::test]
 async fn facets_count_with_all_filters_but_their_own() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (tea, coffee) = (category(&shop, "Tea").await, category(&shop, "Coffee").await);
     for (n, (category, price, stock)) in [
         (Some(tea), "3.00", 1),
@@ -336,23 +336,23 @@ async fn facets_count_with_all_filters_but_their_own() {
     assert_eq!(mid.categories, [count(tea, 1), count(coffee, 1)].map(|c| c).to_vec());
     assert_eq!((mid.min_price, mid.max_price), (Some(euros("1.00")), Some(euros("9.00"))));
 
-    let nothing = facets(ProductFilter { currency: "JPY".parse().ok(), ..looking_for("xylophone") }).await;
+    let nothing = facets(ProductFilter { currency: "JPY".parse().ok(), ..text_filter("xylophone") }).await;
     assert_eq!((nothing.total_count, nothing.total_count_is_exact, nothing.categories), (0, true, Vec::new()));
     assert_eq!((nothing.in_stock, nothing.sold_out, nothing.min_price, nothing.max_price), (0, 0, None, None));
     assert_eq!(nothing.currency.code(), "JPY");
     let by_category = shop.products.facets_by_categories(&shop.anyone, &[coffee, tea]).await.unwrap();
-    let totals: Vec<_> = by_category.iter().map(|told| (told.category_id, told.facets.total_count)).collect();
+    let totals: Vec<_> = by_category.iter().map(|found| (found.category_id, found.facets.total_count)).collect();
     assert_eq!(totals, [(coffee, 2), (tea, 3)]);
 }
 
 #[tokio::test]
 async fn facets_reflect_changes_immediately() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let facets = async || shop.products.facets(&shop.anyone, &ProductFilter::default()).await.unwrap();
     assert_eq!(facets().await.total_count, 0);
     let product = shop.product("A", 1).await;
-    let told = facets().await;
-    assert_eq!((told.total_count, told.in_stock, told.sold_out), (1, 1, 0));
+    let found = facets().await;
+    assert_eq!((found.total_count, found.in_stock, found.sold_out), (1, 1, 0));
     shop.adjust(product.id, -1).await.unwrap();
     assert_eq!((facets().await.in_stock, facets().await.sold_out), (0, 1));
     shop.products.delete_product(&shop.admin, product.id).await.unwrap();
@@ -361,7 +361,7 @@ async fn facets_reflect_changes_immediately() {
 
 #[tokio::test]
 async fn related_products_come_from_the_same_category_with_sold_out_ones_last() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (tea, coffee) = (category(&shop, "Tea").await, category(&shop, "Coffee").await);
     let mut ids = Vec::new();
     for (name, category, stock) in

@@ -15,30 +15,30 @@ fn tracked() -> UpdateProduct {
 
 #[tokio::test]
 async fn an_untracked_sale_moves_no_stock_even_if_it_is_cancelled_after_tracking_began() {
-    let shop = Shop::listening(1).await;
+    let shop = Shop::with_consumers(1).await;
     let tea = with_policy(&shop, StockPolicy::Untracked, 0).await;
     assert!(tea.in_stock);
     let order = Order::new();
     for event in [order.placed(&[(&tea, 7)]), order.confirmed()] {
-        shop.tell(vec![event]).await;
+        shop.publish(vec![event]).await;
         shop.settle().await;
     }
-    assert_eq!(shop.said::<StockReserved>().await[0].lines, []);
+    assert_eq!(shop.published::<StockReserved>().await[0].lines, []);
     assert!(!shop.update(tea.id, tracked()).await.unwrap().in_stock);
-    shop.tell(vec![order.release()]).await;
+    shop.publish(vec![order.release()]).await;
     shop.settle().await;
-    assert_eq!((shop.said::<StockReleased>().await.len(), shop.dead().await), (1, 0));
+    assert_eq!((shop.published::<StockReleased>().await.len(), shop.dead_letters().await), (1, 0));
     assert_eq!(shop.stock_of(tea.id).await, stock(0, 0, 0));
 }
 
 #[tokio::test]
 async fn a_backorder_is_counted_until_a_delivery_covers_it() {
-    let shop = Shop::listening(1).await;
+    let shop = Shop::with_consumers(1).await;
     let tea = with_policy(&shop, StockPolicy::Backorder, 2).await;
     let (kept, cancelled) = (Order::new(), Order::new());
-    shop.tell(vec![kept.placed(&[(&tea, 5)]), cancelled.placed(&[(&tea, 4)])]).await;
+    shop.publish(vec![kept.placed(&[(&tea, 5)]), cancelled.placed(&[(&tea, 4)])]).await;
     shop.settle().await;
-    shop.tell(vec![kept.confirmed(), cancelled.release()]).await;
+    shop.publish(vec![kept.confirmed(), cancelled.release()]).await;
     shop.settle().await;
     assert_eq!(shop.stock_of(tea.id).await, stock(-3, 0, 5));
     let shown = shop.products.product(&shop.anyone, tea.id).await.unwrap();
@@ -53,10 +53,10 @@ async fn a_backorder_is_counted_until_a_delivery_covers_it() {
 
 #[tokio::test]
 async fn a_draft_cannot_be_reserved() {
-    let shop = Shop::listening(1).await;
+    let shop = Shop::with_consumers(1).await;
     let tea = shop.create(CreateProduct { draft: Some(true), ..new_product("TEA", 5) }).await;
-    shop.tell(vec![Order::new().placed(&[(&tea, 1)])]).await;
+    shop.publish(vec![Order::new().placed(&[(&tea, 1)])]).await;
     shop.settle().await;
-    assert_eq!(shop.said::<StockReservationFailed>().await[0].refusal, StockRefusal::ProductUnavailable);
+    assert_eq!(shop.published::<StockReservationFailed>().await[0].refusal, StockRefusal::ProductUnavailable);
     assert_eq!(shop.stock_of(tea.id).await, stock(5, 0, 0));
 }

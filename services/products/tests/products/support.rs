@@ -38,7 +38,7 @@ pub struct Shop {
 
 impl Shop {
     /// Starts a service without consumers.
-    pub async fn quiet() -> Shop {
+    pub async fn without_consumers() -> Shop {
         Shop::with(ProductsConfig::default()).await
     }
 
@@ -71,8 +71,8 @@ impl Shop {
     }
 
     /// A service whose consumers run, `replicas` of each.
-    pub async fn listening(replicas: usize) -> Shop {
-        let mut shop = Shop::quiet().await;
+    pub async fn with_consumers(replicas: usize) -> Shop {
+        let mut shop = Shop::without_consumers().await;
         shop.listen(replicas);
         shop
     }
@@ -99,7 +99,7 @@ impl Shop {
     }
 
     /// Counts the service's dead letters.
-    pub async fn dead(&self) -> i64 {
+    pub async fn dead_letters(&self) -> i64 {
         let depths = self.transport.as_ref().unwrap().depths().await.unwrap();
         depths.iter().filter(|depth| depth.service == products::SERVICE).map(|depth| depth.dead).sum()
     }
@@ -138,7 +138,7 @@ impl Shop {
     }
 
     /// Returns the events of this type that the service recorded, oldest first.
-    pub async fn said<E: Event>(&self) -> Vec<E> {
+    pub async fn published<E: Event>(&self) -> Vec<E> {
         let sql = "SELECT envelope::text AS envelope FROM catalog.events WHERE event_type = $1 ORDER BY event_id";
         let rows = self.owner.query(sql, &[&E::TYPE]).await.unwrap();
         let envelope = |text: String| events::Envelope::parse(text.as_bytes()).unwrap();
@@ -146,7 +146,7 @@ impl Shop {
     }
 
     /// Publishes order events in one transaction.
-    pub async fn tell(&self, drafts: Vec<Draft>) {
+    pub async fn publish(&self, drafts: Vec<Draft>) {
         let record = self.orders.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await }));
         record.await.map_err(|error: database::Error| error).unwrap();
     }
@@ -281,7 +281,7 @@ impl Order {
         self.draft(&OrderDeleted { order_id: self.id, was_shipped: true })
     }
 
-    pub fn deleted_undone(&self) -> Draft {
+    pub fn deleted_compensated(&self) -> Draft {
         self.draft(&OrderDeleted { order_id: self.id, was_shipped: false })
     }
 

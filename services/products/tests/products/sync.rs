@@ -34,7 +34,7 @@ async fn changes(shop: &Shop, query: &mut ChangeQuery) -> Vec<String> {
 
 #[tokio::test]
 async fn metadata_merges_and_only_the_public_list_is_part_of_the_product() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (metadata, private_metadata) =
         (vec![MetadataChange::set("origin", "Uji")], vec![MetadataChange::set("cost", "secret")]);
     let product = shop.create(CreateProduct { metadata, private_metadata, ..new_product("A", 1) }).await;
@@ -44,7 +44,7 @@ async fn metadata_merges_and_only_the_public_list_is_part_of_the_product() {
 
     let private = UpdateProduct { private_metadata: vec![MetadataChange::set("bin", "7")], ..Default::default() };
     assert_eq!(shop.update(product.id, private).await.unwrap(), product);
-    assert!(shop.said::<ProductUpdated>().await.is_empty());
+    assert!(shop.published::<ProductUpdated>().await.is_empty());
     let metadata = vec![MetadataChange::remove("origin"), MetadataChange::set("year", "2026")];
     let changed = shop.update(product.id, UpdateProduct { metadata, ..Default::default() }).await.unwrap();
     assert_eq!((&changed.metadata, changed.version), (&Metadata::from_iter([("year", "2026")]), 2));
@@ -60,7 +60,7 @@ async fn metadata_merges_and_only_the_public_list_is_part_of_the_product() {
 
 #[tokio::test]
 async fn a_lookup_finds_exact_skus_and_hides_drafts_from_shoppers() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let published = shop.product("A", 1).await;
     shop.create(CreateProduct { draft: Some(true), ..new_product("DRAFT", 1) }).await;
     let deleted = shop.product("GONE", 1).await;
@@ -74,7 +74,7 @@ async fn a_lookup_finds_exact_skus_and_hides_drafts_from_shoppers() {
 
 #[tokio::test]
 async fn a_bulk_update_writes_good_items_and_reports_the_others() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let mut products = Vec::new();
     for sku in ["BOTH", "STOCK", "PRICE", "SAME", "SOLD", "NEGATIVE", "SALE"] {
         let product = shop.product(sku, 5).await;
@@ -112,7 +112,7 @@ async fn a_bulk_update_writes_good_items_and_reports_the_others() {
         assert_eq!((now.stock_quantity, now.price, now.version), (units, euros(price), version), "{}", now.sku);
         assert_eq!(shop.stock_of(product.id).await, stock(units.into(), 0, 0));
     }
-    let events = shop.said::<ProductUpdated>().await;
+    let events = shop.published::<ProductUpdated>().await;
     let mut flags: Vec<_> = events.iter().map(|event| (event.sku.as_str(), event.stock_change)).collect();
     flags.sort_by_key(|flag| flag.0);
     assert_eq!(flags, [("BOTH", Some(StockChanged::Also)), ("PRICE", None), ("STOCK", Some(StockChanged::Only))]);
@@ -123,7 +123,7 @@ async fn a_bulk_update_writes_good_items_and_reports_the_others() {
 
 #[tokio::test]
 async fn a_thousand_skus_change_in_one_call_and_each_is_listed_once() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let catalogue = "INSERT INTO catalog.products (id, name, sku, price, currency, stock_quantity)
         SELECT gen_random_uuid(), 'Tea ' || n, 'S' || n, 5, 'EUR', 0 FROM generate_series(1, 1000) n";
     shop.owner.batch_execute(catalogue).await.unwrap();
@@ -139,14 +139,14 @@ async fn a_thousand_skus_change_in_one_call_and_each_is_listed_once() {
 
 #[tokio::test]
 async fn the_feed_lists_sales_edits_and_deletions() {
-    let shop = Shop::listening(1).await;
+    let shop = Shop::with_consumers(1).await;
     let a = shop.create(CreateProduct { stock_policy: Some(StockPolicy::Backorder), ..new_product("A", 1) }).await;
     let b = shop.product("B", 1).await;
     let mut query = ChangeQuery { limit: Some(1), cursor: None };
     assert_eq!(changes(&shop, &mut query).await, ["A", "B"]);
     assert!(changes(&shop, &mut query).await.is_empty());
 
-    shop.tell(vec![Order::new().placed(&[(&a, 3)])]).await;
+    shop.publish(vec![Order::new().placed(&[(&a, 3)])]).await;
     shop.settle().await;
     assert_eq!(changes(&shop, &mut query).await, ["A"]);
     update(&shop, vec![stock_item("A", 4)]).await;
@@ -165,7 +165,7 @@ async fn the_feed_lists_sales_edits_and_deletions() {
 
 #[tokio::test]
 async fn the_feed_neither_waits_for_nor_misses_a_late_commit() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let mut query = ChangeQuery::default();
     shop.product("LISTED", 1).await;
     assert_eq!(changes(&shop, &mut query).await, ["LISTED"]);

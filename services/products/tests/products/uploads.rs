@@ -28,7 +28,7 @@ fn file(picture: &UploadedPicture) -> &str {
 
 #[tokio::test]
 async fn an_identical_image_is_stored_once_and_served_unchanged() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (first, second) = tokio::join!(upload(&shop, "a"), upload(&shop, "a"));
     assert_eq!(first, second);
     assert_eq!((first.content_type.as_str(), first.size), ("image/png", 9));
@@ -43,7 +43,7 @@ async fn an_identical_image_is_stored_once_and_served_unchanged() {
 
 #[tokio::test]
 async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let photo = NewPicture { content_type: "image/jpeg".to_owned(), bytes: jpeg(2400, 600, 0).into() };
     let uploaded = shop.products.upload_picture(&shop.admin, photo).await.unwrap();
     let mut etags = std::collections::BTreeSet::new();
@@ -65,7 +65,7 @@ async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
 
 #[tokio::test]
 async fn uploads_require_an_admin_and_a_valid_image() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let customer = caller(&shop.keys, Role::User);
     let refusal = |result: Result<UploadedPicture, Error>| {
         let error = result.unwrap_err();
@@ -88,7 +88,7 @@ async fn uploads_require_an_admin_and_a_valid_image() {
 
 #[tokio::test]
 async fn a_gallery_lists_the_main_image_first() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let (a, b) = (upload(&shop, "a").await.url, upload(&shop, "b").await.url);
     let new = CreateProduct {
         image_url: Some(a.clone()),
@@ -163,7 +163,7 @@ async fn unused_images_are_deleted_after_the_grace_period() {
 /// The cleanup and the product update contend for the image's row.
 #[tokio::test]
 async fn an_image_assigned_during_cleanup_is_kept() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     for n in 0..20 {
         let picture = upload(&shop, &n.to_string()).await;
         shop.owner.execute("UPDATE catalog.pictures SET used_at = 'epoch'", &[]).await.unwrap();

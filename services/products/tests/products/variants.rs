@@ -51,7 +51,7 @@ fn counts(values: &[ValueCount]) -> Vec<(&str, i32)> {
 
 #[tokio::test]
 async fn a_group_sums_up_its_variants_which_inherit_shared_fields() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let all = caps_and_a_mug(&shop).await;
     let blue = &all[2];
     assert_eq!((blue.name.as_str(), blue.brand.as_deref()), ("Cap - L / Blue", Some("Acme")));
@@ -70,7 +70,7 @@ async fn a_group_sums_up_its_variants_which_inherit_shared_fields() {
 
 #[tokio::test]
 async fn variants_must_differ_and_share_their_option_names() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let all = caps_and_a_mug(&shop).await;
     for (of, options, code) in [
         (0, options("S", "Red"), "variant_already_exists"),
@@ -88,7 +88,7 @@ async fn variants_must_differ_and_share_their_option_names() {
 
 #[tokio::test]
 async fn a_grouped_list_has_the_cheapest_matching_variant_of_each_product() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let all = caps_and_a_mug(&shop).await;
     assert_eq!(shop.listed(&ProductFilter::default()).await.len(), 4);
     let by_price = ProductFilter { sort: Some(ProductSort::PriceAsc), ..grouped() };
@@ -119,7 +119,7 @@ async fn a_grouped_list_has_the_cheapest_matching_variant_of_each_product() {
 
 #[tokio::test]
 async fn each_attribute_facet_ignores_its_own_filter() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     caps_and_a_mug(&shop).await;
     let filter = ProductFilter { brands: Some(vec!["Kiln".into()]), ..grouped() };
     let facets = shop.products.attribute_facets(&shop.anyone, &filter).await.unwrap();
@@ -135,12 +135,12 @@ async fn each_attribute_facet_ignores_its_own_filter() {
 
 #[tokio::test]
 async fn shoppers_see_no_trace_of_a_draft() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let all = caps_and_a_mug(&shop).await;
     let (cap, mug, anyone, service) = (&all[0], &all[3], &shop.anyone, &shop.products);
     let hide = BulkUpdate { group_ids: vec![cap.group_id], draft: Some(true), ..Default::default() };
     assert_eq!(service.update_in_bulk(&shop.admin, hide).await.unwrap().count, 3);
-    assert!(shop.said::<ProductUpdated>().await.iter().all(|event| event.draft && !event.deleted));
+    assert!(shop.published::<ProductUpdated>().await.iter().all(|event| event.draft && !event.deleted));
 
     // The admin reads first, so that the drafts are in the cache.
     let with_drafts = ProductFilter { include_drafts: Some(true), ..Default::default() };
@@ -176,7 +176,7 @@ async fn shoppers_see_no_trace_of_a_draft() {
 
 #[tokio::test]
 async fn a_group_edit_reaches_every_variant_or_none() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let id = caps_and_a_mug(&shop).await[0].group_id;
     let edit = |change| shop.products.update_group(&shop.admin, id, change);
     let option = |name: &str, previous_name: Option<&str>, value: Option<&str>| OptionChange {
@@ -211,7 +211,7 @@ async fn a_group_edit_reaches_every_variant_or_none() {
     assert_eq!(edit(change).await.unwrap().description_html, None);
     let silk = ProductFilter { q: Some("silk".into()), ..Default::default() };
     assert_eq!(shop.listed(&silk).await, ["Hat - Blue / L / Slim", "Hat - Red / L / Slim", "Hat - Red / S / Slim"]);
-    assert_eq!(shop.said::<ProductUpdated>().await.len(), 3);
+    assert_eq!(shop.published::<ProductUpdated>().await.len(), 3);
     assert!(shop.products.group_by_slug(&shop.anyone, "cap").await.is_err());
 
     let group = edit(UpdateGroup { slug: Some("silk-hat".into()), ..Default::default() }).await.unwrap();
@@ -224,7 +224,7 @@ async fn a_group_edit_reaches_every_variant_or_none() {
 
 #[tokio::test]
 async fn slugs_are_unique_and_freed_by_deletion() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let slug = async |sku: &str| {
         let product = shop.create(CreateProduct::new("Crème brûlée (2×)", sku, euros("1.00"))).await;
         (product.group_id, shop.products.groups_by_ids(&shop.anyone, &[product.group_id]).await.unwrap().remove(0).slug)
@@ -238,7 +238,7 @@ async fn slugs_are_unique_and_freed_by_deletion() {
 
 #[tokio::test]
 async fn the_lowest_prior_price_covers_the_30_days_before_the_reduction() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let id = shop.create(CreateProduct::new("Tea", "TEA", euros("5.00"))).await.id;
     let reprice = |price| shop.update(id, UpdateProduct { price: Some(euros(price)), ..Default::default() });
     let pass_days = async |days: i32| {
@@ -262,7 +262,7 @@ async fn the_lowest_prior_price_covers_the_30_days_before_the_reduction() {
 
 #[tokio::test]
 async fn events_carry_everything_that_pricing_needs() {
-    let shop = Shop::quiet().await;
+    let shop = Shop::without_consumers().await;
     let first = CreateProduct {
         options: options("S", "Red"),
         tax_class: Some(" Reduced rate ".into()),
@@ -286,7 +286,8 @@ async fn events_carry_everything_that_pricing_needs() {
     }
     let change = UpdateGroup { category_ids: Some(ids.clone()), ..Default::default() };
     shop.products.update_group(&shop.admin, group_id, change).await.unwrap();
-    let event = shop.said::<ProductUpdated>().await.into_iter().find(|event| event.product_id == second.id).unwrap();
+    let event =
+        shop.published::<ProductUpdated>().await.into_iter().find(|event| event.product_id == second.id).unwrap();
     assert_eq!((event.group_id, event.category_id), (Some(group_id), Some(ids[0])));
     assert_eq!(event.other_category_ids, [ids[1]]);
     assert_eq!((event.tax_class, event.weight_grams, event.needs_no_shipping), (second.tax_class, Some(250), true));

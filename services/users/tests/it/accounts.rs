@@ -18,13 +18,13 @@ async fn every_statement_fits_the_schema() {
 #[tokio::test]
 async fn registration_returns_a_valid_token() {
     let world = World::new().await;
-    let answer = world.register("ada").await;
-    let claims = world.keys.verify(&answer.token).unwrap();
-    assert_eq!((claims.user_id, claims.email.as_str()), (answer.user.id, "ada@example.com"));
+    let response = world.register("ada").await;
+    let claims = world.keys.verify(&response.token).unwrap();
+    assert_eq!((claims.user_id, claims.email.as_str()), (response.user.id, "ada@example.com"));
     assert_eq!((claims.username.as_str(), claims.role), ("ada", Role::User));
     assert_eq!(claims.exp - claims.iat, 24 * 60 * 60);
-    let own = world.users.profile(&world.caller(&answer.token), answer.user.id).await.unwrap();
-    assert_eq!(own, answer.user);
+    let own = world.users.profile(&world.caller(&response.token), response.user.id).await.unwrap();
+    assert_eq!(own, response.user);
 }
 
 #[tokio::test]
@@ -56,10 +56,10 @@ async fn concurrent_registrations_cannot_share_an_email_address_or_username() {
 async fn registration_is_idempotent() {
     let world = World::new().await;
     let caller = keyed(&anonymous(), "7c9e6679-7425-40de-944b-e07fc1f90ae7");
-    let answers = join_all((0..5).map(|_| world.users.register(&caller, registration("ada")))).await;
-    let answers: Vec<String> =
-        answers.into_iter().map(|answer| serde_json::to_string(&answer.unwrap()).unwrap()).collect();
-    assert!(answers.iter().all(|answer| *answer == answers[0]), "the replay is identical, including the token");
+    let results = join_all((0..5).map(|_| world.users.register(&caller, registration("ada")))).await;
+    let results: Vec<String> =
+        results.into_iter().map(|response| serde_json::to_string(&response.unwrap()).unwrap()).collect();
+    assert!(results.iter().all(|response| *response == results[0]), "the replay is identical, including the token");
     let other = world.users.register(&caller, registration("bob")).await;
     assert_eq!(code(other), is(422, "idempotency_key_reused"));
     let refused = keyed(&anonymous(), "01951e7a-3f0d-7b52-9d8e-2a47c39e10f4");
@@ -202,8 +202,8 @@ async fn promotion_takes_effect_at_the_next_login() {
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     assert_eq!(users::promote(&database, "ADA@example.com").await.unwrap().id, ada.user.id);
     assert_eq!(code(users::promote(&database, "nobody@example.com").await), is(404, "user_not_found"));
-    let answer = world.users.login(&anonymous(), login("ada", PASSWORD)).await.unwrap();
-    assert_eq!(world.keys.verify(&answer.token).unwrap().role, Role::Admin);
+    let response = world.users.login(&anonymous(), login("ada", PASSWORD)).await.unwrap();
+    assert_eq!(world.keys.verify(&response.token).unwrap().role, Role::Admin);
 }
 
 #[tokio::test]

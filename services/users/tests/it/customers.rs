@@ -63,12 +63,12 @@ async fn a_role_change_applies_to_the_next_token_and_is_audited() {
     assert_eq!(world.keys.verify(&fresh.token).unwrap().role, Role::Admin);
 
     let database = world.db.database(users::SERVICE, users::SCHEMA);
-    let acts =
+    let entries =
         database::audit::list(&database.read().await.unwrap(), Some(ada.user.id.uuid()), None, 10).await.unwrap();
-    assert_eq!(acts.len(), 1, "a change without effect is not audited");
-    let act = &acts[0];
-    assert_eq!((act.action.as_str(), act.actor.as_str()), ("user.set_role", admin.actor().unwrap().as_str()));
-    assert_eq!(act.reason.as_deref(), Some("from user to admin"));
+    assert_eq!(entries.len(), 1, "a change without effect is not audited");
+    let entry = &entries[0];
+    assert_eq!((entry.action.as_str(), entry.actor.as_str()), ("user.set_role", admin.actor().unwrap().as_str()));
+    assert_eq!(entry.reason.as_deref(), Some("from user to admin"));
     let nobody = world.users.set_role(&admin, events::UserId::new(), ADMIN).await;
     assert_eq!(code(nobody), is(404, "user_not_found"));
 }
@@ -83,9 +83,9 @@ async fn changing_or_closing_another_users_account_is_audited() {
     world.users.delete_profile(&admin, ada.user.id).await.unwrap();
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     let db = database.read().await.unwrap();
-    let acts = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
-    let told: Vec<&str> = acts.iter().map(|act| act.action.as_str()).collect();
-    assert_eq!(told, ["user.close", "user.update"], "changes to one's own account are not audited");
+    let entries = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
+    let actions: Vec<&str> = entries.iter().map(|entry| entry.action.as_str()).collect();
+    assert_eq!(actions, ["user.close", "user.update"], "changes to one's own account are not audited");
 
     let (former, bob) = (world.register("former").await, world.register("bob").await);
     world.users.set_role(&admin, former.user.id, ADMIN).await.unwrap();
@@ -104,8 +104,8 @@ async fn concurrent_assignments_of_the_same_role_create_one_audit_entry() {
     assert!(given.into_iter().all(|user| user.unwrap().role == Role::Admin));
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     let db = database.read().await.unwrap();
-    let acts = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
-    assert_eq!(acts.len(), 1, "each entry reflects the previous change: {acts:?}");
+    let entries = database::audit::list(&db, Some(ada.user.id.uuid()), None, 10).await.unwrap();
+    assert_eq!(entries.len(), 1, "each request sees the previous change: {entries:?}");
 }
 
 #[tokio::test]

@@ -13,33 +13,33 @@ use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is,
 
 const NEW: &str = "battery staple";
 
-async fn with_letters() -> World {
+async fn with_mail() -> World {
     World::with(UsersConfig { sends_email: true, ..config() }).await
 }
 
 impl World {
-    async fn forget(&self, caller: &Caller, name: &str) -> Result<(), Error> {
+    async fn request_reset(&self, caller: &Caller, name: &str) -> Result<(), Error> {
         let input = ForgottenPassword { email: format!("{name}@Example.com"), language: Language::German };
         self.users.request_password_reset(caller, input).await
     }
 
     /// Returns the pending emails, newest first.
-    async fn letters(&self) -> Vec<Due> {
+    async fn emails(&self) -> Vec<Due> {
         let sql = "SELECT id, user_id, template, language, data FROM users.mails ORDER BY recorded_at DESC";
         let rows = self.db.owner().await.query(sql, &[]).await.unwrap();
-        let letters = rows.iter().map(|row| Due {
+        let emails = rows.iter().map(|row| Due {
             id: row.get("id"),
             user_id: row.get("user_id"),
             template: row.get("template"),
             language: Language::spoken(row.get("language")).unwrap(),
             data: row.get("data"),
         });
-        letters.collect()
+        emails.collect()
     }
 
     /// Returns the token that the latest email would contain if it were sent now.
     async fn link(&self) -> Option<Secret> {
-        let data = self.users.data(&self.letters().await[0]).await.unwrap()?;
+        let data = self.users.data(&self.emails().await[0]).await.unwrap()?;
         Some(Secret::new(data["token"].as_str().unwrap()))
     }
 
@@ -53,15 +53,15 @@ impl World {
 
 #[tokio::test]
 async fn a_reset_link_works_once() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     let ada = world.register("ada").await;
     for _ in 0..11 {
         world.login("ada", "wrong horse").await.unwrap_err();
     }
     assert_eq!(world.login("ada", PASSWORD).await.unwrap_err().status.as_u16(), 429);
-    world.forget(&anonymous(), "ada").await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
     let recipient = world.users.recipient(ada.user.id).await.unwrap().unwrap();
-    assert_eq!((recipient.email.as_str(), world.letters().await[0].language), ("ada@example.com", Language::German));
+    assert_eq!((recipient.email.as_str(), world.emails().await[0].language), ("ada@example.com", Language::German));
     let link = world.link().await.unwrap();
     let stored = "SELECT string_agg(mails::text, ' ') FROM users.mails";
     let stored: String = world.db.owner().await.query_one(stored, &[]).await.unwrap().get(0);
@@ -75,7 +75,7 @@ async fn a_reset_link_works_once() {
         "using the link verifies the email address"
     );
     assert_eq!(world.reset(&once, &link, NEW).await.unwrap(), opened, "a replay returns the same response");
-    assert_eq!(world.letters().await[0].template, "password_changed");
+    assert_eq!(world.emails().await[0].template, "password_changed");
     assert_eq!(code(world.login("ada", PASSWORD).await), is(401, "invalid_credentials"));
     assert!(world.login("ada", NEW).await.is_ok(), "the failure count is reset");
     let before = world.users.refresh(&anonymous(), Refresh { refresh_token: ada.refresh_token }).await;
@@ -86,40 +86,40 @@ async fn a_reset_link_works_once() {
 
 #[tokio::test]
 async fn only_one_concurrent_use_of_a_reset_link_succeeds() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     world.register("ada").await;
-    world.forget(&anonymous(), "ada").await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
     let (link, nobody) = (world.link().await.unwrap(), anonymous());
     let passwords: Vec<String> = (0..8).map(|number| format!("new horse {number}")).collect();
     let tried = join_all(passwords.iter().map(|new| world.reset(&nobody, &link, new))).await;
     let winner = tried.iter().position(Result::is_ok).unwrap();
-    for (number, answer) in tried.into_iter().enumerate() {
-        assert!(number == winner || code(answer) == is(422, "invalid_reset_token"));
+    for (number, response) in tried.into_iter().enumerate() {
+        assert!(number == winner || code(response) == is(422, "invalid_reset_token"));
     }
     assert!(world.login("ada", &passwords[winner]).await.is_ok());
 }
 
 #[tokio::test]
 async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
-    world.forget(&anonymous(), "ada").await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
     let link = world.link().await.unwrap();
     world.users.change_password(&caller, change(PASSWORD, NEW)).await.unwrap();
     assert_eq!(code(world.reset(&anonymous(), &link, "another horse").await), is(422, "invalid_reset_token"));
 
-    world.forget(&anonymous(), "ada").await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
     let link = world.link().await.unwrap();
     let moved = UpdateProfile { email: Some("elsewhere@example.com".into()), username: None };
     world.users.update_profile(&caller, ada.user.id, moved).await.unwrap();
     assert_eq!(code(world.reset(&anonymous(), &link, "another horse").await), is(422, "invalid_reset_token"));
     assert!(world.link().await.is_none(), "a pending email is no longer sent");
 
-    let letters = world.letters().await.len();
+    let emails = world.emails().await.len();
     let to_new = ForgottenPassword { email: "elsewhere@example.com".into(), language: Language::English };
     world.users.request_password_reset(&anonymous(), to_new).await.unwrap();
-    assert_eq!(world.letters().await.len(), letters, "otherwise a stolen token could take over the account");
+    assert_eq!(world.emails().await.len(), emails, "otherwise a stolen token could take over the account");
 
     let forged = link.reveal().replace(&ada.user.id.to_string(), &world.register("bob").await.user.id.to_string());
     for nonsense in [forged.as_str(), "", "..", "a.b.c"] {
@@ -130,46 +130,47 @@ async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
 
 #[tokio::test]
 async fn an_address_that_an_admin_entered_gets_a_link_at_once() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     let (ada, admin) = (world.register("ada").await, world.admin().await);
     let address = |name: &str| UpdateProfile { email: Some(format!("{name}@example.com")), username: None };
     world.users.update_profile(&world.caller(&ada.token), ada.user.id, address("typo")).await.unwrap();
     let renamed = UpdateProfile { email: None, username: Some("lovelace".into()) };
     world.users.update_profile(&admin, ada.user.id, renamed).await.unwrap();
-    world.forget(&anonymous(), "typo").await.unwrap();
-    assert!(world.letters().await.is_empty(), "no admin has entered this address");
+    world.request_reset(&anonymous(), "typo").await.unwrap();
+    assert!(world.emails().await.is_empty(), "no admin has entered this address");
 
     world.users.update_profile(&admin, ada.user.id, address("right")).await.unwrap();
-    world.forget(&anonymous(), "right").await.unwrap();
+    world.request_reset(&anonymous(), "right").await.unwrap();
     let link = world.link().await.unwrap();
     assert_eq!(world.reset(&anonymous(), &link, NEW).await.unwrap().user.email, "right@example.com");
 }
 
 #[tokio::test]
 async fn a_reset_request_does_not_reveal_whether_an_account_exists() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     world.register("ada").await;
     world.guest("guest").await;
     for name in ["ada", "guest", "nobody"] {
         let begun = Instant::now();
-        world.forget(&anonymous(), name).await.unwrap();
+        world.request_reset(&anonymous(), name).await.unwrap();
         assert!(begun.elapsed() >= Duration::from_millis(499), "{name}: {:?}", begun.elapsed());
     }
-    assert_eq!(world.letters().await.len(), 1, "only an existing account gets an email");
+    assert_eq!(world.emails().await.len(), 1, "only an existing account gets an email");
 }
 
 #[tokio::test]
 async fn reset_requests_are_limited_to_three_an_hour_per_account_and_twenty_per_network() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     world.register("ada").await;
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
-    let asked =
-        join_all((0..25).map(|number| world.forget(&here, if number % 2 == 0 { "ada" } else { "nobody" }))).await;
-    let refused: Vec<Error> = asked.into_iter().filter_map(Result::err).collect();
+    let requested =
+        join_all((0..25).map(|number| world.request_reset(&here, if number % 2 == 0 { "ada" } else { "nobody" })))
+            .await;
+    let refused: Vec<Error> = requested.into_iter().filter_map(Result::err).collect();
     assert!(refused.iter().all(|error| error.message.contains("password reset requests")), "{refused:?}");
     assert!(refused.len() == 5 && refused.iter().all(|error| error.status.as_u16() == 429), "{refused:?}");
-    world.forget(&elsewhere, "ada").await.unwrap();
-    assert_eq!(world.letters().await.len(), 3);
+    world.request_reset(&elsewhere, "ada").await.unwrap();
+    assert_eq!(world.emails().await.len(), 3);
     assert!(world.users.login(&here, login("ada", PASSWORD)).await.is_ok(), "login has its own limit");
 }
 
@@ -178,8 +179,8 @@ async fn a_shop_without_mail_reports_that_resets_are_unavailable() {
     let world = World::new().await;
     world.register("ada").await;
     assert!(!world.users.reset_offer(&anonymous()).await.unwrap().by_mail);
-    assert_eq!(code(world.forget(&anonymous(), "ada").await), is(409, "no_mail"));
-    assert!(world.letters().await.is_empty());
+    assert_eq!(code(world.request_reset(&anonymous(), "ada").await), is(409, "no_mail"));
+    assert!(world.emails().await.is_empty());
 }
 
 #[tokio::test]
@@ -194,9 +195,9 @@ async fn every_email_template_renders() {
 
 #[tokio::test]
 async fn a_reset_revokes_earlier_tokens_and_its_replay_revives_none() {
-    let world = with_letters().await;
+    let world = with_mail().await;
     let ada = world.register("ada").await;
-    world.forget(&anonymous(), "ada").await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
     let link = world.link().await.unwrap();
     let once = crate::support::keyed(&anonymous(), &uuid::Uuid::now_v7().to_string());
     let reset = world.reset(&once, &link, NEW).await.unwrap();

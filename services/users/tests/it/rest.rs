@@ -64,12 +64,12 @@ async fn registration_and_login_responses_match_the_specification() {
 
     let login = json!({"email": "Ada@example.com", "password": PASSWORD});
     let expired = "eyJhbGciOiJIUzI1NiJ9.e30.x";
-    let (status, answer) = call(&router, "POST", "/login", Some(expired), Some(login)).await;
-    assert_eq!((status, &answer["user"]["id"]), (StatusCode::OK, &user["id"]), "an old token does not matter here");
-    let token = answer["token"].as_str().unwrap();
+    let (status, response) = call(&router, "POST", "/login", Some(expired), Some(login)).await;
+    assert_eq!((status, &response["user"]["id"]), (StatusCode::OK, &user["id"]), "an old token does not matter here");
+    let token = response["token"].as_str().unwrap();
     let path = format!("/profile/{}", user["id"].as_str().unwrap());
     let (status, profile) = call(&router, "GET", &path, Some(token), None).await;
-    assert_eq!((status, &profile), (StatusCode::OK, &answer["user"]));
+    assert_eq!((status, &profile), (StatusCode::OK, &response["user"]));
 }
 
 #[tokio::test]
@@ -119,8 +119,8 @@ async fn the_http_client_behaves_like_the_service() {
     let ada = client.register(&anonymous(), registration("ada")).await.unwrap();
     let caller = world.caller(&ada.token);
     assert_eq!(code(client.register(&anonymous(), registration("ada")).await), is(409, "email_already_exists"));
-    let answer = client.login(&anonymous(), login("ada", PASSWORD)).await.unwrap();
-    let refreshed = client.refresh(&anonymous(), Refresh { refresh_token: answer.refresh_token }).await.unwrap();
+    let response = client.login(&anonymous(), login("ada", PASSWORD)).await.unwrap();
+    let refreshed = client.refresh(&anonymous(), Refresh { refresh_token: response.refresh_token }).await.unwrap();
     assert_eq!(client.profile(&caller, ada.user.id).await.unwrap(), ada.user);
     assert_eq!(
         client.users_by_ids(&caller, &[ada.user.id, events::UserId::new()]).await.unwrap(),

@@ -51,10 +51,10 @@ async fn parallel_guesses_do_not_bypass_the_login_limit() {
     world.register("ada").await;
     let mut guesses: Vec<String> = (0..39).map(|number| format!("wrong horse {number}")).collect();
     guesses.push(PASSWORD.to_owned());
-    let answers = join_all(guesses.iter().map(|guess| world.login("ada", guess))).await;
-    let told = answers.iter().filter(|a| a.is_ok() || a.as_ref().is_err_and(|e| e.status.as_u16() == 401)).count();
+    let results = join_all(guesses.iter().map(|guess| world.login("ada", guess))).await;
+    let checked = results.iter().filter(|a| a.is_ok() || a.as_ref().is_err_and(|e| e.status.as_u16() == 401)).count();
     // Ten wrong guesses, and the correct one if it finished in time.
-    assert!((10..=11).contains(&told), "{told} guesses were checked");
+    assert!((10..=11).contains(&checked), "{checked} guesses were checked");
 }
 
 #[tokio::test]
@@ -79,11 +79,11 @@ async fn parallel_guesses_of_the_current_password_do_not_bypass_the_limit() {
     let mut guesses: Vec<String> = (0..39).map(|number| format!("wrong horse {number}")).collect();
     guesses.push(PASSWORD.to_owned());
     let try_with = |guess: &String| world.users.change_password(&caller, change(guess, "another horse"));
-    let mut answers = join_all(guesses.iter().map(try_with)).await;
-    let right = answers.pop().expect("a result");
+    let mut results = join_all(guesses.iter().map(try_with)).await;
+    let right = results.pop().expect("a result");
     assert_eq!(right.unwrap_err().status.as_u16(), 429, "the other guesses were counted before it was checked");
-    let told = answers.iter().filter(|a| a.as_ref().is_err_and(|e| e.status.as_u16() == 422)).count();
-    assert_eq!(told, 10);
+    let checked = results.iter().filter(|a| a.as_ref().is_err_and(|e| e.status.as_u16() == 422)).count();
+    assert_eq!(checked, 10);
 }
 
 #[tokio::test]
@@ -114,7 +114,7 @@ async fn a_login_flood_does_not_block_other_clients() {
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
     let flood = join_all((0..40).map(|number| world.users.login(&here, login(&format!("nobody{number}"), PASSWORD))));
     let (flood, ada) = tokio::join!(flood, world.users.login(&elsewhere, login("ada", PASSWORD)));
-    assert!(flood.into_iter().any(|answer| answer.unwrap_err().status.as_u16() == 503), "the queue was never full");
+    assert!(flood.into_iter().any(|response| response.unwrap_err().status.as_u16() == 503), "the queue was never full");
     assert!(ada.is_ok(), "{ada:?}");
 }
 
@@ -142,9 +142,9 @@ async fn probing_for_taken_email_addresses_is_limited_to_ten_attempts() {
 async fn a_low_cost_hash_is_upgraded_at_the_next_login() {
     let world = World::new().await;
     world.register("ada").await;
-    let dearer = world.another(UsersConfig { bcrypt_cost: 5, ..config() });
+    let higher_cost = world.another(UsersConfig { bcrypt_cost: 5, ..config() });
     for _ in 0..2 {
-        assert!(dearer.login(&anonymous(), login("ada", PASSWORD)).await.is_ok());
+        assert!(higher_cost.login(&anonymous(), login("ada", PASSWORD)).await.is_ok());
         let owner = world.db.owner().await;
         let row = owner.query_one("SELECT password_hash FROM users.users", &[]).await.unwrap();
         assert!(row.get::<_, &str>(0).starts_with("$2b$05$"));
@@ -178,8 +178,8 @@ async fn concurrent_refreshes_get_the_same_token() {
     let refresh =
         async |token: &Secret| world.users.refresh(&anonymous(), Refresh { refresh_token: token.clone() }).await;
     let won: Vec<_> = join_all((0..8).map(|_| refresh(&token))).await.into_iter().map(Result::unwrap).collect();
-    assert!(won.iter().all(|answer| answer.refresh_token == won[0].refresh_token), "the session does not fork");
-    assert!(won.iter().all(|answer| world.keys.verify(&answer.token).is_ok()));
+    assert!(won.iter().all(|response| response.refresh_token == won[0].refresh_token), "the session does not fork");
+    assert!(won.iter().all(|response| world.keys.verify(&response.token).is_ok()));
 
     let second = refresh(&won[0].refresh_token).await.unwrap().refresh_token;
     let third = refresh(&second).await.unwrap().refresh_token;
@@ -241,7 +241,7 @@ async fn logout_ends_the_session_of_a_token_or_all_of_the_caller() {
     }
     let one = |token: &Secret| Logout { refresh_token: Some(token.clone()) };
     let refresh = async |token: Secret| {
-        world.users.refresh(&anonymous(), Refresh { refresh_token: token }).await.map(|answer| answer.refresh_token)
+        world.users.refresh(&anonymous(), Refresh { refresh_token: token }).await.map(|response| response.refresh_token)
     };
     assert_eq!(code(world.users.logout(&anonymous(), Logout::default()).await), is(401, "unauthenticated"));
     world.users.logout(&as_bob, Logout::default()).await.unwrap();

@@ -174,8 +174,8 @@ impl Shop {
     pub async fn until(&self, query: &str) {
         let owner = self.world.db.owner().await;
         eventually(SOON, || async {
-            let holds: bool = owner.query_one(query, &[]).await.unwrap().get(0);
-            if holds { Ok(()) } else { Err(query.to_owned()) }
+            let is_true: bool = owner.query_one(query, &[]).await.unwrap().get(0);
+            if is_true { Ok(()) } else { Err(query.to_owned()) }
         })
         .await;
     }

@@ -43,8 +43,8 @@ fn each_intent_status_maps_to_a_next_step() {
     for untried in [r#""status": "requires_payment_method""#, r#""status": "requires_confirmation""#] {
         assert_eq!(next_of(untried), Next::Confirm);
     }
-    for never_asked_for in [r#""status": "requires_capture""#, r#""status": "of_a_later_release""#] {
-        assert!(matches!(next_of(never_asked_for), Next::Wait(_)));
+    for unexpected in [r#""status": "requires_capture""#, r#""status": "of_a_later_release""#] {
+        assert!(matches!(next_of(unexpected), Next::Wait(_)));
     }
     assert_eq!(next_of(r#""status": "canceled", "cancellation_reason": null"#), Next::Say(ChargeOutcome::Voided));
     let unwanted = r#""status": "canceled", "cancellation_reason": "requested_by_customer""#;
@@ -125,8 +125,8 @@ fn decline_messages_do_not_reveal_sensitive_decline_codes() {
             other => panic!("{other:?}"),
         }
     };
-    for told_to_nobody in ["stolen_card", "lost_card", "fraudulent", "pickup_card", "merchant_blacklist"] {
-        assert_eq!(sentence(told_to_nobody), sentence("generic_decline"));
+    for sensitive in ["stolen_card", "lost_card", "fraudulent", "pickup_card", "merchant_blacklist"] {
+        assert_eq!(sentence(sensitive), sentence("generic_decline"));
     }
     assert_ne!(sentence("expired_card"), sentence("generic_decline"));
 }
@@ -177,7 +177,7 @@ fn an_idempotency_key_is_spent_once_stripe_replays_an_error_for_it() {
 
 #[test]
 fn a_refund_is_complete_only_when_stripe_reports_success() {
-    let said = |more: &str| {
+    let result = |more: &str| {
         let body = format!(r#"{{"id": "re_1", "object": "refund", "amount": 1000, "metadata": {{}}, {more}}}"#);
         match Answer::of(200, false, &body).read() {
             Ok(Reply::Object(refund)) => reversal(&refund),
@@ -185,13 +185,13 @@ fn a_refund_is_complete_only_when_stripe_reports_success() {
         }
     };
     let reversed = ReversalOutcome::Reversed { reference: "re_1".to_owned() };
-    assert_eq!(said(r#""status": "succeeded""#), reversed);
+    assert_eq!(result(r#""status": "succeeded""#), reversed);
     for open in ["pending", "requires_action", "of_a_later_release"] {
-        let outcome = said(&format!(r#""status": "{open}", "pending_reason": "insufficient_funds""#));
+        let outcome = result(&format!(r#""status": "{open}", "pending_reason": "insufficient_funds""#));
         assert!(matches!(outcome, ReversalOutcome::Accepted { .. }), "{open}");
     }
     for over in ["failed", "canceled"] {
-        let ReversalOutcome::Refused { .. } = said(&format!(r#""status": "{over}""#)) else {
+        let ReversalOutcome::Refused { .. } = result(&format!(r#""status": "{over}""#)) else {
             panic!("{over} must count as refused")
         };
     }
@@ -199,13 +199,13 @@ fn a_refund_is_complete_only_when_stripe_reports_success() {
 
 #[test]
 fn a_rejected_refund_returns_no_money() {
-    let said = |status, body| not_refunded(&fault(status, body));
+    let outcome = |status, body| not_refunded(&fault(status, body));
     let already = r#"{"error": {"type": "invalid_request_error", "code": "charge_already_refunded"}}"#;
-    assert!(matches!(said(400, already), ReversalOutcome::Refused { .. }));
+    assert!(matches!(outcome(400, already), ReversalOutcome::Refused { .. }));
     let too_much = r#"{"error": {"type": "invalid_request_error", "param": "amount",
         "message": "Refund amount (€20.00) is greater than unrefunded amount on charge (€10.00)"}}"#;
-    assert!(matches!(said(400, too_much), ReversalOutcome::Refused { .. }));
+    assert!(matches!(outcome(400, too_much), ReversalOutcome::Refused { .. }));
     let foreign =
         r#"{"error": {"type": "invalid_request_error", "code": "resource_missing", "param": "payment_intent"}}"#;
-    assert!(matches!(said(404, foreign), ReversalOutcome::Refused { .. }));
+    assert!(matches!(outcome(404, foreign), ReversalOutcome::Refused { .. }));
 }

@@ -13,7 +13,7 @@ fn charge(order: &Order) -> Charge {
 }
 
 /// Retries until the outcome is known, as the worker does.
-async fn answer(stripe: &Stripe, charge: &Charge) -> ChargeOutcome {
+async fn charge_until_known(stripe: &Stripe, charge: &Charge) -> ChargeOutcome {
     eventually(SOON, || async { stripe.charge(charge).await.map_err(|unanswered| unanswered.to_string()) }).await
 }
 
@@ -21,7 +21,7 @@ async fn answer(stripe: &Stripe, charge: &Charge) -> ChargeOutcome {
 async fn a_valid_card_is_charged_once_at_stripe_and_the_result_is_published() {
     let stripe = StripeShop::open().await;
     let order = stripe.paid("12.99").await;
-    stripe.shop.come_to_rest().await;
+    stripe.shop.wait_until_idle().await;
     let intents = stripe.intents(&order).await;
     let shown = stripe.shop.shown(&order).await;
     assert_eq!(intents.len(), 1, "the duplicate changed nothing");
@@ -42,16 +42,16 @@ async fn a_stripe_decline_fails_with_a_message_and_can_never_be_charged_later() 
     ] {
         let order = Order::new(method, "5.00");
         stripe.shop.request(&order).await;
-        let told = stripe.shop.hear(&order, "PaymentFailed", 1).await;
-        assert_eq!(told["code"], code);
-        assert!(told["reason"].as_str().unwrap().ends_with('.'));
+        let published = stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await;
+        assert_eq!(published["code"], code);
+        assert!(published["reason"].as_str().unwrap().ends_with('.'));
         let intents = stripe.intents(&order).await;
         assert_eq!(intents.iter().map(|intent| intent["status"].as_str()).collect::<Vec<_>>(), [Some("canceled")]);
     }
     let dinars: Currency = "KWD".parse().unwrap();
     let order = Order { amount: Money::parse("5.124", dinars).unwrap(), ..Order::new("pm_card_visa", "1.00") };
     stripe.shop.request(&order).await;
-    assert_eq!(stripe.shop.hear(&order, "PaymentFailed", 1).await["code"], "AMOUNT_NOT_PAYABLE");
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "AMOUNT_NOT_PAYABLE");
     assert!(stripe.intents(&order).await.is_empty(), "nothing is rounded");
     stripe.shop.close().await;
 }
@@ -63,9 +63,9 @@ async fn a_configuration_error_fails_the_payment_without_blaming_the_card() {
         post(&stripe.peer, "/_config/faults", &[("path", path), ("how", "reject"), ("code", code)]).await;
         let order = Order::new("pm_card_visa", "5.00");
         stripe.shop.request(&order).await;
-        let told = stripe.shop.hear(&order, "PaymentFailed", 1).await;
-        assert_eq!(told["code"], "PAYMENT_UNAVAILABLE");
-        assert!(!told["reason"].as_str().unwrap().contains("card"), "{told}");
+        let published = stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await;
+        assert_eq!(published["code"], "PAYMENT_UNAVAILABLE");
+        assert!(!published["reason"].as_str().unwrap().contains("card"), "{published}");
         assert!(stripe.intents(&order).await.iter().all(|intent| intent["status"] == "canceled"));
     }
     stripe.shop.close().await;
@@ -77,7 +77,7 @@ async fn any_lost_stripe_response_results_in_one_charge() {
     for path in ["POST /v1/payment_intents", "/confirm"] {
         // Each fault may or may not execute the request and respond. Stripe stores a fault under its idempotency key.
         for (how, times) in [("lose", 1), ("fail", 1), ("refuse", 2), ("late", 1)] {
-            stripe.spoil(path, how, times).await;
+            stripe.inject_fault(path, how, times).await;
             let order = stripe.paid("7.50").await;
             post(&stripe.peer, "/_config/complete", &[]).await;
             let intents = stripe.intents(&order).await;
@@ -85,10 +85,10 @@ async fn any_lost_stripe_response_results_in_one_charge() {
             assert_eq!((succeeded, stripe.net(&order).await), (1, 750), "{how} {path}: {intents:?}");
         }
     }
-    stripe.spoil("/cancel", "lose", 1).await;
+    stripe.inject_fault("/cancel", "lose", 1).await;
     let order = Order::new("pm_card_chargeDeclined", "7.50");
     stripe.shop.request(&order).await;
-    assert_eq!(stripe.shop.hear(&order, "PaymentFailed", 1).await["code"], "PAYMENT_DECLINED");
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "PAYMENT_DECLINED");
     stripe.shop.close().await;
 }
 
@@ -99,7 +99,7 @@ async fn a_payment_lost_by_the_database_reuses_its_intent() {
     let forget = "DELETE FROM payments.payments; DELETE FROM payments.stripe_intents";
     stripe.shop.owner.batch_execute(forget).await.unwrap();
     stripe.shop.request(&order).await;
-    stripe.shop.hear(&order, "PaymentProcessed", 2).await;
+    stripe.shop.wait_for_event(&order, "PaymentProcessed", 2).await;
     assert_eq!((stripe.intents(&order).await.len(), stripe.net(&order).await), (1, 1299));
     stripe.shop.close().await;
 }
@@ -114,9 +114,9 @@ async fn concurrent_charge_calls_capture_once() {
         }
         let order = Order::new("pm_card_visa", "3.00");
         let charge = charge(&order);
-        let answers = futures_util::future::join_all((0..20).map(|_| answer(&provider, &charge))).await;
-        assert!(answers.iter().all(|answer| *answer == answers[0]), "{keys}: {answers:?}");
-        assert!(matches!(answers[0], ChargeOutcome::Captured { .. }));
+        let results = futures_util::future::join_all((0..20).map(|_| charge_until_known(&provider, &charge))).await;
+        assert!(results.iter().all(|response| *response == results[0]), "{keys}: {results:?}");
+        assert!(matches!(results[0], ChargeOutcome::Captured { .. }));
         assert_eq!(stripe.net(&order).await, 300, "{keys}");
         assert_eq!(stripe.intents(&order).await.len() > 1, keys == "forgotten", "only one of them is ever paid");
     }
@@ -135,7 +135,7 @@ async fn a_voided_payment_is_never_charged_by_a_late_call() {
 
     let begun = Order::new("pm_card_visa", "3.00");
     let wanted = charge(&begun);
-    stripe.spoil("/confirm", "refuse", 1).await;
+    stripe.inject_fault("/confirm", "refuse", 1).await;
     assert!(provider.charge(&wanted).await.is_err());
     assert_eq!(provider.void(&wanted).await, Ok(ChargeOutcome::Voided));
     assert_eq!(provider.charge(&wanted).await, Ok(ChargeOutcome::Voided));
@@ -143,10 +143,10 @@ async fn a_voided_payment_is_never_charged_by_a_late_call() {
 
     let charged = Order::new("pm_card_visa", "3.00");
     let wanted = charge(&charged);
-    stripe.spoil("/confirm", "lose", 1).await;
+    stripe.inject_fault("/confirm", "lose", 1).await;
     assert!(provider.charge(&wanted).await.is_err());
-    let said = provider.void(&wanted).await;
-    assert!(matches!(said, Ok(ChargeOutcome::Captured { .. })), "the payment was captured: {said:?}");
+    let outcome = provider.void(&wanted).await;
+    assert!(matches!(outcome, Ok(ChargeOutcome::Captured { .. })), "the payment was captured: {outcome:?}");
     stripe.shop.close().await;
 }
 

@@ -29,8 +29,8 @@ impl StripeShop {
     async fn cancel(&self, order: &Order) {
         self.shop.request_refund(order).await;
         self.until(order, |payment| payment.status == PaymentStatus::Refunded).await;
-        let told = self.shop.told(order).await;
-        assert!(told.iter().any(|(_, event)| event["payload"]["complete"] == true), "{told:?}");
+        let published = self.shop.events_of(order).await;
+        assert!(published.iter().any(|(_, event)| event["payload"]["complete"] == true), "{published:?}");
     }
 }
 
@@ -48,8 +48,8 @@ async fn a_dashboard_refund_is_recorded_once_whichever_webhooks_arrive() {
         let order = stripe.paid("50.00").await;
         let refund = stripe.refund_in_dashboard(&order, "500").await;
         deliver(&url, kind, &json!({"payment_intent": refund["payment_intent"]})).await;
-        let told = stripe.shop.hear(&order, "PaymentRefunded", 1).await;
-        assert_eq!((&told["amount"]["amount"], &told["complete"]), (&"5.00".into(), &false.into()));
+        let published = stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+        assert_eq!((&published["amount"]["amount"], &published["complete"]), (&"5.00".into(), &false.into()));
         assert_eq!(stripe.shop.shown(&order).await.flags(), [PaymentFlag::RefundedAtProvider]);
         deliver(&url, "refund.created", &refund).await;
 
@@ -92,7 +92,7 @@ async fn a_cancellation_refunds_only_what_is_left_even_without_webhooks() {
     assert_eq!(stripe.net(&order).await, 5000, "the chargeback repaid the customer");
     stripe.dispute(&order, "won").await;
     stripe.shop.owner.batch_execute("UPDATE payments.payment_checks SET due_at = now()").await.unwrap();
-    stripe.shop.hear(&order, "PaymentRefunded", 2).await;
+    stripe.shop.wait_for_event(&order, "PaymentRefunded", 2).await;
     assert_eq!(stripe.net(&order).await, 0, "the cancelled order is refunded after all");
     stripe.shop.close().await;
 }
@@ -108,12 +108,12 @@ async fn a_dispute_flags_the_payment_and_follows_the_money_in_any_order_of_webho
 
     let open = stripe.dispute(&order, "needs_response").await;
     deliver(&url, "charge.dispute.updated", &open).await;
-    assert_eq!(stripe.shop.hear(&order, "PaymentRefunded", 1).await["amount"]["amount"], "50.00");
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await["amount"]["amount"], "50.00");
     assert_eq!(stripe.shop.shown(&order).await.refunds[0].origin, RefundOrigin::Dispute);
 
     deliver(&url, "charge.dispute.closed", &stripe.dispute(&order, "won").await).await;
     deliver(&url, "charge.dispute.funds_withdrawn", &open).await;
-    assert_eq!(stripe.shop.hear(&order, "RefundReturned", 1).await["amount"]["amount"], "50.00");
+    assert_eq!(stripe.shop.wait_for_event(&order, "RefundReturned", 1).await["amount"]["amount"], "50.00");
     let payment = stripe.shop.shown(&order).await;
     assert_eq!((payment.status, payment.flags()), (PaymentStatus::Captured, vec![]));
     assert_eq!(payment.disputes.iter().map(|dispute| dispute.status).collect::<Vec<_>>(), [DisputeStatus::Won]);

@@ -19,7 +19,7 @@ use serde_json::Value;
 use service::Env;
 use testkit::{StripePeer, TestDatabase, eventually};
 
-use crate::support::{Order, SOON, Shop, attentive, migrations};
+use crate::support::{Order, SOON, Shop, fast_polling, migrations};
 
 const WEBHOOK_SECRET: &str = "whsec_of_the_tests";
 
@@ -38,9 +38,9 @@ fn config(peer: &StripePeer) -> StripeConfig {
     StripeConfig::from_env(&Env::map(variables)).unwrap().unwrap()
 }
 
-/// Like [`attentive`], with a webhook secret.
-fn listening(peer: &StripePeer) -> PaymentsConfig {
-    PaymentsConfig { stripe_webhook_secret: config(peer).webhook_secret, ..attentive() }
+/// Like [`fast_polling`], with a webhook secret.
+fn with_webhooks(peer: &StripePeer) -> PaymentsConfig {
+    PaymentsConfig { stripe_webhook_secret: config(peer).webhook_secret, ..fast_polling() }
 }
 
 impl StripeShop {
@@ -49,15 +49,15 @@ impl StripeShop {
     }
 
     async fn open_on(test: TestDatabase, peer: StripePeer) -> StripeShop {
-        let (config, listening) = (config(&peer), listening(&peer));
+        let (config, shop_config) = (config(&peer), with_webhooks(&peer));
         let stripe = |database: &Database| Providers::new(Arc::new(Stripe::new(&config, database.clone()).unwrap()));
-        StripeShop { shop: Shop::open_on(test, listening, stripe).await, peer }
+        StripeShop { shop: Shop::open_on(test, shop_config, stripe).await, peer }
     }
 
     async fn paid(&self, amount: &str) -> Order {
         let order = Order::new("pm_card_visa", amount);
         self.shop.request(&order).await;
-        self.shop.hear(&order, "PaymentProcessed", 1).await;
+        self.shop.wait_for_event(&order, "PaymentProcessed", 1).await;
         order
     }
 
@@ -71,7 +71,7 @@ impl StripeShop {
     }
 
     /// Injects a fault into the next requests whose path ends with `path`; see [`StripePeer`].
-    async fn spoil(&self, path: &str, how: &str, times: u32) {
+    async fn inject_fault(&self, path: &str, how: &str, times: u32) {
         post(&self.peer, "/_config/faults", &[("path", path), ("how", how), ("times", &times.to_string())]).await;
     }
 
@@ -101,15 +101,15 @@ impl StripeShop {
 
 async fn list(peer: &StripePeer, path: &str) -> Vec<Value> {
     let request = reqwest_client().get(format!("{}{path}", peer.url())).bearer_auth("sk_test_of_the_tests");
-    let answer: Value = request.send().await.unwrap().json().await.unwrap();
-    answer["data"].as_array().unwrap_or_else(|| panic!("{path}: {answer}")).clone()
+    let response: Value = request.send().await.unwrap().json().await.unwrap();
+    response["data"].as_array().unwrap_or_else(|| panic!("{path}: {response}")).clone()
 }
 
 async fn post(peer: &StripePeer, path: &str, form: &[(&str, &str)]) -> Vec<u8> {
     let request = reqwest_client().post(format!("{}{path}", peer.url())).bearer_auth("sk_test_of_the_tests");
-    let answer = request.form(form).send().await.unwrap();
-    assert!(answer.status().is_success(), "{path}: {}", answer.status());
-    answer.bytes().await.unwrap().to_vec()
+    let response = request.form(form).send().await.unwrap();
+    assert!(response.status().is_success(), "{path}: {}", response.status());
+    response.bytes().await.unwrap().to_vec()
 }
 
 /// Returns a client that needs no certificates.

@@ -12,7 +12,7 @@ use testkit::StripePeer;
 use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
-use super::{StripeShop, WEBHOOK_SECRET, config, list, listening, post};
+use super::{StripeShop, WEBHOOK_SECRET, config, list, post, with_webhooks};
 use crate::support::{Order, Shop, admin, caller, euro, test_provider};
 
 impl StripeShop {
@@ -40,7 +40,7 @@ async fn webhook_and_return_give_one_result_in_any_order_three_times_or_never() 
     // No trigger at all: the poll finds the payment.
     let (polled, session) = stripe.session().await;
     stripe.pay(&session).await;
-    stripe.shop.hear(&polled, "PaymentProcessed", 1).await;
+    stripe.shop.wait_for_event(&polled, "PaymentProcessed", 1).await;
 
     stripe.shop.stop_polling().await;
     // `w` is a webhook, `r` a return and `p` the payment.
@@ -55,9 +55,9 @@ async fn webhook_and_return_give_one_result_in_any_order_three_times_or_never() 
                 _ => drop(stripe.shop.service.check_payment(&caller(order.user, Role::User), order.id).await.unwrap()),
             }
         }
-        stripe.shop.hear(&order, "PaymentProcessed", 1).await;
-        stripe.shop.come_to_rest().await;
-        assert_eq!((stripe.shop.told(&order).await.len(), stripe.net(&order).await), (1, 1250), "{steps}");
+        stripe.shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+        stripe.shop.wait_until_idle().await;
+        assert_eq!((stripe.shop.events_of(&order).await.len(), stripe.net(&order).await), (1, 1250), "{steps}");
     }
 
     // A return proves nothing.
@@ -72,7 +72,7 @@ async fn webhook_and_return_give_one_result_in_any_order_three_times_or_never() 
 #[tokio::test]
 async fn a_session_survives_lost_responses_and_a_rejected_email_address() {
     let stripe = StripeShop::open().await;
-    stripe.spoil("POST /v1/checkout/sessions", "lose", 1).await;
+    stripe.inject_fault("POST /v1/checkout/sessions", "lose", 1).await;
     let order = Order { email: Some("ada@reader.test".to_owned()), ..Order::new("hosted", "12.50") };
     let url = stripe.shop.open_page(&order).await;
     let sessions = list(&stripe.peer, "/v1/checkout/sessions").await;
@@ -83,7 +83,7 @@ async fn a_session_survives_lost_responses_and_a_rejected_email_address() {
     stripe.shop.open_page(&Order { email: Some("ada@reader".to_owned()), ..Order::new("hosted", "12.50") }).await;
     let small = Order::new("hosted", "0.10");
     stripe.shop.request(&small).await;
-    assert_eq!(stripe.shop.hear(&small, "PaymentFailed", 1).await["code"], "AMOUNT_TOO_SMALL");
+    assert_eq!(stripe.shop.wait_for_event(&small, "PaymentFailed", 1).await["code"], "AMOUNT_TOO_SMALL");
     stripe.shop.close().await;
 }
 
@@ -100,7 +100,7 @@ async fn money_for_an_order_that_has_ended_or_of_another_amount_is_refunded() {
     // Stripe completes the payment after the session was expired, and no webhook says so.
     let (cancelled, session) = stripe.session().await;
     stripe.shop.request_refund(&cancelled).await;
-    assert_eq!(stripe.shop.hear(&cancelled, "PaymentRefunded", 1).await["complete"], true);
+    assert_eq!(stripe.shop.wait_for_event(&cancelled, "PaymentRefunded", 1).await["complete"], true);
     let sessions = list(&stripe.peer, "/v1/checkout/sessions").await;
     assert!(sessions.iter().any(|listed| listed["id"] == session && listed["status"] == "expired"), "{sessions:?}");
     stripe.pay(&session).await;
@@ -109,7 +109,7 @@ async fn money_for_an_order_that_has_ended_or_of_another_amount_is_refunded() {
     let (expired, session) = stripe.session().await;
     post(&stripe.peer, "/_config/age_session", &[("id", &session)]).await;
     stripe.shop.service.check_payment(&admin(), expired.id).await.unwrap();
-    assert_eq!(stripe.shop.hear(&expired, "PaymentFailed", 1).await["code"], "EXPIRED");
+    assert_eq!(stripe.shop.wait_for_event(&expired, "PaymentFailed", 1).await["code"], "EXPIRED");
     stripe.pay(&session).await;
     stripe.shop.service.check_payment(&admin(), expired.id).await.unwrap();
     stripe.refunded(&expired).await;
@@ -117,7 +117,7 @@ async fn money_for_an_order_that_has_ended_or_of_another_amount_is_refunded() {
     let (short, session) = stripe.session().await;
     post(&stripe.peer, "/_config/pay_session", &[("id", &session), ("amount", "1200")]).await;
     stripe.shop.service.check_payment(&admin(), short.id).await.unwrap();
-    assert_eq!(stripe.shop.hear(&short, "PaymentFailed", 1).await["code"], "AMOUNT_MISMATCH");
+    assert_eq!(stripe.shop.wait_for_event(&short, "PaymentFailed", 1).await["code"], "AMOUNT_MISMATCH");
     assert_eq!((stripe.intents(&short).await.len(), stripe.net(&short).await), (1, 0));
     stripe.shop.close().await;
 }
@@ -130,8 +130,8 @@ async fn a_page_is_closed_before_the_deadline_so_that_a_last_payment_confirms_it
     stripe.pay(&session).await;
     let almost_due = "UPDATE payments.payments SET due_at = now() + interval '14 seconds', next_attempt_at = now()";
     stripe.shop.owner.batch_execute(almost_due).await.unwrap();
-    stripe.shop.hear(&paid, "PaymentProcessed", 1).await;
-    assert_eq!(stripe.shop.hear(&unpaid, "PaymentFailed", 1).await["code"], "EXPIRED");
+    stripe.shop.wait_for_event(&paid, "PaymentProcessed", 1).await;
+    assert_eq!(stripe.shop.wait_for_event(&unpaid, "PaymentFailed", 1).await["code"], "EXPIRED");
     assert_eq!((stripe.net(&paid).await, stripe.net(&unpaid).await), (1250, 0));
     stripe.shop.close().await;
 }
@@ -142,11 +142,11 @@ async fn open_test_pages_and_transfers_outlast_a_switch_to_stripe() {
     let (page, transfer) = (Order::new("hosted", "5.00"), Order::new("bank_transfer", "5.00"));
     shop.request(&transfer).await;
     let url = shop.open_page(&page).await;
-    shop.come_to_rest().await;
+    shop.wait_until_idle().await;
     assert_eq!(shop.service.provider_status(&admin()).await.unwrap().stripe, None);
 
     let peer = StripePeer::start().await;
-    let shop = Shop::open_on(shop.close().await, listening(&peer), |database| {
+    let shop = Shop::open_on(shop.close().await, with_webhooks(&peer), |database| {
         Providers::new(Arc::new(Stripe::new(&config(&peer), database.clone()).unwrap()))
             .and_earlier(test_provider(database))
     })
@@ -156,7 +156,7 @@ async fn open_test_pages_and_transfers_outlast_a_switch_to_stripe() {
     shop.service.pay_test_page(&admin(), url.rsplit('/').next().unwrap()).await.unwrap();
     shop.service.mark_paid(&admin(), transfer.id, MarkPaid::default()).await.unwrap();
     for order in [&page, &transfer] {
-        shop.hear(order, "PaymentProcessed", 1).await;
+        shop.wait_for_event(order, "PaymentProcessed", 1).await;
     }
     assert!(list(&peer, "/v1/checkout/sessions").await.is_empty());
     shop.close().await;
@@ -172,14 +172,14 @@ async fn sessions_of_a_test_key_end_unpaid_after_the_switch_to_a_live_key() {
 
     let StripeShop { shop, peer } = stripe;
     let live = StripeConfig { mode: StripeMode::Live, ..config(&peer) };
-    let shop = Shop::open_on(shop.close().await, listening(&peer), |database| {
+    let shop = Shop::open_on(shop.close().await, with_webhooks(&peer), |database| {
         Providers::new(Arc::new(Stripe::new(&live, database.clone()).unwrap()))
     })
     .await;
     shop.service.check_payment(&admin(), read.id).await.unwrap();
-    assert_eq!(shop.hear(&read, "PaymentFailed", 1).await["code"], "EXPIRED");
+    assert_eq!(shop.wait_for_event(&read, "PaymentFailed", 1).await["code"], "EXPIRED");
     shop.request_refund(&cancelled).await;
-    shop.hear(&cancelled, "PaymentRefunded", 1).await;
+    shop.wait_for_event(&cancelled, "PaymentRefunded", 1).await;
     assert_eq!(shop.status(&cancelled).await, "failed");
     shop.close().await;
 }
@@ -195,20 +195,20 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     stripe.paid("10.00").await;
     let declined = Order::new("pm_card_chargeDeclined", "10.00");
     stripe.shop.request(&declined).await;
-    stripe.shop.hear(&declined, "PaymentFailed", 1).await;
+    stripe.shop.wait_for_event(&declined, "PaymentFailed", 1).await;
     let cancelled = Order { email: Some("ada@reader.test".to_owned()), ..Order::new("hosted", "12.50") };
     stripe.shop.open_page(&cancelled).await;
     stripe.shop.request_refund(&cancelled).await;
-    stripe.shop.hear(&cancelled, "PaymentRefunded", 1).await;
+    stripe.shop.wait_for_event(&cancelled, "PaymentRefunded", 1).await;
 
     // Refunds and disputes find a hosted payment by its session's payment intent.
     let (order, session) = stripe.session().await;
     stripe.pay(&session).await;
-    stripe.shop.hear(&order, "PaymentProcessed", 1).await;
+    stripe.shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     let refund = CreateRefund { amount: Some(euro("2.50")), reason: "late".to_owned(), ..CreateRefund::default() };
     let payment = stripe.shop.shown(&order).await;
     stripe.shop.service.refund(&admin(), payment.id, refund).await.unwrap();
-    stripe.shop.hear(&order, "PaymentRefunded", 1).await;
+    stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
     let intent = stripe.intents(&order).await.remove(0);
     let dispute = [("payment_intent", intent["id"].as_str().unwrap()), ("status", "needs_response")];
     post(&stripe.peer, "/_config/disputes", &dispute).await;

@@ -32,7 +32,7 @@ impl StripeShop {
 
     /// Returns a refund that has stalled on a fault of this kind.
     async fn stalled(&self, how: &str) -> (Order, Refund) {
-        self.spoil("POST /v1/refunds", how, 1).await;
+        self.inject_fault("POST /v1/refunds", how, 1).await;
         let (order, refund) = self.refund_a_part().await;
         self.until(&order, |payment| payment.flags() == [PaymentFlag::RefundStalled]).await;
         assert_eq!(self.net(&order).await, 5000, "no new key was taken");
@@ -106,11 +106,11 @@ async fn a_refund_pending_at_stripe_is_not_stalled_and_its_later_failure_is_foun
     .await;
     assert_eq!(stripe.shop.shown(&order).await.flags(), []);
     post(&stripe.peer, "/_config/pay_refunds", &[]).await;
-    stripe.shop.hear(&order, "PaymentRefunded", 1).await;
+    stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
 
     post(&stripe.peer, "/_config/return_refunds", &[]).await;
     stripe.shop.owner.batch_execute("UPDATE payments.payment_checks SET due_at = now()").await.unwrap();
-    assert_eq!(stripe.shop.hear(&order, "RefundReturned", 1).await["amount"]["amount"], "10.00");
+    assert_eq!(stripe.shop.wait_for_event(&order, "RefundReturned", 1).await["amount"]["amount"], "10.00");
     assert_eq!(stripe.shop.shown(&order).await.refunds[0].status, RefundStatus::Failed);
     stripe.shop.close().await;
 }

@@ -26,7 +26,7 @@ pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String
 }
 
 /// Delays every retry of a payment by an hour.
-const PATIENCE: &str = "
+const DELAY_RETRIES: &str = "
     CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql AS
         'BEGIN NEW.next_attempt_at := now() + interval ''1 hour''; RETURN NEW; END';
     CREATE TRIGGER wait BEFORE UPDATE ON payments.payments
@@ -35,7 +35,7 @@ const PATIENCE: &str = "
 #[tokio::test]
 async fn a_webhook_settles_a_payment_that_was_still_processing() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
-    stripe.shop.owner.batch_execute(PATIENCE).await.unwrap();
+    stripe.shop.owner.batch_execute(DELAY_RETRIES).await.unwrap();
     let url = address(&stripe.shop, &shutdown).await;
     post(&stripe.peer, "/_config/webhooks/shop", &[("url", &url), ("secret", WEBHOOK_SECRET)]).await;
     // The fake's only asynchronous method: the bank declines after half a second, and a webhook follows a second later.
@@ -44,7 +44,7 @@ async fn a_webhook_settles_a_payment_that_was_still_processing() {
 
     let order = Order::new(debit["id"].as_str().unwrap(), "6.00");
     stripe.shop.request(&order).await;
-    assert_eq!(stripe.shop.hear(&order, "PaymentFailed", 1).await["code"], "PAYMENT_DECLINED");
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "PAYMENT_DECLINED");
     let row = "SELECT attempts FROM payments.payments WHERE order_id = $1";
     let attempts: i32 = stripe.shop.owner.query_one(row, &[&order.id]).await.unwrap().get(0);
     assert_eq!(attempts, 1, "only the first attempt was inconclusive");
@@ -57,16 +57,16 @@ pub(super) async fn send(url: &str, event: &Value, secret: &str, signed_ago: Dur
     let mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes()).unwrap();
     let signature = hex::encode(mac.chain_update(format!("{at}.{body}")).finalize().into_bytes());
     let request = reqwest_client().post(url).header("Stripe-Signature", format!("t={at},v1={signature}"));
-    let answer = request.header("Content-Type", "application/json; charset=utf-8").body(body).send().await.unwrap();
-    (answer.status(), answer.json().await.unwrap_or_default())
+    let response = request.header("Content-Type", "application/json; charset=utf-8").body(body).send().await.unwrap();
+    (response.status(), response.json().await.unwrap_or_default())
 }
 
 #[tokio::test]
 async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
-    stripe.shop.owner.batch_execute(PATIENCE).await.unwrap();
+    stripe.shop.owner.batch_execute(DELAY_RETRIES).await.unwrap();
     let url = address(&stripe.shop, &shutdown).await;
-    stripe.spoil("/confirm", "lose", 1).await;
+    stripe.inject_fault("/confirm", "lose", 1).await;
     let order = Order::new("pm_card_visa", "6.00");
     stripe.shop.request(&order).await;
     let unknown = eventually(SOON, || async {
@@ -80,8 +80,8 @@ async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     let now = Duration::ZERO;
 
     for (secret, signed_ago) in [("whsec_of_others", now), (WEBHOOK_SECRET, Duration::from_secs(310))] {
-        let (status, said) = send(&url, &event(&unknown), secret, signed_ago).await;
-        assert_eq!((status.as_u16(), &said["error"]), (400, &"invalid_signature".into()));
+        let (status, outcome) = send(&url, &event(&unknown), secret, signed_ago).await;
+        assert_eq!((status.as_u16(), &outcome["error"]), (400, &"invalid_signature".into()));
     }
     let unsigned = reqwest_client().post(&url).body(event(&unknown).to_string()).send().await.unwrap();
     assert_eq!(unsigned.status().as_u16(), 400);
@@ -91,7 +91,7 @@ async fn only_webhooks_with_a_recent_valid_signature_are_accepted() {
     assert_eq!(stripe.shop.status(&order).await, "pending", "no attempt has been made since");
 
     assert_eq!(send(&url, &event(&unknown), WEBHOOK_SECRET, now).await.0.as_u16(), 200);
-    stripe.shop.hear(&order, "PaymentProcessed", 1).await;
+    stripe.shop.wait_for_event(&order, "PaymentProcessed", 1).await;
     assert_eq!(stripe.net(&order).await, 600);
     shutdown.cancel();
     stripe.shop.close().await;
@@ -103,7 +103,7 @@ async fn a_refund_returned_by_the_bank_restores_the_captured_amount() {
     let url = address(&stripe.shop, &shutdown).await;
     let order = stripe.paid("6.00").await;
     stripe.shop.request_refund(&order).await;
-    stripe.shop.hear(&order, "PaymentRefunded", 1).await;
+    stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
 
     post(&stripe.peer, "/_config/return_refunds", &[]).await;
     let shown = stripe.shop.shown(&order).await;
@@ -118,11 +118,11 @@ async fn a_refund_returned_by_the_bank_restores_the_captured_amount() {
         .await;
         assert_eq!((shown.status, shown.refunded.is_zero()), (PaymentStatus::Captured, true));
     }
-    assert_eq!(stripe.shop.hear(&order, "RefundReturned", 1).await["amount"]["amount"], "6.00");
+    assert_eq!(stripe.shop.wait_for_event(&order, "RefundReturned", 1).await["amount"]["amount"], "6.00");
     let transferred =
         CreateRefund { reason: "by bank transfer".to_owned(), returned_elsewhere: true, ..CreateRefund::default() };
     let booked = stripe.shop.service.refund(&admin(), shown.id, transferred).await.unwrap();
-    assert_eq!(stripe.shop.hear(&order, "PaymentRefunded", 2).await["complete"], true);
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentRefunded", 2).await["complete"], true);
     let about = json!({"payment_id": shown.id, "refund_id": booked.id});
     let event = json!({"type": "refund.failed", "data": {"object": {"status": "failed", "metadata": about}}});
     assert_eq!(send(&url, &event, WEBHOOK_SECRET, Duration::ZERO).await.0.as_u16(), 200);
@@ -135,8 +135,8 @@ async fn a_refund_returned_by_the_bank_restores_the_captured_amount() {
 async fn webhooks_are_rejected_without_a_configured_secret() {
     let (shop, shutdown) = (Shop::open().await, CancellationToken::new());
     let url = address(&shop, &shutdown).await;
-    let (status, said) = send(&url, &json!({}), "", Duration::ZERO).await;
-    assert_eq!((status.as_u16(), &said["error"]), (404, &"webhooks_not_configured".into()));
+    let (status, outcome) = send(&url, &json!({}), "", Duration::ZERO).await;
+    assert_eq!((status.as_u16(), &outcome["error"]), (404, &"webhooks_not_configured".into()));
     // Sends the webhook as the gateway forwards it.
     let http = Http::new(url.strip_suffix("/webhooks/stripe").unwrap()).unwrap();
     let refused = http.hear_stripe(&admin(), "t=1,v1=00", "{}".into()).await.unwrap_err();

@@ -42,7 +42,7 @@ impl Host {
         self.requests.lock().unwrap().iter().filter(|request| *request == name).count()
     }
 
-    async fn is_asked_for(&self, name: &str) {
+    async fn wait_for_request(&self, name: &str) {
         eventually(SOON, || async { if self.count(name) > 0 { Ok(()) } else { Err("not requested".to_owned()) } })
             .await;
     }
@@ -109,7 +109,7 @@ async fn failures_are_reported_with_their_line_and_cause() {
     let names = ["missing", "page", "broken", "huge", "loop", "down"];
     let rows = names.map(|name| format!("{name},Mug,Title,Default Title,{name},5,@{name}.jpg,\n"));
     let skip_delays = async {
-        host.is_asked_for("down.jpg").await;
+        host.wait_for_request("down.jpg").await;
         let sql = "UPDATE catalog.import_downloads SET due_at = now() WHERE due_at < now() + interval '30 seconds'";
         eventually(SOON * 3, || async {
             importer.shop.owner.execute(sql, &[]).await.unwrap();
@@ -154,7 +154,7 @@ async fn an_edit_during_the_download_is_kept_and_another_worker_resumes() {
     let worker = tokio::spawn(products::imports::work(importer.imports.clone(), first.clone()));
     let file = host.file("a,A,Title,Default Title,A,5,@slow.jpg,\nb,B,Title,Default Title,B,5,@slow.jpg,\n");
     let edit = async {
-        host.is_asked_for("slow.jpg").await;
+        host.wait_for_request("slow.jpg").await;
         first.cancel();
         worker.await.unwrap();
         let change = UpdateProduct { image_url: Some(Some("/images/own.svg".into())), ..Default::default() };
@@ -174,7 +174,7 @@ async fn downloads_can_be_cancelled_and_do_not_block_other_imports() {
     let id = importer.upload(&host.file("a,A,Title,Default Title,A,5,@slow.jpg,\n")).await;
     importer.preview(id, downloading()).await;
     importer.imports.start_import(&importer.shop.admin, id).await.unwrap();
-    host.is_asked_for("slow.jpg").await;
+    host.wait_for_request("slow.jpg").await;
     importer.import(&super::list(1)).await.has([1, 0, 0, 0]);
     let cancelled = importer.imports.cancel_import(&importer.shop.admin, id).await.unwrap();
     assert_eq!((cancelled.status, cancelled.summary.unwrap().created), (ImportStatus::Cancelled, 1));
