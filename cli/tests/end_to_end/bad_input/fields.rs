@@ -186,17 +186,14 @@ async fn no_field_takes_harm_from_what_it_is_sent() {
     }
     let (mut wrong, mut fired) = (Vec::new(), 0);
     // Everything is made beforehand, so that rest is waited for once.
-    let mut state = State::at_rest(&world).await;
+    let before = State::at_rest(&world).await;
     for target in &targets {
         for shot in target.shots(Must::Refuse) {
             fired += 1;
             wrong.extend(target.fire(&shot).await);
         }
-        let changed = state.changes(&world).await;
-        if !changed.is_empty() {
-            wrong.push(format!("{}: refused requests changed {changed:?}", target.root.name()));
-        }
     }
+    wrong.extend(before.unexpected_changes(&world, "refused requests").await);
     for target in &targets {
         for shot in target.shots(Must::Survive) {
             fired += 1;

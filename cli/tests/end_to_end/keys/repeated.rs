@@ -110,7 +110,7 @@ impl Trial<'_> {
     }
 
     /// Again, and with another body.
-    async fn again(&mut self, done: &Done<'_>, state: &mut State) {
+    async fn again(&mut self, done: &Done<'_>) {
         let Done { rule, answered: Answered { request, answer }, .. } = done;
         if let Some(again) = self.repeat(request).await {
             self.note(request, difference(answer, &again));
@@ -124,8 +124,6 @@ impl Trial<'_> {
                 (!is_refused && !is_hidden).then(|| format!("for something else: {} {}", refusal.status, refusal.text));
             self.note(&other, complaint);
         }
-        let changed = state.changes(self.world).await;
-        self.note(request, (!changed.is_empty()).then(|| format!("once more it changed {changed:?}")));
     }
 
     /// The same key of somebody else is another key.
@@ -184,10 +182,11 @@ async fn a_key_has_one_effect_and_one_answer_whatever_becomes_of_the_shop() {
         }
     }
     // Everything is done beforehand, so that rest is waited for once.
-    let mut state = State::at_rest(&world).await;
+    let before = State::at_rest(&world).await;
     for done in &done {
-        trial.again(done, &mut state).await;
+        trial.again(done).await;
     }
+    trial.wrong.extend(before.unexpected_changes(&world, "repeated requests").await);
     for Done { operation, rule, key, answered } in done {
         if !OF_NOBODY.contains(&rule.path) {
             trial.by_another(operation, rule, &key).await;

@@ -1,5 +1,5 @@
-//! REST authorisation: calls every operation anonymously, as another user, as the owner, as an admin, and with
-//! every permission. Also checks that the OpenAPI documents state the access that is enforced.
+//! REST authorisation: calls every operation as the callers that its rule distinguishes. Also checks that the OpenAPI
+//! documents state the same access.
 
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
@@ -120,7 +120,8 @@ impl<'a> Trial<'a> {
             self.wrong.push(format!("{service} {method} {path}: 403 is not documented"));
         }
         let documented: Permissions = serde_json::from_value(operation["x-permissions"].clone()).unwrap_or_default();
-        if is_for_staff && documented != access.permissions {
+        // A handler that checks ownership as well need not document its permission, but may not name another.
+        if (is_for_staff || !documented.is_empty()) && documented != access.permissions {
             self.wrong
                 .push(format!("{service} {method} {path} documents {documented:?}, not {:?}", access.permissions));
         }
@@ -129,8 +130,8 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// Those who are refused change nothing, and hear nothing about the body they sent.
-    async fn refusals(&mut self, state: &mut State) {
+    /// Calls as everybody who must be refused. A 401 or 403 must come before the body is parsed.
+    async fn refusals(&mut self) {
         for (case, token) in std::mem::take(&mut self.refused) {
             let request = with_token(self.call.whole_request(self.world), token.as_deref());
             let complaint = self.complaint(case, &self.call, request).await;
@@ -142,10 +143,6 @@ impl<'a> Trial<'a> {
                 let complaint = self.complaint(case, &self.call, nonsense).await;
                 self.note(case.who, complaint);
             }
-        }
-        let changed = state.changes(self.world).await;
-        if !changed.is_empty() {
-            self.wrong.push(format!("{} {}: refused calls changed {changed:?}", self.rule.method, self.rule.path));
         }
     }
 
@@ -191,11 +188,12 @@ async fn every_operation_is_for_whom_it_is_said_to_be_and_for_nobody_else() {
         trials.push(Trial::new(&world, operation, rule).await);
     }
     // Everything is made beforehand, so that rest is waited for once.
-    let mut state = State::at_rest(&world).await;
+    let before = State::at_rest(&world).await;
     for trial in &mut trials {
         trial.documented_access().await;
-        trial.refusals(&mut state).await;
+        trial.refusals().await;
     }
+    wrong.extend(before.unexpected_changes(&world, "refused calls").await);
     for mut trial in trials {
         trial.successes().await;
         wrong.append(&mut trial.wrong);

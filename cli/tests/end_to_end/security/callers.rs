@@ -25,25 +25,51 @@ pub struct Case {
     pub may_be_forbidden: bool,
 }
 
-/// Returns the four basic callers, a staff member for each permission, an API key with only the permission of the
-/// operation, and an API key with all others.
+impl Case {
+    /// A caller that must get exactly this outcome.
+    pub fn new(who: Who, outcome: Outcome) -> Case {
+        Case { who, outcome, may_be_forbidden: false }
+    }
+
+    /// A staff member with one permission, and those that the sample request needs as well.
+    pub fn staff(access: &Access, permission: Permission) -> Case {
+        let granted = granting(access, permission);
+        Case::new(Who::Staff(granted), if access.opens_to(granted) { access.admin } else { access.other })
+    }
+}
+
+fn granting(access: &Access, permission: Permission) -> Permissions {
+    access.besides.iter().chain([permission]).collect()
+}
+
+/// Returns the fewest callers that prove a rule.
+///
+/// Permissions only ever add rights, so two staff members bound a rule: one with only the permission that it names, and
+/// one with every permission that does not imply it. The service crate tests which permission implies which.
 pub fn cases(access: &Access) -> Vec<Case> {
-    let case = |who, outcome| Case { who, outcome, may_be_forbidden: false };
-    let mut cases = vec![
-        case(Who::Anonymous, access.anonymous),
-        case(Who::Other, access.other),
-        case(Who::Owner, access.owner),
-        case(Who::Admin, access.admin),
-    ];
-    let granting = |permission| access.besides.iter().chain([permission]).collect::<Permissions>();
-    for granted in Permission::ALL.map(granting) {
-        cases.push(case(Who::Staff(granted), if access.opens_to(granted) { access.admin } else { access.other }));
+    let is_for_staff = access.other == Outcome::Forbidden;
+    let is_for_any_customer = access.other == Outcome::Done;
+    let unrelated: Permissions =
+        Permission::ALL.into_iter().filter(|permission| !access.opens_to(granting(access, *permission))).collect();
+
+    let mut cases = vec![Case::new(Who::Anonymous, access.anonymous)];
+    if !is_for_any_customer {
+        cases.push(Case::new(Who::Owner, access.owner));
+        cases.push(Case::new(Who::Staff(unrelated), access.other));
     }
-    if let Some(granted) = access.permissions.iter().next().map(granting) {
-        cases.push(case(Who::Key(granted), if access.needs_account { Outcome::Forbidden } else { access.admin }));
+    // Ownership checks are written per operation, and may treat strangers and API keys differently.
+    if !is_for_staff {
+        cases.push(Case::new(Who::Other, access.other));
+        cases.push(Case { may_be_forbidden: true, ..Case::new(Who::Key(unrelated), access.other) });
     }
-    let others = Permission::ALL.into_iter().filter(|permission| !access.opens_to(granting(*permission))).collect();
-    cases.push(Case { may_be_forbidden: true, ..case(Who::Key(others), access.other) });
+    if !is_for_staff || access.permissions.is_empty() {
+        cases.push(Case::new(Who::Admin, access.admin));
+    }
+    cases.extend(access.permissions.iter().map(|permission| Case::staff(access, permission)));
+    if let Some(permission) = access.permissions.iter().next() {
+        let outcome = if access.needs_account { Outcome::Forbidden } else { access.admin };
+        cases.push(Case::new(Who::Key(granting(access, permission)), outcome));
+    }
     cases
 }
 

@@ -1,5 +1,4 @@
-//! GraphQL authorisation: requests every field, with all its subfields, as every kind of caller and with every
-//! permission.
+//! GraphQL authorisation: requests every field, with all its subfields, as the callers that its rule distinguishes.
 
 use std::collections::BTreeSet;
 
@@ -17,6 +16,11 @@ use crate::surface::state::State;
 use crate::surface::things::Things;
 use crate::surface::{Person, World};
 
+/// Queries that between them reach every field of [`GUARDED`] and [`CROSSINGS`]. Those fields check permissions in their
+/// own resolvers, so these queries are tried with each permission.
+const WITH_EACH_PERMISSION: [&str; 6] =
+    ["Query.shop", "Query.product", "Query.cart", "Query.order", "Query.user", "Query.saga"];
+
 /// An owner's resources, and the callers who may do nothing with them.
 struct Guarded<'a> {
     things: Things<'a>,
@@ -32,12 +36,28 @@ struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    /// Makes all that is asked for.
+    /// Returns the callers for this field. Reads are also tried as an admin, who can resolve every subfield.
+    fn cases(&self) -> Vec<Case> {
+        let access = &self.rule.access;
+        let mut more = Vec::new();
+        if self.root.kind != "mutation" {
+            more.push(Case::new(Who::Admin, access.admin));
+        }
+        if WITH_EACH_PERMISSION.contains(&self.rule.name) {
+            more.extend(Permission::ALL.map(|permission| Case::staff(access, permission)));
+        }
+        let mut all = cases(access);
+        more.retain(|case| all.iter().all(|known| known.who != case.who));
+        all.append(&mut more);
+        all
+    }
+
+    /// Creates the resources that the arguments name, and the tokens of the callers who must be refused.
     async fn prepare(&self, owner: &'a Person) -> Guarded<'a> {
         let mut things = Things::of(self.world, OPERATED, owner);
         things.fill_json(&self.rule.arguments).await;
         let mut refused = Vec::new();
-        for case in cases(&self.rule.access).into_iter().filter(|case| case.outcome != Outcome::Done) {
+        for case in self.cases().into_iter().filter(|case| case.outcome != Outcome::Done) {
             refused.push((case, case.who.token(self.world, owner).await));
         }
         Guarded { things, refused }
@@ -57,24 +77,19 @@ impl<'a> Trial<'a> {
         yielded(&self.world.send(request).await?)
     }
 
-    /// Those who are refused are shown nothing, and change nothing.
-    async fn refusals(&mut self, guarded: Guarded<'a>, state: &mut State) {
+    /// Calls as everybody who must be refused. They must see none of the owner's data.
+    async fn refusals(&mut self, guarded: Guarded<'a>) {
         let Guarded { mut things, refused } = guarded;
         for (case, token) in refused {
             let yielded = self.ask(&mut things, token.as_deref()).await;
             let complaint = yielded.and_then(|yielded| self.judge(case, &yielded, &things.markers()));
             self.note(case.who, complaint);
         }
-        let changed = state.changes(self.world).await;
-        if !changed.is_empty() {
-            self.wrong.push(format!("{}: refused calls changed {changed:?}", self.rule.name));
-        }
     }
 
     /// Calls as everybody who may. Each mutation is about the resources of a new owner.
     async fn successes(&mut self) {
-        let permitted: Vec<Case> =
-            cases(&self.rule.access).into_iter().filter(|case| case.outcome == Outcome::Done).collect();
+        let permitted: Vec<Case> = self.cases().into_iter().filter(|case| case.outcome == Outcome::Done).collect();
         let per_owner = if self.root.kind == "mutation" { 1 } else { usize::MAX };
         for group in permitted.chunks(per_owner) {
             let owner = self.world.person(Role::User).await;
@@ -226,10 +241,11 @@ async fn every_field_shows_and_changes_only_what_the_caller_may() {
     for (trial, owner) in trials.iter().zip(&owners) {
         guarded.push(trial.prepare(owner).await);
     }
-    let mut state = State::at_rest(&world).await;
+    let before = State::at_rest(&world).await;
     for (trial, guarded) in trials.iter_mut().zip(guarded) {
-        trial.refusals(guarded, &mut state).await;
+        trial.refusals(guarded).await;
     }
+    wrong.extend(before.unexpected_changes(&world, "refused calls").await);
     for mut trial in trials {
         trial.declared_permission();
         trial.successes().await;

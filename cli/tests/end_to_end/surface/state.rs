@@ -69,10 +69,12 @@ impl State {
         State(tables)
     }
 
-    /// Returns the tables that changed since the last read, and updates this state.
-    pub async fn changes(&mut self, world: &World) -> Vec<String> {
-        let before = std::mem::replace(self, State::now(world).await);
-        self.changed(&before).into_iter().map(str::to_owned).collect()
+    /// Reads the state again, and returns a failure message if `requests` changed it. Reading is slow, so call this once
+    /// after a whole series of requests.
+    pub async fn unexpected_changes(&self, world: &World, requests: &str) -> Option<String> {
+        let now = State::now(world).await;
+        let changed = now.changed(self);
+        (!changed.is_empty()).then(|| format!("{requests} changed {changed:?}"))
     }
 
     /// The tables that differ.
