@@ -17,6 +17,8 @@ use crate::surface::{Answer, Log, World};
 const CLOSED: &str = "closed: 4400";
 /// What a message may have, less what stands around its variables.
 const MOST_BYTES: usize = 60_000;
+/// Variables that are not an object are rejected before any field is resolved, so one field of each kind gets them.
+const WITH_MALFORMED_VARIABLES: [&str; 3] = ["Query.product", "Mutation.addToCart", "Subscription.orderStatus"];
 
 /// A place in the arguments.
 struct Place {
@@ -72,6 +74,9 @@ impl<'a> Target<'a> {
             let what = |what: &str| format!("{what} at {}", place.pointer);
             shots.push(Shot { what: what("null"), variables: put(&self.arguments, &place.pointer, "null"), must });
             shots.push(Shot { what: what("nothing"), variables: without(&self.arguments, &place.pointer), must });
+        }
+        if !WITH_MALFORMED_VARIABLES.contains(&self.rule.name) {
+            return shots;
         }
         for (what, variables) in [("a list", "[]"), ("a text", "\"x\""), ("nesting", &"[".repeat(100_000))] {
             shots.push(Shot {

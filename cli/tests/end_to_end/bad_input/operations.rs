@@ -1,11 +1,14 @@
 //! Invalid REST input: sends bad values for every parameter and body field, derived from the OpenAPI documents.
 
+use std::collections::BTreeSet;
+
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use service::Role;
 
 use super::values::{Bad, Kind, MARKERS, Must, amounts, put, values, without};
 use crate::surface::access::Outcome;
+use crate::surface::fields::OPERATED;
 use crate::surface::openapi::{self, Described, resolve};
 use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
@@ -39,6 +42,9 @@ struct Target<'a> {
     uri: String,
     body: Option<Value>,
     token: String,
+    /// Whether to send every malformed body and idempotency key. All operations of a service parse them with the same
+    /// code, so the others get one for each status.
+    is_exhaustive: bool,
 }
 
 impl<'a> Target<'a> {
@@ -52,7 +58,7 @@ impl<'a> Target<'a> {
         };
         let is_owners = rule.access.owner == Outcome::Done;
         let token = if is_owners { owner.token.clone() } else { world.person(Role::Admin).await.token };
-        Target { world, operation, rule, uri, body, token }
+        Target { world, operation, rule, uri, body, token, is_exhaustive: false }
     }
 
     fn request(&self, method: Method, uri: &str) -> RequestBuilder {
@@ -114,15 +120,19 @@ impl<'a> Target<'a> {
         unknown["no_such_field"] = json!({"role": "admin"});
         let mut shots = vec![
             shot("half of the JSON", self.with_body(text[..text.len() / 2].to_owned()), 400),
-            shot("two bodies", self.with_body(format!("{text}{text}")), 400),
-            shot("nesting without end", self.with_body("[".repeat(100_000)), 400),
-            shot("nested objects without end", self.with_body("{\"a\":".repeat(100_000)), 400),
-            shot("bytes that are no text", self.with_body(vec![0xff, 0xfe, 0x00]), 400),
-            shot("a form", as_type("application/x-www-form-urlencoded"), 415),
             shot("plain text", as_type("text/plain"), 415),
-            shot("XML", as_type("application/xml"), 415),
             shot("a huge body", self.with_body(format!("{{\"a\": \"{}\"}}", "x".repeat(HUGE_BYTES))), 413),
         ];
+        if self.is_exhaustive {
+            shots.extend([
+                shot("two bodies", self.with_body(format!("{text}{text}")), 400),
+                shot("deeply nested lists", self.with_body("[".repeat(100_000)), 400),
+                shot("deeply nested objects", self.with_body("{\"a\":".repeat(100_000)), 400),
+                shot("invalid UTF-8", self.with_body(vec![0xff, 0xfe, 0x00]), 400),
+                shot("a form", as_type("application/x-www-form-urlencoded"), 415),
+                shot("XML", as_type("application/xml"), 415),
+            ]);
+        }
         for (what, raw) in [("a list", "[]"), ("a text", "\"x\""), ("a number", "7"), ("null", "null")] {
             shots.push(Shot { what: what.to_owned(), request: self.with_body(raw), status: None, must: Must::Survive });
         }
@@ -234,12 +244,14 @@ impl<'a> Target<'a> {
         let mut shoot = |what: &str, request: RequestBuilder, status: u16| {
             shots.push(Shot { what: what.to_owned(), request, status: Some(status), must: Must::Refuse });
         };
-        let long = "k".repeat(256);
-        for key in ["", " ", long.as_str(), "a\tb"] {
-            shoot("a bad key", good().header("idempotency-key", key), 400);
+        shoot("too long a key", good().header("idempotency-key", "k".repeat(256)), 400);
+        if self.is_exhaustive {
+            for key in ["", " ", "a\tb"] {
+                shoot("a bad key", good().header("idempotency-key", key), 400);
+            }
+            shoot("a non-ASCII key", good().header("idempotency-key", b"caf\xe9".as_slice()), 400);
+            shoot("two keys", good().header("idempotency-key", "one").header("idempotency-key", "two"), 400);
         }
-        shoot("a key of other characters", good().header("idempotency-key", b"caf\xe9".as_slice()), 400);
-        shoot("two keys", good().header("idempotency-key", "one").header("idempotency-key", "two"), 400);
         shots
     }
 }
@@ -320,12 +332,16 @@ async fn no_operation_takes_harm_from_what_it_is_sent() {
     let (log, file) = Log::new();
     let world = World::with(&[("RUST_LOG", "debug")], Some(file)).await;
     let (operations, rules) = (openapi::operations(&world).await, rules());
-    let mut targets = Vec::new();
+    let (mut targets, mut covered_services) = (Vec::new(), BTreeSet::new());
     for operation in &operations {
         // An operation without a rule fails another test.
-        if let Some(rule) = rules.iter().find(|rule| rule.describes(operation)) {
-            targets.push(Target::new(&world, operation, rule).await);
+        let Some(rule) = rules.iter().find(|rule| rule.describes(operation)) else { continue };
+        // All services share the code of these operations.
+        if rule.service == "*" && operation.service != OPERATED {
+            continue;
         }
+        let is_exhaustive = rule.body.is_some() && covered_services.insert(operation.service);
+        targets.push(Target { is_exhaustive, ..Target::new(&world, operation, rule).await });
     }
     let (mut wrong, mut fired) = (Vec::new(), 0);
     // Everything is made beforehand, so that rest is waited for once.
@@ -352,7 +368,8 @@ async fn no_operation_takes_harm_from_what_it_is_sent() {
 /// Methods that a path does not take are 405, and say which it takes.
 async fn wrong_methods(world: &World, operations: &[Described]) -> Vec<String> {
     let mut wrong = Vec::new();
-    for operation in operations {
+    let mut seen = BTreeSet::new();
+    for operation in operations.iter().filter(|operation| seen.insert((operation.service, operation.path.clone()))) {
         let path = operation.path.replace(['{', '}'], "");
         let is_taken = |method: &Method| {
             let of_service = operations.iter().filter(|one| one.service == operation.service);

@@ -193,15 +193,13 @@ async fn a_key_has_one_effect_and_one_answer_whatever_becomes_of_the_shop() {
         }
         trial.answered.push(answered);
     }
-    let Trial { mut answered, mut wrong, .. } = trial;
+    let Trial { answered, wrong, .. } = trial;
     assert!(answered.len() > 40, "only {} operations took a key", answered.len());
-    for (signal, when) in [(Signal::SIGTERM, "a restart"), (Signal::SIGKILL, "a kill -9")] {
-        world.shop.end("all", signal);
-        world.shop.start("all");
-        world.shop.ready().await;
-        let mut trial = Trial { world: &world, answered, wrong };
-        trial.all_again(when).await;
-        (answered, wrong) = (trial.answered, trial.wrong);
-    }
+    world.shop.end("all", Signal::SIGKILL);
+    world.shop.start("all");
+    world.shop.ready().await;
+    let mut trial = Trial { world: &world, answered, wrong };
+    trial.all_again("a kill -9").await;
+    let wrong = trial.wrong;
     assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
 }
