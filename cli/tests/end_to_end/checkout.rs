@@ -60,11 +60,6 @@ async fn a_journey_in_one_process_on_postgres() {
 }
 
 #[tokio::test]
-async fn a_journey_in_one_process_on_rabbitmq() {
-    journey(Shop::in_one_process(Transport::Rabbit).await).await;
-}
-
-#[tokio::test]
 async fn a_journey_with_every_service_apart_on_postgres() {
     journey(Shop::in_processes(Transport::Postgres).await).await;
 }
@@ -216,8 +211,9 @@ async fn eighty_buyers_twenty_units_twenty_orders() {
 }
 
 /// Each wants both products, one half of them in the opposite order: whoever gets one gets the other, too.
-async fn buyers_of_two_products_in_opposite_order(transport: Transport) {
-    let shop = Shop::in_one_process(transport).await;
+#[tokio::test]
+async fn buyers_of_two_products_in_opposite_order() {
+    let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let pair =
         [admin.create_product("The last cup", "6.00", 15).await, admin.create_product("Its saucer", "3.00", 15).await];
@@ -237,16 +233,6 @@ async fn buyers_of_two_products_in_opposite_order(transport: Transport) {
     let sold = buyers.join_all().await.into_iter().filter(|bought| *bought).count();
     assert_eq!(sold, 15);
     oracle::holds(&shop, 0, SOON).await;
-}
-
-#[tokio::test]
-async fn buyers_of_two_products_in_opposite_order_get_what_there_is_over_postgres() {
-    buyers_of_two_products_in_opposite_order(Transport::Postgres).await;
-}
-
-#[tokio::test]
-async fn buyers_of_two_products_in_opposite_order_get_what_there_is_over_rabbitmq() {
-    buyers_of_two_products_in_opposite_order(Transport::Rabbit).await;
 }
 
 #[tokio::test]

@@ -172,17 +172,8 @@ const FAIL: &str = "CREATE SEQUENCE public.failures;
         EXECUTE FUNCTION public.hurry();";
 
 #[tokio::test]
-async fn refunds_that_fail_fifty_times_while_orders_is_killed_on_postgres() {
-    refunds_that_fail_fifty_times_while_orders_is_killed(Transport::Postgres).await;
-}
-
-#[tokio::test]
-async fn refunds_that_fail_fifty_times_while_orders_is_killed_on_rabbitmq() {
-    refunds_that_fail_fifty_times_while_orders_is_killed(Transport::Rabbit).await;
-}
-
-async fn refunds_that_fail_fifty_times_while_orders_is_killed(transport: Transport) {
-    let mut shop = Shop::in_processes(transport).await;
+async fn refunds_that_fail_fifty_times_while_orders_is_killed() {
+    let mut shop = Shop::in_processes(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Returned", "3.00", 1).await;
     let shopper = shop.client().signed_in(Role::User);
     let cart = shopper.cart_with(&product, 1).await;

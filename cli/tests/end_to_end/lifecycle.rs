@@ -326,13 +326,14 @@ async fn a_demo_beyond_loopback_shows_its_admin_only_on_request() {
 fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
     let shop = TestShop::new();
     let mut foreground = shop
-        .command(&["up", "--port", &shop.port.to_string()])
+        .command(&["up", "--no-seed", "--port", &shop.port.to_string()])
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()
         .expect("start");
     while shop.status()["ready"] != true {
         assert!(foreground.try_wait().expect("look").is_none(), "the shop ended by itself");
+        std::thread::sleep(Duration::from_millis(100));
     }
     drop(foreground.stderr.take()); // as when the terminal is closed
     let database = shop.database_pid();

@@ -78,9 +78,7 @@ async fn has_columns(database: &Client, table: &str, columns: &str) {
     }
 }
 
-#[tokio::test]
-async fn every_table_has_the_columns_that_are_promised() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn every_table_has_the_columns_that_are_promised(shop: &Shop) {
     let (prost, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     for (table, columns) in COLUMNS {
         has_columns(&prost, table, columns).await;
@@ -95,9 +93,7 @@ async fn every_table_has_the_columns_that_are_promised() {
     }
 }
 
-#[tokio::test]
-async fn an_event_has_one_record_per_service_and_events_lie_by_day() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn an_event_has_one_record_per_service_and_events_lie_by_day(shop: &Shop) {
     let prost = shop.database.owner().await;
     for schema in ["users", "catalog", "cart", "orders", "payments"] {
         let sql = "SELECT count(*) AS found FROM pg_constraint WHERE conrelid = $1::text::regclass AND contype = 'u'
@@ -110,9 +106,7 @@ async fn an_event_has_one_record_per_service_and_events_lie_by_day() {
     }
 }
 
-#[tokio::test]
-async fn foreign_keys_stay_in_their_schema_and_are_indexed() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn foreign_keys_stay_in_their_schema_and_are_indexed(shop: &Shop) {
     let sql = "SELECT conrelid::regclass::text || ' ' || pg_get_constraintdef(k.oid) AS key,
                       child.relnamespace = parent.relnamespace AS is_inside,
                       EXISTS (SELECT 1 FROM pg_index i
@@ -129,9 +123,7 @@ async fn foreign_keys_stay_in_their_schema_and_are_indexed() {
     }
 }
 
-#[tokio::test]
-async fn a_currency_stands_beside_every_price_and_no_price_is_a_float() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn a_currency_stands_beside_every_price_and_no_price_is_a_float(shop: &Shop) {
     // The test provider's refunds have the currency of their charge; they are not the shop's books.
     let sql =
         "SELECT c.table_schema || '.' || c.table_name AS place, c.column_name::text AS name, c.data_type::text AS kind,
@@ -151,4 +143,14 @@ async fn a_currency_stands_beside_every_price_and_no_price_is_a_float() {
         assert_eq!((price.get("kind"), price.get("scale")), ("numeric", Some(4)), "{name}");
         assert!(price.get::<_, bool>("has_currency"), "{name} has no currency");
     }
+}
+
+/// The checks share one shop, because migrating takes longer than all of them.
+#[tokio::test]
+async fn migrated_tables_match_their_specification() {
+    let shop = Shop::migrated(Transport::Postgres).await;
+    every_table_has_the_columns_that_are_promised(&shop).await;
+    an_event_has_one_record_per_service_and_events_lie_by_day(&shop).await;
+    foreign_keys_stay_in_their_schema_and_are_indexed(&shop).await;
+    a_currency_stands_beside_every_price_and_no_price_is_a_float(&shop).await;
 }

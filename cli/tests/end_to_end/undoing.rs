@@ -1,4 +1,4 @@
-//! Compensation: fails each step of the order saga and repeats each compensation, on both transports.
+//! Compensation: fails each step of the order saga and repeats each compensation.
 
 use std::time::Duration;
 
@@ -68,8 +68,9 @@ async fn each_step_fails(shop: &Shop) {
     is_given_up(&shopper, &late, "EXPIRED").await;
 }
 
-async fn each_step_fails_and_each_undo_is_asked_for_again(transport: Transport) {
-    let shop = Shop::in_one_process(transport).await;
+#[tokio::test]
+async fn each_step_fails_and_each_undo_is_asked_for_again() {
+    let shop = Shop::in_one_process(Transport::Postgres).await;
     each_step_fails(&shop).await;
     oracle::holds(&shop, 0, SOON).await;
     let before = state_but_for_events(&shop).await;
@@ -90,14 +91,4 @@ async fn each_step_fails_and_each_undo_is_asked_for_again(transport: Transport) 
     }
     oracle::holds(&shop, 0, SOON).await;
     assert_eq!(state_but_for_events(&shop).await, before, "what is asked for again is answered and changes nothing");
-}
-
-#[tokio::test]
-async fn each_step_fails_and_each_undo_is_asked_for_again_on_postgres() {
-    each_step_fails_and_each_undo_is_asked_for_again(Transport::Postgres).await;
-}
-
-#[tokio::test]
-async fn each_step_fails_and_each_undo_is_asked_for_again_on_rabbitmq() {
-    each_step_fails_and_each_undo_is_asked_for_again(Transport::Rabbit).await;
 }

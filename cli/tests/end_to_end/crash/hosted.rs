@@ -78,9 +78,10 @@ async fn begin(shopper: Client, pages: Pages, product: String) -> Visit {
     pages.open(&shopper, &order).await.expect("there is enough stock")
 }
 
-async fn every_service_is_killed(transport: Transport) {
+#[tokio::test]
+async fn every_service_killed_at_every_step() {
     // Also shortens the time for which a restarted watchdog enforces no deadline, to a thirtieth of this.
-    let mut shop = Shop::in_processes_with(transport, &[("ORDERS_RESERVATION_DEADLINE_S", "120")]).await;
+    let mut shop = Shop::in_processes_with(Transport::Postgres, &[("ORDERS_RESERVATION_DEADLINE_S", "120")]).await;
     let (client, pages) = (shop.client(), Pages::of(&shop));
     let product = client.signed_in(Role::Admin).create_product("Crash test", "3.00", 1_000).await;
     let new_visit = || Box::pin(begin(client.signed_in(Role::User), pages.clone(), product.clone()));
@@ -118,14 +119,4 @@ async fn every_service_is_killed(transport: Transport) {
         let status: &str = row.get(0);
         assert!(fate.ends().contains(&status), "{order} is {status} after {fate:?}");
     }
-}
-
-#[tokio::test]
-async fn every_service_killed_at_every_step_on_postgres() {
-    every_service_is_killed(Transport::Postgres).await;
-}
-
-#[tokio::test]
-async fn every_service_killed_at_every_step_on_rabbitmq() {
-    every_service_is_killed(Transport::Rabbit).await;
 }

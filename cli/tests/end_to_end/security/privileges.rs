@@ -64,9 +64,7 @@ async fn reach(database: &Client, role: &str, own: &str) -> Vec<String> {
     reached
 }
 
-#[tokio::test]
-async fn each_role_reaches_its_own_schema_and_nothing_else() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn each_role_reaches_its_own_schema_and_nothing_else(shop: &Shop) {
     let databases = [
         ("prost", connect(shop.setting("DATABASE_URL")).await),
         ("analytics", connect(shop.setting("ANALYTICS_DATABASE_URL")).await),
@@ -85,9 +83,7 @@ async fn each_role_reaches_its_own_schema_and_nothing_else() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[tokio::test]
-async fn no_role_is_more_than_a_role() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn no_role_is_more_than_a_role(shop: &Shop) {
     let owner = connect(shop.setting("DATABASE_URL")).await;
     let roles = OWN.map(|(role, _)| format!("'{role}'")).join(", ");
     let powers = format!(
@@ -126,9 +122,7 @@ async fn no_role_is_more_than_a_role() {
 }
 
 /// Every function of messaging that names a queue, tried by every role on somebody else's.
-#[tokio::test]
-async fn nobody_reaches_into_the_queue_of_another() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn nobody_reaches_into_the_queue_of_another(shop: &Shop) {
     let owner = connect(shop.setting("DATABASE_URL")).await;
     let of_queues = "SELECT p.oid::regprocedure::text FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace
                      WHERE n.nspname = 'messaging' AND 'queue_name' = ANY (p.proargnames) AND p.proname <> 'own_queue' ORDER BY 1";
@@ -163,4 +157,13 @@ fn call_of(function: &str, queue: &str) -> String {
         false => format!("NULL::{type_}"),
     });
     format!("SELECT messaging.{name}({})", values.collect::<Vec<_>>().join(", "))
+}
+
+/// The checks share one shop, because migrating takes longer than all of them.
+#[tokio::test]
+async fn service_roles_have_least_privilege() {
+    let shop = Shop::migrated(Transport::Postgres).await;
+    each_role_reaches_its_own_schema_and_nothing_else(&shop).await;
+    no_role_is_more_than_a_role(&shop).await;
+    nobody_reaches_into_the_queue_of_another(&shop).await;
 }
