@@ -434,7 +434,7 @@ run_chaos() {
     trap clean_up_chaos EXIT
     (cd "$root" && cargo test --no-run --locked -p cli --test end_to_end) >&2
     if [ "$what" = soak ]; then
-        chaos_test soak::what_passes_through_leaves_nothing_behind
+        chaos_test soak::outbox_and_queue_stay_small_and_fast
         return
     fi
     [ "$what" != storm ] || mount_disk
@@ -442,7 +442,7 @@ run_chaos() {
         case $what in
         storm) chaos_test "a_storm_over_$transport" || ended=1 ;;
         duplicates)
-            chaos_test "duplicates::of_many_orders_and_some_duplicates_each_is_one_over_$transport" || ended=1
+            chaos_test "duplicates::redelivered_events_take_effect_once_over_$transport" || ended=1
             ;;
         esac
     done

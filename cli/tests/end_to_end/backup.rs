@@ -21,13 +21,13 @@ const METHODS: [&str; 3] = ["pm_card_visa", "pm_card_chargeDeclined", "pm_test_s
 const ORDERS: &str = "SELECT count(*) FROM orders.orders";
 
 /// A temporary folder for backups and a data folder. Dropping it stops the shop in it.
-struct Place(PathBuf);
+struct TempFolder(PathBuf);
 
-impl Place {
-    fn new() -> Place {
+impl TempFolder {
+    fn new() -> TempFolder {
         let path = std::env::temp_dir().join(format!("prost-backup-{}", &Uuid::new_v4().simple().to_string()[..12]));
         std::fs::create_dir(&path).expect("create a folder");
-        Place(path)
+        TempFolder(path)
     }
 
     fn file(&self, name: &str) -> String {
@@ -45,7 +45,7 @@ impl Place {
     }
 }
 
-impl Drop for Place {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         self.prost(&["reset", "--yes"]);
         drop(std::fs::remove_dir_all(&self.0));
@@ -87,34 +87,34 @@ async fn back_up_under_load(shop: &Shop, product: &str, file: &str) {
 
 #[tokio::test]
 async fn a_backup_under_load_opens_in_an_empty_data_folder() {
-    let (shop, place) = (Shop::in_one_process(Transport::Postgres).await, Place::new());
+    let (shop, folder) = (Shop::in_one_process(Transport::Postgres).await, TempFolder::new());
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let product = admin.create_product("Darjeeling", "8.00", 9000).await;
     admin.turn_invoices_on().await;
     let before = buy(&shopper, &product).await;
-    let file = place.file("shop.zip");
+    let file = folder.file("shop.zip");
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let after = buy(&shopper, &product).await;
     drop(shop);
 
     let whole = std::fs::read(&file).expect("read the backup");
-    std::fs::write(place.file("half.zip"), &whole[..whole.len() / 2]).expect("write");
-    assert_refused(&place.prost(&["restore", &place.file("half.zip")]), "is damaged");
-    assert!(succeeded(&place.prost(&["restore", &file, "--check"])).contains("is intact"));
-    assert!(!Path::new(&place.file("data")).exists());
+    std::fs::write(folder.file("half.zip"), &whole[..whole.len() / 2]).expect("write");
+    assert_refused(&folder.prost(&["restore", &folder.file("half.zip")]), "is damaged");
+    assert!(succeeded(&folder.prost(&["restore", &file, "--check"])).contains("is intact"));
+    assert!(!Path::new(&folder.file("data")).exists());
 
-    assert!(succeeded(&place.prost(&["restore", &file])).contains("will be used again"));
+    assert!(succeeded(&folder.prost(&["restore", &file])).contains("will be used again"));
     // The manual has the merchant correct the numbers before the shop starts.
     let status = format!("SELECT status FROM orders.orders WHERE id = '{before}'");
-    assert_eq!(succeeded(&place.prost(&["psql", "--", "-XAtc", &status])).trim(), "CONFIRMED");
-    std::fs::write(place.file("data/jwt-secret"), JWT_SECRET).expect("write the secret");
+    assert_eq!(succeeded(&folder.prost(&["psql", "--", "-XAtc", &status])).trim(), "CONFIRMED");
+    std::fs::write(folder.file("data/jwt-secret"), JWT_SECRET).expect("write the secret");
     let port = reserve_ports().start;
-    succeeded(&place.prost(&["up", "--detach", "--port", &port.to_string()]));
+    succeeded(&folder.prost(&["up", "--detach", "--port", &port.to_string()]));
     let shopper = shopper.at(format!("http://127.0.0.1:{port}"));
     assert_eq!(shopper.order(&before).await["status"], "CONFIRMED");
     assert!(shopper.order(&after).await.is_null(), "it came after the backup");
     buy(&shopper, &product).await;
-    let server = PostgresServer::new(place.file("data/postgres"), "prost");
+    let server = PostgresServer::new(folder.file("data/postgres"), "prost");
     let owner = connect(&server.url("prost").expect("it runs")).await;
     let analytics = connect(&server.url("analytics").expect("it runs")).await;
     eventually(SOON, || async {
@@ -124,22 +124,22 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     .await;
 
     // A data folder's backup has its secret, and opens in the same folder once the shop is stopped.
-    let second = place.file("second.zip");
-    succeeded(&place.prost(&["backup", &second]));
-    assert_refused(&place.prost(&["backup", &second]), "already exists");
-    assert_refused(&place.prost(&["restore", &second, "--yes"]), "the shop is running");
-    succeeded(&place.prost(&["down"]));
-    std::fs::remove_file(place.file("data/jwt-secret")).expect("delete the secret");
-    succeeded(&place.prost(&["restore", &second, "--yes"]));
-    assert_eq!(std::fs::read_to_string(place.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
+    let second = folder.file("second.zip");
+    succeeded(&folder.prost(&["backup", &second]));
+    assert_refused(&folder.prost(&["backup", &second]), "already exists");
+    assert_refused(&folder.prost(&["restore", &second, "--yes"]), "the shop is running");
+    succeeded(&folder.prost(&["down"]));
+    std::fs::remove_file(folder.file("data/jwt-secret")).expect("delete the secret");
+    succeeded(&folder.prost(&["restore", &second, "--yes"]));
+    assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
 }
 
 #[tokio::test]
 async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_orders() {
-    let (mut shop, place) = (Shop::in_one_process(Transport::Rabbit).await, Place::new());
+    let (mut shop, folder) = (Shop::in_one_process(Transport::Rabbit).await, TempFolder::new());
     let product = shop.client().signed_in(Role::Admin).create_product("Assam", "4.50", 9000).await;
     let (shopper, owner) = (shop.client().signed_in(Role::User), shop.database.owner().await);
-    let (file, unloadable) = (place.file("shop.zip"), place.file("unloadable.zip"));
+    let (file, unloadable) = (folder.file("shop.zip"), folder.file("unloadable.zip"));
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let break_rule = "ALTER TABLE orders.invoice_series DROP CONSTRAINT invoice_series_last_sequence_check;
                       INSERT INTO orders.invoice_series VALUES ('X', 0, current_date)";

@@ -47,7 +47,7 @@ impl Drop for Folder {
 }
 
 #[test]
-fn every_answer_under_load_is_right() {
+fn every_scenario_runs_without_errors() {
     // `flash-sale-code` also runs `flash-sale`, as its baseline.
     let scenarios = [
         "latency",
@@ -74,8 +74,8 @@ fn every_answer_under_load_is_right() {
 
     let report: Value = serde_json::from_slice(&output.stdout).expect("the report is JSON");
     let runs = report["runs"].as_array().expect("a list of runs");
-    let told: Vec<&str> = runs.iter().filter_map(|run| run["scenario"].as_str()).collect();
-    assert_eq!(told, scenarios);
+    let reported: Vec<&str> = runs.iter().filter_map(|run| run["scenario"].as_str()).collect();
+    assert_eq!(reported, scenarios);
     for run in runs {
         assert_eq!(run["errors"], 0, "{run}\n{errors}");
         // How many of them ended in the measured second is a matter of speed.
@@ -84,7 +84,7 @@ fn every_answer_under_load_is_right() {
 }
 
 #[test]
-fn interrupted_it_leaves_nothing_behind() {
+fn an_interrupted_run_deletes_its_shop() {
     let folder = Folder::new();
     let log = folder.beside("-bench").join("shop.log");
     let mut bench = folder.command("", &["bench", "latency", "--rate", "5", "--seconds", "600"]);

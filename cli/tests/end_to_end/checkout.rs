@@ -55,22 +55,22 @@ fn is_forward(states: &[String]) -> bool {
 }
 
 #[tokio::test]
-async fn a_journey_in_one_process_on_postgres() {
+async fn checkout_works_in_one_process_on_postgres() {
     journey(Shop::in_one_process(Transport::Postgres).await).await;
 }
 
 #[tokio::test]
-async fn a_journey_with_every_service_apart_on_postgres() {
+async fn checkout_works_in_separate_processes_on_postgres() {
     journey(Shop::in_processes(Transport::Postgres).await).await;
 }
 
 #[tokio::test]
-async fn a_journey_with_every_service_apart_on_rabbitmq() {
+async fn checkout_works_in_separate_processes_on_rabbitmq() {
     journey(Shop::in_processes(Transport::Rabbit).await).await;
 }
 
 #[tokio::test]
-async fn shipping_and_taxes_are_shown_paid_and_given_back() {
+async fn shipping_and_taxes_are_quoted_charged_and_refunded() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Ethiopia Guji", "12.50", 10).await;
@@ -102,7 +102,7 @@ async fn shipping_and_taxes_are_shown_paid_and_given_back() {
 }
 
 #[tokio::test]
-async fn a_declined_payment_gives_everything_back() {
+async fn a_declined_payment_releases_the_stock_and_reopens_the_cart() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Riesling", "9.90", 5).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -138,7 +138,7 @@ async fn a_declined_payment_gives_everything_back() {
 }
 
 #[tokio::test]
-async fn a_price_that_changed_fails_the_order_and_the_cart_comes_back_with_the_new_one() {
+async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Darjeeling", "9.90", 5).await;
@@ -176,7 +176,7 @@ async fn a_price_that_changed_fails_the_order_and_the_cart_comes_back_with_the_n
 }
 
 #[tokio::test]
-async fn a_lost_payment_answer_is_one_charge() {
+async fn a_lost_provider_response_charges_once() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Sencha", "7.20", 5).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -189,7 +189,7 @@ async fn a_lost_payment_answer_is_one_charge() {
 }
 
 #[tokio::test]
-async fn eighty_buyers_twenty_units_twenty_orders() {
+async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("The last crate", "30.00", 20).await;
     let mut buyers = tokio::task::JoinSet::new();
@@ -212,7 +212,7 @@ async fn eighty_buyers_twenty_units_twenty_orders() {
 
 /// Each wants both products, one half of them in the opposite order: whoever gets one gets the other, too.
 #[tokio::test]
-async fn buyers_of_two_products_in_opposite_order() {
+async fn carts_with_two_products_in_opposite_order_sell_exactly_the_stock() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let pair =
@@ -236,7 +236,7 @@ async fn buyers_of_two_products_in_opposite_order() {
 }
 
 #[tokio::test]
-async fn parallel_checkouts_are_one_order() {
+async fn parallel_checkouts_of_a_cart_create_one_order() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Cola", "1.40", 100).await;
     for key in [Some("one and the same"), None] {
@@ -247,10 +247,10 @@ async fn parallel_checkouts_are_one_order() {
             let (shopper, cart) = (shopper.clone(), cart.clone());
             checkouts.spawn(async move { shopper.try_checkout(&cart, "pm_card_visa", key).await.expect("checkout") });
         }
-        let answers: Vec<Value> = checkouts.join_all().await;
-        let first = &answers[0]["order"]["id"];
-        assert!(first.is_string(), "{answers:?}");
-        assert!(answers.iter().all(|answer| answer["order"]["id"] == *first), "{key:?}: {answers:?}");
+        let responses: Vec<Value> = checkouts.join_all().await;
+        let first = &responses[0]["order"]["id"];
+        assert!(first.is_string(), "{responses:?}");
+        assert!(responses.iter().all(|response| response["order"]["id"] == *first), "{key:?}: {responses:?}");
     }
     oracle::holds(&shop, 0, SOON).await;
     let owner = shop.database.owner().await;
@@ -258,7 +258,7 @@ async fn parallel_checkouts_are_one_order() {
 }
 
 #[tokio::test]
-async fn cancelling_gives_back_money_and_stock() {
+async fn cancelling_refunds_the_payment_and_releases_the_stock() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Tonic", "2.10", 10).await;
     let shopper = shop.client().signed_in(Role::User);

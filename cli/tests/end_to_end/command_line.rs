@@ -50,7 +50,7 @@ fn data(output: &Output) -> String {
 }
 
 #[test]
-fn wrong_usage_is_exit_code_2_and_nothing_on_stdout() {
+fn a_usage_error_exits_with_2_and_prints_nothing_on_stdout() {
     let prost = Prost::new();
     for wrong in [&["open"][..], &["up", "--port", "70000"], &["serve", "cellar"], &["serve"], &["migrate"]] {
         let output = prost.run(wrong);
@@ -62,7 +62,7 @@ fn wrong_usage_is_exit_code_2_and_nothing_on_stdout() {
 }
 
 #[test]
-fn without_a_command_all_commands_are_told() {
+fn no_arguments_lists_all_commands() {
     let bare = Command::new(env!("CARGO_BIN_EXE_prost")).env("PROST_CHECKOUT", "0123abcd").output().expect("run it");
     assert_eq!((code(&bare), data(&bare).as_str()), (Some(2), ""));
     for command in ["up", "doctor", "test", "generate", "chaos", "proof", "package"] {
@@ -95,7 +95,7 @@ fn only_one_package_has_a_binary() {
 }
 
 #[test]
-fn the_events_are_described_on_stdout() {
+fn asyncapi_prints_the_document_without_a_shop() {
     let prost = Prost::new();
     let output = prost.run(&["asyncapi"]);
     assert_eq!((code(&output), data(&output).as_str()), (Some(0), asyncapi::DOCUMENT));
@@ -113,19 +113,20 @@ fn the_script_explains_its_own_commands() {
 }
 
 #[test]
-fn the_data_folder_may_stand_in_the_environment() {
+fn the_data_folder_can_be_set_in_the_environment() {
     let status = |named: &[&str]| {
         let mut prost = Command::new(env!("CARGO_BIN_EXE_prost"));
         let output = prost.args(named).args(["status", "--json"]).env("PROST_DATA_DIR", "/nowhere/shop").output();
-        let told: serde_json::Value = serde_json::from_slice(&output.expect("run it").stdout).expect("status is JSON");
-        told["data_dir"].clone()
+        let status: serde_json::Value =
+            serde_json::from_slice(&output.expect("run it").stdout).expect("status is JSON");
+        status["data_dir"].clone()
     };
     assert_eq!(status(&[]), "/nowhere/shop");
     assert_eq!(status(&["--data-dir", "/nowhere/else"]), "/nowhere/else", "what is asked for counts");
 }
 
 #[test]
-fn what_is_no_id_or_no_port_is_told_what_one_looks_like() {
+fn an_invalid_id_or_port_gets_an_error_with_the_expected_format() {
     let prost = Prost::new();
     let wrong = [
         (&["saga", "show", "4711"][..], "an id such as"),
@@ -134,14 +135,14 @@ fn what_is_no_id_or_no_port_is_told_what_one_looks_like() {
         (&["up", "--port", "http"], "a number from 1 to 65529"),
         (&["up", "--port", "65530"], "a number from 1 to 65529"),
     ];
-    for (arguments, told) in wrong {
+    for (arguments, expected) in wrong {
         let output = prost.run(arguments);
-        assert!(code(&output) == Some(2) && errors(&output).contains(told), "{arguments:?}: {}", errors(&output));
+        assert!(code(&output) == Some(2) && errors(&output).contains(expected), "{arguments:?}: {}", errors(&output));
     }
 }
 
 #[test]
-fn a_file_is_no_data_folder() {
+fn a_file_is_rejected_as_the_data_folder() {
     let prost = Prost::new();
     std::fs::write(&prost.data_dir, "a letter").expect("write a file");
     let output = prost.run(&["up", "--detach"]);
@@ -168,7 +169,7 @@ fn on_a_terminal(prost: &Prost, arguments: &str, no_color: Option<&str>) -> Stri
 }
 
 #[test]
-fn colours_are_for_terminals_that_want_them() {
+fn colours_appear_only_on_terminals_without_no_color() {
     let prost = Prost::new();
     for arguments in [&["--help"][..], &["status"], &["doctor"], &["open"]] {
         let output = prost.run(arguments);
@@ -184,9 +185,9 @@ fn colours_are_for_terminals_that_want_them() {
 }
 
 /// `./prost test` with a cargo that only notes what it is asked, and ends like this; what it was asked.
-fn tested(prost: &Prost, arguments: &[&str], ending: &str) -> (Output, String) {
+fn run_with_fake_cargo(prost: &Prost, arguments: &[&str], ending: &str) -> (Output, String) {
     use std::os::unix::fs::PermissionsExt;
-    let (cargo, asked) = (prost.data_dir.join("cargo"), prost.data_dir.join("asked"));
+    let (cargo, calls) = (prost.data_dir.join("cargo"), prost.data_dir.join("asked"));
     std::fs::create_dir_all(&prost.data_dir).expect("make a folder");
     let script = r#"#!/bin/sh
 case "$*" in
@@ -197,36 +198,36 @@ printf '%s\n' "$*" >>"$ASKED"
 exit "$ENDING""#;
     std::fs::write(&cargo, script).expect("write a cargo");
     std::fs::set_permissions(&cargo, std::fs::Permissions::from_mode(0o755)).expect("let it run");
-    std::fs::write(&asked, "").expect("begin the notes");
+    std::fs::write(&calls, "").expect("begin the notes");
     let path = format!("{}:{}", prost.data_dir.display(), std::env::var("PATH").expect("a path"));
     let output = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../prost"))
         .arg("test")
         .args(arguments)
         .env("PATH", path)
         .env("REAL_CARGO", std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned()))
-        .env("ASKED", &asked)
+        .env("ASKED", &calls)
         .env("ENDING", ending)
         .env_remove("CI")
         .output()
         .expect("run the script");
-    (output, std::fs::read_to_string(&asked).expect("read the notes"))
+    (output, std::fs::read_to_string(&calls).expect("read the notes"))
 }
 
 #[test]
-fn quick_tests_are_those_that_need_no_server() {
+fn quick_tests_run_only_unit_tests_and_report_the_result() {
     let prost = Prost::new();
-    let (output, asked) = tested(&prost, &["--quick"], "0");
+    let (output, calls) = run_with_fake_cargo(&prost, &["--quick"], "0");
     assert!(code(&output) == Some(0) && data(&output).contains("PASSED"), "{}", errors(&output));
-    assert_eq!(asked.lines().count(), 1, "{asked}");
-    assert!(asked.contains("--workspace") && asked.contains("--lib --bins"), "{asked}");
-    let (output, _) = tested(&prost, &["--quick"], "100");
+    assert_eq!(calls.lines().count(), 1, "{calls}");
+    assert!(calls.contains("--workspace") && calls.contains("--lib --bins"), "{calls}");
+    let (output, _) = run_with_fake_cargo(&prost, &["--quick"], "100");
     assert!(code(&output) == Some(1) && data(&output).contains("FAILED"), "{}", data(&output));
-    let (output, asked) = tested(&prost, &["--slow"], "0");
-    assert_eq!((code(&output), asked.as_str()), (Some(2), ""), "{}", errors(&output));
+    let (output, calls) = run_with_fake_cargo(&prost, &["--slow"], "0");
+    assert_eq!((code(&output), calls.as_str()), (Some(2), ""), "{}", errors(&output));
 }
 
 #[test]
-fn where_there_is_no_shop_down_status_and_reset_say_so_and_make_nothing() {
+fn down_status_and_reset_succeed_without_a_shop_and_create_nothing() {
     let prost = Prost::new();
     for harmless in ["down", "status", "reset"] {
         let output = prost.run(&[harmless]);
@@ -258,7 +259,7 @@ fn commands_that_need_a_database_name_three_ways_to_get_one() {
 }
 
 #[test]
-fn a_taken_port_is_an_error_with_number_holder_and_option() {
+fn the_error_for_a_used_port_names_port_process_and_option() {
     let prost = Prost::new();
     let listener = (21_000..65_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok()).expect("a free port");
     let port = listener.local_addr().expect("address").port().to_string();
@@ -274,7 +275,7 @@ fn a_taken_port_is_an_error_with_number_holder_and_option() {
 }
 
 #[test]
-fn a_folder_of_somebody_elses_files_is_neither_used_nor_deleted() {
+fn a_folder_with_unrelated_files_is_neither_used_nor_deleted() {
     let prost = Prost::new();
     std::fs::create_dir_all(&prost.data_dir).expect("create");
     std::fs::write(prost.data_dir.join("thesis.txt"), "mine").expect("write");
@@ -288,7 +289,7 @@ fn a_folder_of_somebody_elses_files_is_neither_used_nor_deleted() {
 }
 
 #[test]
-fn a_log_that_cannot_be_kept_as_asked_is_refused_by_name() {
+fn an_invalid_log_setting_is_rejected_by_name() {
     for (variable, value) in [("LOG_FORMAT", "xml"), ("RUST_LOG", "=x=")] {
         let mut serve = Command::new(env!("CARGO_BIN_EXE_prost"));
         let output = serve.args(["serve", "users"]).env_clear().env(variable, value).output().expect("run the binary");
@@ -298,7 +299,7 @@ fn a_log_that_cannot_be_kept_as_asked_is_refused_by_name() {
 }
 
 #[test]
-fn whoever_serves_with_too_few_files_for_its_clients_says_so() {
+fn serve_warns_about_a_low_open_file_limit() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port");
     let port = taken.local_addr().expect("address").port().to_string();
     let mut shell = Command::new("sh");

@@ -8,9 +8,9 @@ mod webhooks;
 use std::cell::Cell;
 use std::time::Duration;
 
+use crate::compensation::repeat_compensation;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};
-use crate::undoing::ask_again;
 use service::Role;
 use tokio::task::JoinSet;
 
@@ -33,7 +33,7 @@ async fn shoppers(shop: &Shop) -> JoinSet<String> {
 async fn buy(shopper: &Client, product: &str, number: usize) -> String {
     let method = if number.is_multiple_of(10) { "pm_card_chargeDeclined" } else { "pm_card_visa" };
     let key = format!("checkout {number}");
-    let cart = until_answered(|| async {
+    let cart = retry(|| async {
         let data = shopper
             .try_graphql(
                 "mutation($input: AddToCartInput!) { addToCart(input: $input) { cart { id } } }",
@@ -43,15 +43,15 @@ async fn buy(shopper: &Client, product: &str, number: usize) -> String {
         data["addToCart"]["cart"]["id"].as_str().map(str::to_owned).ok_or_else(|| data.to_string())
     })
     .await;
-    until_answered(|| async {
+    retry(|| async {
         let payload = shopper.try_checkout(&cart, method, Some(&key)).await?;
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     })
     .await
 }
 
-async fn until_answered<F: Future<Output = Result<String, String>>>(ask: impl FnMut() -> F) -> String {
-    testkit::eventually(Duration::from_secs(90), ask).await
+async fn retry<F: Future<Output = Result<String, String>>>(request: impl FnMut() -> F) -> String {
+    testkit::eventually(Duration::from_secs(90), request).await
 }
 
 /// Every order that a client was told of exists, all are at rest, and the oracle holds.
@@ -74,7 +74,7 @@ async fn settles(shop: &Shop, shoppers: JoinSet<String>) {
 }
 
 /// Waits until some, but not all, orders are confirmed: the middle.
-async fn in_the_middle(shop: &Shop, orders: i64) {
+async fn wait_for_orders(shop: &Shop, orders: i64) {
     let owner = shop.database.owner().await;
     testkit::eventually(Duration::from_secs(60), || async {
         let stored = oracle::count(&owner, "SELECT count(*) FROM orders.orders").await;
@@ -87,7 +87,7 @@ async fn every_service_is_killed(transport: Transport) {
     let mut shop = Shop::in_processes(transport).await;
     let shoppers = shoppers(&shop).await;
     for (round, service) in SERVICES.iter().enumerate() {
-        in_the_middle(&shop, 20 * round as i64).await;
+        wait_for_orders(&shop, 20 * round as i64).await;
         shop.crash(service);
         shop.start(service);
     }
@@ -96,20 +96,20 @@ async fn every_service_is_killed(transport: Transport) {
 }
 
 #[tokio::test]
-async fn every_service_killed_on_postgres() {
+async fn orders_survive_a_kill_of_each_service_on_postgres() {
     every_service_is_killed(Transport::Postgres).await;
 }
 
 #[tokio::test]
-async fn every_service_killed_on_rabbitmq() {
+async fn orders_survive_a_kill_of_each_service_on_rabbitmq() {
     every_service_is_killed(Transport::Rabbit).await;
 }
 
 #[tokio::test]
-async fn postgresql_killed() {
+async fn orders_survive_a_kill_of_postgresql() {
     let shop = Shop::on_own_servers(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;
-    in_the_middle(&shop, 60).await;
+    wait_for_orders(&shop, 60).await;
     let postgres = shop.postgres.as_ref().expect("a server of its own");
     postgres.kill();
     postgres.revive().await;
@@ -118,10 +118,10 @@ async fn postgresql_killed() {
 }
 
 #[tokio::test]
-async fn rabbitmq_killed() {
+async fn orders_survive_a_kill_of_rabbitmq() {
     let shop = Shop::on_own_servers(Transport::Rabbit).await;
     let shoppers = shoppers(&shop).await;
-    in_the_middle(&shop, 60).await;
+    wait_for_orders(&shop, 60).await;
     let rabbit = shop.rabbit.as_ref().expect("a node of its own");
     rabbit.kill();
     rabbit.revive().await;
@@ -133,7 +133,7 @@ async fn rabbitmq_killed() {
 async fn a_shutdown_under_load_loses_nothing() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;
-    in_the_middle(&shop, 60).await;
+    wait_for_orders(&shop, 60).await;
     shop.end("all", nix::sys::signal::Signal::SIGTERM);
     shop.start("all");
     shop.ready().await;
@@ -141,17 +141,17 @@ async fn a_shutdown_under_load_loses_nothing() {
 }
 
 /// Longer than the first two tiers of retries: whoever took an outage for the message's fault would park it.
-const AWAY_S: u64 = 15;
+const OUTAGE_S: u64 = 15;
 
 #[tokio::test]
-async fn a_database_that_is_away_fills_no_dead_letters() {
+async fn a_database_outage_creates_no_dead_letters() {
     let shop = Shop::on_own_servers(Transport::Rabbit).await;
     let shoppers = shoppers(&shop).await;
-    in_the_middle(&shop, 60).await;
+    wait_for_orders(&shop, 60).await;
     let postgres = shop.postgres.as_ref().expect("a server of its own");
     postgres.kill();
     // Not waited for anything: that nobody can do anything for so long is what is tested.
-    tokio::time::sleep(Duration::from_secs(AWAY_S)).await;
+    tokio::time::sleep(Duration::from_secs(OUTAGE_S)).await;
     postgres.revive().await;
     shop.ready().await;
     settles(&shop, shoppers).await;
@@ -172,7 +172,7 @@ const FAIL: &str = "CREATE SEQUENCE public.failures;
         EXECUTE FUNCTION public.hurry();";
 
 #[tokio::test]
-async fn refunds_that_fail_fifty_times_while_orders_is_killed() {
+async fn a_refund_succeeds_once_after_fifty_failures_and_kills_of_orders() {
     let mut shop = Shop::in_processes(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Returned", "3.00", 1).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -183,13 +183,13 @@ async fn refunds_that_fail_fifty_times_while_orders_is_killed() {
     owner.batch_execute(FAIL).await.expect("let refunds fail");
     let cancel = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { order { status } } }";
     shopper.graphql(cancel, serde_json::json!({"input": {"id": order}})).await;
-    let asked = Cell::new(-1);
+    let seen = Cell::new(-1);
     for failures in [5, 15, 30, FAILURES] {
         testkit::eventually(RECOVERY, || async {
             let failed = oracle::count(&owner, "SELECT coalesce(max(attempts), 0)::bigint FROM payments.refunds").await;
-            if failed > asked.replace(failed) {
+            if failed > seen.replace(failed) {
                 // That wakes whoever refunds.
-                ask_again(&shop, "RefundRequested").await;
+                repeat_compensation(&shop, "RefundRequested").await;
             }
             if failed >= failures { Ok(()) } else { Err(format!("the refund failed {failed} times")) }
         })

@@ -13,7 +13,7 @@ const SOON: Duration = Duration::from_secs(30);
 const DEMO: &str = "{ demo { logins { email password role } } }";
 
 #[tokio::test]
-async fn poison_ends_among_the_dead_letters_of_the_queues_it_names() {
+async fn a_poison_message_is_dead_lettered_in_the_reported_queues() {
     let shop = Shop::with_settings(&[("DEMO", "true")], None).await;
     let admin = shop.client().signed_in(Role::Admin);
     let logins = shop.client().graphql(DEMO, json!({})).await;
@@ -43,9 +43,9 @@ async fn browse(shop: &Shop, cookie: Option<&str>, query: &str) -> (Value, Optio
     if let Some(cookie) = cookie {
         request = request.header(COOKIE, cookie);
     }
-    let answer = request.send().await.expect("an answer");
-    let set = answer.headers().get(SET_COOKIE).map(|cookie| cookie.to_str().expect("ASCII").to_owned());
-    let body: Value = answer.json().await.expect("JSON");
+    let response = request.send().await.expect("an answer");
+    let set = response.headers().get(SET_COOKIE).map(|cookie| cookie.to_str().expect("ASCII").to_owned());
+    let body: Value = response.json().await.expect("JSON");
     assert_eq!(body.get("errors"), None, "{body}");
     (body["data"].clone(), set.and_then(|cookie| cookie.split_once(';').map(|(pair, _)| pair.to_owned())))
 }

@@ -25,7 +25,7 @@ fn only_fault(findings: &[Value]) -> (&str, &str, &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn doctor_finds_nothing_wrong_with_a_sound_shop() {
+async fn doctor_passes_a_healthy_shop() {
     let shop = Shop::migrated(Transport::Rabbit).await;
     // Declaring the topology over this link takes longer than a readiness probe waits.
     let broker = shop.broker.as_ref().expect("a broker").url();
@@ -45,7 +45,7 @@ async fn doctor_finds_nothing_wrong_with_a_sound_shop() {
 }
 
 #[tokio::test]
-async fn doctor_names_what_is_wrong_and_what_to_do() {
+async fn doctor_reports_each_problem_with_advice() {
     let shop = Shop::migrated(Transport::Postgres).await;
     let doctor = || shop.command(&["doctor", "--json"]);
 

@@ -36,13 +36,13 @@ fn prost(arguments: &[&str], settings: &[(&str, &str)]) -> Output {
     command.args(arguments).envs(settings.iter().copied()).output().expect("run prost")
 }
 
-fn complaint(output: &Output) -> String {
+fn error_output(output: &Output) -> String {
     assert!(!output.status.success(), "it went well");
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
 #[tokio::test]
-async fn a_shop_sells_where_its_servers_are_reached_encrypted_only() {
+async fn a_shop_takes_orders_when_its_servers_require_tls() {
     let (postgres, broker, identity) = (PrivatePostgres::start().await, TestBroker::new().await, Identity::new());
     let trusted = Trusted::new(&identity);
     let database = postgres.encrypted_url("prost", &identity).await;
@@ -58,10 +58,10 @@ async fn a_shop_sells_where_its_servers_are_reached_encrypted_only() {
     ];
 
     let plain = database.replace("sslmode=require", "sslmode=disable");
-    let refusal = complaint(&prost(&["migrate", "up"], &[("DATABASE_URL", &plain)]));
+    let refusal = error_output(&prost(&["migrate", "up"], &[("DATABASE_URL", &plain)]));
     assert!(refusal.contains("no encryption") && refusal.contains("?sslmode=require"), "{refusal}");
-    let stranger = complaint(&prost(&["migrate", "up"], &[("DATABASE_URL", &database)]));
-    assert!(stranger.contains("UnknownIssuer") && stranger.contains("SSL_CERT_FILE"), "{stranger}");
+    let untrusted = error_output(&prost(&["migrate", "up"], &[("DATABASE_URL", &database)]));
+    assert!(untrusted.contains("UnknownIssuer") && untrusted.contains("SSL_CERT_FILE"), "{untrusted}");
 
     let made = prost(&["migrate", "up"], &settings);
     assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));

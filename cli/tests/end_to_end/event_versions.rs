@@ -42,8 +42,8 @@ async fn version_1_is_published_both_are_applied_and_a_future_one_is_parked() {
     let (second, future) = (in_version("2"), in_version("3"));
     shop.publish("products.events", &[("product.created", &second), ("product.created", &future)]).await;
     let parked =
-        ["cart", "analytics"].map(|service| oracle::letter(&format!("{service}.products.events.queue"), &future));
-    oracle::holds_but_for(&shop, &parked, SOON).await;
+        ["cart", "analytics"].map(|service| oracle::dead_letter(&format!("{service}.products.events.queue"), &future));
+    oracle::holds_with_dead_letters(&shop, &parked, SOON).await;
     assert_eq!(oracle::count(&shop.database.owner().await, "SELECT count(*) FROM cart.products").await, 2);
     let archived = "SELECT count(*) FROM events_archive WHERE event_type = 'ProductCreated'";
     assert_eq!(oracle::count(&testkit::connect(shop.analytics_url()).await, archived).await, 2);

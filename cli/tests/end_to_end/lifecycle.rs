@@ -21,11 +21,11 @@ use serde_json::Value;
 struct TestShop {
     data_dir: PathBuf,
     port: u16,
-    owner: Option<Stranger>,
+    owner: Option<OtherUser>,
 }
 
 /// Another user, with a copy of the binary, since the one of the build may lie where that user cannot go.
-struct Stranger {
+struct OtherUser {
     user: User,
     home: PathBuf,
 }
@@ -48,13 +48,13 @@ impl TestShop {
         fs::create_dir(&home).expect("create a home");
         fs::copy(env!("CARGO_BIN_EXE_prost"), home.join("prost")).expect("copy the binary");
         chown(&home, Some(user.uid), Some(user.gid)).expect("give the home away");
-        TestShop { data_dir: home.join("data"), owner: Some(Stranger { user, home }), ..shop }
+        TestShop { data_dir: home.join("data"), owner: Some(OtherUser { user, home }), ..shop }
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = match &self.owner {
             None => Command::new(env!("CARGO_BIN_EXE_prost")),
-            Some(Stranger { user, home }) => {
+            Some(OtherUser { user, home }) => {
                 let mut command = Command::new("setpriv");
                 command.arg(format!("--reuid={}", user.uid)).arg(format!("--regid={}", user.gid));
                 command.arg("--clear-groups").arg(home.join("prost"));
@@ -100,25 +100,25 @@ impl TestShop {
     }
 
     /// Files that other users of the machine may read, and that hold a secret of the shop.
-    fn secrets_told(&self) -> Vec<PathBuf> {
+    fn readable_secret_files(&self) -> Vec<PathBuf> {
         let secrets = ["jwt-secret", "postgres/password"].map(|file| {
             let secret = fs::read_to_string(self.data_dir.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"));
             secret.trim().to_owned()
         });
-        let is_told = |file: &PathBuf| {
+        let has_secret = |file: &PathBuf| {
             let text = fs::read(file).map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).expect("read a file");
             secrets.iter().any(|secret| text.contains(secret))
         };
-        open_to_others(&self.data_dir).into_iter().filter(is_told).collect()
+        open_to_others(&self.data_dir).into_iter().filter(has_secret).collect()
     }
 
     /// Starts a new shop in the foreground, and kills it with -9 while the database cluster is being made.
-    fn die_while_the_cluster_is_made(&self, victims: Victims) {
+    fn kill_during_initdb(&self, victims: Victims) {
         for _ in 0..10 {
             let mut command = self.command(&["up", "--no-seed", "--port", &self.port.to_string()]);
             command.stdout(Stdio::null()).stderr(Stdio::null()).process_group(0);
             let mut dying = command.spawn().expect("start");
-            while !self.cluster_is_begun() && !self.cluster().exists() {
+            while !self.initdb_is_running() && !self.cluster().exists() {
                 assert!(dying.try_wait().expect("look").is_none(), "the shop ended by itself");
                 std::thread::yield_now();
             }
@@ -138,7 +138,7 @@ impl TestShop {
     }
 
     /// Whether `initdb` is at work.
-    fn cluster_is_begun(&self) -> bool {
+    fn initdb_is_running(&self) -> bool {
         let Ok(entries) = fs::read_dir(self.data_dir.join("postgres")) else { return false };
         let mut folders = entries.map(|entry| entry.expect("read the data folder").path());
         folders.any(|path| path.join("base").exists())
@@ -164,7 +164,7 @@ impl Drop for TestShop {
         if !output.status.success() {
             eprintln!("{} stays: {}", self.data_dir.display(), String::from_utf8_lossy(&output.stderr));
         }
-        if let Some(Stranger { home, .. }) = &self.owner
+        if let Some(OtherUser { home, .. }) = &self.owner
             && let Err(error) = fs::remove_dir_all(home)
         {
             eprintln!("{} stays: {error}", home.display());
@@ -193,7 +193,7 @@ fn kill_9(pid: i64) {
 }
 
 #[test]
-fn a_shop_opens_twice_survives_every_kill_9_and_closes() {
+fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     let shop = TestShop::new();
     let announcement = shop.open();
     let url = format!("http://127.0.0.1:{}", shop.port);
@@ -201,7 +201,7 @@ fn a_shop_opens_twice_survives_every_kill_9_and_closes() {
     for expected in [url.as_str(), "Demo logins", "Three things to try", &down] {
         assert!(announcement.contains(expected), "{expected}: {announcement}");
     }
-    assert_eq!(shop.secrets_told(), Vec::<PathBuf>::new(), "files that others may read hold secrets");
+    assert_eq!(shop.readable_secret_files(), Vec::<PathBuf>::new(), "files that others may read hold secrets");
     let first = shop.pid();
     assert_eq!(shop.open(), announcement, "an open shop stays open");
     assert_eq!(shop.pid(), first);
@@ -248,7 +248,7 @@ fn a_shop_opens_twice_survives_every_kill_9_and_closes() {
 }
 
 #[test]
-fn a_closed_shop_stays_what_it_was() {
+fn a_stopped_shop_keeps_its_data_and_options() {
     let shop = TestShop::new();
     let copy = TestShop::new();
     shop.succeed(&["up", "--detach", "--no-seed", "--port", &shop.port.to_string()]);
@@ -272,8 +272,8 @@ fn a_closed_shop_stays_what_it_was() {
     // A folder that is named is meant, whatever the environment says.
     let elsewhere = "postgresql://nobody@127.0.0.1:1/nothing";
     let named = shop.command(&["users", "promote", "nobody@example.com"]).env("DATABASE_URL", elsewhere).output();
-    let answer = String::from_utf8_lossy(&named.expect("run").stderr).into_owned();
-    assert!(answer.contains("nobody@example.com"), "{answer}");
+    let response = String::from_utf8_lossy(&named.expect("run").stderr).into_owned();
+    assert!(response.contains("nobody@example.com"), "{response}");
 }
 
 #[tokio::test]
@@ -344,7 +344,7 @@ fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
 }
 
 #[test]
-fn a_shop_over_rabbitmq_and_redis_opens_where_it_is_told() {
+fn a_shop_starts_with_rabbitmq_and_redis_on_the_given_host() {
     let shop = TestShop::new();
     // Only Linux has more addresses of its own than one.
     let host = if cfg!(target_os = "linux") { "127.0.0.2" } else { "127.0.0.1" };
@@ -386,11 +386,11 @@ fn parallel_starts_make_one_shop() {
 }
 
 #[test]
-fn an_ordinary_user_opens_a_shop_twice_and_owns_all_of_it() {
+fn an_unprivileged_user_starts_a_shop_and_owns_its_files_and_processes() {
     let shop = TestShop::of_an_ordinary_user();
     let announcement = shop.open();
     assert_eq!(shop.open(), announcement);
-    if let Some(Stranger { user, .. }) = &shop.owner {
+    if let Some(OtherUser { user, .. }) = &shop.owner {
         for pid in [shop.pid(), shop.database_pid()] {
             assert_eq!(owner_of(Path::new(&format!("/proc/{pid}"))), user.uid.as_raw(), "process {pid}");
         }
@@ -410,10 +410,10 @@ fn owner_of(path: &Path) -> u32 {
 }
 
 #[test]
-fn a_shop_that_died_while_its_cluster_was_made_opens_at_the_next_try() {
+fn a_shop_killed_during_initdb_starts_at_the_next_attempt() {
     for victims in [Victims::All, Victims::TheShop] {
         let shop = TestShop::new();
-        shop.die_while_the_cluster_is_made(victims);
+        shop.kill_during_initdb(victims);
         shop.open();
         assert_eq!(shop.status()["ready"], true);
     }

@@ -8,7 +8,7 @@ use service::Role;
 const SOON: Duration = Duration::from_secs(30);
 
 #[tokio::test]
-async fn services_trade_without_the_owners_login() {
+async fn services_take_orders_without_the_owners_login() {
     let (shop, logins) = Shop::with_own_logins().await;
     let product = shop.client().signed_in(Role::Admin).create_product("Oolong", "4.20", 50).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -26,7 +26,7 @@ async fn services_trade_without_the_owners_login() {
 }
 
 #[tokio::test]
-async fn looking_at_migrations_makes_no_database() {
+async fn migrate_status_creates_no_database() {
     let shop = Shop::migrated(Transport::Postgres).await;
     let nowhere = format!("{}_nowhere", shop.database.owner_url());
     let name = nowhere.rsplit('/').next().expect("a database").to_owned();
@@ -66,22 +66,22 @@ async fn every_schema_goes_down_and_up_again() {
 }
 
 #[tokio::test]
-async fn psql_is_the_owners_shell_or_a_services_and_no_more() {
+async fn psql_has_the_privileges_of_the_owner_or_the_chosen_service() {
     let shop = Shop::migrated(Transport::Postgres).await;
-    let ask = |service: &[&str], sql: &str| {
+    let psql = |service: &[&str], sql: &str| {
         let arguments = [&["psql"], service, &["--", "--no-align", "--tuples-only", "--command", sql]].concat();
         let output = shop.command(&arguments).output().expect("run prost");
-        let said = |stream: &[u8]| String::from_utf8_lossy(stream).trim().to_owned();
-        if output.status.success() { Ok(said(&output.stdout)) } else { Err(said(&output.stderr)) }
+        let text = |stream: &[u8]| String::from_utf8_lossy(stream).trim().to_owned();
+        if output.status.success() { Ok(text(&output.stdout)) } else { Err(text(&output.stderr)) }
     };
     let orders = ["--service", "orders"];
-    assert_eq!(ask(&orders, "SELECT current_user, current_schema()"), Ok("prost_orders|orders".to_owned()));
-    assert_eq!(ask(&orders, "SELECT count(*) FROM saga_states"), Ok("0".to_owned()), "its own schema, by name alone");
+    assert_eq!(psql(&orders, "SELECT current_user, current_schema()"), Ok("prost_orders|orders".to_owned()));
+    assert_eq!(psql(&orders, "SELECT count(*) FROM saga_states"), Ok("0".to_owned()), "its own schema, by name alone");
     for foreign in ["SELECT * FROM users.users", "DROP TABLE orders"] {
-        let refusal = ask(&orders, foreign).expect_err("more than the service may");
+        let refusal = psql(&orders, foreign).expect_err("more than the service may");
         assert!(refusal.contains("permission denied") || refusal.contains("must be owner"), "{foreign}: {refusal}");
     }
-    assert_eq!(ask(&[], "SELECT count(*) FROM users.users"), Ok("0".to_owned()), "the owner sees all");
+    assert_eq!(psql(&[], "SELECT count(*) FROM users.users"), Ok("0".to_owned()), "the owner sees all");
     let nobody = shop.command(&["psql"]).env("DATABASE_URL", "postgres://somebody:s3cret@127.0.0.1:1/prost").output();
     let refusal = nobody.expect("run prost");
     assert!(!refusal.status.success() && !String::from_utf8_lossy(&refusal.stderr).contains("s3cret"));

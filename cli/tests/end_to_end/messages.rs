@@ -39,7 +39,7 @@ const STATE: &[(&str, &str)] = &[
 
 /// Places confirmed, compensated and cancelled orders with a limited code, and then an invoiced one with parcels, refunds
 /// and a return, so that every kind of event is published.
-pub async fn trade(shop: &Shop) {
+pub async fn place_sample_orders(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let (product, code) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_code("10", 5).await);
     let shopper = shop.client().signed_in(Role::User);
@@ -83,11 +83,11 @@ async fn poison_is_parked_and_the_rest_passes(transport: Transport) {
         ];
         shop.publish(exchange.name(), &poison.each_ref().map(|body| (kind.routing_key, body.as_str()))).await;
         for queue in QUEUES.iter().filter(|queue| queue.receives(kind)) {
-            expected.extend(poison.iter().map(|body| oracle::letter(&queue.name(), body)));
+            expected.extend(poison.iter().map(|body| oracle::dead_letter(&queue.name(), body)));
         }
     }
-    trade(&shop).await;
-    oracle::holds_but_for(&shop, &expected, SOON).await;
+    place_sample_orders(&shop).await;
+    oracle::holds_with_dead_letters(&shop, &expected, SOON).await;
 }
 
 #[tokio::test]
@@ -113,36 +113,36 @@ async fn published(shop: &Shop) -> Vec<Message> {
 }
 
 /// Sends all that was published so far once more, in any order; counts what it sent.
-async fn send_again(shop: &Shop, random: &mut SmallRng, copies: &mut usize) {
+async fn send_again(shop: &Shop, random: &mut SmallRng, duplicates: &mut usize) {
     let mut messages = published(shop).await;
     messages.shuffle(random);
     for together in messages.chunk_by(|one, next| one.0 == next.0) {
         let copied: Vec<(&str, &str)> = together.iter().map(|(_, key, body)| (key.as_str(), body.as_str())).collect();
         shop.publish(&together[0].0, &copied).await;
-        *copies += together.len();
+        *duplicates += together.len();
     }
 }
 
-async fn copies_change_nothing(transport: Transport) {
+async fn duplicates_change_nothing(transport: Transport) {
     let shop = Shop::in_one_process(transport).await;
-    trade(&shop).await;
+    place_sample_orders(&shop).await;
     oracle::holds(&shop, 0, SOON).await;
     let before = state(&shop).await;
 
     // While other orders move, whose events are sent again as well.
-    let (mut random, mut copies) = (SmallRng::seed_from_u64(1), 0);
+    let (mut random, mut duplicates) = (SmallRng::seed_from_u64(1), 0);
     let again_and_again = async {
         for _ in 0..4 {
-            send_again(&shop, &mut random, &mut copies).await;
+            send_again(&shop, &mut random, &mut duplicates).await;
         }
     };
-    tokio::join!(trade(&shop), again_and_again);
-    send_again(&shop, &mut random, &mut copies).await;
+    tokio::join!(place_sample_orders(&shop), again_and_again);
+    send_again(&shop, &mut random, &mut duplicates).await;
     // Of one event, all at once.
     let (exchange, routing_key, body) = &published(&shop).await[0];
     shop.publish(exchange, &[(routing_key.as_str(), body.as_str()); 100]).await;
-    copies += 100;
-    assert!(copies > 200, "only {copies} copies");
+    duplicates += 100;
+    assert!(duplicates > 200, "only {duplicates} copies");
     oracle::holds(&shop, 0, SOON).await;
     let after = state(&shop).await;
     for ((table, _), (before, after)) in STATE.iter().zip(before.iter().zip(&after)) {
@@ -161,7 +161,7 @@ async fn state(shop: &Shop) -> Vec<Vec<Value>> {
 }
 
 /// Returns the shop's state, excluding its recorded events.
-pub async fn state_but_for_events(shop: &Shop) -> Vec<Vec<Value>> {
+pub async fn state_without_events(shop: &Shop) -> Vec<Vec<Value>> {
     let tables: Vec<_> = STATE.iter().copied().filter(|(table, _)| !table.ends_with(".events")).collect();
     rows(shop, &tables).await
 }
@@ -180,11 +180,11 @@ async fn rows(shop: &Shop, tables: &[(&str, &str)]) -> Vec<Vec<Value>> {
 }
 
 #[tokio::test]
-async fn copies_change_nothing_on_postgres() {
-    copies_change_nothing(Transport::Postgres).await;
+async fn duplicate_events_change_nothing_on_postgres() {
+    duplicates_change_nothing(Transport::Postgres).await;
 }
 
 #[tokio::test]
-async fn copies_change_nothing_on_rabbitmq() {
-    copies_change_nothing(Transport::Rabbit).await;
+async fn duplicate_events_change_nothing_on_rabbitmq() {
+    duplicates_change_nothing(Transport::Rabbit).await;
 }

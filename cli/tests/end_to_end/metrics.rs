@@ -106,26 +106,26 @@ fn words(text: &str, names: &mut BTreeSet<String>) {
     names.extend(words.filter(|word| !WORDS.contains(word)).map(str::to_owned));
 }
 
-fn assert_documented(queries: &[String], whence: &str) {
+fn assert_documented(queries: &[String], source: &str) {
     let documented = documented();
     for query in queries {
         let names = named(query);
-        assert!(!names.is_empty(), "{whence}: {query}");
+        assert!(!names.is_empty(), "{source}: {query}");
         for name in names {
             let of_histogram = ["_bucket", "_count", "_sum"].iter().filter_map(|suffix| name.strip_suffix(suffix));
             let is_histogram = of_histogram.filter_map(|base| documented.get(base)).any(|kind| kind == "histogram");
-            assert!(is_histogram || documented.contains_key(&name), "{whence} asks for {name}: {query}");
+            assert!(is_histogram || documented.contains_key(&name), "{source} asks for {name}: {query}");
         }
     }
 }
 
 #[test]
-fn what_is_measured_is_documented_and_nothing_else() {
+fn documented_metrics_match_the_code() {
     assert_eq!(documented(), measured());
 }
 
 #[test]
-fn the_alerts_ask_for_what_there_is() {
+fn alerts_use_only_documented_metrics() {
     let alerts = read("deploy/dashboards/alerts.yaml");
     let mut queries: Vec<String> = Vec::new();
     let mut lines = alerts.lines().peekable();
@@ -144,7 +144,7 @@ fn the_alerts_ask_for_what_there_is() {
 }
 
 #[test]
-fn the_dashboard_shows_what_there_is() {
+fn the_dashboard_uses_only_documented_metrics() {
     let dashboard: Value = serde_json::from_str(&read("deploy/dashboards/prost.json")).expect("JSON");
     let panels = dashboard["panels"].as_array().expect("panels");
     let targets = panels.iter().filter_map(|panel| panel["targets"].as_array()).flatten();

@@ -37,7 +37,7 @@ fn envelope(event_type: &str, version: &str) -> String {
 const KINDS_OF_POISON: [&str; 3] = ["malformed envelope", "unknown event type", "unknown version `99`"];
 
 /// The letter of a list is shown as it is listed, with a body that was published to its exchange; why it was parked.
-fn is_shown_whole(shop: &Shop, item: &Value, published: &[(Exchange, String)]) -> String {
+fn assert_shown_in_full(shop: &Shop, item: &Value, published: &[(Exchange, String)]) -> String {
     let mut shown = json_of(shop, &["dlq", "show", item["id"].as_str().expect("an id")]);
     let body = shown["body"].take();
     let is_it = |(exchange, sent): &&(Exchange, String)| item["exchange"] == exchange.name() && body == sent.as_str();
@@ -71,7 +71,7 @@ async fn poison_is_listed_shown_and_discarded(transport: Transport) {
         if is_all { Ok(items) } else { Err(format!("{} of {expected}", listed["total"])) }
     })
     .await;
-    let found: Vec<String> = items.iter().map(|item| is_shown_whole(&shop, item, &published)).collect();
+    let found: Vec<String> = items.iter().map(|item| assert_shown_in_full(&shop, item, &published)).collect();
     for kind in KINDS_OF_POISON {
         let of_kind = found.iter().filter(|reason| reason.contains(kind)).count();
         assert_eq!(of_kind * KINDS_OF_POISON.len(), expected, "{kind}: {found:?}");
@@ -92,20 +92,23 @@ async fn poison_is_listed_shown_and_discarded(transport: Transport) {
         if total == expected { Ok(()) } else { Err(total.to_string()) }
     })
     .await;
-    let (code, said) = refusal(&shop, &["dlq", "show", id]);
+    let (code, stderr) = refusal(&shop, &["dlq", "show", id]);
     assert_eq!(code, Some(1));
-    assert!(said.contains("prost dlq list"), "{said}");
+    assert!(stderr.contains("prost dlq list"), "{stderr}");
 
     assert_eq!(refusal(&shop, &["dlq", "discard", "--all"]).0, Some(2), "not without a reason");
     assert_eq!(refusal(&shop, &["dlq", "discard", "--all", "--reason", ""]).0, Some(2));
     let discarded = json_of(&shop, &["dlq", "discard", "--all", "--reason", "made by a test"]);
     assert_eq!(discarded["items"].as_array().map(Vec::len), Some(expected));
     assert_eq!(json_of(&shop, &["dlq", "list"]), json!({"items": [], "total": 0}));
-    let acts = json_of(&shop, &["dlq", "audit", "--limit", "1000"])["items"].as_array().expect("acts").clone();
-    let discards: Vec<&Value> = acts.iter().filter(|act| act["action"] == "dead_letter.discard").collect();
+    let entries = json_of(&shop, &["dlq", "audit", "--limit", "1000"])["items"].as_array().expect("acts").clone();
+    let discards: Vec<&Value> = entries.iter().filter(|entry| entry["action"] == "dead_letter.discard").collect();
     assert_eq!(discards.len(), expected);
-    assert!(discards.iter().all(|act| act["reason"] == "made by a test" && act["outcome"] == "done"), "{discards:?}");
-    assert!(acts.iter().all(|act| act["actor"].as_str().is_some_and(|actor| actor.starts_with("shell:"))));
+    assert!(
+        discards.iter().all(|entry| entry["reason"] == "made by a test" && entry["outcome"] == "done"),
+        "{discards:?}"
+    );
+    assert!(entries.iter().all(|entry| entry["actor"].as_str().is_some_and(|actor| actor.starts_with("shell:"))));
     oracle::holds(&shop, 0, SOON).await;
 }
 
@@ -121,7 +124,7 @@ async fn poison_is_listed_shown_and_discarded_on_rabbitmq() {
 
 /// A fault of orders parks the news of its stock. Mended and replayed, the order is confirmed, once.
 #[tokio::test]
-async fn what_a_fault_parked_replays_to_one_effect() {
+async fn a_dead_letter_replayed_after_a_repair_takes_effect_once() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Darjeeling", "8.00", 5).await;
     let owner = shop.database.owner().await;
@@ -153,13 +156,13 @@ async fn what_a_fault_parked_replays_to_one_effect() {
     oracle::holds(&shop, 0, SOON).await;
     let sql = format!("SELECT count(*) FROM orders.idempotency_records WHERE event_id = '{event}'");
     assert_eq!(oracle::count(&owner, &sql).await, 1);
-    let acts = json_of(&shop, &["dlq", "audit", "--about", event])["items"].clone();
-    assert_eq!((&acts[0]["action"], &acts[0]["outcome"]), (&json!("dead_letter.replay"), &json!("done")));
+    let entries = json_of(&shop, &["dlq", "audit", "--about", event])["items"].clone();
+    assert_eq!((&entries[0]["action"], &entries[0]["outcome"]), (&json!("dead_letter.replay"), &json!("done")));
     assert_eq!(refusal(&shop, &["dlq", "replay", event]).0, Some(1), "it is there no more");
 }
 
 #[tokio::test]
-async fn the_outbox_is_told_and_retried() {
+async fn a_failed_outbox_event_is_listed_and_retried() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     shop.client().signed_in(Role::Admin).create_product("Assam", "6.00", 5).await;
     oracle::holds(&shop, 0, SOON).await;
@@ -187,15 +190,15 @@ async fn the_outbox_is_told_and_retried() {
     let event = event.to_string();
     assert_eq!(json_of(&shop, &["outbox", "retry", &event])["events"], json!([event]));
     oracle::holds(&shop, 0, SOON).await;
-    let (code, said) = refusal(&shop, &["outbox", "retry", &event]);
+    let (code, stderr) = refusal(&shop, &["outbox", "retry", &event]);
     assert_eq!(code, Some(1));
-    assert!(said.contains("outbox list"), "{said}");
-    let acts = json_of(&shop, &["dlq", "audit", "--about", &event])["items"].clone();
-    assert_eq!((&acts[0]["action"], &acts[0]["service"]), (&json!("outbox.retry"), &json!("products")));
+    assert!(stderr.contains("outbox list"), "{stderr}");
+    let entries = json_of(&shop, &["dlq", "audit", "--about", &event])["items"].clone();
+    assert_eq!((&entries[0]["action"], &entries[0]["service"]), (&json!("outbox.retry"), &json!("products")));
 }
 
 #[tokio::test]
-async fn a_stuck_saga_is_found_and_set_going() {
+async fn a_stuck_saga_is_listed_and_retried() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Rooibos", "5.00", 5).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -226,22 +229,22 @@ async fn a_stuck_saga_is_found_and_set_going() {
     assert_eq!(retried["saga"]["status"], "FAILED");
     shopper.order_in(&order, &["COMPENSATED"], SOON).await;
     oracle::holds(&shop, 0, SOON).await;
-    let (code, said) = refusal(&shop, &["saga", "retry", &order]);
+    let (code, stderr) = refusal(&shop, &["saga", "retry", &order]);
     assert_eq!(code, Some(1));
-    assert!(said.contains("not stuck"), "{said}");
+    assert!(stderr.contains("not stuck"), "{stderr}");
     assert_eq!(refusal(&shop, &["saga", "show", &Uuid::now_v7().to_string()]).0, Some(1));
     assert_eq!(refusal(&shop, &["saga", "list", "--status", "dancing"]).0, Some(2));
-    let acts = json_of(&shop, &["dlq", "audit"])["items"].clone();
-    assert_eq!((&acts[0]["action"], &acts[0]["subject_id"]), (&json!("saga.retry"), &saga["id"]));
+    let entries = json_of(&shop, &["dlq", "audit"])["items"].clone();
+    assert_eq!((&entries[0]["action"], &entries[0]["subject_id"]), (&json!("saga.retry"), &saga["id"]));
     let query = "query($id: ID!) { saga(id: $id) { acts { action } } search(text: $id) { acts { action } } }";
     let found = shop.client().signed_in(Role::Admin).graphql(query, json!({"id": order})).await;
-    let told = json!([{"action": "saga.retry"}]);
-    assert_eq!((&found["saga"]["acts"], &found["search"]["acts"]), (&told, &told), "found by the order's id");
+    let expected = json!([{"action": "saga.retry"}]);
+    assert_eq!((&found["saga"]["acts"], &found["search"]["acts"]), (&expected, &expected), "found by the order's id");
 }
 
 /// Whatever was done about an order, in whichever service and to what of it, its id finds.
 #[tokio::test]
-async fn an_order_finds_all_that_was_done_about_it() {
+async fn an_order_id_finds_its_audit_entries_in_all_services() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let product = admin.create_product("Oolong", "9.00", 5).await;
@@ -280,10 +283,11 @@ async fn an_order_finds_all_that_was_done_about_it() {
     shop.run(&["outbox", "discard", &event.to_string(), "--reason", "everybody has it"]);
 
     let found = "query($id: ID!) { saga(id: $id) { acts { action } } search(text: $id) { acts { action } } }";
-    let told = json!([{"action": "outbox.discard"}, {"action": "dead_letter.discard"}, {"action": "payment.refund"}]);
+    let expected =
+        json!([{"action": "outbox.discard"}, {"action": "dead_letter.discard"}, {"action": "payment.refund"}]);
     for id in [json!(orders[0]), order["correlationId"].clone()] {
         let data = admin.graphql(found, json!({"id": id})).await;
-        assert_eq!((&data["saga"]["acts"], &data["search"]["acts"]), (&told, &told), "{id}");
+        assert_eq!((&data["saga"]["acts"], &data["search"]["acts"]), (&expected, &expected), "{id}");
     }
     let data = admin.graphql(found, json!({"id": orders[1]})).await;
     assert_eq!((&data["saga"]["acts"], &data["search"]["acts"]), (&json!([]), &json!([])), "nothing of another order");
@@ -291,7 +295,7 @@ async fn an_order_finds_all_that_was_done_about_it() {
 
 /// Ctrl-C stops a long act between two rounds; what was done is told, the rest is still there.
 #[tokio::test]
-async fn a_long_act_can_be_stopped() {
+async fn a_long_discard_can_be_interrupted() {
     const ALL: i64 = 20_000;
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let owner = shop.database.owner().await;
@@ -300,39 +304,39 @@ async fn a_long_act_can_be_stopped() {
     let (handled, done) = interrupted(&shop, &discard, ALL);
     assert_eq!(handled["left"], ALL - done);
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM messaging.dead_letters").await, ALL - done);
-    let trailed = "SELECT count(*) FROM public.operator_acts WHERE outcome = 'done'";
+    let audited = "SELECT count(*) FROM public.operator_acts WHERE outcome = 'done'";
     let command = shop.command(&[]);
     let url = command.get_envs().find(|(name, _)| *name == "ANALYTICS_DATABASE_URL").and_then(|(_, url)| url?.to_str());
     let analytics = testkit::connect(url.expect("set")).await;
-    assert_eq!(oracle::count(&analytics, trailed).await, done, "nothing is left begun, nothing untold");
+    assert_eq!(oracle::count(&analytics, audited).await, done, "nothing is left begun, nothing untold");
     assert_eq!(json_of(&shop, &discard[..5])["items"].as_array().map(|rest| rest.len() as i64), Some(ALL - done));
 }
 
 /// So many dead letters of a queue.
-async fn flood(owner: &tokio_postgres::Client, queue: &str, letters: i64) {
+async fn flood(owner: &tokio_postgres::Client, queue: &str, count: i64) {
     let sql = "INSERT INTO messaging.dead_letters (queue_id, exchange, routing_key, body, attempts, reason)
                SELECT id, 'orders.events', 'order.placed', '{', 1, 'a flood'
                FROM messaging.queues, generate_series(1, $2::bigint) WHERE name = $1";
-    owner.execute(sql, &[&queue, &letters]).await.expect("a flood");
+    owner.execute(sql, &[&queue, &count]).await.expect("a flood");
 }
 
 /// Runs a long act on `all` dead letters, with Ctrl-C after its first round; what it told, and how many it handled.
 fn interrupted(shop: &Shop, arguments: &[&str], all: i64) -> (Value, i64) {
     let mut command = shop.command(arguments);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("start");
-    let mut told = BufReader::new(child.stderr.take().expect("piped")).lines();
+    let mut progress = BufReader::new(child.stderr.take().expect("piped")).lines();
     // What is told at once is `0 of about …`.
     let words = format!("of about {all}");
     let is_under_way = |line: &String| line.contains(&words) && !line.contains(": 0 of");
-    let begun = told.by_ref().map_while(Result::ok).find(is_under_way);
+    let begun = progress.by_ref().map_while(Result::ok).find(is_under_way);
     assert!(begun.is_some(), "progress is told");
     kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGINT).expect("Ctrl-C");
     // Read on, lest the pipes fill.
-    let said = std::thread::spawn(move || told.map_while(Result::ok).collect::<Vec<_>>().join("\n"));
+    let stderr = std::thread::spawn(move || progress.map_while(Result::ok).collect::<Vec<_>>().join("\n"));
     let output = child.wait_with_output().expect("its end");
-    let said = said.join().expect("its last words");
-    assert_eq!(output.status.code(), Some(1), "{said}");
-    assert!(said.contains("interrupted after") && said.contains("Run it again"), "{said}");
+    let stderr = stderr.join().expect("its last words");
+    assert_eq!(output.status.code(), Some(1), "{stderr}");
+    assert!(stderr.contains("interrupted after") && stderr.contains("Run it again"), "{stderr}");
     let handled: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let done = i64::try_from(handled["items"].as_array().expect("items").len()).expect("fits");
     assert!(done > 0 && done < all, "{done}");
@@ -341,7 +345,7 @@ fn interrupted(shop: &Shop, arguments: &[&str], all: i64) -> (Value, i64) {
 
 /// The same with a replay. What is poison comes back, and is not replayed again.
 #[tokio::test]
-async fn a_long_replay_can_be_stopped() {
+async fn a_long_replay_can_be_interrupted() {
     const ALL: i64 = 6_000;
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let owner = shop.database.owner().await;
@@ -349,8 +353,8 @@ async fn a_long_replay_can_be_stopped() {
     let (handled, done) = interrupted(&shop, &["dlq", "replay", "--all", "--json"], ALL);
     assert!(done % 200 == 0, "whole rounds: {done}");
     assert_eq!(handled["left"], ALL - done);
-    let trailed = "SELECT count(*) FROM cart.operator_acts WHERE outcome = 'done'";
-    assert_eq!(oracle::count(&owner, trailed).await, done, "nothing is left begun, nothing untold");
+    let audited = "SELECT count(*) FROM cart.operator_acts WHERE outcome = 'done'";
+    assert_eq!(oracle::count(&owner, audited).await, done, "nothing is left begun, nothing untold");
     eventually(SOON, || async {
         match oracle::count(&owner, "SELECT count(*) FROM messaging.dead_letters").await {
             ALL => Ok(()),
@@ -374,13 +378,13 @@ async fn an_admin_sees_and_handles_all_services_through_graphql() {
     let event = serde_json::from_str::<Value>(&poison).expect("JSON")["event_id"].clone();
     shop.publish(Exchange::Orders.name(), &[("order.placed", &poison)]).await;
 
-    letters_of_all_services_are_paged(&admin, &poison, &event).await;
+    dead_letters_of_all_services_are_paged(&admin, &poison, &event).await;
     everything_is_found(&admin, &order, &event).await;
-    acts_have_a_trail(&admin, &order).await;
-    nobody_else_may(&[(shop.client(), "UNAUTHENTICATED"), (shopper, "FORBIDDEN")], &order).await;
+    actions_are_audited(&admin, &order).await;
+    others_are_refused(&[(shop.client(), "UNAUTHENTICATED"), (shopper, "FORBIDDEN")], &order).await;
 }
 
-const LETTERS: &str = "query($after: String) { deadLetters(first: 1, after: $after) { total nextCursor unreachable
+const DEAD_LETTERS: &str = "query($after: String) { deadLetters(first: 1, after: $after) { total nextCursor unreachable
     items { id service queue eventId eventType reason } } }";
 const SEARCH: &str = "query($text: String!) { search(text: $text) { saga { status orderId timeline { event } }
     deadLetters { items { id } } acts { action } } }";
@@ -393,15 +397,15 @@ fn of_products(reason: &str) -> Value {
     json!({"input": {"service": "products", "all": true, "reason": reason}})
 }
 
-async fn letters_of_all_services_are_paged(admin: &Client, poison: &str, event: &Value) {
+async fn dead_letters_of_all_services_are_paged(admin: &Client, poison: &str, event: &Value) {
     let (mut seen, mut after): (Vec<Value>, Value) = (Vec::new(), json!(null));
     eventually(SOON, || async {
-        let total = admin.graphql(LETTERS, json!({})).await["deadLetters"]["total"].clone();
+        let total = admin.graphql(DEAD_LETTERS, json!({})).await["deadLetters"]["total"].clone();
         if total == 2 { Ok(()) } else { Err(format!("{total} of 2: products and analytics want it")) }
     })
     .await;
     loop {
-        let page = admin.graphql(LETTERS, json!({"after": after})).await["deadLetters"].clone();
+        let page = admin.graphql(DEAD_LETTERS, json!({"after": after})).await["deadLetters"].clone();
         assert_eq!(page["unreachable"], json!([]));
         seen.extend(page["items"].as_array().expect("items").clone());
         after = page["nextCursor"].clone();
@@ -409,10 +413,10 @@ async fn letters_of_all_services_are_paged(admin: &Client, poison: &str, event: 
             break;
         }
     }
-    let mut services: Vec<&str> = seen.iter().filter_map(|letter| letter["service"].as_str()).collect();
+    let mut services: Vec<&str> = seen.iter().filter_map(|dead_letter| dead_letter["service"].as_str()).collect();
     services.sort_unstable();
     assert_eq!(services, ["analytics", "products"]);
-    assert!(seen.iter().all(|letter| letter["eventId"] == *event));
+    assert!(seen.iter().all(|dead_letter| dead_letter["eventId"] == *event));
     let of_queue = "query($queue: String!) { deadLetters(queue: $queue) { total items { queue } } }";
     let found = admin.graphql(of_queue, json!({"queue": seen[0]["queue"]})).await["deadLetters"].clone();
     assert_eq!(found, json!({"total": 1, "items": [{"queue": seen[0]["queue"]}]}));
@@ -436,26 +440,26 @@ async fn everything_is_found(admin: &Client, order: &str, event: &Value) {
     assert_eq!(data["sagas"]["items"], json!([{"orderId": order}]));
 }
 
-async fn acts_have_a_trail(admin: &Client, order: &str) {
+async fn actions_are_audited(admin: &Client, order: &str) {
     let refused = admin.graphql(DISCARD, of_products(" ")).await["discardDeadLetters"].clone();
     assert_eq!(refused, json!({"handled": null, "userErrors": [{"code": "VALIDATION_FAILED"}]}));
     let done = admin.graphql(DISCARD, of_products("made by a test")).await["discardDeadLetters"].clone();
     assert_eq!(done["handled"]["items"].as_array().map(Vec::len), Some(1), "{done}");
-    let acts = admin.graphql("{ operatorActs { service action actor reason outcome } }", json!({})).await;
-    let act = &acts["operatorActs"][0];
+    let entries = admin.graphql("{ operatorActs { service action actor reason outcome } }", json!({})).await;
+    let entry = &entries["operatorActs"][0];
     assert_eq!(
-        (&act["service"], &act["action"], &act["outcome"]),
+        (&entry["service"], &entry["action"], &entry["outcome"]),
         (&json!("products"), &json!("dead_letter.discard"), &json!("done"))
     );
-    assert!(act["actor"].as_str().is_some_and(|actor| actor.starts_with("user:")), "{act}");
+    assert!(entry["actor"].as_str().is_some_and(|actor| actor.starts_with("user:")), "{entry}");
     let refused = admin.graphql(RETRY, json!({"id": order})).await["retrySaga"].clone();
     assert_eq!(refused, json!({"saga": null, "userErrors": [{"code": "SAGA_NOT_STUCK"}]}));
 }
 
-async fn nobody_else_may(strangers: &[(Client, &str)], order: &str) {
+async fn others_are_refused(strangers: &[(Client, &str)], order: &str) {
     for (client, code) in strangers {
         for (query, variables) in [
-            (LETTERS, json!({})),
+            (DEAD_LETTERS, json!({})),
             (SEARCH, json!({"text": order})),
             ("{ outboxes { service } }", json!({})),
             ("{ outboxEvents { nextCursor } }", json!({})),

@@ -16,7 +16,7 @@ fn ids(items: &Value) -> Vec<Uuid> {
     items.as_array().expect("items").iter().map(id).collect()
 }
 
-async fn acts(admin: &Client, cursor: Option<String>) -> PageOfIds {
+async fn audit_entries(admin: &Client, cursor: Option<String>) -> PageOfIds {
     let query = "query($after: ID) { operatorActs(first: 2, after: $after) { id } }";
     let page = ids(&admin.graphql(query, json!({"after": cursor})).await["operatorActs"]);
     // The last page is shorter, or there is an empty one behind it.
@@ -41,7 +41,7 @@ async fn unsent_events(admin: &Client, cursor: Option<String>) -> PageOfIds {
 }
 
 /// An event that a service has given up sending.
-async fn give_up(owner: &tokio_postgres::Client, schema: &str, event_id: Uuid) {
+async fn insert_failed_event(owner: &tokio_postgres::Client, schema: &str, event_id: Uuid) {
     let event = format!(
         "WITH recorded AS (
              INSERT INTO {schema}.events (event_id, event_type, aggregate_type, aggregate_id, correlation_id, exchange,
@@ -60,13 +60,13 @@ async fn pages_over_all_services_survive_writes() {
     let (admin, owner) = (shop.client().signed_in(Role::Admin), shop.database.owner().await);
     let schemas = ["users", "catalog", "cart", "orders", "payments"];
     for schema in schemas.into_iter().cycle().take(7) {
-        give_up(&owner, schema, Uuid::now_v7()).await;
+        insert_failed_event(&owner, schema, Uuid::now_v7()).await;
     }
     pages_survive_writes(
         async |cursor| unsent_events(&admin, cursor).await,
         async |_, new: NewIds| {
             for (schema, id) in schemas.into_iter().zip([new.beside, new.at_the_ends].concat()) {
-                give_up(&owner, schema, id).await;
+                insert_failed_event(&owner, schema, id).await;
                 let again = format!("UPDATE {schema}.outbox SET attempts = attempts + 1, last_error = 'as before'");
                 owner.execute(&again, &[]).await.expect("change them");
             }
@@ -75,21 +75,21 @@ async fn pages_over_all_services_survive_writes() {
     .await;
 
     for schema in schemas.into_iter().cycle().take(7) {
-        let act = format!(
+        let entry = format!(
             "INSERT INTO {schema}.operator_acts (id, actor, action, subject_id, outcome)
              VALUES ($1, 'shell:test', 'outbox.retry', $1, 'done')"
         );
-        owner.execute(&act, &[&Uuid::now_v7()]).await.expect("an act");
+        owner.execute(&entry, &[&Uuid::now_v7()]).await.expect("an act");
     }
     pages_survive_writes(
-        async |cursor| acts(&admin, cursor).await,
+        async |cursor| audit_entries(&admin, cursor).await,
         async |last, new: NewIds| {
             for (schema, id) in schemas.into_iter().zip([new.beside, new.at_the_ends].concat()) {
-                let act = format!(
+                let entry = format!(
                     "INSERT INTO {schema}.operator_acts (id, actor, action, subject_id, outcome)
                  VALUES ($1, 'shell:test', 'outbox.retry', $2, 'begun')"
                 );
-                owner.execute(&act, &[&id, &last]).await.expect("an act");
+                owner.execute(&entry, &[&id, &last]).await.expect("an act");
                 let done = format!("UPDATE {schema}.operator_acts SET outcome = 'done'");
                 owner.execute(&done, &[]).await.expect("complete");
             }

@@ -16,7 +16,7 @@ const SOON: Duration = Duration::from_secs(30);
 const EMAIL: &str = "grace.brewster@example.org";
 /// As the shop's test client sends it along.
 const STREET: &str = "Analytical Way";
-const WORDS: &str = "call my sister Ada instead";
+const CANCEL_REASON: &str = "call my sister Ada instead";
 const COMMENT: &str = "my neighbour Charles opened it";
 const PARCEL: &str = "00340434161094042557";
 
@@ -29,7 +29,7 @@ fn documented(kind: &str) -> BTreeSet<String> {
 }
 
 /// Every table of a database that has a row with this text in it.
-async fn holding(database: &Postgres, text: &str) -> BTreeSet<String> {
+async fn tables_containing(database: &Postgres, text: &str) -> BTreeSet<String> {
     let tables = "SELECT n.nspname::text AS schema, c.relname::text AS name FROM pg_class c
                   JOIN pg_namespace n ON n.oid = c.relnamespace
                   WHERE c.relkind = 'r' AND n.nspname NOT IN ('pg_catalog', 'information_schema')";
@@ -47,14 +47,16 @@ async fn holding(database: &Postgres, text: &str) -> BTreeSet<String> {
 }
 
 async fn everywhere(shop: &Shop, text: &str) -> BTreeSet<String> {
-    let mut found = holding(&shop.database.owner().await, text).await;
+    let mut found = tables_containing(&shop.database.owner().await, text).await;
     let analytics = connect(shop.analytics_url()).await;
-    found.extend(holding(&analytics, text).await.into_iter().map(|table| table.replace("public.", "analytics.")));
+    found.extend(
+        tables_containing(&analytics, text).await.into_iter().map(|table| table.replace("public.", "analytics.")),
+    );
     found
 }
 
 #[tokio::test]
-async fn personal_data_lie_where_the_documentation_says_until_the_account_is_closed() {
+async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     let shop = Shop::on_own_servers(Transport::Postgres).await;
     log_every_statement(&shop).await;
     let admin = shop.client().signed_in(Role::Admin);
@@ -79,7 +81,7 @@ async fn personal_data_lie_where_the_documentation_says_until_the_account_is_clo
         shopper.order_in(order, &[end], SOON).await;
         if end == "CONFIRMED" {
             let cancel = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { order { status } } }";
-            shopper.graphql(cancel, json!({"input": {"id": order, "reason": WORDS}})).await;
+            shopper.graphql(cancel, json!({"input": {"id": order, "reason": CANCEL_REASON}})).await;
             shopper.order_in(order, &["CANCELLED"], SOON).await;
         }
     }
@@ -101,7 +103,11 @@ async fn personal_data_lie_where_the_documentation_says_until_the_account_is_clo
 
     assert_eq!(everywhere(&shop, EMAIL).await, documented("email"), "tables with the email address");
     assert_eq!(everywhere(&shop, STREET).await, documented("postal address"), "where the address lies");
-    assert_eq!(everywhere(&shop, WORDS).await, documented("wrote when cancelling"), "where the shopper's words lie");
+    assert_eq!(
+        everywhere(&shop, CANCEL_REASON).await,
+        documented("wrote when cancelling"),
+        "where the shopper's words lie"
+    );
     assert_eq!(everywhere(&shop, PARCEL).await, documented("tracking number"), "where the parcel's number lies");
     let return_texts = &documented("shopper's comment") | &documented("step of a return");
     assert_eq!(everywhere(&shop, COMMENT).await, return_texts, "tables with the comment of a return");
@@ -124,8 +130,9 @@ async fn personal_data_lie_where_the_documentation_says_until_the_account_is_clo
         log.contains("duration: ") && log.contains("users_email_unique"),
         "the log says too little to prove anything"
     );
-    let told = log.lines().find(|line| [EMAIL, STREET, WORDS, PARCEL, COMMENT].iter().any(|text| line.contains(text)));
-    assert_eq!(told, None, "PostgreSQL's log");
+    let leaked =
+        log.lines().find(|line| [EMAIL, STREET, CANCEL_REASON, PARCEL, COMMENT].iter().any(|text| line.contains(text)));
+    assert_eq!(leaked, None, "PostgreSQL's log");
 }
 
 /// As a server does that is told to log slow statements, were all of them slow.
@@ -138,9 +145,9 @@ async fn log_every_statement(shop: &Shop) {
 
 async fn call(shop: &Shop, method: reqwest::Method, path: &str, token: &str) -> Value {
     let request = client::http().request(method, format!("{}{path}", shop.url("users"))).bearer_auth(token);
-    let answer = request.send().await.expect("send");
-    assert!(answer.status().is_success(), "{path}: {}", answer.status());
-    answer.json().await.unwrap_or_default() // none for 204
+    let response = request.send().await.expect("send");
+    assert!(response.status().is_success(), "{path}: {}", response.status());
+    response.json().await.unwrap_or_default() // none for 204
 }
 
 /// Sends a withdrawal, and checks that the customer's export has it.

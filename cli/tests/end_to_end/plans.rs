@@ -46,7 +46,7 @@ const MILLION: &str = "
     UPDATE pg_class SET reltuples = 1000000
         WHERE reltuples > 0 AND relkind IN ('r', 'i') AND relname ~ '^events_[0-9]'";
 /// Building indexes counts their tables, which a young shop has not done.
-const UNCOUNTED: &str = "
+const RESET_STATISTICS: &str = "
     UPDATE pg_class SET (reltuples, relpages) = (SELECT tuples, pages
             FROM (VALUES ('r', -1, 0), ('i', 0, 1)) AS unknown (kind, tuples, pages) WHERE kind = relkind::text)
         WHERE relkind IN ('r', 'i') AND relnamespace::regnamespace::text IN
@@ -57,7 +57,7 @@ const UNKNOWN: &str = "
         LEFT JOIN cart.products AS copies ON copies.product_id = sold.product_id
         WHERE products.id IS NULL OR copies.product_id IS NULL";
 /// Statistics stay as they are set.
-const STILL: &str = "
+const DISABLE_AUTOVACUUM: &str = "
     DO $$ DECLARE name regclass; BEGIN
         FOR name IN SELECT oid FROM pg_class WHERE relkind = 'r' AND relnamespace::regnamespace::text IN
             ('users', 'catalog', 'cart', 'orders', 'payments', 'public')
@@ -95,7 +95,7 @@ const PER_CALL: &[(&str, &[&str])] = &[(
 )];
 
 /// A shop with so many orders, products and users, that nobody has counted yet.
-async fn uncounted(rows: u32) -> (TestDatabase, Client) {
+async fn unanalysed(rows: u32) -> (TestDatabase, Client) {
     let deploy = [
         users::migrations(),
         products::migrations(),
@@ -107,18 +107,18 @@ async fn uncounted(rows: u32) -> (TestDatabase, Client) {
     let database = TestDatabase::new(&deploy.map(|migrations| migrations.expect("well-formed migrations"))).await;
     let owner = database.owner().await;
     let size = format!("SET prost.grown = {rows}");
-    run(&owner, &[STILL, WITHOUT_INDEXES, &size, SESSION, BEGIN, CATALOGUE, ORDERS, TRACES]).await;
+    run(&owner, &[DISABLE_AUTOVACUUM, WITHOUT_INDEXES, &size, SESSION, BEGIN, CATALOGUE, ORDERS, TRACES]).await;
     run(&owner, &INDEXES.lines().collect::<Vec<_>>()).await;
     let unknown: i64 = owner.query_one(UNKNOWN, &[]).await.expect("order lines can be counted").get(0);
     assert_eq!(unknown, 0, "what is loaded fits together");
-    run(&owner, &[ARCHIVE, DISCOUNTS, UNCOUNTED]).await;
+    run(&owner, &[ARCHIVE, DISCOUNTS, RESET_STATISTICS]).await;
     (database, owner)
 }
 
 /// A shop whose statistics say that it has a million of each.
 async fn grown() -> (TestDatabase, Client) {
     let rows: u32 = std::env::var("PLAN_ROWS").map_or(ROWS, |rows| rows.parse().expect("PLAN_ROWS is a number"));
-    let (database, owner) = uncounted(rows).await;
+    let (database, owner) = unanalysed(rows).await;
     run(&owner, &["ANALYZE", MILLION]).await;
     (database, owner)
 }
@@ -154,8 +154,8 @@ async fn plan(owner: &Client, sql: &str, parameters: Option<&str>) -> Value {
     let script = format!(
         "SET plan_cache_mode = {mode}; PREPARE asked AS {sql}; EXPLAIN (FORMAT JSON, VERBOSE) {execute}; DEALLOCATE asked"
     );
-    let answer = owner.simple_query(&script).await.unwrap_or_else(|error| panic!("{sql}: {error:?}"));
-    let rows = answer.iter().filter_map(|message| match message {
+    let response = owner.simple_query(&script).await.unwrap_or_else(|error| panic!("{sql}: {error:?}"));
+    let rows = response.iter().filter_map(|message| match message {
         SimpleQueryMessage::Row(row) => row.get(0),
         _ => None,
     });
@@ -165,7 +165,7 @@ async fn plan(owner: &Client, sql: &str, parameters: Option<&str>) -> Value {
 
 /// The big tables that a plan reads from end to end: in their own order, or in that of a big index that it asks for nothing,
 /// unless it stops after some rows.
-fn read_whole(node: &Value, big: &BTreeSet<String>, limited: Limited, found: &mut BTreeSet<String>) {
+fn find_full_scans(node: &Value, big: &BTreeSet<String>, limited: Limited, found: &mut BTreeSet<String>) {
     let kind = node["Node Type"].as_str().unwrap_or_default();
     let schema = node["Schema"].as_str().unwrap_or_default();
     let is_big = |name: &Value| name.as_str().is_some_and(|name| big.contains(&format!("{schema}.{name}")));
@@ -187,7 +187,7 @@ fn read_whole(node: &Value, big: &BTreeSet<String>, limited: Limited, found: &mu
         _ => limited,
     };
     for part in node["Plans"].as_array().into_iter().flatten() {
-        read_whole(part, big, limited, found);
+        find_full_scans(part, big, limited, found);
     }
 }
 
@@ -218,19 +218,24 @@ async fn first_columns(owner: &Client) -> BTreeMap<String, String> {
 }
 
 /// The indexes that a plan reads from end to end to find rows by their keys: it asks for later columns only, or for none.
-fn skipped(schema: &str, node: &Value, first_columns: &BTreeMap<String, String>, found: &mut BTreeSet<String>) {
+fn find_full_index_scans(
+    schema: &str,
+    node: &Value,
+    first_columns: &BTreeMap<String, String>,
+    found: &mut BTreeSet<String>,
+) {
     let text = |key: &str| node[key].as_str().unwrap_or_default();
     // A bitmap's index tells no schema of its own: it is of the service's.
     let index = format!("{schema}.{}", text("Index Name"));
-    let (asked, filter) = (text("Index Cond"), text("Filter"));
-    if let Some(first) = first_columns.get(&index).filter(|_| !asked.is_empty() || filter.contains("= ANY (")) {
-        let mut words = asked.split(|c: char| !c.is_alphanumeric() && c != '_');
+    let (condition, filter) = (text("Index Cond"), text("Filter"));
+    if let Some(first) = first_columns.get(&index).filter(|_| !condition.is_empty() || filter.contains("= ANY (")) {
+        let mut words = condition.split(|c: char| !c.is_alphanumeric() && c != '_');
         if !words.any(|word| word == first) {
-            found.insert(format!("{index} is asked for {asked}, not for {first}; then {filter}"));
+            found.insert(format!("{index} is asked for {condition}, not for {first}; then {filter}"));
         }
     }
     for part in node["Plans"].as_array().into_iter().flatten() {
-        skipped(schema, part, first_columns, found);
+        find_full_index_scans(schema, part, first_columns, found);
     }
 }
 
@@ -252,24 +257,24 @@ fn most_rows_read(node: &Value) -> f64 {
 /// No statement over columns of keys joins them with so many rows, planned as in a batch.
 async fn assert_batches_read_less_than(rows: f64, database: &TestDatabase, owner: &Client) {
     plan_as_batches_do(database, owner).await;
-    let mut wholes = Vec::new();
+    let mut full_scans = Vec::new();
     for (schema, statements) in statements() {
         run(owner, &[&format!("SET search_path = {schema}")]).await;
         for (name, sql) in statements.into_iter().filter(|(_, sql)| sql.contains("unnest(") && sql.contains("::uuid[]"))
         {
             if most_rows_read(&plan(owner, sql, None).await) >= rows {
-                wholes.push(format!("{schema} {name}"));
+                full_scans.push(format!("{schema} {name}"));
             }
         }
     }
-    assert!(wholes.is_empty(), "statements that read a whole table to find their keys: {wholes:?}");
+    assert!(full_scans.is_empty(), "statements that read a whole table to find their keys: {full_scans:?}");
 }
 
 /// To find ten keys among a few hundred rows the server would rather join them with all of these, and keeps that plan for
 /// a batch of one.
 #[tokio::test]
-async fn no_batch_of_a_young_shop_joins_its_keys_with_a_whole_table() {
-    let (database, owner) = uncounted(300).await;
+async fn no_batch_in_a_small_shop_joins_its_keys_with_a_whole_table() {
+    let (database, owner) = unanalysed(300).await;
     run(&owner, &["ANALYZE"]).await;
     assert_batches_read_less_than(300.0, &database, &owner).await;
 }
@@ -277,30 +282,30 @@ async fn no_batch_of_a_young_shop_joins_its_keys_with_a_whole_table() {
 /// A statement is planned while its table is small, and the plan stays until the table is next counted, a few thousand
 /// orders later: on the first busy day a plan that is bad for many rows costs more than all else.
 #[tokio::test]
-async fn no_statement_of_a_young_shop_reads_an_index_from_end_to_end() {
-    let (database, owner) = uncounted(300).await;
+async fn no_statement_scans_a_whole_index_before_the_first_analyze() {
+    let (database, owner) = unanalysed(300).await;
     let first_columns = first_columns(&owner).await;
     assert_eq!(first_columns.get("public.facts_pkey").map(String::as_str), Some("generation"));
     plan_as_batches_do(&database, &owner).await;
-    let mut skipping: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let mut full_scans: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (schema, statements) in statements() {
         owner.batch_execute(&format!("SET search_path = {schema}")).await.expect("set");
         for (name, sql) in statements {
             let mut found = BTreeSet::new();
-            skipped(schema, &plan(&owner, sql, None).await, &first_columns, &mut found);
+            find_full_index_scans(schema, &plan(&owner, sql, None).await, &first_columns, &mut found);
             if !found.is_empty() {
-                skipping.entry(format!("{schema} {name}")).or_default().extend(found);
+                full_scans.entry(format!("{schema} {name}")).or_default().extend(found);
             }
         }
     }
     let (lists, others): (Vec<_>, Vec<_>) =
-        skipping.iter().partition(|(statement, _)| LISTS.contains(&statement.as_str()));
+        full_scans.iter().partition(|(statement, _)| LISTS.contains(&statement.as_str()));
     assert!(others.is_empty(), "statements that read an index from end to end: {others:#?}");
     assert_eq!(lists.len(), LISTS.len(), "not needed any more? {LISTS:?}, but found {lists:?}");
 }
 
 #[tokio::test]
-async fn no_statement_reads_the_whole_of_a_big_table() {
+async fn no_statement_scans_a_whole_large_table() {
     let (database, owner) = grown().await;
     let big = big(&owner).await;
     for table in ["orders.orders", "catalog.products", "users.users", "cart.carts", "payments.payments", "public.facts"]
@@ -311,10 +316,10 @@ async fn no_statement_reads_the_whole_of_a_big_table() {
         assert!(big.contains(table), "{table} is not big: {big:?}");
     }
     let mut found = BTreeSet::new();
-    read_whole(&plan(&owner, KNOWN_FULL_SCAN, None).await, &big, Limited::No, &mut found);
+    find_full_scans(&plan(&owner, KNOWN_FULL_SCAN, None).await, &big, Limited::No, &mut found);
     assert!(!found.is_empty(), "a known full scan is not detected: raise ROWS");
 
-    let mut wholes: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let mut full_scans: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (schema, statements) in statements() {
         owner.batch_execute(&format!("SET search_path = {schema}")).await.expect("set");
         for (name, sql) in statements {
@@ -322,24 +327,24 @@ async fn no_statement_reads_the_whole_of_a_big_table() {
             let mut found = BTreeSet::new();
             let for_all = plan(&owner, sql, None).await;
             match PER_CALL.iter().find(|(per_call, _)| *per_call == statement) {
-                None => read_whole(&for_all, &big, Limited::No, &mut found),
+                None => find_full_scans(&for_all, &big, Limited::No, &mut found),
                 Some((_, examples)) => {
                     for parameters in *examples {
                         let for_these = plan(&owner, sql, Some(parameters)).await;
                         let cost = |plan: &Value| plan["Total Cost"].as_f64().expect("a cost");
                         // The server adds what planning costs.
                         assert!(cost(&for_these) + 10.0 < cost(&for_all), "{statement} is not planned for each call");
-                        read_whole(&for_these, &big, Limited::No, &mut found);
+                        find_full_scans(&for_these, &big, Limited::No, &mut found);
                     }
                 }
             }
             if !found.is_empty() {
-                wholes.entry(statement).or_default().extend(found);
+                full_scans.entry(statement).or_default().extend(found);
             }
         }
     }
     let (allowed, others): (Vec<_>, Vec<_>) =
-        wholes.iter().partition(|(statement, _)| ALLOWED.iter().any(|(allowed, _)| allowed == statement));
+        full_scans.iter().partition(|(statement, _)| ALLOWED.iter().any(|(allowed, _)| allowed == statement));
     assert!(others.is_empty(), "statements that read all of something big: {others:#?}");
     assert_eq!(allowed.len(), ALLOWED.len(), "not needed any more? {ALLOWED:?}, but found {allowed:?}");
     assert_batches_read_less_than(BIG, &database, &owner).await;

@@ -41,7 +41,7 @@ async fn until_left(owner: &Client, orders: i64, past_sales: i64) {
 }
 
 #[tokio::test]
-async fn an_old_order_goes_once_its_money_is_settled() {
+async fn an_old_order_is_deleted_once_its_payment_is_settled() {
     let shop = Shop::with_settings(SETTINGS, None).await;
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let tea = admin.create_product("Sencha", "1.00", 50).await;
@@ -52,23 +52,24 @@ async fn an_old_order_goes_once_its_money_is_settled() {
         admin.graphql(ship, json!({ "id": order })).await;
         order
     };
-    let [settled, unpaid, owed, touched] = [shipped(1).await, shipped(2).await, shipped(4).await, shipped(8).await];
+    let [settled, unpaid, refund_due, touched] =
+        [shipped(1).await, shipped(2).await, shipped(4).await, shipped(8).await];
     oracle::holds(&shop, 0, SOON).await;
 
     let owner = shop.database.owner().await;
-    let year = [&settled, &unpaid, &owed, &touched].map(|order| aged(order)).concat();
+    let year = [&settled, &unpaid, &refund_due, &touched].map(|order| aged(order)).concat();
     let troubles = format!(
         "UPDATE payments.payments SET status = 'declined', captured = 0 WHERE id = '{unpaid}';
          INSERT INTO payments.refunds (id, payment_id, amount, currency, reason, status)
-             VALUES (gen_random_uuid(), '{owed}', 2, 'EUR', 'broken', 'failed'),
-                    (gen_random_uuid(), '{owed}', 1, 'EUR', 'late', 'succeeded');
+             VALUES (gen_random_uuid(), '{refund_due}', 2, 'EUR', 'broken', 'failed'),
+                    (gen_random_uuid(), '{refund_due}', 1, 'EUR', 'late', 'succeeded');
          UPDATE payments.payments SET updated_at = now() WHERE id = '{touched}'"
     );
     owner.batch_execute(&(year + &troubles)).await.expect("a year passes");
     until_left(&owner, 3, 1).await;
 
-    let mended = "UPDATE payments.refunds SET amount = 2;
+    let settle = "UPDATE payments.refunds SET amount = 2;
         UPDATE payments.payments SET status = 'captured', captured = amount, updated_at = now() - interval '31 days'";
-    owner.batch_execute(mended).await.expect("all is settled");
+    owner.batch_execute(settle).await.expect("all is settled");
     until_left(&owner, 0, 15).await;
 }

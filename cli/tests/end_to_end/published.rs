@@ -17,19 +17,19 @@ use crate::support::{Shop, Transport};
 const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
-async fn an_outsider_hears_every_event_in_its_published_shape() {
+async fn an_external_consumer_receives_every_event_as_documented() {
     let shop = Shop::over(Transport::Rabbit, pruning::SETTINGS, None).await;
-    let answer = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("an answer");
-    let document: Value = answer.json().await.expect("JSON");
+    let response = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("an answer");
+    let document: Value = response.json().await.expect("JSON");
     let broker = shop.broker.as_ref().expect("over RabbitMQ");
     let outsider = Outsider::bound(broker, &keys(&document)).await;
 
-    live(&shop).await;
+    cause_every_event(&shop).await;
 
     let missing: RefCell<BTreeSet<&str>> = RefCell::new(EVENTS.iter().map(|event| event.event_type).collect());
     eventually(SOON, || async {
         while let Some(message) = outsider.hear().await {
-            missing.borrow_mut().remove(is_as_described(&message, &document).as_str());
+            missing.borrow_mut().remove(assert_documented(&message, &document).as_str());
         }
         let missing = missing.borrow();
         if missing.is_empty() { Ok(()) } else { Err(format!("never heard: {missing:?}")) }
@@ -49,23 +49,26 @@ fn keys(document: &Value) -> Vec<(String, String)> {
 }
 
 /// The message is one of those that the document lets come from there; returns its type.
-fn is_as_described(heard: &Heard, document: &Value) -> String {
-    let body: Value = serde_json::from_slice(&heard.body).expect("JSON");
+fn assert_documented(received: &Heard, document: &Value) -> String {
+    let body: Value = serde_json::from_slice(&received.body).expect("JSON");
     let text = |field: &str| body[field].as_str().unwrap_or_else(|| panic!("no {field}: {body}"));
     let name = format!("{}.v{}", text("event_type"), text("version"));
-    let message = &document["channels"][&heard.exchange]["messages"][&name];
-    assert_eq!(message["$ref"], format!("#/components/messages/{name}"), "{} may come from there", heard.exchange);
+    let message = &document["channels"][&received.exchange]["messages"][&name];
+    assert_eq!(message["$ref"], format!("#/components/messages/{name}"), "{} may come from there", received.exchange);
     let message = &document["components"]["messages"][&name];
-    assert_eq!(message["x-routing-key"], heard.routing_key);
-    assert_eq!(message["contentType"], heard.content_type);
-    fits(&format!("#/components/messages/{name}/payload"), &body, document);
-    let headers = heard.traceparent.as_ref().map(|trace| json!({ "traceparent": trace })).unwrap_or(json!({}));
-    fits("#/components/schemas/Headers", &headers, document);
-    assert_eq!((heard.message_id.as_str(), heard.correlation_id.as_str()), (text("event_id"), text("correlation_id")));
+    assert_eq!(message["x-routing-key"], received.routing_key);
+    assert_eq!(message["contentType"], received.content_type);
+    assert_valid(&format!("#/components/messages/{name}/payload"), &body, document);
+    let headers = received.traceparent.as_ref().map(|trace| json!({ "traceparent": trace })).unwrap_or(json!({}));
+    assert_valid("#/components/schemas/Headers", &headers, document);
+    assert_eq!(
+        (received.message_id.as_str(), received.correlation_id.as_str()),
+        (text("event_id"), text("correlation_id"))
+    );
     text("event_type").to_owned()
 }
 
-fn fits(reference: &str, value: &Value, document: &Value) {
+fn assert_valid(reference: &str, value: &Value, document: &Value) {
     let schema = json!({ "allOf": [{ "$ref": reference }], "components": document["components"] });
     let options = jsonschema::options().with_draft(Draft::Draft202012).should_validate_formats(true);
     let schema: Validator = options.build(&schema).expect("a schema");
@@ -74,7 +77,7 @@ fn fits(reference: &str, value: &Value, document: &Value) {
 
 /// All that can happen in a shop: sales, one shipped, one declined, one cancelled, one of what is not there, a refund that
 /// was booked by mistake, a return, a cart that is left, and an order that is kept no longer.
-async fn live(shop: &Shop) {
+async fn cause_every_event(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let (tea, gone) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pu-erh", "9", 0).await);
     let change = |name: &str, input: Value| {
@@ -82,8 +85,8 @@ async fn live(shop: &Shop) {
         let query = format!("mutation($input: {kind}Input!) {{ {name}(input: $input) {{ userErrors {{ code }} }} }}");
         let (admin, name) = (&admin, name.to_owned());
         async move {
-            let answer = admin.graphql(&query, json!({ "input": input })).await;
-            assert_eq!(answer[&name]["userErrors"], json!([]), "{name}");
+            let response = admin.graphql(&query, json!({ "input": input })).await;
+            assert_eq!(response[&name]["userErrors"], json!([]), "{name}");
         }
     };
     let buy = async |product: &str, method: &str, end: &str| {

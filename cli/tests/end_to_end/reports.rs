@@ -36,7 +36,7 @@ const BOOKS: &str = "SELECT
     (SELECT count(*)::text FROM orders.orders WHERE status = 'CANCELLED')";
 
 /// Confirmed, declined, cancelled and shipped orders; returns a confirmed one.
-async fn trade(shop: &Shop) -> String {
+async fn place_orders(shop: &Shop) -> String {
     let admin = shop.client().signed_in(Role::Admin);
     let shopper = shop.client().signed_in(Role::User);
     let (tea, pot) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pot", "39.90", 50).await);
@@ -173,12 +173,12 @@ fn moved_in_time(archived: &[String], days_of: &HashMap<Uuid, i32>) -> Vec<Strin
 }
 
 /// Spread over three days, told twice and in disorder, the reports of each day and product are what the books say.
-async fn each_day_is_as_in_the_books(owner: &Connection, archived: &[String], admin: &Caller) {
+async fn assert_each_day_matches(owner: &Connection, archived: &[String], admin: &Caller) {
     let sagas = "SELECT saga_correlation_id FROM orders.orders ORDER BY id";
     let sagas: Vec<Uuid> = owner.query(sagas, &[]).await.expect("the sagas").iter().map(|row| row.get(0)).collect();
     let days: Vec<i32> = (0..3).cycle().take(sagas.len()).collect();
     let days_of = sagas.iter().copied().zip(days.iter().copied()).collect();
-    let (analytics, _database) = told_again(&moved_in_time(archived, &days_of)).await;
+    let (analytics, _database) = replay_into_new_service(&moved_in_time(archived, &days_of)).await;
 
     let mut books: Vec<String> =
         owner.query(DAYS, &[&sagas, &days]).await.expect("the books").iter().map(|row| row.get(0)).collect();
@@ -190,7 +190,7 @@ async fn each_day_is_as_in_the_books(owner: &Connection, archived: &[String], ad
 }
 
 /// An analytics service that knows nothing is told everything, twice, in an order that has nothing to do with time.
-async fn told_again(archived: &[String]) -> (Arc<Analytics>, TestDatabase) {
+async fn replay_into_new_service(archived: &[String]) -> (Arc<Analytics>, TestDatabase) {
     let database = TestDatabase::new(&[analytics::migrations().expect("migrations")]).await;
     let analytics =
         Analytics::new(database.database(analytics::SERVICE, analytics::SCHEMA), AnalyticsConfig::default());
@@ -221,9 +221,9 @@ async fn told_again(archived: &[String]) -> (Arc<Analytics>, TestDatabase) {
 }
 
 #[tokio::test]
-async fn reports_equal_the_books_after_a_replay_of_everything_and_after_a_rebuilding() {
+async fn reports_match_the_service_tables_after_a_replay_and_a_rebuild() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
-    let confirmed = trade(&shop).await;
+    let confirmed = place_orders(&shop).await;
     oracle::holds(&shop, 0, SOON).await;
     refund_some(&shop, &confirmed).await;
     let owner = shop.database.owner().await;
@@ -258,9 +258,9 @@ async fn reports_equal_the_books_after_a_replay_of_everything_and_after_a_rebuil
     tokio::spawn(connection);
     let rows = archive.query("SELECT envelope::text FROM events_archive", &[]).await.expect("the archive");
     let archived: Vec<String> = rows.iter().map(|row| row.get(0)).collect();
-    let (told, _database) = told_again(&archived).await;
-    assert_eq!(all_reports(&*told, &admin).await, before);
-    each_day_is_as_in_the_books(&owner, &archived, &admin).await;
+    let (replayed, _database) = replay_into_new_service(&archived).await;
+    assert_eq!(all_reports(&*replayed, &admin).await, before);
+    assert_each_day_matches(&owner, &archived, &admin).await;
 
     archive.batch_execute("UPDATE reports SET count = count + 7; DELETE FROM facts").await.expect("spoil the figures");
     let rebuilt: Value = serde_json::from_str(&shop.run(&["analytics", "rebuild", "--json"])).expect("JSON");

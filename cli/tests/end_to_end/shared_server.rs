@@ -119,8 +119,11 @@ async fn a_shop_runs_in_one_database_without_roles() {
     server.execute("postgres", "CREATE DATABASE rented OWNER tenant").await;
     let tenant = server.login("tenant", "tenant", "rented");
     let owner = [("DATABASE_URL", tenant.as_str())];
-    let said = server.run("rented", UP, &owner);
-    assert!(said.contains("no database roles of their own") && said.contains("no database of their own"), "{said}");
+    let printed = server.run("rented", UP, &owner);
+    assert!(
+        printed.contains("no database roles of their own") && printed.contains("no database of their own"),
+        "{printed}"
+    );
     let own = server.login("prost_orders", "one", "rented");
     let refusal = server.refusal("rented", &[owner[0], ("ORDERS_DATABASE_URL", &own)]);
     assert!(refusal.contains("Unset ORDERS_DATABASE_URL"), "{refusal}");
@@ -191,6 +194,6 @@ async fn existing_shops_keep_the_names_that_they_share() {
         assert_eq!(server.names(shop), "prost_analytics|analytics");
     }
     let doctor = server.try_run("staging", &["doctor"], &[]);
-    let said = String::from_utf8_lossy(&doctor.stdout);
-    assert!(said.contains("the roles also have privileges in prost"), "{said}");
+    let printed = String::from_utf8_lossy(&doctor.stdout);
+    assert!(printed.contains("the roles also have privileges in prost"), "{printed}");
 }

@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 use service::Role;
 use testkit::eventually;
 
-use self::collector::{Collector, Seen};
-use crate::following::{checkout_in_a_trace, register};
+use self::collector::{Collector, ReceivedSpan};
+use crate::observability::{checkout_in_a_trace, register};
 use crate::support::shop::SERVICES;
 use crate::support::{Shop, Transport, client};
 
@@ -43,7 +43,7 @@ const CALLED: [(&str, &str); 4] = [
 ];
 
 /// The same with services apart.
-const ASKED: [(&str, &str); 8] = [
+const CALLED_OVER_HTTP: [(&str, &str); 8] = [
     ("prost-cart", "check out cart"),
     ("prost-cart", "POST /cart/{id}/checkout"),
     ("prost-orders", "POST cart"),
@@ -59,7 +59,7 @@ fn settings(endpoint: &str) -> [(&str, &str); 2] {
 }
 
 /// The span and what caused it, back to where the trace came from.
-fn chain(spans: &[Seen], last: &Seen) -> Vec<Seen> {
+fn chain(spans: &[ReceivedSpan], last: &ReceivedSpan) -> Vec<ReceivedSpan> {
     let mut chain = vec![last.clone()];
     while let Some(cause) = spans.iter().find(|span| span.id == chain[chain.len() - 1].parent) {
         chain.push(cause.clone());
@@ -68,7 +68,7 @@ fn chain(spans: &[Seen], last: &Seen) -> Vec<Seen> {
 }
 
 /// Two orders, of which only the second is to be recorded; returns what was told once all processes have ended.
-async fn traced_checkout(shop: &mut Shop, collector: &Collector, asked: &[(&str, &str)], processes: &[&str]) {
+async fn traced_checkout(shop: &mut Shop, collector: &Collector, calls: &[(&str, &str)], processes: &[&str]) {
     let product = shop.client().signed_in(Role::Admin).create_product("Sencha", "7.00", 5).await;
     let (shopper, token) = register(shop, "ada@example.com").await;
     let mut carts = Vec::new();
@@ -78,13 +78,13 @@ async fn traced_checkout(shop: &mut Shop, collector: &Collector, asked: &[(&str,
         shopper.order_in(&order, &["CONFIRMED"], SOON).await;
         carts.push(cart);
     }
-    let expected = [&SAGA[..], asked].concat();
+    let expected = [&SAGA[..], calls].concat();
     eventually(SOON, || async {
-        let spans: Vec<Seen> = collector.spans().into_iter().filter(|span| span.trace == TRACE).collect();
+        let spans: Vec<ReceivedSpan> = collector.spans().into_iter().filter(|span| span.trace == TRACE).collect();
         let last = spans.iter().find(|span| (span.service.as_str(), span.name.as_str()) == SAGA[0]);
         let chain = chain(&spans, last.ok_or_else(|| format!("no {SAGA:?} among {spans:?}"))?);
-        let told: Vec<(&str, &str)> = chain.iter().map(|span| (&*span.service, &*span.name)).collect();
-        if told != expected || chain[chain.len() - 1].parent != BROWSER {
+        let exported: Vec<(&str, &str)> = chain.iter().map(|span| (&*span.service, &*span.name)).collect();
+        if exported != expected || chain[chain.len() - 1].parent != BROWSER {
             return Err(format!("{chain:#?}"));
         }
         Ok(())
@@ -92,13 +92,13 @@ async fn traced_checkout(shop: &mut Shop, collector: &Collector, asked: &[(&str,
     .await;
 
     for process in processes {
-        shop.end_in_order(process).await;
+        shop.stop_gracefully(process).await;
     }
     let spans = collector.spans();
     assert!(spans.iter().all(|span| span.trace != UNSAMPLED), "the browser said that it is not recorded");
-    let told = format!("{spans:?}");
+    let exported = format!("{spans:?}");
     for secret in ["example.com", "Lovelace", "Analytical", "N1 9GU", &token, &carts[0], &carts[1]] {
-        assert!(!told.contains(secret), "{secret} is nobody's business");
+        assert!(!exported.contains(secret), "{secret} is nobody's business");
     }
     let of_a_message = spans.iter().find(|span| span.name == "process OrderPlaced" && span.trace == TRACE);
     let attributes = &of_a_message.expect("it is in the chain").attributes;
@@ -117,10 +117,10 @@ async fn a_checkout_in_one_process_is_one_trace() {
 }
 
 #[tokio::test]
-async fn a_checkout_with_every_service_apart_is_one_trace() {
+async fn a_checkout_in_separate_processes_is_one_trace() {
     let collector = Collector::start().await;
     let mut shop = Shop::in_processes_with(Transport::Rabbit, &settings(&collector.endpoint)).await;
-    traced_checkout(&mut shop, &collector, &ASKED, &SERVICES).await;
+    traced_checkout(&mut shop, &collector, &CALLED_OVER_HTTP, &SERVICES).await;
     let spans = collector.spans();
     let recorded = spans.iter().find(|span| span.name == "record OrderPlaced" && span.trace == TRACE).expect("it was");
     let sent = spans.iter().find(|span| span.parent == recorded.id && span.name.starts_with("publish "));
@@ -129,7 +129,7 @@ async fn a_checkout_with_every_service_apart_is_one_trace() {
 }
 
 #[tokio::test]
-async fn what_fails_is_an_error_of_its_span() {
+async fn a_failure_marks_its_span_as_an_error() {
     let collector = Collector::start().await;
     let shop = Shop::over(Transport::Postgres, &settings(&collector.endpoint), None).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Gyokuro", "30.00", 5).await;
@@ -148,8 +148,8 @@ async fn what_fails_is_an_error_of_its_span() {
     let payments = client::http().get(format!("{}/payments?order_id={order}", shop.url("payments")));
     let keys = service::TokenKeys::new(crate::support::shop::JWT_SECRET, None).expect("a valid secret");
     let caller = service::Caller::of_service("test", &keys).expect("a token");
-    let answer = payments.bearer_auth(caller.token.expect("signed").reveal()).send().await.expect("an answer");
-    assert_eq!(answer.status().as_u16(), 500);
+    let response = payments.bearer_auth(caller.token.expect("signed").reveal()).send().await.expect("an answer");
+    assert_eq!(response.status().as_u16(), 500);
     assert_eq!(failed("GET /payments").await.attributes["http.response.status_code"], "500");
     owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("mend it");
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
@@ -157,32 +157,32 @@ async fn what_fails_is_an_error_of_its_span() {
 
 /// An order is confirmed, and the shop ends in time, whatever becomes of its traces.
 async fn sells_without_a_collector(endpoint: &str) {
-    let patience = ("OTEL_EXPORTER_OTLP_TIMEOUT", "500");
-    let mut shop = Shop::over(Transport::Postgres, &[&settings(endpoint)[..], &[patience]].concat(), None).await;
+    let timeout = ("OTEL_EXPORTER_OTLP_TIMEOUT", "500");
+    let mut shop = Shop::over(Transport::Postgres, &[&settings(endpoint)[..], &[timeout]].concat(), None).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Sencha", "7.00", 5).await;
     let shopper = shop.client().signed_in(Role::User);
     let order = shopper.checkout(&shopper.cart_with(&product, 1).await, "pm_card_visa").await;
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     eventually(SOON, || async {
-        let answer = client::http().get(format!("{}/metrics", shop.url("gateway"))).send().await;
-        let printed = answer.map_err(|error| error.to_string())?.text().await.map_err(|error| error.to_string())?;
+        let response = client::http().get(format!("{}/metrics", shop.url("gateway"))).send().await;
+        let printed = response.map_err(|error| error.to_string())?.text().await.map_err(|error| error.to_string())?;
         let is_counted = printed.lines().any(|line| line.starts_with("trace_spans_lost_total{"));
         if is_counted { Ok(()) } else { Err("nothing is lost yet".to_owned()) }
     })
     .await;
-    let asked = Instant::now();
-    shop.end_in_order("all").await;
-    assert!(asked.elapsed() < Duration::from_secs(15), "it waited {:?} for a collector", asked.elapsed());
+    let begun = Instant::now();
+    shop.stop_gracefully("all").await;
+    assert!(begun.elapsed() < Duration::from_secs(15), "it waited {:?} for a collector", begun.elapsed());
 }
 
 #[tokio::test]
-async fn orders_go_on_while_the_collector_is_away() {
+async fn orders_succeed_while_the_collector_is_down() {
     let port = testkit::reserve_ports().start;
     sells_without_a_collector(&format!("http://127.0.0.1:{port}")).await;
 }
 
 #[tokio::test]
-async fn orders_go_on_while_the_collector_says_nothing() {
+async fn orders_succeed_while_the_collector_hangs() {
     // Connections are made, and nobody ever accepts them.
     let silent = TcpListener::bind("127.0.0.1:0").expect("a free port");
     sells_without_a_collector(&format!("http://{}", silent.local_addr().expect("bound"))).await;

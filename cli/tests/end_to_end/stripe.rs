@@ -18,8 +18,8 @@ async fn held(stripe: &StripePeer) -> i64 {
     let mut sums = [0, 0];
     for (path, sum) in ["payment_intents", "refunds"].iter().zip(&mut sums) {
         let request = http().get(format!("{}/v1/{path}?limit=100", stripe.url())).bearer_auth(KEY);
-        let answer: Value = request.send().await.expect("ask Stripe").json().await.expect("JSON");
-        let done = answer["data"].as_array().expect("a list").iter().filter(|object| object["status"] == "succeeded");
+        let response: Value = request.send().await.expect("ask Stripe").json().await.expect("JSON");
+        let done = response["data"].as_array().expect("a list").iter().filter(|object| object["status"] == "succeeded");
         *sum = done.map(|object| object["amount"].as_i64().expect("an amount")).sum();
     }
     sums[0] - sums[1]
@@ -82,8 +82,8 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     let refund = http().post(format!("{}/v1/refunds", stripe.url())).bearer_auth(KEY).json(&refund);
     assert!(refund.send().await.expect("ask Stripe").status().is_success());
     let cancel = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { userErrors { code } } }";
-    let answer = shopper.graphql(cancel, json!({"input": {"id": order}})).await;
-    assert_eq!(answer["cancelOrder"]["userErrors"], json!([]));
+    let response = shopper.graphql(cancel, json!({"input": {"id": order}})).await;
+    assert_eq!(response["cancelOrder"]["userErrors"], json!([]));
     shopper.order_in(&order, &["CANCELLED"], SOON).await;
     assert_eq!(held(&stripe).await, 0);
     let query = "query($id: ID!) { order(id: $id) { payments { status flags } } }";
@@ -93,16 +93,16 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     // The gateway is the only door of most shops, to Stripe as well.
     let forged =
         http().post(format!("{}/webhooks/stripe", shop.url("gateway"))).header("Stripe-Signature", "t=1,v1=00");
-    let answer: Value = forged.body("{}").send().await.expect("an answer").json().await.expect("JSON");
-    assert_eq!((&answer["error"], &answer["code"]), (&"invalid_signature".into(), &400.into()));
+    let response: Value = forged.body("{}").send().await.expect("an answer").json().await.expect("JSON");
+    assert_eq!((&response["error"], &response["code"]), (&"invalid_signature".into(), &400.into()));
 
     let findings: Value = serde_json::from_str(&shop.run(&["doctor", "--json"])).expect("JSON");
     let payments = findings.as_array().expect("a list").iter().find(|finding| finding["what"] == "payments");
     assert!(payments.is_some_and(|finding| finding["verdict"] == "good"), "{findings}");
     let unreachable =
         shop.command(&["doctor"]).env("STRIPE_API_BASE", "http://127.0.0.1:1").output().expect("run prost");
-    let said = String::from_utf8_lossy(&unreachable.stdout);
-    assert!(!unreachable.status.success() && said.contains("STRIPE_SECRET_KEY"), "{said}");
+    let printed = String::from_utf8_lossy(&unreachable.stdout);
+    assert!(!unreachable.status.success() && printed.contains("STRIPE_SECRET_KEY"), "{printed}");
 
     let log = log.read();
     assert!(log.contains("payments go to Stripe in test mode"), "{log}");

@@ -78,7 +78,7 @@ async fn has_columns(database: &Client, table: &str, columns: &str) {
     }
 }
 
-async fn every_table_has_the_columns_that_are_promised(shop: &Shop) {
+async fn every_table_has_its_required_columns(shop: &Shop) {
     let (prost, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     for (table, columns) in COLUMNS {
         has_columns(&prost, table, columns).await;
@@ -93,7 +93,7 @@ async fn every_table_has_the_columns_that_are_promised(shop: &Shop) {
     }
 }
 
-async fn an_event_has_one_record_per_service_and_events_lie_by_day(shop: &Shop) {
+async fn idempotency_records_are_unique_and_events_are_partitioned(shop: &Shop) {
     let prost = shop.database.owner().await;
     for schema in ["users", "catalog", "cart", "orders", "payments"] {
         let sql = "SELECT count(*) AS found FROM pg_constraint WHERE conrelid = $1::text::regclass AND contype = 'u'
@@ -123,7 +123,7 @@ async fn foreign_keys_stay_in_their_schema_and_are_indexed(shop: &Shop) {
     }
 }
 
-async fn a_currency_stands_beside_every_price_and_no_price_is_a_float(shop: &Shop) {
+async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
     // The test provider's refunds have the currency of their charge; they are not the shop's books.
     let sql =
         "SELECT c.table_schema || '.' || c.table_name AS place, c.column_name::text AS name, c.data_type::text AS kind,
@@ -149,8 +149,8 @@ async fn a_currency_stands_beside_every_price_and_no_price_is_a_float(shop: &Sho
 #[tokio::test]
 async fn migrated_tables_match_their_specification() {
     let shop = Shop::migrated(Transport::Postgres).await;
-    every_table_has_the_columns_that_are_promised(&shop).await;
-    an_event_has_one_record_per_service_and_events_lie_by_day(&shop).await;
+    every_table_has_its_required_columns(&shop).await;
+    idempotency_records_are_unique_and_events_are_partitioned(&shop).await;
     foreign_keys_stay_in_their_schema_and_are_indexed(&shop).await;
-    a_currency_stands_beside_every_price_and_no_price_is_a_float(&shop).await;
+    every_amount_is_numeric_and_has_a_currency(&shop).await;
 }

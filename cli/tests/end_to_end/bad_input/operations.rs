@@ -9,24 +9,24 @@ use service::Role;
 use super::values::{Bad, Kind, MARKERS, Must, amounts, put, values, without};
 use crate::surface::access::Outcome;
 use crate::surface::fields::OPERATED;
-use crate::surface::openapi::{self, Described, resolve};
+use crate::surface::fixtures::Fixtures;
+use crate::surface::openapi::{self, Operation, resolve};
 use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
-use crate::surface::things::Things;
 use crate::surface::{Log, Person, World};
 
 /// More than any body may have.
 const HUGE_BYTES: usize = 3 * 1024 * 1024;
 
 /// A place in a body.
-struct Place {
+struct Input {
     pointer: String,
     schema: Value,
     is_required: bool,
 }
 
 /// One bad request.
-struct Shot {
+struct BadRequest {
     what: String,
     request: RequestBuilder,
     /// What it has to be answered with; `None`: any 4xx, or success where that is no harm.
@@ -37,7 +37,7 @@ struct Shot {
 /// Somebody who may call an operation, and a good request to spoil.
 struct Target<'a> {
     world: &'a World,
-    operation: &'a Described,
+    operation: &'a Operation,
     rule: &'a Rule,
     uri: String,
     body: Option<Value>,
@@ -48,12 +48,12 @@ struct Target<'a> {
 }
 
 impl<'a> Target<'a> {
-    async fn new(world: &'a World, operation: &'a Described, rule: &'a Rule) -> Target<'a> {
+    async fn new(world: &'a World, operation: &'a Operation, rule: &'a Rule) -> Target<'a> {
         let owner: Person = world.person(Role::User).await;
-        let mut things = Things::of(world, operation.service, &owner);
-        let uri = things.fill(rule.uri).await;
+        let mut fixtures = Fixtures::of(world, operation.service, &owner);
+        let uri = fixtures.fill(rule.uri).await;
         let body = match &rule.body {
-            Some(body) => Some(things.fill_json(body).await),
+            Some(body) => Some(fixtures.fill_json(body).await),
             None => None,
         };
         let is_owners = rule.access.owner == Outcome::Done;
@@ -62,7 +62,7 @@ impl<'a> Target<'a> {
     }
 
     fn request(&self, method: Method, uri: &str) -> RequestBuilder {
-        let request = self.world.ask(self.operation.service, method, uri).bearer_auth(&self.token);
+        let request = self.world.request(self.operation.service, method, uri).bearer_auth(&self.token);
         self.rule.headers.iter().fold(request, |request, (name, value)| request.header(*name, *value))
     }
 
@@ -83,29 +83,30 @@ impl<'a> Target<'a> {
     }
 
     fn name(&self) -> String {
-        let Described { service, method, path, .. } = self.operation;
+        let Operation { service, method, path, .. } = self.operation;
         format!("{service} {method} {path}")
     }
 
     /// Those that have to be refused, or the others.
-    fn shots(&self, must: Must) -> impl Iterator<Item = Shot> {
-        self.all_shots().into_iter().filter(move |shot| shot.must == must)
+    fn cases(&self, must: Must) -> impl Iterator<Item = BadRequest> {
+        self.all_cases().into_iter().filter(move |case| case.must == must)
     }
 
-    fn all_shots(&self) -> Vec<Shot> {
-        let mut shots: Vec<Shot> = [self.in_path(), self.in_query(), self.in_headers()].into_iter().flatten().collect();
+    fn all_cases(&self) -> Vec<BadRequest> {
+        let mut cases: Vec<BadRequest> =
+            [self.in_path(), self.in_query(), self.in_headers()].into_iter().flatten().collect();
         if let Some(body) = &self.body {
-            shots.extend(self.whole_bodies(body));
+            cases.extend(self.whole_bodies(body));
             let schema = &self.operation.operation["requestBody"]["content"]["application/json"]["schema"];
-            for place in places(resolve(schema, &self.operation.components), &self.operation.components, body, "") {
-                shots.extend(self.in_body(body, &place));
+            for input in inputs(resolve(schema, &self.operation.components), &self.operation.components, body, "") {
+                cases.extend(self.in_body(body, &input));
             }
         }
-        shots
+        cases
     }
 
-    fn whole_bodies(&self, body: &Value) -> Vec<Shot> {
-        let shot = |what: &str, request: RequestBuilder, status: u16| Shot {
+    fn whole_bodies(&self, body: &Value) -> Vec<BadRequest> {
+        let case = |what: &str, request: RequestBuilder, status: u16| BadRequest {
             what: what.to_owned(),
             request,
             status: Some(status),
@@ -118,119 +119,129 @@ impl<'a> Target<'a> {
         };
         let mut unknown = body.clone();
         unknown["no_such_field"] = json!({"role": "admin"});
-        let mut shots = vec![
-            shot("half of the JSON", self.with_body(text[..text.len() / 2].to_owned()), 400),
-            shot("plain text", as_type("text/plain"), 415),
-            shot("a huge body", self.with_body(format!("{{\"a\": \"{}\"}}", "x".repeat(HUGE_BYTES))), 413),
+        let mut cases = vec![
+            case("half of the JSON", self.with_body(text[..text.len() / 2].to_owned()), 400),
+            case("plain text", as_type("text/plain"), 415),
+            case("a huge body", self.with_body(format!("{{\"a\": \"{}\"}}", "x".repeat(HUGE_BYTES))), 413),
         ];
         if self.is_exhaustive {
-            shots.extend([
-                shot("two bodies", self.with_body(format!("{text}{text}")), 400),
-                shot("deeply nested lists", self.with_body("[".repeat(100_000)), 400),
-                shot("deeply nested objects", self.with_body("{\"a\":".repeat(100_000)), 400),
-                shot("invalid UTF-8", self.with_body(vec![0xff, 0xfe, 0x00]), 400),
-                shot("a form", as_type("application/x-www-form-urlencoded"), 415),
-                shot("XML", as_type("application/xml"), 415),
+            cases.extend([
+                case("two bodies", self.with_body(format!("{text}{text}")), 400),
+                case("deeply nested lists", self.with_body("[".repeat(100_000)), 400),
+                case("deeply nested objects", self.with_body("{\"a\":".repeat(100_000)), 400),
+                case("invalid UTF-8", self.with_body(vec![0xff, 0xfe, 0x00]), 400),
+                case("a form", as_type("application/x-www-form-urlencoded"), 415),
+                case("XML", as_type("application/xml"), 415),
             ]);
         }
         for (what, raw) in [("a list", "[]"), ("a text", "\"x\""), ("a number", "7"), ("null", "null")] {
-            shots.push(Shot { what: what.to_owned(), request: self.with_body(raw), status: None, must: Must::Survive });
+            cases.push(BadRequest {
+                what: what.to_owned(),
+                request: self.with_body(raw),
+                status: None,
+                must: Must::Survive,
+            });
         }
         let unknown = self.with_body(unknown.to_string());
-        shots.push(Shot { what: "an unknown field".to_owned(), request: unknown, status: None, must: Must::Survive });
-        shots
+        cases.push(BadRequest {
+            what: "an unknown field".to_owned(),
+            request: unknown,
+            status: None,
+            must: Must::Survive,
+        });
+        cases
     }
 
-    fn in_body(&self, body: &Value, place: &Place) -> Vec<Shot> {
-        let kind = kind(&place.schema);
-        let is_amount = place.pointer.ends_with("/amount") && kind == Kind::Formed;
+    fn in_body(&self, body: &Value, input: &Input) -> Vec<BadRequest> {
+        let kind = kind(&input.schema);
+        let is_amount = input.pointer.ends_with("/amount") && kind == Kind::Formatted;
         let mut all = values(kind);
         all.extend(if is_amount { amounts() } else { Vec::new() });
-        let shot = |bad: Bad| Shot {
-            what: format!("{} at {}", bad.what, place.pointer),
-            request: self.with_body(put(body, &place.pointer, &bad.raw)),
+        let case = |bad: Bad| BadRequest {
+            what: format!("{} at {}", bad.what, input.pointer),
+            request: self.with_body(put(body, &input.pointer, &bad.raw)),
             status: None,
-            must: self.must(&bad, place),
+            must: self.must(&bad, input),
         };
-        let mut shots: Vec<Shot> = all.into_iter().map(shot).collect();
-        let must = if place.is_required { Must::Refuse } else { Must::Survive };
+        let mut cases: Vec<BadRequest> = all.into_iter().map(case).collect();
+        let must = if input.is_required { Must::Refuse } else { Must::Survive };
         for (what, body) in
-            [("null", put(body, &place.pointer, "null")), ("nothing at all", without(body, &place.pointer))]
+            [("null", put(body, &input.pointer, "null")), ("nothing at all", without(body, &input.pointer))]
         {
-            let what = format!("{what} at {}", place.pointer);
-            shots.push(Shot { what, request: self.with_body(body), status: None, must });
+            let what = format!("{what} at {}", input.pointer);
+            cases.push(BadRequest { what, request: self.with_body(body), status: None, must });
         }
-        shots
+        cases
     }
 
-    fn must(&self, bad: &Bad, place: &Place) -> Must {
-        let is_welcome = self.rule.takes_any.contains(&place.pointer.as_str()) && bad.what.starts_with("too long");
-        match is_out_of_bounds(&bad.raw, &place.schema) {
-            _ if is_welcome => Must::Survive,
+    fn must(&self, bad: &Bad, input: &Input) -> Must {
+        let is_allowed = self.rule.takes_any.contains(&input.pointer.as_str()) && bad.what.starts_with("too long");
+        match is_out_of_bounds(&bad.raw, &input.schema) {
+            _ if is_allowed => Must::Survive,
             true => Must::Refuse,
             false => bad.must,
         }
     }
 
     /// Fires; says what is wrong with the answer, if something is.
-    async fn fire(&self, shot: Shot) -> Option<String> {
-        let answer = match self.world.send(shot.request).await {
-            Ok(answer) => answer,
-            Err(error) => return Some(format!("{}: {}: {error}", self.name(), shot.what)),
+    async fn check(&self, case: BadRequest) -> Option<String> {
+        let response = match self.world.send(case.request).await {
+            Ok(response) => response,
+            Err(error) => return Some(format!("{}: {}: {error}", self.name(), case.what)),
         };
-        let is_refused = (400..500).contains(&answer.status);
-        let expected = match (shot.status, shot.must) {
-            (Some(status), _) if answer.status != status => Some(format!("{status}")),
+        let is_refused = (400..500).contains(&response.status);
+        let expected = match (case.status, case.must) {
+            (Some(status), _) if response.status != status => Some(format!("{status}")),
             (None, Must::Refuse) if !is_refused => Some("a refusal".to_owned()),
             _ => None,
         };
         let unexpected =
-            expected.map(|expected| format!("{} instead of {expected}: {}", answer.status, answer.start()));
-        answer.complaint().or(unexpected).map(|complaint| format!("{}: {}: {complaint}", self.name(), shot.what))
+            expected.map(|expected| format!("{} instead of {expected}: {}", response.status, response.start()));
+        response.violation().or(unexpected).map(|violation| format!("{}: {}: {violation}", self.name(), case.what))
     }
 
     /// Every value of the path in turn.
-    fn in_path(&self) -> Vec<Shot> {
+    fn in_path(&self) -> Vec<BadRequest> {
         let (path, query) = self.uri.split_once('?').map_or((self.uri.as_str(), ""), |(path, query)| (path, query));
         let described: Vec<&str> = self.operation.path.split('/').collect();
         let segments: Vec<&str> = path.split('/').collect();
-        let mut shots = Vec::new();
+        let mut cases = Vec::new();
         for (index, _) in described.iter().enumerate().filter(|(_, segment)| segment.starts_with('{')) {
             for bad in ["nope", "%00", "%ff", "..%2f..%2fetc", "'%20or%201=1--", &"x".repeat(5_000), "-1", "%20"] {
                 let mut changed = segments.clone();
                 changed[index] = bad;
                 let what = format!("{} in the path", &bad[..bad.len().min(20)]);
                 let request = self.at(&format!("{}?{query}", changed.join("/")));
-                shots.push(Shot { what, request, status: None, must: Must::Refuse });
+                cases.push(BadRequest { what, request, status: None, must: Must::Refuse });
             }
         }
-        shots
+        cases
     }
 
-    fn in_query(&self) -> Vec<Shot> {
+    fn in_query(&self) -> Vec<BadRequest> {
         let path = self.uri.split('?').next().unwrap_or_default();
         let parameters = self.operation.operation["parameters"].as_array().cloned().unwrap_or_default();
-        let mut shots = Vec::new();
+        let mut cases = Vec::new();
         for parameter in parameters.iter().filter(|parameter| parameter["in"] == "query") {
             let name = parameter["name"].as_str().expect("a name");
             let schema = resolve(&parameter["schema"], &self.operation.components);
             // The others stay as they are, so that this one alone is wrong.
             let others: Vec<&str> = self.parameters().filter(|other| !other.starts_with(&format!("{name}="))).collect();
-            let mut shoot = |what: String, value: &str, must: Must| {
+            let mut add = |what: String, value: &str, must: Must| {
                 let all: Vec<String> =
                     others.iter().map(|other| (*other).to_owned()).chain([value.to_owned()]).collect();
                 let request = self.at(&format!("{path}?{}", all.join("&")));
-                shots.push(Shot { what, request, status: None, must });
+                cases.push(BadRequest { what, request, status: None, must });
             };
             for (bad, must) in query_values(name, schema) {
-                shoot(format!("{name}={}", &bad[..bad.len().min(20)]), &format!("{name}={bad}"), must);
+                add(format!("{name}={}", &bad[..bad.len().min(20)]), &format!("{name}={bad}"), must);
             }
             let given = self.parameters().find(|other| other.starts_with(&format!("{name}=")));
             if let Some(given) = given {
-                shoot(format!("{name} twice"), &format!("{given}&{given}"), Must::Refuse);
+                add(format!("{name} twice"), &format!("{given}&{given}"), Must::Refuse);
             }
         }
-        shots
+        cases
     }
 
     /// The named values of the good request's query.
@@ -238,21 +249,21 @@ impl<'a> Target<'a> {
         self.uri.split_once('?').map_or("", |(_, query)| query).split('&').filter(|one| one.contains('='))
     }
 
-    fn in_headers(&self) -> Vec<Shot> {
+    fn in_headers(&self) -> Vec<BadRequest> {
         let good = || self.at(&self.uri);
-        let mut shots = Vec::new();
-        let mut shoot = |what: &str, request: RequestBuilder, status: u16| {
-            shots.push(Shot { what: what.to_owned(), request, status: Some(status), must: Must::Refuse });
+        let mut cases = Vec::new();
+        let mut add = |what: &str, request: RequestBuilder, status: u16| {
+            cases.push(BadRequest { what: what.to_owned(), request, status: Some(status), must: Must::Refuse });
         };
-        shoot("too long a key", good().header("idempotency-key", "k".repeat(256)), 400);
+        add("too long a key", good().header("idempotency-key", "k".repeat(256)), 400);
         if self.is_exhaustive {
             for key in ["", " ", "a\tb"] {
-                shoot("a bad key", good().header("idempotency-key", key), 400);
+                add("a bad key", good().header("idempotency-key", key), 400);
             }
-            shoot("a non-ASCII key", good().header("idempotency-key", b"caf\xe9".as_slice()), 400);
-            shoot("two keys", good().header("idempotency-key", "one").header("idempotency-key", "two"), 400);
+            add("a non-ASCII key", good().header("idempotency-key", b"caf\xe9".as_slice()), 400);
+            add("two keys", good().header("idempotency-key", "one").header("idempotency-key", "two"), 400);
         }
-        shots
+        cases
     }
 }
 
@@ -270,7 +281,7 @@ fn query_values(name: &str, schema: &Value) -> Vec<(String, Must)> {
         }
         (Kind::Integer, false) => always(&["abc", "1.5", "1e3", "%00", "99999999999999999999999"]),
         (Kind::Boolean, _) => always(&["maybe", "1", "%00", "TRUE!"]),
-        (Kind::Formed, _) => always(&["nope", "%00", "'%20or%201=1--", "%ff"]),
+        (Kind::Formatted, _) => always(&["nope", "%00", "'%20or%201=1--", "%ff"]),
         _ => {
             let long = "x".repeat(20_000);
             let odd = ["%00", "%ff%fe", "'%20or%201=1--", "%E2%80%AE", "%25%5f", "", long.as_str()];
@@ -280,16 +291,16 @@ fn query_values(name: &str, schema: &Value) -> Vec<(String, Must)> {
 }
 
 /// Every place that the schema describes, as far as the good body has what is above it.
-fn places(schema: &Value, components: &Value, body: &Value, at: &str) -> Vec<Place> {
+fn inputs(schema: &Value, components: &Value, body: &Value, at: &str) -> Vec<Input> {
     let required: Vec<&str> = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     let mut found = Vec::new();
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
         let (pointer, property) = (format!("{at}/{name}"), resolve(property, components));
         if let Some(value) = body.get(name).filter(|_| property["properties"].is_object()) {
-            found.extend(places(property, components, value, &pointer));
+            found.extend(inputs(property, components, value, &pointer));
         }
         let is_required = required.contains(&name.as_str());
-        found.push(Place { pointer, schema: property.clone(), is_required });
+        found.push(Input { pointer, schema: property.clone(), is_required });
     }
     found
 }
@@ -300,10 +311,10 @@ fn kind(schema: &Value) -> Kind {
         Value::Array(several) => several.iter().filter_map(Value::as_str).collect(),
         _ => Vec::new(),
     };
-    let is_formed =
+    let is_formatted =
         schema["enum"].is_array() || ["uuid", "date", "date-time"].iter().any(|format| schema["format"] == *format);
     match types.iter().find(|one| **one != "null") {
-        Some(&"string") if is_formed => Kind::Formed,
+        Some(&"string") if is_formatted => Kind::Formatted,
         Some(&"string") => Kind::Text,
         Some(&"integer") => Kind::Integer,
         Some(&"boolean") => Kind::Boolean,
@@ -328,7 +339,7 @@ fn is_out_of_bounds(raw: &str, schema: &Value) -> bool {
 }
 
 #[tokio::test]
-async fn no_operation_takes_harm_from_what_it_is_sent() {
+async fn every_operation_handles_invalid_input_safely() {
     let (log, file) = Log::new();
     let world = World::with(&[("RUST_LOG", "debug")], Some(file)).await;
     let (operations, rules) = (openapi::operations(&world).await, rules());
@@ -343,53 +354,53 @@ async fn no_operation_takes_harm_from_what_it_is_sent() {
         let is_exhaustive = rule.body.is_some() && covered_services.insert(operation.service);
         targets.push(Target { is_exhaustive, ..Target::new(&world, operation, rule).await });
     }
-    let (mut wrong, mut fired) = (Vec::new(), 0);
+    let (mut failures, mut sent) = (Vec::new(), 0);
     // Everything is made beforehand, so that rest is waited for once.
-    let before = State::at_rest(&world).await;
+    let before = State::when_idle(&world).await;
     for target in &targets {
-        for shot in target.shots(Must::Refuse) {
-            fired += 1;
-            wrong.extend(target.fire(shot).await);
+        for case in target.cases(Must::Refuse) {
+            sent += 1;
+            failures.extend(target.check(case).await);
         }
     }
-    wrong.extend(before.unexpected_changes(&world, "refused requests").await);
+    failures.extend(before.unexpected_changes(&world, "refused requests").await);
     for target in &targets {
-        for shot in target.shots(Must::Survive) {
-            fired += 1;
-            wrong.extend(target.fire(shot).await);
+        for case in target.cases(Must::Survive) {
+            sent += 1;
+            failures.extend(target.check(case).await);
         }
     }
-    wrong.extend(wrong_methods(&world, &operations).await);
-    wrong.extend(log.complaints(&MARKERS));
-    assert!(wrong.is_empty(), "{} of {fired} surprises:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(fired > 2_000, "only {fired} bad requests were made");
+    failures.extend(wrong_methods(&world, &operations).await);
+    failures.extend(log.violations(&MARKERS));
+    assert!(failures.is_empty(), "{} of {sent} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(sent > 2_000, "only {sent} bad requests were made");
 }
 
 /// Methods that a path does not take are 405, and say which it takes.
-async fn wrong_methods(world: &World, operations: &[Described]) -> Vec<String> {
-    let mut wrong = Vec::new();
+async fn wrong_methods(world: &World, operations: &[Operation]) -> Vec<String> {
+    let mut failures = Vec::new();
     let mut seen = BTreeSet::new();
     for operation in operations.iter().filter(|operation| seen.insert((operation.service, operation.path.clone()))) {
         let path = operation.path.replace(['{', '}'], "");
-        let is_taken = |method: &Method| {
+        let is_accepted = |method: &Method| {
             let of_service = operations.iter().filter(|one| one.service == operation.service);
             of_service.clone().any(|one| one.method == *method && fits(&one.path, &path))
         };
         for method in [Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE] {
-            if is_taken(&method) {
+            if is_accepted(&method) {
                 continue;
             }
-            let complaint = match world.send(world.ask(operation.service, method.clone(), &path)).await {
-                Ok(answer) if answer.status != 405 || answer.header("allow").is_empty() => {
-                    Some(format!("{} {:?} {}", answer.status, answer.header("allow"), answer.start()))
+            let violation = match world.send(world.request(operation.service, method.clone(), &path)).await {
+                Ok(response) if response.status != 405 || response.header("allow").is_empty() => {
+                    Some(format!("{} {:?} {}", response.status, response.header("allow"), response.start()))
                 }
-                Ok(answer) => answer.complaint(),
+                Ok(response) => response.violation(),
                 Err(error) => Some(error),
             };
-            wrong.extend(complaint.map(|complaint| format!("{} {method} {path}: {complaint}", operation.service)));
+            failures.extend(violation.map(|violation| format!("{} {method} {path}: {violation}", operation.service)));
         }
     }
-    wrong
+    failures
 }
 
 /// Is this path one that the template describes?

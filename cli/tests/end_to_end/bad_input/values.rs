@@ -40,7 +40,7 @@ pub enum Kind {
     /// Any text within its length.
     Text,
     /// A text of a certain form: an id, a date, an amount, one of some words.
-    Formed,
+    Formatted,
     Integer,
     Boolean,
     Object,
@@ -48,7 +48,7 @@ pub enum Kind {
 }
 
 /// Values of other types than this one.
-fn strangers(kind: Kind) -> Vec<Bad> {
+fn of_other_types(kind: Kind) -> Vec<Bad> {
     let all = [
         (Kind::Text, "a text", "\"x\""),
         (Kind::Integer, "a number", "7"),
@@ -58,7 +58,7 @@ fn strangers(kind: Kind) -> Vec<Bad> {
         (Kind::Object, "an object", "{\"x\": {}}"),
     ];
     let is_own = |of: Kind, what: &str| {
-        let texts = [Kind::Text, Kind::Formed];
+        let texts = [Kind::Text, Kind::Formatted];
         (of == kind && what != "a fraction") || (texts.contains(&of) && kind == Kind::Text)
     };
     all.into_iter()
@@ -71,11 +71,11 @@ fn strangers(kind: Kind) -> Vec<Bad> {
 pub fn values(kind: Kind) -> Vec<Bad> {
     let own = match kind {
         Kind::Text => texts(),
-        Kind::Formed => texts().into_iter().map(|bad| Bad { must: Must::Refuse, ..bad }).collect(),
+        Kind::Formatted => texts().into_iter().map(|bad| Bad { must: Must::Refuse, ..bad }).collect(),
         Kind::Integer => integers(),
         Kind::Boolean | Kind::Object | Kind::List => Vec::new(),
     };
-    [strangers(kind), own].concat()
+    [of_other_types(kind), own].concat()
 }
 
 fn texts() -> Vec<Bad> {

@@ -6,10 +6,10 @@ use rand::seq::IndexedRandom;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::load::insist;
+use super::load::retry_until_response;
 use crate::support::Client;
 use crate::support::after_sale::one_unit;
-use crate::support::promises::{Promise, Told};
+use crate::support::promises::{Promise, Reported};
 
 /// Takes random steps on a confirmed order. The shop refuses those that its earlier steps rule out.
 pub async fn process(admin: &Client, shopper: &Client, promise: &mut Promise, random: &mut SmallRng) {
@@ -39,7 +39,7 @@ pub async fn process(admin: &Client, shopper: &Client, promise: &mut Promise, ra
             let input = json!({"orderId": order, "items": unit, "restock": restock});
             // Cancelling the last unit cancels the order, and returns no refund.
             if mutate(admin, name, "refund { id }", input, random).await["refund"].is_null() {
-                promise.told = Told::PerhapsCalledOff;
+                promise.reported = Reported::PerhapsCancelled;
             }
         }
     }
@@ -74,6 +74,6 @@ async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value, ran
 }
 
 async fn send(client: &Client, query: &str, variables: Value, random: &mut SmallRng) -> Value {
-    let mut hung_up = false;
-    Box::pin(insist(|| client.try_graphql(query, variables.clone()), random, &mut hung_up)).await
+    let mut disconnected = false;
+    Box::pin(retry_until_response(|| client.try_graphql(query, variables.clone()), random, &mut disconnected)).await
 }

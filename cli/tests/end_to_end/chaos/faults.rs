@@ -11,9 +11,9 @@ use rand::seq::{IndexedRandom, SliceRandom};
 use tokio::time::{sleep, timeout};
 use tokio_postgres::Client;
 
-use super::surroundings::Surroundings;
+use super::infrastructure::Infrastructure;
 use crate::support::shop::SERVICES;
-use crate::support::shop::hurt::Wires;
+use crate::support::shop::faults::Proxies;
 use crate::support::{Shop, Transport, oracle};
 
 /// Longer than every tier of retries but the last, and than every lease.
@@ -158,88 +158,88 @@ impl Fault {
 }
 
 /// A shop under fault injection.
-pub struct Weather {
+pub struct FaultInjector {
     pub shop: Shop,
-    wires: Wires,
+    proxies: Proxies,
     /// Expected dead letters.
     pub poison: Vec<oracle::DeadLetter>,
     /// Transactions that stay open.
     idle: Vec<Client>,
     /// Extra infrastructure of a long storm.
-    pub surroundings: Option<Surroundings>,
+    pub infrastructure: Option<Infrastructure>,
 }
 
-impl Weather {
-    pub fn new(shop: Shop, wires: Wires, surroundings: Option<Surroundings>) -> Weather {
-        Weather { shop, wires, poison: Vec::new(), idle: Vec::new(), surroundings }
+impl FaultInjector {
+    pub fn new(shop: Shop, proxies: Proxies, infrastructure: Option<Infrastructure>) -> FaultInjector {
+        FaultInjector { shop, proxies, poison: Vec::new(), idle: Vec::new(), infrastructure }
     }
 
-    fn surroundings(&self) -> &Surroundings {
-        self.surroundings.as_ref().expect("a long storm")
+    fn infrastructure(&self) -> &Infrastructure {
+        self.infrastructure.as_ref().expect("a long storm")
     }
 
     /// Injects a fault, then repairs it.
-    pub async fn strike(&mut self, fault: Fault, random: &mut SmallRng) {
-        let moment = Duration::from_millis(random.random_range(50..3_000));
+    pub async fn inject(&mut self, fault: Fault, random: &mut SmallRng) {
+        let duration = Duration::from_millis(random.random_range(50..3_000));
         let service = *SERVICES.choose(random).expect("there are services");
         match fault {
             Fault::Kill => {
                 self.shop.crash(service);
-                sleep(moment).await;
+                sleep(duration).await;
                 self.shop.start(service);
             }
             Fault::Pause => {
                 self.shop.signal(service, Signal::SIGSTOP);
-                sleep(beyond_every_lease_now_and_then(moment, random)).await;
+                sleep(pause_length(duration, random)).await;
                 self.shop.signal(service, Signal::SIGCONT);
             }
             Fault::RollingRestart => {
                 for service in SERVICES {
-                    self.shop.end_in_order(service).await;
+                    self.shop.stop_gracefully(service).await;
                     self.shop.start(service);
                 }
             }
             Fault::Twin => {
-                self.shop.start_twin(service);
-                sleep(moment + Duration::from_secs(1)).await;
-                self.shop.crash_twin(service);
+                self.shop.start_replica(service);
+                sleep(duration + Duration::from_secs(1)).await;
+                self.shop.crash_replica(service);
             }
-            Fault::KillPostgres => self.without_postgres_for(moment).await,
+            Fault::KillPostgres => self.without_postgres_for(duration).await,
             Fault::LongOutage => self.without_postgres_for(LONG_OUTAGE).await,
             Fault::PausePostgres => {
                 let paused = self.shop.postgres.as_ref().expect("a server of its own").pause();
-                sleep(beyond_every_lease_now_and_then(moment, random)).await;
+                sleep(pause_length(duration, random)).await;
                 drop(paused);
             }
             Fault::EndConnections => self.end_connections().await,
-            Fault::ReadOnly => self.read_only_for(moment).await,
-            Fault::NoConnections => self.without_connections_for(moment).await,
+            Fault::ReadOnly => self.read_only_for(duration).await,
+            Fault::NoConnections => self.without_connections_for(duration).await,
             Fault::IdleTransaction => self.leave_a_transaction_open().await,
             Fault::CutPostgres | Fault::HalfOpenPostgres | Fault::StallPostgres | Fault::SlowPostgres => {
-                self.hurt_wire_to_postgres(fault, moment).await;
+                self.disrupt_postgres_connection(fault, duration).await;
             }
             Fault::CutRabbit | Fault::HalfOpenRabbit | Fault::StallRabbit => {
-                self.hurt_wire_to_rabbit(fault, moment).await;
+                self.disrupt_rabbit_connection(fault, duration).await;
             }
             Fault::KillRabbit | Fault::PauseRabbit | Fault::MemoryAlarm | Fault::CloseChannel => {
-                self.trouble_rabbit(fault, moment, random).await;
+                self.disrupt_rabbit(fault, duration, random).await;
             }
-            Fault::Unbind => self.unbind_for(moment, random).await,
+            Fault::Unbind => self.unbind_for(duration, random).await,
             Fault::Copies => {
                 let count = random.random_range(5..40);
                 // Of a copy of the generator, so that a seed goes on to mean the same storm.
-                let left_out = random.clone().random_range(0..=self.number_of_events().await);
-                send_copies(&self.shop, count, left_out).await;
+                let skipped = random.clone().random_range(0..=self.number_of_events().await);
+                send_duplicates(&self.shop, count, skipped).await;
             }
             Fault::Poison => self.send_poison(random).await,
-            Fault::FullDisk => self.with_a_full_disk_for(moment).await,
+            Fault::FullDisk => self.with_a_full_disk_for(duration).await,
             Fault::ClockJump => {
-                self.surroundings().set_clocks(random.random_range(-600..=600));
-                sleep(moment + Duration::from_secs(1)).await;
-                self.surroundings().set_clocks(0);
+                self.infrastructure().set_clocks(random.random_range(-600..=600));
+                sleep(duration + Duration::from_secs(1)).await;
+                self.infrastructure().set_clocks(0);
             }
-            Fault::FlushRedis => self.surroundings().flush_redis(),
-            Fault::KillRedis => self.surroundings().without_redis_for(moment).await,
+            Fault::FlushRedis => self.infrastructure().flush_redis(),
+            Fault::KillRedis => self.infrastructure().without_redis_for(duration).await,
         }
         // As whoever runs the containers would.
         self.shop.start_missing();
@@ -251,29 +251,29 @@ impl Weather {
         self.shop.recover().await;
     }
 
-    async fn without_postgres_for(&self, moment: Duration) {
+    async fn without_postgres_for(&self, duration: Duration) {
         let postgres = self.shop.postgres.as_ref().expect("a server of its own");
         postgres.kill();
-        sleep(moment).await;
+        sleep(duration).await;
         postgres.revive().await;
     }
 
-    async fn trouble_rabbit(&self, fault: Fault, moment: Duration, random: &mut SmallRng) {
+    async fn disrupt_rabbit(&self, fault: Fault, duration: Duration, random: &mut SmallRng) {
         let rabbit = self.shop.rabbit.as_ref().expect("a node of its own");
         match fault {
             Fault::KillRabbit => {
                 rabbit.kill();
-                sleep(moment).await;
+                sleep(duration).await;
                 rabbit.revive().await;
             }
             Fault::PauseRabbit => {
                 let paused = rabbit.pause();
-                sleep(beyond_every_lease_now_and_then(moment, random)).await;
+                sleep(pause_length(duration, random)).await;
                 drop(paused);
             }
             Fault::MemoryAlarm => {
                 rabbit.raise_memory_alarm().await;
-                sleep(moment).await;
+                sleep(duration).await;
                 rabbit.lift_memory_alarm().await;
             }
             _ => rabbit.close_a_consuming_channel(random.random_range(0..100)).await,
@@ -285,12 +285,12 @@ impl Weather {
     /// A node of RabbitMQ stops taking messages before its disk is full (`disk_free_limit`). Filled to the last byte in one
     /// moment, the logs of its quorum queues have gaps afterwards and the queues do not come back, with all that they
     /// had confirmed: against that nobody helps but whoever leaves the node room.
-    async fn with_a_full_disk_for(&self, moment: Duration) {
-        let filler = self.surroundings().fill_the_disk();
+    async fn with_a_full_disk_for(&self, duration: Duration) {
+        let filler = self.infrastructure().fill_the_disk();
         if let Some(rabbit) = &self.shop.rabbit {
             rabbit.raise_disk_alarm().await;
         }
-        sleep(moment).await;
+        sleep(duration).await;
         drop(filler);
         self.shop.postgres.as_ref().expect("a server of its own").revive().await;
         if let Some(rabbit) = &self.shop.rabbit {
@@ -298,33 +298,33 @@ impl Weather {
         }
     }
 
-    async fn hurt_wire_to_postgres(&self, fault: Fault, moment: Duration) {
-        let wire = &self.wires.postgres;
+    async fn disrupt_postgres_connection(&self, fault: Fault, duration: Duration) {
+        let proxy = &self.proxies.postgres;
         match fault {
-            Fault::CutPostgres => wire.cut(),
-            Fault::HalfOpenPostgres => wire.half_open(),
-            Fault::StallPostgres => wire.stall(),
-            _ => wire.delay(Duration::from_millis(40)),
+            Fault::CutPostgres => proxy.cut(),
+            Fault::HalfOpenPostgres => proxy.half_open(),
+            Fault::StallPostgres => proxy.stall(),
+            _ => proxy.delay(Duration::from_millis(40)),
         }
-        sleep(moment).await;
-        wire.pass();
+        sleep(duration).await;
+        proxy.pass();
     }
 
-    async fn hurt_wire_to_rabbit(&self, fault: Fault, moment: Duration) {
-        let wire = self.wires.rabbit.as_ref().expect("a wire to RabbitMQ");
+    async fn disrupt_rabbit_connection(&self, fault: Fault, duration: Duration) {
+        let proxy = self.proxies.rabbit.as_ref().expect("a wire to RabbitMQ");
         match fault {
-            Fault::CutRabbit => wire.cut(),
-            Fault::HalfOpenRabbit => wire.half_open(),
-            _ => wire.stall(),
+            Fault::CutRabbit => proxy.cut(),
+            Fault::HalfOpenRabbit => proxy.half_open(),
+            _ => proxy.stall(),
         }
-        sleep(moment).await;
-        wire.pass();
+        sleep(duration).await;
+        proxy.pass();
     }
 
     /// All queues of one exchange at once: RabbitMQ tells a publisher whether anybody took a message, not whether all did
     /// who should have. So it takes none while the bindings go; then each relay has to find out that they are gone, and
     /// to declare them again. Over PostgreSQL only the owner may do that, as `prost migrate up` does.
-    async fn unbind_for(&self, moment: Duration, random: &mut SmallRng) {
+    async fn unbind_for(&self, duration: Duration, random: &mut SmallRng) {
         let exchange = *Exchange::ALL.choose(random).expect("there are exchanges");
         if let (Some(rabbit), Some(broker)) = (&self.shop.rabbit, &self.shop.broker) {
             rabbit.raise_memory_alarm().await;
@@ -332,13 +332,13 @@ impl Weather {
             sleep(Duration::from_secs(1)).await;
             testkit::unbind_in_rabbit(broker.url(), QUEUES.iter().filter(|queue| queue.exchange == exchange)).await;
             rabbit.lift_memory_alarm().await;
-            return sleep(moment).await;
+            return sleep(duration).await;
         }
         let owner = self.owner().await;
         let sql = "DELETE FROM messaging.bindings USING messaging.queues
                    WHERE id = queue_id AND NOT transient AND exchange = $1";
         owner.execute(sql, &[&exchange.name()]).await.expect("unbind");
-        sleep(moment).await;
+        sleep(duration).await;
         messaging::declare_queues(&owner).await.expect("bind again");
     }
 
@@ -352,7 +352,7 @@ impl Weather {
         self.owner().await.execute(sql, &[]).await.expect("end connections");
     }
 
-    async fn read_only_for(&self, moment: Duration) {
+    async fn read_only_for(&self, duration: Duration) {
         let owner = self.owner().await;
         let name: String = owner.query_one("SELECT current_database()::text", &[]).await.expect("ask").get(0);
         let set = |value: &str| {
@@ -363,7 +363,7 @@ impl Weather {
         };
         owner.batch_execute(&set("on")).await.expect("make it read-only");
         self.end_other_connections(&owner).await;
-        sleep(moment).await;
+        sleep(duration).await;
         owner.batch_execute(&set("off")).await.expect("make it writable");
         self.end_other_connections(&owner).await;
     }
@@ -375,7 +375,7 @@ impl Weather {
         owner.execute(sql, &[]).await.expect("end connections");
     }
 
-    async fn without_connections_for(&self, moment: Duration) {
+    async fn without_connections_for(&self, duration: Duration) {
         self.end_connections().await;
         let url = self.shop.database.owner_url();
         let mut held = Vec::new();
@@ -386,8 +386,8 @@ impl Weather {
             }
         };
         // The shop grabs back what it can: all of them are ours for a moment only.
-        drop(timeout(moment, grab).await);
-        sleep(moment).await;
+        drop(timeout(duration, grab).await);
+        sleep(duration).await;
     }
 
     async fn leave_a_transaction_open(&mut self) {
@@ -403,7 +403,7 @@ impl Weather {
         let body = bodies.choose(random).expect("there are bodies");
         self.shop.publish(event.exchange.name(), &[(event.routing_key, body)]).await;
         self.poison.extend(
-            QUEUES.iter().filter(|queue| queue.receives(event)).map(|queue| oracle::letter(&queue.name(), body)),
+            QUEUES.iter().filter(|queue| queue.receives(event)).map(|queue| oracle::dead_letter(&queue.name(), body)),
         );
     }
 
@@ -415,18 +415,18 @@ impl Weather {
 }
 
 /// A moment, or so long that somebody else takes over before the sleeper comes back.
-fn beyond_every_lease_now_and_then(moment: Duration, random: &mut SmallRng) -> Duration {
-    if random.random_bool(0.1) { Duration::from_secs(22) } else { moment }
+fn pause_length(duration: Duration, random: &mut SmallRng) -> Duration {
+    if random.random_bool(0.1) { Duration::from_secs(22) } else { duration }
 }
 
-/// Redelivers `count` recent events, skipping the latest `left_out`.
-pub async fn send_copies(shop: &Shop, count: i64, left_out: i64) {
+/// Redelivers `count` recent events, skipping the latest `skipped`.
+pub async fn send_duplicates(shop: &Shop, count: i64, skipped: i64) {
     let owner = shop.database.owner().await;
     let sql = "SELECT exchange, routing_key, envelope::text FROM (
                    SELECT * FROM catalog.events UNION ALL SELECT * FROM cart.events
                    UNION ALL SELECT * FROM orders.events UNION ALL SELECT * FROM payments.events) AS event
                ORDER BY event_id DESC LIMIT $1 OFFSET $2";
-    for row in owner.query(sql, &[&count, &left_out]).await.expect("read events") {
+    for row in owner.query(sql, &[&count, &skipped]).await.expect("read events") {
         let (exchange, key, body): (String, String, String) = (row.get(0), row.get(1), row.get(2));
         shop.publish(&exchange, &[(&key, &body)]).await;
     }

@@ -16,20 +16,20 @@ use uuid::Uuid;
 
 use super::after_sale;
 use crate::support::hosted::Pages;
-use crate::support::promises::{Promise, Told};
+use crate::support::promises::{Promise, Reported};
 use crate::support::{Client, Shop};
 
 const PRODUCTS: usize = 6;
 /// Shoppers at once.
-const AT_ONCE: usize = 24;
+const SHOPPERS: usize = 24;
 /// So long a shopper asks again before the storm counts as too long: two minutes may pass without a database, and a
 /// slow machine needs its time after that.
-const PATIENCE: Duration = Duration::from_secs(600);
+const TIMEOUT: Duration = Duration::from_secs(600);
 /// Longer than any answer of a healthy shop; a half-open wire never answers.
-const ANSWER: Duration = Duration::from_secs(20);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 /// Every so many orders somebody looks on live, for a moment: in a calm shop long enough to see the end.
-const SEEN_LIVE: usize = 4;
-const MOMENT: Duration = Duration::from_secs(2);
+const SUBSCRIBE_EVERY: usize = 4;
+const SUBSCRIPTION_TIME: Duration = Duration::from_secs(2);
 /// Share of the confirmed orders that get parcels, refunds or returns.
 const AFTER_SALE: f64 = 0.4;
 
@@ -77,11 +77,11 @@ impl Load {
         let goods = Goods { products, code };
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
-        for number in 0..AT_ONCE {
+        for number in 0..SHOPPERS {
             let (goods, progress, client) = (goods.clone(), Arc::clone(&progress), shop.client());
             let random = SmallRng::seed_from_u64(seed.wrapping_add(number as u64));
             let pages = Pages::of(shop);
-            shoppers.spawn(async move { shop_on(client, &pages, goods, orders, random, &progress).await });
+            shoppers.spawn(async move { run_shopper(client, &pages, goods, orders, random, &progress).await });
         }
         Load { shoppers, progress }
     }
@@ -117,7 +117,7 @@ impl Load {
     }
 }
 
-async fn shop_on(
+async fn run_shopper(
     client: Client,
     pages: &Pages,
     goods: Goods,
@@ -138,12 +138,12 @@ async fn shop_on(
         progress.changed.notify_waiters();
         let shopper = client.signed_in(Role::User);
         let mut promise = buy(&shopper, pages, &goods, &mut random).await;
-        if number.is_multiple_of(SEEN_LIVE) {
-            look_on(&shopper, &mut promise).await;
+        if number.is_multiple_of(SUBSCRIBE_EVERY) {
+            subscribe(&shopper, &mut promise).await;
         }
         if let Some((shopper, promise)) = bought.last_mut() {
-            ask_again(shopper, promise).await;
-            if promise.told == Told::Confirmed && random.random_bool(AFTER_SALE) {
+            poll_status(shopper, promise).await;
+            if promise.reported == Reported::Confirmed && random.random_bool(AFTER_SALE) {
                 Box::pin(after_sale::process(&admin, shopper, promise, &mut random)).await;
             }
         }
@@ -156,26 +156,26 @@ async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallR
     let lines = random.random_range(1..=3);
     let mut wanted: Vec<&String> = goods.products.sample(random, lines).collect();
     wanted.shuffle(random);
-    let mut hung_up = false;
+    let mut disconnected = false;
     let mut cart = None;
     for product in wanted {
         let key = Uuid::new_v4().to_string();
         let (into, quantity) = (cart.clone(), if random.random_bool(0.2) { 2 } else { 1 });
         let input =
             json!({"input": {"cartId": into, "productId": product, "quantity": quantity, "idempotencyKey": key}});
-        let ask = || async {
+        let request = || async {
             let document = "mutation($input: AddToCartInput!) { addToCart(input: $input) { cart { id } } }";
             let data = shopper.try_graphql(document, input.clone()).await?;
             data["addToCart"]["cart"]["id"].as_str().map(str::to_owned).ok_or_else(|| data.to_string())
         };
-        cart = Some(insist(ask, random, &mut hung_up).await);
+        cart = Some(retry_until_response(request, random, &mut disconnected).await);
     }
     let cart = cart.expect("at least one product");
     if random.random_bool(0.3) {
         let input = json!({"cartId": cart, "code": goods.code});
         let apply =
             || async { shopper.try_mutate("ApplyDiscountCode", "", input.clone()).await.map(|_| String::new()) };
-        Box::pin(insist(apply, random, &mut hung_up)).await;
+        Box::pin(retry_until_response(apply, random, &mut disconnected)).await;
     }
     let method = *METHODS.choose(random).expect("there are methods");
     let key = Uuid::new_v4().to_string();
@@ -183,27 +183,31 @@ async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallR
         let payload = shopper.try_checkout(&cart, method, Some(&key)).await?;
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     };
-    let order = insist(check_out, random, &mut hung_up).await;
+    let order = retry_until_response(check_out, random, &mut disconnected).await;
     // Told twice is told alike.
     if random.random_bool(0.1) {
-        assert_eq!(insist(check_out, random, &mut hung_up).await, order, "a repeated checkout gave another order");
+        assert_eq!(
+            retry_until_response(check_out, random, &mut disconnected).await,
+            order,
+            "a repeated checkout gave another order"
+        );
     }
-    let mut told = Told::Placed;
+    let mut reported = Reported::Placed;
     if method == "hosted" {
-        told = Box::pin(visit_page(shopper, pages, &order, random)).await;
+        reported = Box::pin(visit_page(shopper, pages, &order, random)).await;
     }
-    if told == Told::Placed && random.random_bool(0.1) {
-        told = cancel(shopper, &order).await;
+    if reported == Reported::Placed && random.random_bool(0.1) {
+        reported = cancel(shopper, &order).await;
     }
-    Promise { order: order.parse().expect("an id"), told, hung_up }
+    Promise { order: order.parse().expect("an id"), reported, disconnected }
 }
 
 /// Pays on the hosted page and returns up to three times, or cancels, or abandons the order.
-async fn visit_page(shopper: &Client, pages: &Pages, order: &str, random: &mut SmallRng) -> Told {
-    let Some(visit) = pages.open(shopper, order).await else { return Told::Placed };
+async fn visit_page(shopper: &Client, pages: &Pages, order: &str, random: &mut SmallRng) -> Reported {
+    let Some(visit) = pages.open(shopper, order).await else { return Reported::Placed };
     let (choice, returns) = (random.random_range(0..5_u8), random.random_range(0..=3_u8));
     match choice {
-        0 => return if visit.cancel().await { Told::CalledOff } else { Told::Placed },
+        0 => return if visit.cancel().await { Reported::Cancelled } else { Reported::Placed },
         1 => visit.abandon().await,
         _ => {
             visit.pay().await;
@@ -212,7 +216,7 @@ async fn visit_page(shopper: &Client, pages: &Pages, order: &str, random: &mut S
             }
         }
     }
-    Told::Placed
+    Reported::Placed
 }
 
 const METHODS: &[&str] = &[
@@ -231,50 +235,50 @@ const METHODS: &[&str] = &[
 ];
 
 /// Asks until there is an answer; hangs up now and then before it comes.
-pub async fn insist<T, F>(ask: impl Fn() -> F, random: &mut SmallRng, hung_up: &mut bool) -> T
+pub async fn retry_until_response<T, F>(request: impl Fn() -> F, random: &mut SmallRng, disconnected: &mut bool) -> T
 where
     F: Future<Output = Result<T, String>>,
 {
-    let deadline = tokio::time::Instant::now() + PATIENCE;
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
     loop {
-        let impatient = random.random_bool(0.1);
-        let wait = if impatient { Duration::from_millis(random.random_range(0..60)) } else { ANSWER };
-        let answer = timeout(wait, ask()).await;
-        match answer {
-            Ok(Ok(answer)) => return answer,
-            Ok(Err(error)) if tokio::time::Instant::now() > deadline => panic!("no answer in {PATIENCE:?}: {error}"),
+        let disconnects_early = random.random_bool(0.1);
+        let wait = if disconnects_early { Duration::from_millis(random.random_range(0..60)) } else { RESPONSE_TIMEOUT };
+        let response = timeout(wait, request()).await;
+        match response {
+            Ok(Ok(response)) => return response,
+            Ok(Err(error)) if tokio::time::Instant::now() > deadline => panic!("no answer in {TIMEOUT:?}: {error}"),
             Ok(Err(_)) => {}
-            Err(_) => *hung_up = true,
+            Err(_) => *disconnected = true,
         }
         tokio::time::sleep(Duration::from_millis(random.random_range(50..300))).await;
     }
 }
 
-async fn cancel(shopper: &Client, order: &str) -> Told {
+async fn cancel(shopper: &Client, order: &str) -> Reported {
     let document = "mutation($input: CancelOrderInput!) { cancelOrder(input: $input) { order { status } } }";
-    let answer = timeout(ANSWER, shopper.try_graphql(document, json!({"input": {"id": order}}))).await;
-    match answer {
-        Ok(Ok(data)) if data["cancelOrder"]["order"].is_object() => Told::CalledOff,
-        _ => Told::PerhapsCalledOff,
+    let response = timeout(RESPONSE_TIMEOUT, shopper.try_graphql(document, json!({"input": {"id": order}}))).await;
+    match response {
+        Ok(Ok(data)) if data["cancelOrder"]["order"].is_object() => Reported::Cancelled,
+        _ => Reported::PerhapsCancelled,
     }
 }
 
-async fn look_on(shopper: &Client, promise: &mut Promise) {
+async fn subscribe(shopper: &Client, promise: &mut Promise) {
     let order = promise.order.to_string();
-    let looking = shopper.try_watch(&order, |status| hear(status, promise));
+    let subscription = shopper.try_watch(&order, |status| record_status(status, promise));
     // What ends it early takes nothing back of what was heard.
-    drop(timeout(MOMENT, looking).await);
+    drop(timeout(SUBSCRIPTION_TIME, subscription).await);
 }
 
-async fn ask_again(shopper: &Client, promise: &mut Promise) {
+async fn poll_status(shopper: &Client, promise: &mut Promise) {
     let document = "query($id: ID!) { order(id: $id) { status } }";
-    if let Ok(Ok(data)) = timeout(ANSWER, shopper.try_graphql(document, json!({"id": promise.order}))).await {
-        hear(data["order"]["status"].as_str().unwrap_or_default(), promise);
+    if let Ok(Ok(data)) = timeout(RESPONSE_TIMEOUT, shopper.try_graphql(document, json!({"id": promise.order}))).await {
+        record_status(data["order"]["status"].as_str().unwrap_or_default(), promise);
     }
 }
 
-fn hear(status: &str, promise: &mut Promise) {
-    if status == "CONFIRMED" && promise.told == Told::Placed {
-        promise.told = Told::Confirmed;
+fn record_status(status: &str, promise: &mut Promise) {
+    if status == "CONFIRMED" && promise.reported == Reported::Placed {
+        promise.reported = Reported::Confirmed;
     }
 }

@@ -1,6 +1,6 @@
 //! Chaos tests: inject a seeded sequence of faults (a storm) into a shop under load, then check its invariants.
 //!
-//! `./prost chaos` runs a long storm with extra infrastructure, see [`surroundings`]. `./prost test` runs a short one
+//! `./prost chaos` runs a long storm with extra infrastructure, see [`infrastructure`]. `./prost test` runs a short one
 //! on each transport, with a fixed list of faults. The seed determines the faults and their order, but not their
 //! timing.
 
@@ -8,10 +8,10 @@ mod after_sale;
 mod cluster;
 mod duplicates;
 mod faults;
+mod infrastructure;
 mod load;
 mod report;
 mod soak;
-mod surroundings;
 
 use std::env;
 use std::time::{Duration, Instant};
@@ -20,15 +20,15 @@ use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
 
 use crate::support::{Shop, Transport, oracle, promises};
-use faults::{Fault, Weather};
+use faults::{Fault, FaultInjector};
+use infrastructure::Infrastructure;
 use load::Load;
 use report::Report;
-use surroundings::Surroundings;
 
 /// CONTRACT: every interrupted order ends within 60 s of the services being ready again.
 const RECOVERY: Duration = Duration::from_secs(60);
 /// A wire that is half open tells nobody; it is noticed when an answer stays away for so long.
-const SILENCE: Duration = Duration::from_secs(40);
+const HALF_OPEN_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// How bad it gets.
 struct Plan {
@@ -71,13 +71,13 @@ async fn a_storm_over_rabbitmq() {
 async fn storm(transport: Transport) {
     let plan = Plan::from_environment();
     let mut random = SmallRng::seed_from_u64(plan.seed);
-    let surroundings = if plan.is_long { Some(Surroundings::start().await) } else { None };
-    let settings = surroundings.as_ref().map(Surroundings::settings).unwrap_or_default();
-    let more = surroundings.as_ref().map(Surroundings::faults).unwrap_or_default();
-    let disk = surroundings.as_ref().and_then(|around| around.disk.as_deref());
-    let (shop, wires) = Shop::behind_wires(transport, &settings, disk).await;
+    let infrastructure = if plan.is_long { Some(Infrastructure::start().await) } else { None };
+    let settings = infrastructure.as_ref().map(Infrastructure::settings).unwrap_or_default();
+    let more = infrastructure.as_ref().map(Infrastructure::faults).unwrap_or_default();
+    let disk = infrastructure.as_ref().and_then(|around| around.disk.as_deref());
+    let (shop, proxies) = Shop::behind_proxies(transport, &settings, disk).await;
     let mut load = Load::start(&shop, plan.orders, random.random()).await;
-    let mut weather = Weather::new(shop, wires, surroundings);
+    let mut injector = FaultInjector::new(shop, proxies, infrastructure);
     let faults = if plan.is_long {
         Fault::of_a_long_storm(transport, &more, plan.faults, &mut random)
     } else {
@@ -91,18 +91,18 @@ async fn storm(transport: Transport) {
         load.wait_for(plan.orders * number / faults.len(), Duration::from_secs(10)).await;
         load.allow(plan.orders * (number + 1) / faults.len());
         if fault.is_silent() {
-            limit = RECOVERY + SILENCE;
+            limit = RECOVERY + HALF_OPEN_TIMEOUT;
         }
         let begun = Instant::now();
-        weather.strike(fault, &mut random).await;
-        report.suffered(fault, begun.elapsed(), load.begun());
+        injector.inject(fault, &mut random).await;
+        report.injected(fault, begun.elapsed(), load.begun());
     }
-    weather.clear().await;
+    injector.clear().await;
     let recovering = Instant::now();
     // Shoppers may go on: what the storm interrupted does not wait for them.
-    let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&weather.shop, limit));
-    oracle::holds_but_for(&weather.shop, &weather.poison, limit).await;
+    let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&injector.shop, limit));
+    oracle::holds_with_dead_letters(&injector.shop, &injector.poison, limit).await;
     report.recovered(recovering.elapsed(), limit);
-    promises::are_kept(&weather.shop, &promised).await;
-    report.print(&weather.shop, &promised).await;
+    promises::are_kept(&injector.shop, &promised).await;
+    report.print(&injector.shop, &promised).await;
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use super::faults::Fault;
-use crate::support::promises::{Promise, Told};
+use crate::support::promises::{Promise, Reported};
 use crate::support::{Shop, Transport};
 
 pub struct Report {
@@ -13,23 +13,23 @@ pub struct Report {
     /// How many faults there will be.
     faults: usize,
     begun: Instant,
-    suffered: BTreeMap<Fault, (usize, Duration)>,
+    injected: BTreeMap<Fault, (usize, Duration)>,
     recovered: Duration,
     limit: Duration,
 }
 
 impl Report {
     pub fn new(transport: Transport, seed: u64, faults: usize) -> Report {
-        let (suffered, recovered, limit) = (BTreeMap::new(), Duration::ZERO, Duration::ZERO);
-        Report { transport, seed, faults, begun: Instant::now(), suffered, recovered, limit }
+        let (injected, recovered, limit) = (BTreeMap::new(), Duration::ZERO, Duration::ZERO);
+        Report { transport, seed, faults, begun: Instant::now(), injected, recovered, limit }
     }
 
     /// Records a fault, its time to repair, and the number of orders started by then.
-    pub fn suffered(&mut self, fault: Fault, time: Duration, orders: usize) {
-        let (count, sum) = self.suffered.entry(fault).or_default();
+    pub fn injected(&mut self, fault: Fault, time: Duration, orders: usize) {
+        let (count, sum) = self.injected.entry(fault).or_default();
         *count += 1;
         *sum += time;
-        let number: usize = self.suffered.values().map(|(count, _)| count).sum();
+        let number: usize = self.injected.values().map(|(count, _)| count).sum();
         let (minutes, seconds) = (self.begun.elapsed().as_secs() / 60, time.as_secs_f32());
         eprintln!("{minutes:>3} min  fault {number} of {}, order {orders}: {seconds:>5.1} s  {fault:?}", self.faults);
     }
@@ -43,13 +43,13 @@ impl Report {
         let owner = shop.database.owner().await;
         println!("A storm over {:?}, seed {}", self.transport, self.seed);
         println!("  faults:");
-        for (fault, (count, time)) in &self.suffered {
+        for (fault, (count, time)) in &self.injected {
             println!("    {count:>5} × {fault:?}, {:.1} s in all", time.as_secs_f32());
         }
-        println!("    {:>5} in all", self.suffered.values().map(|(count, _)| count).sum::<usize>());
-        let hung_up = promises.iter().filter(|promise| promise.hung_up).count();
-        let confirmed = promises.iter().filter(|promise| promise.told == Told::Confirmed).count();
-        println!("  orders that a shopper was told of: {}, after hanging up: {hung_up}", promises.len());
+        println!("    {:>5} in all", self.injected.values().map(|(count, _)| count).sum::<usize>());
+        let disconnected = promises.iter().filter(|promise| promise.disconnected).count();
+        let confirmed = promises.iter().filter(|promise| promise.reported == Reported::Confirmed).count();
+        println!("  orders that a shopper was told of: {}, after hanging up: {disconnected}", promises.len());
         println!("  that they are confirmed, and not called off: {confirmed}");
         let rows = owner.query("SELECT status, count(*) FROM orders.orders GROUP BY status ORDER BY status", &[]).await;
         for row in rows.expect("count orders") {

@@ -19,15 +19,15 @@ use uuid::Uuid;
 use super::number;
 
 const PERIODS: usize = 20;
-const AT_ONCE: usize = 200;
+const BATCH: usize = 200;
 /// Events that come alone, one after the other, after each period.
-const ALONE: usize = 20;
+const SINGLE_EVENTS: usize = 20;
 /// From so many on, nobody but autovacuum cleans up.
 const LONG: usize = 1_000_000;
 /// No look at a backlog is called slow that takes less: half of it would be slow on a quiet machine.
 const QUICK_US: u128 = 100_000;
 /// For what one period holds.
-const PATIENCE: Duration = Duration::from_secs(600);
+const TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Counts what it is given.
 #[derive(Default)]
@@ -63,8 +63,8 @@ struct Period {
 }
 
 #[tokio::test]
-async fn what_passes_through_leaves_nothing_behind() {
-    let events = number("CHAOS_EVENTS", 20_000).next_multiple_of(PERIODS * AT_ONCE);
+async fn outbox_and_queue_stay_small_and_fast() {
+    let events = number("CHAOS_EVENTS", 20_000).next_multiple_of(PERIODS * BATCH);
     let foundations = [foundation_with("products", "catalog", ""), foundation_with("orders", "orders", "")];
     let test = TestDatabase::new(&foundations).await;
     let (products, orders) = (test.database("products", "catalog"), test.database("orders", "orders"));
@@ -75,7 +75,7 @@ async fn what_passes_through_leaves_nothing_behind() {
     owner.execute(others, &[&queue.name()]).await.expect("nobody else listens");
     let (shutdown, counter) = (CancellationToken::new(), Arc::new(Counter::default()));
     // Without a relay of its own, so that what it records is anybody's to claim.
-    let looking = test.database("products", "catalog");
+    let without_relay = test.database("products", "catalog");
     let relay = Relay::new("products", products.clone(), test.transport(&products)).run(shutdown.clone());
     let consumer = Consumer { queue, database: orders.clone(), handler: Arc::new(Counting(Arc::clone(&counter))) };
     let running = [tokio::spawn(relay), tokio::spawn(consumer.run(test.transport(&orders), shutdown.clone()))];
@@ -89,14 +89,14 @@ async fn what_passes_through_leaves_nothing_behind() {
         } else if number == PERIODS * 3 / 4 {
             drop(idle.take());
         }
-        pass(&products, events / PERIODS).await;
-        let done = number * events / PERIODS + (number - 1) * ALONE;
+        record_many(&products, events / PERIODS).await;
+        let done = number * events / PERIODS + (number - 1) * SINGLE_EVENTS;
         until_applied(&counter, done).await;
         if events < LONG {
             vacuum(&owner).await;
         }
-        let alone_us = coming_alone(&products, &counter, done).await;
-        let period = look(&owner, &looking, &orders, &queue.name(), alone_us).await;
+        let alone_us = single_event_latency(&products, &counter, done).await;
+        let period = measure(&owner, &without_relay, &orders, &queue.name(), alone_us).await;
         let Period { claim_us, receive_us, alone_us, passing_kb, dead_rows, kept_kb } = &period;
         let note = if idle.is_some() { "  a transaction is open" } else { "" };
         println!(
@@ -113,18 +113,18 @@ async fn what_passes_through_leaves_nothing_behind() {
     let row = owner.query_one(waiting, &[]).await.expect("count");
     assert_eq!(
         (row.get::<_, i64>(0), counter.0.load(Ordering::Relaxed)),
-        (0, events + PERIODS * ALONE),
+        (0, events + PERIODS * SINGLE_EVENTS),
         "each once, and nothing waits"
     );
-    stays_as_it_was(&periods);
+    assert_no_growth(&periods);
     if events >= LONG {
-        nobody_waits_for_what_is_done(&periods);
+        assert_latency_is_stable(&periods);
         autovacuum_keeps_up(&owner).await;
     }
 }
 
 /// With nobody looking back any more, all is as quick and as small as in the beginning.
-fn stays_as_it_was(periods: &[Period]) {
+fn assert_no_growth(periods: &[Period]) {
     let (first, last) = (&periods[0], periods.last().expect("periods"));
     for (what, first, last) in
         [("claiming", first.claim_us, last.claim_us), ("receiving", first.receive_us, last.receive_us)]
@@ -141,7 +141,7 @@ fn stays_as_it_was(periods: &[Period]) {
 }
 
 /// Even while somebody could still see all of it.
-fn nobody_waits_for_what_is_done(periods: &[Period]) {
+fn assert_latency_is_stable(periods: &[Period]) {
     let (first, slowest) = (periods[0].alone_us, periods.iter().map(|period| period.alone_us).max().expect("periods"));
     assert!(slowest <= (5 * first).max(QUICK_US), "an event alone took {first} µs, and took {slowest}: {periods:#?}");
 }
@@ -150,17 +150,17 @@ fn nobody_waits_for_what_is_done(periods: &[Period]) {
 async fn autovacuum_keeps_up(owner: &Client) {
     let ask = "SELECT relid::regclass::text AS name, autovacuum_count AS count, n_dead_tup AS dead
                FROM pg_stat_all_tables WHERE relid = ANY ('{catalog.outbox,messaging.messages}'::regclass[])";
-    let said = |row: &Row| {
+    let summary = |row: &Row| {
         let (name, count, dead): (String, i64, i64) = (row.get("name"), row.get("count"), row.get("dead"));
         format!("{name}: cleaned {count} times by autovacuum, {dead} dead rows")
     };
-    eventually(PATIENCE, || async {
+    eventually(TIMEOUT, || async {
         let rows = owner.query(ask, &[]).await.map_err(|error| error.to_string())?;
-        let said: Vec<String> = rows.iter().map(said).collect();
+        let summary: Vec<String> = rows.iter().map(summary).collect();
         if rows.iter().any(|row| row.get::<_, i64>("count") == 0 || row.get::<_, i64>("dead") > 10_000) {
-            return Err(said.join("; "));
+            return Err(summary.join("; "));
         }
-        println!("{}", said.join("\n"));
+        println!("{}", summary.join("\n"));
         Ok(())
     })
     .await;
@@ -180,9 +180,9 @@ fn released(count: usize) -> Vec<Draft> {
     (0..count).map(|_| Draft::new(&event, 1, CorrelationId::new(), "products")).collect()
 }
 
-async fn pass(products: &Database, events: usize) {
-    for _ in 0..events / AT_ONCE {
-        record(products, released(AT_ONCE)).await;
+async fn record_many(products: &Database, events: usize) {
+    for _ in 0..events / BATCH {
+        record(products, released(BATCH)).await;
     }
 }
 
@@ -199,7 +199,7 @@ async fn vacuum(owner: &Client) {
 }
 
 async fn until_applied(counter: &Counter, events: usize) {
-    eventually(PATIENCE, || async {
+    eventually(TIMEOUT, || async {
         let applied = counter.0.load(Ordering::Relaxed);
         if applied == events { Ok(()) } else { Err(format!("{applied} of {events} applied")) }
     })
@@ -207,9 +207,9 @@ async fn until_applied(counter: &Counter, events: usize) {
 }
 
 /// What an event takes that has nobody before it, after so many.
-async fn coming_alone(products: &Database, counter: &Counter, done: usize) -> u128 {
-    let mut times = Vec::with_capacity(ALONE);
-    for number in 1..=ALONE {
+async fn single_event_latency(products: &Database, counter: &Counter, done: usize) -> u128 {
+    let mut times = Vec::with_capacity(SINGLE_EVENTS);
+    for number in 1..=SINGLE_EVENTS {
         let begun = Instant::now();
         record(products, released(1)).await;
         let handled = async {
@@ -217,14 +217,14 @@ async fn coming_alone(products: &Database, counter: &Counter, done: usize) -> u1
                 counter.1.notified().await;
             }
         };
-        tokio::time::timeout(PATIENCE, handled).await.expect("handled");
+        tokio::time::timeout(TIMEOUT, handled).await.expect("handled");
         times.push(begun.elapsed().as_micros());
     }
     median(times)
 }
 
-async fn look(owner: &Client, products: &Database, orders: &Database, queue: &str, alone_us: u128) -> Period {
-    let (claim_us, receive_us) = (claiming(products).await, receiving(orders, queue).await);
+async fn measure(owner: &Client, products: &Database, orders: &Database, queue: &str, alone_us: u128) -> Period {
+    let (claim_us, receive_us) = (claim_time(products).await, receive_time(orders, queue).await);
     owner.batch_execute("SELECT pg_stat_clear_snapshot()").await.expect("look anew");
     let sizes = "WITH passing AS (SELECT unnest('{catalog.outbox,messaging.messages}'::regclass[]) AS id)
                  SELECT (SELECT sum(pg_total_relation_size(id)) FROM passing)::bigint / 1024 AS passing_kb,
@@ -238,73 +238,73 @@ async fn look(owner: &Client, products: &Database, orders: &Database, queue: &st
 }
 
 /// Of a transaction that is taken back in any case, so that nobody else sees the backlog which it makes for itself.
-enum Look {
+enum Rollback {
     Took(Vec<u128>),
     Failed(database::Error),
 }
 
-impl From<database::Error> for Look {
-    fn from(error: database::Error) -> Look {
-        Look::Failed(error)
+impl From<database::Error> for Rollback {
+    fn from(error: database::Error) -> Rollback {
+        Rollback::Failed(error)
     }
 }
 
-impl Look {
+impl Rollback {
     fn median(self) -> u128 {
         match self {
-            Look::Took(times) => median(times),
-            Look::Failed(error) => panic!("a look at a backlog failed: {error:?}"),
+            Rollback::Took(times) => median(times),
+            Rollback::Failed(error) => panic!("a look at a backlog failed: {error:?}"),
         }
     }
 }
 
 /// Looks of 200 at a backlog of so many times as much.
-const LOOKS: usize = 5;
+const POLLS: usize = 5;
 
 /// What a relay's look at its outbox takes, in the middle of some.
-async fn claiming(products: &Database) -> u128 {
-    let looked: Result<(), Look> = products
+async fn claim_time(products: &Database) -> u128 {
+    let polled: Result<(), Rollback> = products
         .write(|tx| {
             Box::pin(async move {
-                outbox::record(tx, &released(LOOKS * AT_ONCE)).await?;
+                outbox::record(tx, &released(POLLS * BATCH)).await?;
                 let mut times = Vec::new();
-                for _ in 0..LOOKS {
+                for _ in 0..POLLS {
                     let begun = Instant::now();
-                    let due = outbox::claim(tx, AT_ONCE as i64, Uuid::new_v4(), Duration::from_secs(15), None).await?;
+                    let due = outbox::claim(tx, BATCH as i64, Uuid::new_v4(), Duration::from_secs(15), None).await?;
                     times.push(begun.elapsed().as_micros());
-                    assert_eq!(due.claimed.len(), AT_ONCE);
+                    assert_eq!(due.claimed.len(), BATCH);
                 }
-                Err(Look::Took(times))
+                Err(Rollback::Took(times))
             })
         })
         .await;
-    looked.expect_err("taken back").median()
+    polled.expect_err("taken back").median()
 }
 
 /// What a consumer's look at its queue takes, in the middle of some.
-async fn receiving(orders: &Database, queue: &str) -> u128 {
+async fn receive_time(orders: &Database, queue: &str) -> u128 {
     let queue = queue.to_owned();
-    let looked: Result<(), Look> = orders
+    let polled: Result<(), Rollback> = orders
         .write(move |tx| {
             Box::pin(async move {
                 let wait =
                     "SELECT messaging.publish('soak', array_agg(gen_random_uuid()), array_agg('products.events'::text),
                                 array_agg('product.stock_released'::text), array_agg('a message'::text),
                                 array_agg(NULL::text)) FROM generate_series(1, $1)";
-                tx.query(wait, &[&i32::try_from(LOOKS * AT_ONCE).expect("some")]).await?;
+                tx.query(wait, &[&i32::try_from(POLLS * BATCH).expect("some")]).await?;
                 let mut times = Vec::new();
-                for _ in 0..LOOKS {
+                for _ in 0..POLLS {
                     let begun = Instant::now();
                     let sql = "SELECT count(*) FROM messaging.receive($1, $2, gen_random_uuid(), 15)";
-                    let rows = tx.query(sql, &[&queue, &(AT_ONCE as i32)]).await?;
+                    let rows = tx.query(sql, &[&queue, &(BATCH as i32)]).await?;
                     times.push(begun.elapsed().as_micros());
-                    assert_eq!(rows[0].get::<_, i64>(0), AT_ONCE as i64);
+                    assert_eq!(rows[0].get::<_, i64>(0), BATCH as i64);
                 }
-                Err(Look::Took(times))
+                Err(Rollback::Took(times))
             })
         })
         .await;
-    looked.expect_err("taken back").median()
+    polled.expect_err("taken back").median()
 }
 
 fn median(mut times: Vec<u128>) -> u128 {

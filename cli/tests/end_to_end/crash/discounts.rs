@@ -48,7 +48,7 @@ async fn gateway_to(shop: &mut Shop, port: &str) -> String {
 }
 
 async fn start_second_cart(shop: &mut Shop, port: &str) {
-    shop.start_twin_on("cart", port);
+    shop.start_replica_on("cart", port);
     is_ready("the second cart", &format!("http://127.0.0.1:{port}")).await;
 }
 
@@ -80,7 +80,7 @@ async fn exactly_ten_of_200_checkouts_get_a_code_and_unsold_orders_give_it_back(
         });
     }
     wait_until(&owner, BLOCKED, 2).await;
-    shop.crash_twin("cart");
+    shop.crash_replica("cart");
     start_second_cart(&mut shop, &port).await;
     blocker.batch_execute("ROLLBACK").await.expect("unlock the counter");
     wait_until(&owner, "SELECT count(*) FROM cart.redemptions", 1).await;

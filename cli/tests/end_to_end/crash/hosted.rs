@@ -14,7 +14,7 @@ const KILLED: [&str; 6] = ["users", "gateway", "cart", "products", "orders", "pa
 
 /// A shopper's action on the open payment page.
 #[derive(Debug, Clone, Copy)]
-enum Fate {
+enum Action {
     PayAndNeverReturn,
     ReturnBeforeAndAfterPaying,
     Cancel,
@@ -23,38 +23,38 @@ enum Fate {
     PayAtTheDeadline,
 }
 
-impl Fate {
-    const ALL: [Fate; 6] = [
-        Fate::PayAndNeverReturn,
-        Fate::ReturnBeforeAndAfterPaying,
-        Fate::Cancel,
-        Fate::CancelWhilePaying,
-        Fate::Abandon,
-        Fate::PayAtTheDeadline,
+impl Action {
+    const ALL: [Action; 6] = [
+        Action::PayAndNeverReturn,
+        Action::ReturnBeforeAndAfterPaying,
+        Action::Cancel,
+        Action::CancelWhilePaying,
+        Action::Abandon,
+        Action::PayAtTheDeadline,
     ];
 
     /// Returns the statuses in which the order may end.
     fn ends(self) -> &'static [&'static str] {
         match self {
-            Fate::PayAndNeverReturn | Fate::ReturnBeforeAndAfterPaying => &["CONFIRMED"],
-            Fate::Cancel | Fate::CancelWhilePaying => &["CANCELLED"],
-            Fate::Abandon => &["COMPENSATED"],
-            Fate::PayAtTheDeadline => &["CONFIRMED", "COMPENSATED"],
+            Action::PayAndNeverReturn | Action::ReturnBeforeAndAfterPaying => &["CONFIRMED"],
+            Action::Cancel | Action::CancelWhilePaying => &["CANCELLED"],
+            Action::Abandon => &["COMPENSATED"],
+            Action::PayAtTheDeadline => &["CONFIRMED", "COMPENSATED"],
         }
     }
 
-    async fn meet(self, visit: Visit) -> (Uuid, Fate) {
+    async fn perform(self, visit: Visit) -> (Uuid, Action) {
         match self {
-            Fate::PayAndNeverReturn => visit.pay().await,
-            Fate::ReturnBeforeAndAfterPaying => {
+            Action::PayAndNeverReturn => visit.pay().await,
+            Action::ReturnBeforeAndAfterPaying => {
                 visit.come_back().await;
                 visit.pay().await;
                 tokio::join!(visit.come_back(), visit.come_back());
             }
-            Fate::Cancel => assert!(visit.cancel().await),
-            Fate::CancelWhilePaying => assert!(tokio::join!(visit.pay(), visit.cancel()).1),
-            Fate::Abandon => visit.abandon().await,
-            Fate::PayAtTheDeadline => {
+            Action::Cancel => assert!(visit.cancel().await),
+            Action::CancelWhilePaying => assert!(tokio::join!(visit.pay(), visit.cancel()).1),
+            Action::Abandon => visit.abandon().await,
+            Action::PayAtTheDeadline => {
                 tokio::join!(visit.pay(), visit.abandon());
             }
         }
@@ -79,21 +79,21 @@ async fn begin(shopper: Client, pages: Pages, product: String) -> Visit {
 }
 
 #[tokio::test]
-async fn every_service_killed_at_every_step() {
+async fn hosted_payments_survive_a_kill_of_each_service_at_every_step() {
     // Also shortens the time for which a restarted watchdog enforces no deadline, to a thirtieth of this.
     let mut shop = Shop::in_processes_with(Transport::Postgres, &[("ORDERS_RESERVATION_DEADLINE_S", "120")]).await;
     let (client, pages) = (shop.client(), Pages::of(&shop));
     let product = client.signed_in(Role::Admin).create_product("Crash test", "3.00", 1_000).await;
     let new_visit = || Box::pin(begin(client.signed_in(Role::User), pages.clone(), product.clone()));
-    let parked: JoinSet<Visit> = (0..KILLED.len() * Fate::ALL.len() * 2).map(|_| new_visit()).collect();
+    let parked: JoinSet<Visit> = (0..KILLED.len() * Action::ALL.len() * 2).map(|_| new_visit()).collect();
     let mut parked = parked.join_all().await;
     let mut shoppers = JoinSet::new();
     // For each fate, one shopper acts on an open page and another starts from an empty cart.
-    let mut wave = |shoppers: &mut JoinSet<(Uuid, Fate)>| {
-        for fate in Fate::ALL {
-            shoppers.spawn(Box::pin(fate.meet(parked.pop().expect("two visits per service and fate"))));
+    let mut wave = |shoppers: &mut JoinSet<(Uuid, Action)>| {
+        for action in Action::ALL {
+            shoppers.spawn(Box::pin(action.perform(parked.pop().expect("two visits per service and fate"))));
             let visit = new_visit();
-            shoppers.spawn(async move { Box::pin(fate.meet(visit.await)).await });
+            shoppers.spawn(async move { Box::pin(action.perform(visit.await)).await });
         }
     };
     let mut orders = Vec::new();
@@ -114,9 +114,9 @@ async fn every_service_killed_at_every_step() {
 
     oracle::holds(&shop, 0, RECOVERY).await;
     let owner = shop.database.owner().await;
-    for (order, fate) in orders {
+    for (order, action) in orders {
         let row = owner.query_one("SELECT status FROM orders.orders WHERE id = $1", &[&order]).await.expect("an order");
         let status: &str = row.get(0);
-        assert!(fate.ends().contains(&status), "{order} is {status} after {fate:?}");
+        assert!(action.ends().contains(&status), "{order} is {status} after {action:?}");
     }
 }

@@ -7,7 +7,7 @@ use testkit::eventually;
 use tokio_postgres::Client as Postgres;
 use uuid::Uuid;
 
-use super::{RECOVERY, until_answered};
+use super::{RECOVERY, retry};
 use crate::support::{Client, Shop, Transport, oracle};
 
 const KILLS: usize = 3;
@@ -62,7 +62,7 @@ async fn invoice_numbers_have_no_gaps_after_kills_and_the_books_equal_the_money_
 
 async fn check_out(shopper: &Client, product: &str, method: &str) -> String {
     let (cart, key) = (shopper.cart_with(product, 1).await, Uuid::new_v4().to_string());
-    until_answered(|| async {
+    retry(|| async {
         let payload = shopper.try_checkout(&cart, method, Some(&key)).await?;
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     })

@@ -17,7 +17,7 @@ use testkit::eventually;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
-use super::{RECOVERY, buy, in_the_middle};
+use super::{RECOVERY, buy, wait_for_orders};
 use crate::support::{Shop, Transport, oracle};
 
 const SHOPPERS: usize = 32;
@@ -82,7 +82,7 @@ async fn every_confirmed_order_is_announced_and_no_other() {
     }
     let kills = VICTIMS.len().max(orders / ORDERS_PER_KILL);
     for (round, service) in (1..=kills).zip(VICTIMS.iter().cycle()) {
-        in_the_middle(&shop, (orders * round / (kills + 1)) as i64).await;
+        wait_for_orders(&shop, (orders * round / (kills + 1)) as i64).await;
         shop.crash(service);
         shop.start(service);
     }

@@ -22,7 +22,7 @@ pub struct Deployment {
     containers: BTreeMap<String, Container>,
     running: BTreeMap<String, Child>,
     /// Names and ports inside the containers' network, and where they are here.
-    places: Vec<(String, String)>,
+    addresses: Vec<(String, String)>,
     ports: BTreeMap<String, u16>,
     folder: PathBuf,
     pub rabbit: PrivateRabbit,
@@ -48,7 +48,7 @@ impl Deployment {
 
         let ports: BTreeMap<String, u16> =
             SERVICES.into_iter().chain(["redis"]).map(str::to_owned).zip(testkit::reserve_ports()).collect();
-        let mut places = vec![
+        let mut addresses = vec![
             ("@postgres:5432/".to_owned(), format!("@{}/", authority(&postgres.url("postgres")))),
             ("@rabbitmq:5672/".to_owned(), format!("@{}/", authority(&rabbit.url("prost")))),
             ("@redis:6379/".to_owned(), format!("@127.0.0.1:{}/", ports["redis"])),
@@ -56,10 +56,10 @@ impl Deployment {
             ("/usr/local/bin/prost".to_owned(), PROST.to_owned()),
         ];
         for (offset, service) in SERVICES.iter().enumerate() {
-            places.push((format!("//{service}:{}", 8080 + offset), format!("//127.0.0.1:{}", ports[*service])));
+            addresses.push((format!("//{service}:{}", 8080 + offset), format!("//127.0.0.1:{}", ports[*service])));
         }
         let containers = containers(&env);
-        Deployment { env, containers, running: BTreeMap::new(), places, ports, folder, rabbit, _postgres: postgres }
+        Deployment { env, containers, running: BTreeMap::new(), addresses, ports, folder, rabbit, _postgres: postgres }
     }
 
     /// `docker compose up NAME…`
@@ -156,7 +156,7 @@ impl Deployment {
     }
 
     fn here(&self, text: &str) -> String {
-        self.places.iter().fold(text.to_owned(), |text, (there, here)| text.replace(there, here))
+        self.addresses.iter().fold(text.to_owned(), |text, (there, here)| text.replace(there, here))
     }
 
     /// Runs the container's own health check until it succeeds.

@@ -7,7 +7,7 @@ use super::compose::{self, containers, fresh_env, project, start_order};
 use crate::support::shop::SERVICES;
 
 #[test]
-fn every_service_is_a_container_of_its_own_with_limits_and_without_rights() {
+fn every_service_has_an_unprivileged_container_with_limits() {
     let file = project();
     for service in SERVICES {
         let container = &file["services"][service];
@@ -55,7 +55,7 @@ fn only_the_gateway_has_a_port_on_the_host() {
 }
 
 #[test]
-fn a_service_knows_its_own_logins_and_nobody_elses() {
+fn a_service_gets_only_its_own_secrets() {
     let env = fresh_env();
     for (name, container) in containers(&env).iter().filter(|(name, _)| SERVICES.contains(&name.as_str())) {
         let own = name.to_uppercase();
@@ -76,7 +76,7 @@ fn a_service_knows_its_own_logins_and_nobody_elses() {
 }
 
 #[test]
-fn what_starts_waits_until_what_it_needs_is_healthy() {
+fn containers_wait_for_healthy_dependencies() {
     let containers = containers(&fresh_env());
     for (name, container) in &containers {
         for (needed, condition) in &container.needs {
@@ -109,14 +109,14 @@ fn documented() -> BTreeSet<String> {
 }
 
 /// Where everything is, and who logs in how: the compose file's own business. A process in a container has no folder.
-fn is_decided_by_the_file(name: &str) -> bool {
+fn is_set_by_compose(name: &str) -> bool {
     let whole = ["HOST", "PORT", "LOG_FORMAT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "NO_COLOR", "PROST_DATA_DIR"];
     whole.contains(&name) || name == "DATABASE_ROLE_PREFIX" || name.ends_with("_URL") || name.ends_with("_PORT")
 }
 
 #[test]
 fn every_setting_in_the_env_file_reaches_every_service() {
-    let is_setting = |name: &String| !is_decided_by_the_file(name) && !name.starts_with("STRIPE_");
+    let is_setting = |name: &String| !is_set_by_compose(name) && !name.starts_with("STRIPE_");
     let settings: BTreeSet<String> = documented().into_iter().filter(is_setting).collect();
     assert!(settings.len() > 60, "only {settings:?}");
     let mut env = fresh_env();
@@ -141,7 +141,7 @@ fn the_shop_url_reaches_every_container_that_writes_links() {
 }
 
 #[test]
-fn what_is_wrong_in_the_env_file_is_refused_by_name() {
+fn an_invalid_setting_in_the_env_file_is_rejected_by_name() {
     for (service, name, value) in [
         ("orders", "ORDERS_PAYMENT_DEADLINE_S", "7200"),
         ("products", "PRODUCTS_HOLD_S", "an hour"),
@@ -157,8 +157,8 @@ fn what_is_wrong_in_the_env_file_is_refused_by_name() {
             .envs(&container.environment)
             .output()
             .expect("run prost");
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(1) && said.contains(name), "{service} with {name}={value}: {said}");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(1) && stderr.contains(name), "{service} with {name}={value}: {stderr}");
     }
 }
 
@@ -190,7 +190,7 @@ fn every_variable_is_in_the_example_and_no_secret_is() {
 /// Of what the image is built, nothing is missing: cargo finds the whole workspace in what is copied, and all of that is
 /// sent to the engine.
 #[test]
-fn the_image_has_all_that_it_is_built_from() {
+fn the_build_context_contains_the_whole_workspace() {
     let root = compose::folder().join("..").canonicalize().expect("the repository");
     let read = |name: &str| std::fs::read_to_string(root.join(name)).expect("read");
     let dockerfile = read("deploy/Dockerfile");
@@ -225,9 +225,9 @@ fn compose_names_a_missing_secret() {
     let mut env = fresh_env();
     env.remove("ORDERS_DB_PASSWORD");
     let output = compose::config(&env, &[]);
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(!output.status.success() && said.contains("ORDERS_DB_PASSWORD"), "{said}");
-    assert!(said.contains("is missing in deploy/.env"), "{said}");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && stderr.contains("ORDERS_DB_PASSWORD"), "{stderr}");
+    assert!(stderr.contains("is missing in deploy/.env"), "{stderr}");
 }
 
 fn tempfile() -> std::path::PathBuf {

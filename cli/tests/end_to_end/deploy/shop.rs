@@ -13,7 +13,7 @@ use service::Role;
 const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
-async fn the_deployed_shop_sells_with_the_rights_of_each_service() {
+async fn the_deployed_shop_takes_orders_with_least_privilege_logins() {
     let mut deployment = Deployment::prepare().await;
     deployment.up(&["gateway"]).await;
     let client = Client::new(deployment.gateway());
@@ -27,7 +27,7 @@ async fn the_deployed_shop_sells_with_the_rights_of_each_service() {
     let register = "mutation { registerUser(input: {email: \"ada@example.com\", username: \"ada\",
         password: \"correct-horse\"}) { user { id } } }";
     client.graphql(register, json!({})).await;
-    operators_work_beside_it(&deployment);
+    runbook_commands_work(&deployment);
     let public =
         "mutation { loginUser(input: {email: \"admin@prost.example\", password: \"admin-password\"}) { token } }";
     let nobody = client.graphql(public, json!({})).await;
@@ -48,10 +48,10 @@ async fn the_deployed_shop_sells_with_the_rights_of_each_service() {
 }
 
 /// What the handbook runs in the container that migrates, and what needs more than the databases' logins.
-fn operators_work_beside_it(deployment: &Deployment) {
+fn runbook_commands_work(deployment: &Deployment) {
     const RUN: &str = "docker compose -f deploy/compose.yaml run --rm migrate ";
-    let handbook = include_str!("../../../../docs/operations.md");
-    let lines: Vec<&str> = handbook.lines().filter_map(|line| line.strip_prefix(RUN)).collect();
+    let runbook = include_str!("../../../../docs/operations.md");
+    let lines: Vec<&str> = runbook.lines().filter_map(|line| line.strip_prefix(RUN)).collect();
     assert!(lines.len() > 5, "only {lines:?}");
     for line in lines {
         let arguments: Vec<&str> =
@@ -99,7 +99,7 @@ async fn databases_logins_are_confined(deployment: &Deployment) {
 /// As `docs/operations.md` says it.
 #[tokio::test]
 async fn secrets_are_rotated_without_logging_anybody_out() {
-    const APART: [&str; 7] = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
+    const RESTART_ORDER: [&str; 7] = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
     let mut deployment = Deployment::prepare().await;
     deployment.up(&["gateway"]).await;
     let client = Client::new(deployment.gateway());
@@ -131,7 +131,7 @@ async fn secrets_are_rotated_without_logging_anybody_out() {
     for (present, previous) in [(old.as_str(), new), (new, old.as_str())] {
         deployment.edit("JWT_SECRET", present);
         deployment.edit("JWT_SECRET_PREVIOUS", previous);
-        for name in APART {
+        for name in RESTART_ORDER {
             deployment.recreate(name).await;
             sells().await;
         }
@@ -139,7 +139,7 @@ async fn secrets_are_rotated_without_logging_anybody_out() {
 }
 
 #[tokio::test]
-async fn one_service_alone_starts_with_what_it_needs() {
+async fn a_single_service_starts_with_only_its_dependencies() {
     let mut deployment = Deployment::prepare().await;
     deployment.up(&["cart"]).await;
     assert_eq!(deployment.running(), ["cart", "products", "redis"]);

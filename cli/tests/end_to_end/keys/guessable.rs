@@ -7,8 +7,8 @@ use uuid::Uuid;
 
 use super::request::{Body, Request, difference};
 use crate::surface::World;
+use crate::surface::fixtures::{Fixtures, PASSWORD};
 use crate::surface::state::State;
-use crate::surface::things::{PASSWORD, Things};
 
 const GUESSABLE: [&str; 3] = ["1", "0000000000000001", "create-cart-for-a-shopper"];
 
@@ -20,11 +20,11 @@ fn anonymous(service: &'static str, uri: &str, body: Value, key: &str) -> Reques
 /// What an anonymous caller may post that is about no cart.
 async fn posts(world: &World, key: &str) -> Vec<(Request, u16)> {
     let owner = world.person(Role::User).await;
-    let mut things = Things::of(world, "users", &owner);
+    let mut fixtures = Fixtures::of(world, "users", &owner);
     let name = Uuid::now_v7().simple().to_string();
     let register = json!({"email": format!("{name}@example.com"), "username": name, "password": PASSWORD});
-    let logout = json!({"refresh_token": things.fill("$refresh").await});
-    let add = json!({"product_id": things.fill("$product").await, "quantity": 1});
+    let logout = json!({"refresh_token": fixtures.fill("$refresh").await});
+    let add = json!({"product_id": fixtures.fill("$product").await, "quantity": 1});
     vec![
         (anonymous("users", "/register", register, key), 201),
         (anonymous("users", "/guests", json!({"email": format!("{name}@example.com")}), key), 201),
@@ -35,16 +35,16 @@ async fn posts(world: &World, key: &str) -> Vec<(Request, u16)> {
 }
 
 #[tokio::test]
-async fn a_guessable_key_of_an_anonymous_caller_is_refused_and_a_random_one_counts() {
+async fn anonymous_callers_need_a_random_key() {
     let world = World::open().await;
     for key in GUESSABLE {
         for (request, _) in posts(&world, key).await {
-            let before = State::at_rest(&world).await;
+            let before = State::when_idle(&world).await;
             let refused = request.send(&world).await.expect("an answer");
-            assert_eq!(refused.complaint(), None, "{}", request.name());
-            let told = (refused.status, refused.json["error"].as_str(), refused.json["fields"][0]["field"].as_str());
+            assert_eq!(refused.violation(), None, "{}", request.name());
+            let actual = (refused.status, refused.json["error"].as_str(), refused.json["fields"][0]["field"].as_str());
             let expected = (400, Some("invalid_idempotency_key"), Some("idempotency_key"));
-            assert_eq!(told, expected, "{} {}", request.name(), refused.text);
+            assert_eq!(actual, expected, "{} {}", request.name(), refused.text);
             assert!(refused.text.contains("random UUID"), "it says what to send: {}", refused.text);
             assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
         }
@@ -52,15 +52,15 @@ async fn a_guessable_key_of_an_anonymous_caller_is_refused_and_a_random_one_coun
     for (request, status) in posts(&world, &Uuid::new_v4().to_string()).await {
         let first = request.send(&world).await.expect("an answer");
         assert_eq!(first.status, status, "{} {}", request.name(), first.text);
-        let before = State::at_rest(&world).await;
+        let before = State::when_idle(&world).await;
         let again = request.send(&world).await.expect("an answer");
         assert_eq!(difference(&first, &again), None, "{}", request.name());
         assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
     }
     // Whoever holds a cart's id has it to themselves, and any key will do.
-    let cart = world.succeed(world.ask("cart", Method::POST, "/cart")).await.json;
+    let cart = world.succeed(world.request("cart", Method::POST, "/cart")).await.json;
     let owner = world.person(Role::User).await;
-    let product = Things::of(&world, "cart", &owner).fill("$product").await;
+    let product = Fixtures::of(&world, "cart", &owner).fill("$product").await;
     let add = anonymous("cart", "/cart/items", json!({"cart_id": cart["id"], "product_id": product}), "1");
     let first = add.send(&world).await.expect("an answer");
     assert_eq!((first.status, first.json["item_count"].as_u64()), (201, Some(1)), "{}", first.text);
@@ -68,12 +68,12 @@ async fn a_guessable_key_of_an_anonymous_caller_is_refused_and_a_random_one_coun
 }
 
 #[tokio::test]
-async fn in_graphql_it_is_a_user_error_that_names_the_key() {
+async fn a_guessable_key_is_a_user_error_in_graphql() {
     let world = World::open().await;
     let owner = world.person(Role::User).await;
-    let mut things = Things::of(&world, "users", &owner);
-    let (product, refresh) = (things.fill("$product").await, things.fill("$refresh").await);
-    let before = State::at_rest(&world).await;
+    let mut fixtures = Fixtures::of(&world, "users", &owner);
+    let (product, refresh) = (fixtures.fill("$product").await, fixtures.fill("$refresh").await);
+    let before = State::when_idle(&world).await;
     for (field, input) in [
         ("createCart", json!({})),
         ("addToCart", json!({"productId": product})),
@@ -90,10 +90,10 @@ async fn in_graphql_it_is_a_user_error_that_names_the_key() {
             let mut input = input.clone();
             input["idempotencyKey"] = json!(key);
             let request = world.query(&document, &json!({"input": input}), None);
-            let answer = world.send(request.header("cookie", format!("prost_refresh={refresh}"))).await;
-            let answer = answer.expect("an answer").json;
+            let response = world.send(request.header("cookie", format!("prost_refresh={refresh}"))).await;
+            let response = response.expect("an answer").json;
             let expected = json!([{"code": "INVALID_IDEMPOTENCY_KEY", "field": ["idempotencyKey"]}]);
-            assert_eq!(answer["data"][field]["userErrors"], expected, "{field} {key}: {answer}");
+            assert_eq!(response["data"][field]["userErrors"], expected, "{field} {key}: {response}");
         }
     }
     assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new());

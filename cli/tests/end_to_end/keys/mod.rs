@@ -1,6 +1,6 @@
 //! Idempotency keys over HTTP, for every operation, including across restarts.
 
-mod at_once;
+mod concurrent;
 mod guessable;
 mod repeated;
 mod request;

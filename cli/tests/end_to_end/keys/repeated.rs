@@ -6,16 +6,16 @@ use service::Role;
 use uuid::Uuid;
 
 use super::request::{Request, difference};
-use crate::surface::openapi::{self, Described};
+use crate::surface::openapi::{self, Operation};
 use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
-use crate::surface::{Answer, World};
+use crate::surface::{Response, World};
 
 /// What changes something and is done anew each time: whoever asks for a token gets a new one; a refresh token is its
 /// own key; there is nothing to be stopped twice; and a word of Stripe only makes payments ask Stripe. Viewing an
 /// order by its link, a page or refund preview or a tax comparison changes nothing.
 /// Removing the demo and sending a test email can simply be repeated.
-const ANEW: [(&str, Method, &str); 16] = [
+const WITHOUT_KEY: [(&str, Method, &str); 16] = [
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
@@ -36,7 +36,7 @@ const ANEW: [(&str, Method, &str); 16] = [
 ];
 
 /// Their callers are nobody yet, so a key is told apart by nothing else.
-const OF_NOBODY: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
+const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 
 /// Refused here: this shop sends no letters, and there is nothing to remove. The tests of users and cart repeat them.
 const REFUSED: [(Method, &str); 5] = [
@@ -53,39 +53,39 @@ const OWN_ACCOUNT: &str = "/profile/{id}";
 /// Operations that revoke the token that they are sent with. A repeat gets the first response or, soon, a 401.
 const REVOKING: [&str; 4] = ["/password", "/logout", "/close-account", "/profile/"];
 
-fn is_revoked(request: &Request, answer: &Answer) -> bool {
+fn is_revoked(request: &Request, response: &Response) -> bool {
     let revokes = request.method != Method::PATCH && REVOKING.iter().any(|path| request.uri.starts_with(path));
-    revokes && answer.status == 401 && answer.text.contains("revoked")
+    revokes && response.status == 401 && response.text.contains("revoked")
 }
 
 /// A request, and what it was answered first.
-struct Answered {
+struct Exchange {
     request: Request,
-    answer: Answer,
+    response: Response,
 }
 
 /// An operation that was carried out under this key.
 struct Done<'a> {
-    operation: &'a Described,
+    operation: &'a Operation,
     rule: &'a Rule,
     key: String,
-    answered: Answered,
+    sent: Exchange,
 }
 
 struct Trial<'a> {
     world: &'a World,
-    answered: Vec<Answered>,
-    wrong: Vec<String>,
+    sent: Vec<Exchange>,
+    failures: Vec<String>,
 }
 
 impl Trial<'_> {
-    fn note(&mut self, request: &Request, complaint: Option<String>) {
-        self.wrong.extend(complaint.map(|complaint| format!("{}: {complaint}", request.name())));
+    fn note(&mut self, request: &Request, violation: Option<String>) {
+        self.failures.extend(violation.map(|violation| format!("{}: {violation}", request.name())));
     }
 
-    async fn send(&mut self, request: &Request) -> Option<Answer> {
+    async fn send(&mut self, request: &Request) -> Option<Response> {
         match request.send(self.world).await {
-            Ok(answer) => Some(answer),
+            Ok(response) => Some(response),
             Err(error) => {
                 self.note(request, Some(error));
                 None
@@ -94,47 +94,47 @@ impl Trial<'_> {
     }
 
     /// Sends a request whose key was used before. `None` if its first use revoked its token.
-    async fn repeat(&mut self, request: &Request) -> Option<Answer> {
-        self.send(request).await.filter(|answer| !is_revoked(request, answer))
+    async fn repeat(&mut self, request: &Request) -> Option<Response> {
+        self.send(request).await.filter(|response| !is_revoked(request, response))
     }
 
     /// Once.
-    async fn first<'b>(&mut self, operation: &'b Described, rule: &'b Rule) -> Option<Done<'b>> {
+    async fn first<'b>(&mut self, operation: &'b Operation, rule: &'b Rule) -> Option<Done<'b>> {
         let (key, owner) = (Uuid::now_v7().to_string(), self.world.person(Role::User).await);
         let request = Request::good(self.world, operation, rule, &owner, &key).await;
-        let answer = self.send(&request).await?;
-        let is_done = answer.status == rule.status;
-        let refused = || format!("{} instead of {}: {}", answer.status, rule.status, answer.start());
-        self.note(&request, answer.complaint().or((!is_done).then(refused)));
-        Some(Done { operation, rule, key, answered: Answered { request, answer } })
+        let response = self.send(&request).await?;
+        let is_done = response.status == rule.status;
+        let refused = || format!("{} instead of {}: {}", response.status, rule.status, response.start());
+        self.note(&request, response.violation().or((!is_done).then(refused)));
+        Some(Done { operation, rule, key, sent: Exchange { request, response } })
     }
 
     /// Again, and with another body.
     async fn again(&mut self, done: &Done<'_>) {
-        let Done { rule, answered: Answered { request, answer }, .. } = done;
+        let Done { rule, sent: Exchange { request, response }, .. } = done;
         if let Some(again) = self.repeat(request).await {
-            self.note(request, difference(answer, &again));
+            self.note(request, difference(response, &again));
         }
-        if let Some(other) = request.for_something_else()
+        if let Some(other) = request.with_other_input()
             && let Some(refusal) = self.repeat(&other).await
         {
             let is_refused = (refusal.status, refusal.json["error"].as_str()) == (422, Some("idempotency_key_reused"));
             let is_hidden = rule.path.starts_with(OWN_ACCOUNT) && refusal.status == 404;
-            let complaint =
+            let violation =
                 (!is_refused && !is_hidden).then(|| format!("for something else: {} {}", refusal.status, refusal.text));
-            self.note(&other, complaint);
+            self.note(&other, violation);
         }
     }
 
     /// The same key of somebody else is another key.
-    async fn by_another(&mut self, operation: &Described, rule: &Rule, key: &str) {
+    async fn as_another_user(&mut self, operation: &Operation, rule: &Rule, key: &str) {
         let other = self.world.person(Role::User).await;
         let request = Request::good(self.world, operation, rule, &other, key).await;
-        let before = State::at_rest(self.world).await;
-        let Some(answer) = self.send(&request).await else { return };
-        let is_done = answer.status == rule.status;
-        let complaint = (!is_done).then(|| format!("by another: {} {}", answer.status, answer.start()));
-        self.note(&request, complaint);
+        let before = State::when_idle(self.world).await;
+        let Some(response) = self.send(&request).await else { return };
+        let is_done = response.status == rule.status;
+        let violation = (!is_done).then(|| format!("by another: {} {}", response.status, response.start()));
+        self.note(&request, violation);
         let after = State::now(self.world).await;
         let is_without_effect = after.changed(&before).is_empty();
         self.note(&request, is_without_effect.then(|| "by another it had no effect".to_owned()));
@@ -142,37 +142,38 @@ impl Trial<'_> {
 
     /// Everything once more: the same answers, and nothing has changed.
     async fn all_again(&mut self, when: &str) {
-        let before = State::at_rest(self.world).await;
-        for Answered { request, answer } in std::mem::take(&mut self.answered) {
+        let before = State::when_idle(self.world).await;
+        for Exchange { request, response } in std::mem::take(&mut self.sent) {
             if let Some(again) = self.repeat(&request).await {
-                self.note(&request, difference(&answer, &again).map(|found| format!("after {when}: {found}")));
+                self.note(&request, difference(&response, &again).map(|found| format!("after {when}: {found}")));
             }
-            self.answered.push(Answered { request, answer });
+            self.sent.push(Exchange { request, response });
         }
         let after = State::now(self.world).await;
         let changed = after.changed(&before);
         if !changed.is_empty() {
-            self.wrong.push(format!("after {when} repetitions changed {changed:?}"));
+            self.failures.push(format!("after {when} repetitions changed {changed:?}"));
         }
     }
 }
 
-fn declares_key(operation: &Described) -> bool {
+fn declares_key(operation: &Operation) -> bool {
     let parameters = operation.operation["parameters"].as_array();
     parameters.into_iter().flatten().any(|one| one["name"] == "Idempotency-Key" && one["in"] == "header")
 }
 
 #[tokio::test]
-async fn a_key_has_one_effect_and_one_answer_whatever_becomes_of_the_shop() {
+async fn a_key_has_one_effect_and_one_response_even_after_a_crash() {
     let mut world = World::open().await;
     let (operations, rules) = (openapi::operations(&world).await, rules());
-    let (mut trial, mut done) = (Trial { world: &world, answered: Vec::new(), wrong: Vec::new() }, Vec::new());
+    let (mut trial, mut done) = (Trial { world: &world, sent: Vec::new(), failures: Vec::new() }, Vec::new());
     for operation in &operations {
-        let is_anew = ANEW.contains(&(operation.service, operation.method.clone(), operation.path.as_str()));
-        let is_keyed = operation.method != Method::GET && !is_anew;
+        let is_without_key =
+            WITHOUT_KEY.contains(&(operation.service, operation.method.clone(), operation.path.as_str()));
+        let is_keyed = operation.method != Method::GET && !is_without_key;
         if declares_key(operation) != is_keyed {
-            let Described { service, method, path, .. } = operation;
-            trial.wrong.push(format!("{service} {method} {path}: a key is to be described: {is_keyed}"));
+            let Operation { service, method, path, .. } = operation;
+            trial.failures.push(format!("{service} {method} {path}: a key is to be described: {is_keyed}"));
         }
         // An operation without a rule fails another test.
         let rule = rules.iter().find(|rule| rule.describes(operation));
@@ -182,24 +183,24 @@ async fn a_key_has_one_effect_and_one_answer_whatever_becomes_of_the_shop() {
         }
     }
     // Everything is done beforehand, so that rest is waited for once.
-    let before = State::at_rest(&world).await;
+    let before = State::when_idle(&world).await;
     for done in &done {
         trial.again(done).await;
     }
-    trial.wrong.extend(before.unexpected_changes(&world, "repeated requests").await);
-    for Done { operation, rule, key, answered } in done {
-        if !OF_NOBODY.contains(&rule.path) {
-            trial.by_another(operation, rule, &key).await;
+    trial.failures.extend(before.unexpected_changes(&world, "repeated requests").await);
+    for Done { operation, rule, key, sent } in done {
+        if !ANONYMOUS.contains(&rule.path) {
+            trial.as_another_user(operation, rule, &key).await;
         }
-        trial.answered.push(answered);
+        trial.sent.push(sent);
     }
-    let Trial { answered, wrong, .. } = trial;
-    assert!(answered.len() > 40, "only {} operations took a key", answered.len());
+    let Trial { sent, failures, .. } = trial;
+    assert!(sent.len() > 40, "only {} operations took a key", sent.len());
     world.shop.end("all", Signal::SIGKILL);
     world.shop.start("all");
     world.shop.ready().await;
-    let mut trial = Trial { world: &world, answered, wrong };
+    let mut trial = Trial { world: &world, sent, failures };
     trial.all_again("a kill -9").await;
-    let wrong = trial.wrong;
-    assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
+    let failures = trial.failures;
+    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
 }

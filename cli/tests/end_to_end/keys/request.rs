@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 use service::Role;
 
 use crate::surface::access::Outcome;
-use crate::surface::openapi::Described;
+use crate::surface::fixtures::Fixtures;
+use crate::surface::openapi::Operation;
 use crate::surface::operations::Rule;
-use crate::surface::things::Things;
-use crate::surface::{Answer, Person, World};
+use crate::surface::{Person, Response, World};
 
 /// Texts of bodies that may as well be a little longer.
 const FREE: [&str; 19] = [
@@ -35,7 +35,7 @@ const FREE: [&str; 19] = [
 ];
 
 /// Headers that are of one answer, and not of what it says.
-const OF_EACH_ANSWER: [&str; 2] = ["date", "x-correlation-id"];
+const VARYING_HEADERS: [&str; 2] = ["date", "x-correlation-id"];
 
 /// A request with its token and key.
 #[derive(Debug, Clone)]
@@ -60,11 +60,11 @@ pub enum Body {
 
 impl Request {
     /// Builds a valid request for this owner's resources, from an authorised caller.
-    pub async fn good(world: &World, operation: &Described, rule: &Rule, owner: &Person, key: &str) -> Request {
-        let mut things = Things::of(world, operation.service, owner);
-        let uri = things.fill(rule.uri).await;
+    pub async fn good(world: &World, operation: &Operation, rule: &Rule, owner: &Person, key: &str) -> Request {
+        let mut fixtures = Fixtures::of(world, operation.service, owner);
+        let uri = fixtures.fill(rule.uri).await;
         let body = match (&rule.body, rule.upload) {
-            (Some(body), _) => Body::Json(things.fill_json(body).await),
+            (Some(body), _) => Body::Json(fixtures.fill_json(body).await),
             (None, Some((content_type, bytes))) => Body::Upload(content_type, bytes.to_vec()),
             (None, None) => Body::None,
         };
@@ -79,8 +79,9 @@ impl Request {
         format!("{} {} {}", self.service, self.method, self.uri)
     }
 
-    pub async fn send(&self, world: &World) -> Result<Answer, String> {
-        let mut request = world.ask(self.service, self.method.clone(), &self.uri).header("idempotency-key", &self.key);
+    pub async fn send(&self, world: &World) -> Result<Response, String> {
+        let mut request =
+            world.request(self.service, self.method.clone(), &self.uri).header("idempotency-key", &self.key);
         for (name, value) in self.headers {
             request = request.header(*name, *value);
         }
@@ -96,7 +97,7 @@ impl Request {
     }
 
     /// Returns a different valid request, or `None` if the operation has no input to vary.
-    pub fn for_something_else(&self) -> Option<Request> {
+    pub fn with_other_input(&self) -> Option<Request> {
         let mut other = self.clone();
         match &mut other.body {
             Body::Json(body) => assert!(vary(body), "nothing can be changed in {body}"),
@@ -151,18 +152,18 @@ fn vary(body: &mut Value) -> bool {
 }
 
 /// Describes how two responses differ, or returns `None` if they match.
-pub fn difference(first: &Answer, again: &Answer) -> Option<String> {
+pub fn difference(first: &Response, again: &Response) -> Option<String> {
     if (first.status, &first.text) != (again.status, &again.text) {
         let (before, now) = (first.start(), again.start());
         return Some(format!("first {} {before}\n    then {} {now}", first.status, again.status));
     }
-    let (first, again) = (lasting(&first.headers), lasting(&again.headers));
+    let (first, again) = (stable_headers(&first.headers), stable_headers(&again.headers));
     (first != again).then(|| format!("first {first:?}\n    then {again:?}"))
 }
 
-fn lasting(headers: &HeaderMap) -> HeaderMap {
+fn stable_headers(headers: &HeaderMap) -> HeaderMap {
     let mut headers = headers.clone();
-    for name in OF_EACH_ANSWER {
+    for name in VARYING_HEADERS {
         headers.remove(name);
     }
     headers

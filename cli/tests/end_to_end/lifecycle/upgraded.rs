@@ -70,11 +70,11 @@ impl UpgradedSystem {
             fs::write(&program, text).expect("write a program");
             fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("make it one");
         }
-        system.say_data_is_of(version);
+        system.set_data_version(version);
         system
     }
 
-    fn say_data_is_of(&self, version: u32) {
+    fn set_data_version(&self, version: u32) {
         fs::write(self.shop.cluster().join("PG_VERSION"), format!("{version}\n")).expect("write the version");
     }
 
@@ -87,26 +87,26 @@ impl UpgradedSystem {
 
     fn open(&self) -> (Output, String) {
         let output = self.up(&["--detach"]).output().expect("run the binary");
-        let told = String::from_utf8_lossy(&output.stderr).into_owned();
-        (output, told)
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        (output, stderr)
     }
 }
 
 #[test]
-fn a_shop_opens_on_a_system_that_lost_the_postgresql_of_its_data() {
+fn up_installs_the_postgresql_version_that_the_data_needs() {
     let system = UpgradedSystem::with_data_of(98);
-    let (refused, told) = system.open();
-    assert_eq!(refused.status.code(), Some(1), "it is not pinned: {told}");
-    assert!(told.contains("sudo apt-get install postgresql-98"), "{told}");
+    let (refused, stderr) = system.open();
+    assert_eq!(refused.status.code(), Some(1), "it is not pinned: {stderr}");
+    assert!(stderr.contains("sudo apt-get install postgresql-98"), "{stderr}");
 
-    system.say_data_is_of(19);
-    let (opened, told) = system.open();
-    assert!(opened.status.success() && told.contains("the data needs PostgreSQL 19"), "{told}");
+    system.set_data_version(19);
+    let (opened, stderr) = system.open();
+    assert!(opened.status.success() && stderr.contains("the data needs PostgreSQL 19"), "{stderr}");
     assert_eq!(system.shop.status()["ready"], true);
 }
 
 #[test]
-fn whoever_stops_an_installation_stops_the_start_and_the_next_one_is_whole() {
+fn ctrl_c_during_installation_aborts_the_start_and_the_next_one_succeeds() {
     let system = UpgradedSystem::with_data_of(19);
     let slow = system.programs.join("slow");
     fs::write(&slow, "").expect("write a file");
@@ -117,10 +117,10 @@ fn whoever_stops_an_installation_stops_the_start_and_the_next_one_is_whole() {
     }
     kill(Pid::from_raw(start.id().cast_signed()), Signal::SIGINT).expect("Ctrl-C");
     let stopped = start.wait_with_output().expect("wait");
-    let told = String::from_utf8_lossy(&stopped.stderr);
-    assert!(stopped.status.code() == Some(1) && told.contains("stopped during startup"), "{told}");
+    let stderr = String::from_utf8_lossy(&stopped.stderr);
+    assert!(stopped.status.code() == Some(1) && stderr.contains("stopped during startup"), "{stderr}");
 
     fs::remove_file(slow).expect("delete a file");
-    let (opened, told) = system.open();
-    assert!(opened.status.success(), "{told}");
+    let (opened, stderr) = system.open();
+    assert!(opened.status.success(), "{stderr}");
 }

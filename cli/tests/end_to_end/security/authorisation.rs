@@ -7,11 +7,11 @@ use service::{Permissions, Role};
 
 use super::callers::{Case, Who, cases};
 use crate::surface::access::Outcome;
-use crate::surface::openapi::{self, Described};
+use crate::surface::fixtures::Fixtures;
+use crate::surface::openapi::{self, Operation};
 use crate::surface::operations::{Rule, file_rules, rules};
 use crate::surface::state::State;
-use crate::surface::things::Things;
-use crate::surface::{Answer, Person, World};
+use crate::surface::{Person, Response, World};
 
 /// A call that is about an owner's things, without anybody's token.
 struct Call {
@@ -26,19 +26,19 @@ struct Call {
 }
 
 impl Call {
-    async fn about(world: &World, operation: &Described, rule: &Rule, owner: &Person) -> Call {
-        let mut things = Things::of(world, operation.service, owner);
-        let uri = things.fill(rule.uri).await;
+    async fn about(world: &World, operation: &Operation, rule: &Rule, owner: &Person) -> Call {
+        let mut fixtures = Fixtures::of(world, operation.service, owner);
+        let uri = fixtures.fill(rule.uri).await;
         let body = match &rule.body {
-            Some(body) => Some(things.fill_json(body).await),
+            Some(body) => Some(fixtures.fill_json(body).await),
             None => None,
         };
         let Rule { method, upload, headers, status, .. } = rule.clone();
-        Call { service: operation.service, method, uri, body, upload, headers, status, markers: things.markers() }
+        Call { service: operation.service, method, uri, body, upload, headers, status, markers: fixtures.markers() }
     }
 
     /// With the body that belongs to it.
-    fn whole_request(&self, world: &World) -> RequestBuilder {
+    fn full_request(&self, world: &World) -> RequestBuilder {
         let request = self.request(world);
         match (&self.body, self.upload) {
             (Some(body), _) => request.json(body),
@@ -49,7 +49,7 @@ impl Call {
 
     /// Without a body.
     fn request(&self, world: &World) -> RequestBuilder {
-        let request = world.ask(self.service, self.method.clone(), &self.uri);
+        let request = world.request(self.service, self.method.clone(), &self.uri);
         self.headers.iter().fold(request, |request, (name, value)| request.header(*name, *value))
     }
 }
@@ -59,51 +59,51 @@ fn with_token(request: RequestBuilder, token: Option<&str>) -> RequestBuilder {
 }
 
 /// What is wrong with an answer, if something is.
-fn judge(case: Case, call: &Call, answer: &Answer) -> Option<String> {
-    let outcome = if case.may_be_forbidden && answer.status == 403 { Outcome::Forbidden } else { case.outcome };
+fn verify(case: Case, call: &Call, response: &Response) -> Option<String> {
+    let outcome = if case.may_be_forbidden && response.status == 403 { Outcome::Forbidden } else { case.outcome };
     let expected = match outcome {
         Outcome::Done | Outcome::Nothing => call.status,
         Outcome::Unknown => 401,
         Outcome::Forbidden => 403,
         Outcome::Hidden => 404,
     };
-    if answer.status != expected {
-        return Some(format!("{} instead of {expected}: {}", answer.status, answer.start()));
+    if response.status != expected {
+        return Some(format!("{} instead of {expected}: {}", response.status, response.start()));
     }
-    let shown = answer.shows(call.markers.iter().map(String::as_str)).filter(|_| outcome != Outcome::Done);
-    answer.complaint().or_else(|| shown.map(|marker| format!("it shows {marker}: {}", answer.start())))
+    let shown = response.shows(call.markers.iter().map(String::as_str)).filter(|_| outcome != Outcome::Done);
+    response.violation().or_else(|| shown.map(|marker| format!("it shows {marker}: {}", response.start())))
 }
 
-struct Trial<'a> {
+struct Check<'a> {
     world: &'a World,
-    operation: &'a Described,
+    operation: &'a Operation,
     rule: &'a Rule,
     /// About an owner's things, with which nobody but the owner may do anything.
     call: Call,
     refused: Vec<(Case, Option<String>)>,
-    wrong: Vec<String>,
+    failures: Vec<String>,
 }
 
-impl<'a> Trial<'a> {
-    async fn new(world: &'a World, operation: &'a Described, rule: &'a Rule) -> Trial<'a> {
+impl<'a> Check<'a> {
+    async fn new(world: &'a World, operation: &'a Operation, rule: &'a Rule) -> Check<'a> {
         let owner = world.person(Role::User).await;
         let call = Call::about(world, operation, rule, &owner).await;
         let mut refused = Vec::new();
         for case in cases(&rule.access).into_iter().filter(|case| case.outcome != Outcome::Done) {
             refused.push((case, case.who.token(world, &owner).await));
         }
-        Trial { world, operation, rule, call, refused, wrong: Vec::new() }
+        Check { world, operation, rule, call, refused, failures: Vec::new() }
     }
 
-    fn note(&mut self, who: Who, complaint: Option<String>) {
-        let Described { service, method, path, .. } = self.operation;
-        self.wrong.extend(complaint.map(|complaint| format!("{service} {method} {path} by {who:?}: {complaint}")));
+    fn note(&mut self, who: Who, violation: Option<String>) {
+        let Operation { service, method, path, .. } = self.operation;
+        self.failures.extend(violation.map(|violation| format!("{service} {method} {path} by {who:?}: {violation}")));
     }
 
     /// Compares the documented access with the rule, which the other checks compare with the service. The rule does not
     /// say whether a public operation reads a token, so an invalid one is sent to find out.
     async fn documented_access(&mut self) {
-        let Described { service, method, path, operation, .. } = self.operation;
+        let Operation { service, method, path, operation, .. } = self.operation;
         let access = self.rule.access;
         let request = self.call.request(self.world).bearer_auth("invalid");
         let reads_token = self.world.send(request).await.expect("a response").status == 401;
@@ -113,35 +113,36 @@ impl<'a> Trial<'a> {
             (_, false) => json!([]),
         };
         if operation["security"] != security {
-            self.wrong.push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
+            self.failures
+                .push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
         }
         let is_for_staff = access.other == Outcome::Forbidden;
         if is_for_staff && !operation["responses"]["403"].is_object() {
-            self.wrong.push(format!("{service} {method} {path}: 403 is not documented"));
+            self.failures.push(format!("{service} {method} {path}: 403 is not documented"));
         }
         let documented: Permissions = serde_json::from_value(operation["x-permissions"].clone()).unwrap_or_default();
         // A handler that checks ownership as well need not document its permission, but may not name another.
         if (is_for_staff || !documented.is_empty()) && documented != access.permissions {
-            self.wrong
+            self.failures
                 .push(format!("{service} {method} {path} documents {documented:?}, not {:?}", access.permissions));
         }
         if access.lacks_permission() {
-            self.wrong.push(format!("{service} {method} {path} declares no permission"));
+            self.failures.push(format!("{service} {method} {path} declares no permission"));
         }
     }
 
     /// Calls as everybody who must be refused. A 401 or 403 must come before the body is parsed.
     async fn refusals(&mut self) {
         for (case, token) in std::mem::take(&mut self.refused) {
-            let request = with_token(self.call.whole_request(self.world), token.as_deref());
-            let complaint = self.complaint(case, &self.call, request).await;
-            self.note(case.who, complaint);
+            let request = with_token(self.call.full_request(self.world), token.as_deref());
+            let violation = self.violation(case, &self.call, request).await;
+            self.note(case.who, violation);
             let is_refused_early = matches!(case.outcome, Outcome::Unknown | Outcome::Forbidden);
             if self.call.body.is_some() && is_refused_early && !matches!(case.who, Who::Key(_)) {
                 let request = with_token(self.call.request(self.world), token.as_deref());
                 let nonsense = request.header("content-type", "application/json").body("{");
-                let complaint = self.complaint(case, &self.call, nonsense).await;
-                self.note(case.who, complaint);
+                let violation = self.violation(case, &self.call, nonsense).await;
+                self.note(case.who, violation);
             }
         }
     }
@@ -159,47 +160,47 @@ impl<'a> Trial<'a> {
                 }
             };
             let token = case.who.token(self.world, &owner).await;
-            let request = with_token(call.whole_request(self.world), token.as_deref());
-            let complaint = self.complaint(case, &call, request).await;
-            self.note(case.who, complaint);
+            let request = with_token(call.full_request(self.world), token.as_deref());
+            let violation = self.violation(case, &call, request).await;
+            self.note(case.who, violation);
             reusable = (call.method == Method::GET).then_some((owner, call));
         }
     }
 
-    async fn complaint(&self, case: Case, call: &Call, request: RequestBuilder) -> Option<String> {
+    async fn violation(&self, case: Case, call: &Call, request: RequestBuilder) -> Option<String> {
         match self.world.send(request).await {
-            Ok(answer) => judge(case, call, &answer),
+            Ok(response) => verify(case, call, &response),
             Err(error) => Some(error),
         }
     }
 }
 
 #[tokio::test]
-async fn every_operation_is_for_whom_it_is_said_to_be_and_for_nobody_else() {
+async fn every_operation_enforces_and_documents_its_access_rule() {
     let world = World::open().await;
     let operations = [openapi::operations(&world).await, openapi::file_routes(&world).await].concat();
     let rules = [rules(), file_rules()].concat();
-    let (mut trials, mut wrong) = (Vec::new(), Vec::new());
+    let (mut checks, mut failures) = (Vec::new(), Vec::new());
     for operation in &operations {
         let Some(rule) = rules.iter().find(|rule| rule.describes(operation)) else {
-            wrong.push(format!("{} {} {} is not described", operation.service, operation.method, operation.path));
+            failures.push(format!("{} {} {} is not described", operation.service, operation.method, operation.path));
             continue;
         };
-        trials.push(Trial::new(&world, operation, rule).await);
+        checks.push(Check::new(&world, operation, rule).await);
     }
     // Everything is made beforehand, so that rest is waited for once.
-    let before = State::at_rest(&world).await;
-    for trial in &mut trials {
-        trial.documented_access().await;
-        trial.refusals().await;
+    let before = State::when_idle(&world).await;
+    for check in &mut checks {
+        check.documented_access().await;
+        check.refusals().await;
     }
-    wrong.extend(before.unexpected_changes(&world, "refused calls").await);
-    for mut trial in trials {
-        trial.successes().await;
-        wrong.append(&mut trial.wrong);
+    failures.extend(before.unexpected_changes(&world, "refused calls").await);
+    for mut check in checks {
+        check.successes().await;
+        failures.append(&mut check.failures);
     }
     for rule in rules.iter().filter(|rule| !operations.iter().any(|operation| rule.describes(operation))) {
-        wrong.push(format!("{} {} {} is described, but does not exist", rule.service, rule.method, rule.path));
+        failures.push(format!("{} {} {} is described, but does not exist", rule.service, rule.method, rule.path));
     }
-    assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
 }

@@ -7,13 +7,11 @@ use service::{Permission, Role};
 
 use super::callers::{Case, Who, cases};
 use crate::surface::access::Outcome;
-use crate::surface::fields::{
-    CROSSINGS, FieldRule, GUARDED, OPERATED, OPERATORS_TYPES, OWNED_TYPES, PUBLIC_TYPES, rules,
-};
-use crate::surface::graphql::{Yield, yielded};
+use crate::surface::fields::{CROSSINGS, FieldRule, GUARDED, OPERATED, OWNED_TYPES, PUBLIC_TYPES, STAFF_TYPES, rules};
+use crate::surface::fixtures::Fixtures;
+use crate::surface::graphql::{GraphqlResult, parse_result};
 use crate::surface::introspection::{Root, Schema, innermost};
 use crate::surface::state::State;
-use crate::surface::things::Things;
 use crate::surface::{Person, World};
 
 /// Queries that between them reach every field of [`GUARDED`] and [`CROSSINGS`]. Those fields check permissions in their
@@ -23,19 +21,19 @@ const WITH_EACH_PERMISSION: [&str; 6] =
 
 /// An owner's resources, and the callers who may do nothing with them.
 struct Guarded<'a> {
-    things: Things<'a>,
+    fixtures: Fixtures<'a>,
     refused: Vec<(Case, Option<String>)>,
 }
 
-struct Trial<'a> {
+struct Check<'a> {
     world: &'a World,
     schema: &'a Schema,
     root: &'a Root,
     rule: &'a FieldRule,
-    wrong: Vec<String>,
+    failures: Vec<String>,
 }
 
-impl<'a> Trial<'a> {
+impl<'a> Check<'a> {
     /// Returns the callers for this field. Reads are also tried as an admin, who can resolve every subfield.
     fn cases(&self) -> Vec<Case> {
         let access = &self.rule.access;
@@ -54,17 +52,17 @@ impl<'a> Trial<'a> {
 
     /// Creates the resources that the arguments name, and the tokens of the callers who must be refused.
     async fn prepare(&self, owner: &'a Person) -> Guarded<'a> {
-        let mut things = Things::of(self.world, OPERATED, owner);
-        things.fill_json(&self.rule.arguments).await;
+        let mut fixtures = Fixtures::of(self.world, OPERATED, owner);
+        fixtures.fill_json(&self.rule.arguments).await;
         let mut refused = Vec::new();
         for case in self.cases().into_iter().filter(|case| case.outcome != Outcome::Done) {
             refused.push((case, case.who.token(self.world, owner).await));
         }
-        Guarded { things, refused }
+        Guarded { fixtures, refused }
     }
 
-    async fn ask(&self, things: &mut Things<'_>, token: Option<&str>) -> Result<Yield, String> {
-        let arguments = things.fill_json(&self.rule.arguments).await;
+    async fn call(&self, fixtures: &mut Fixtures<'_>, token: Option<&str>) -> Result<GraphqlResult, String> {
+        let arguments = fixtures.fill_json(&self.rule.arguments).await;
         let document = self.schema.document(self.root, &arguments);
         if self.root.kind == "subscription" {
             return self.world.subscribe(&document, &arguments.to_string(), token).await;
@@ -72,18 +70,18 @@ impl<'a> Trial<'a> {
         let mut request = self.world.query(&document, &arguments, token);
         if let Some(cookie) = self.rule.cookie {
             let origin = self.world.shop.url("gateway");
-            request = request.header("cookie", things.fill(cookie).await).header("origin", origin);
+            request = request.header("cookie", fixtures.fill(cookie).await).header("origin", origin);
         }
-        yielded(&self.world.send(request).await?)
+        parse_result(&self.world.send(request).await?)
     }
 
     /// Calls as everybody who must be refused. They must see none of the owner's data.
     async fn refusals(&mut self, guarded: Guarded<'a>) {
-        let Guarded { mut things, refused } = guarded;
+        let Guarded { mut fixtures, refused } = guarded;
         for (case, token) in refused {
-            let yielded = self.ask(&mut things, token.as_deref()).await;
-            let complaint = yielded.and_then(|yielded| self.judge(case, &yielded, &things.markers()));
-            self.note(case.who, complaint);
+            let result = self.call(&mut fixtures, token.as_deref()).await;
+            let violation = result.and_then(|result| self.verify(case, &result, &fixtures.markers()));
+            self.note(case.who, violation);
         }
     }
 
@@ -93,12 +91,12 @@ impl<'a> Trial<'a> {
         let per_owner = if self.root.kind == "mutation" { 1 } else { usize::MAX };
         for group in permitted.chunks(per_owner) {
             let owner = self.world.person(Role::User).await;
-            let mut things = Things::of(self.world, OPERATED, &owner);
+            let mut fixtures = Fixtures::of(self.world, OPERATED, &owner);
             for case in group {
                 let token = case.who.token(self.world, &owner).await;
-                let yielded = self.ask(&mut things, token.as_deref()).await;
-                let complaint = yielded.and_then(|yielded| self.judge(*case, &yielded, &[]));
-                self.note(case.who, complaint);
+                let result = self.call(&mut fixtures, token.as_deref()).await;
+                let violation = result.and_then(|result| self.verify(*case, &result, &[]));
+                self.note(case.who, violation);
             }
         }
     }
@@ -107,36 +105,36 @@ impl<'a> Trial<'a> {
     fn declared_permission(&mut self) {
         let (access, description) = (self.rule.access, self.root.field["description"].as_str().unwrap_or_default());
         if access.lacks_permission() {
-            self.wrong.push(format!("{} declares no permission", self.rule.name));
+            self.failures.push(format!("{} declares no permission", self.rule.name));
         }
         if let [permission] = access.permissions.names()[..]
             && access.other == Outcome::Forbidden
             && !description.contains(permission)
         {
-            self.wrong.push(format!("the description of {} does not name {permission}", self.rule.name));
+            self.failures.push(format!("the description of {} does not name {permission}", self.rule.name));
         }
     }
 
     fn note(&mut self, who: Who, judged: Result<(), String>) {
-        if let Err(complaint) = judged {
-            self.wrong.push(format!("{} by {who:?}: {complaint:.700}", self.rule.name));
+        if let Err(violation) = judged {
+            self.failures.push(format!("{} by {who:?}: {violation:.700}", self.rule.name));
         }
     }
 
-    fn judge(&self, case: Case, yielded: &Yield, markers: &[String]) -> Result<(), String> {
-        let text = yielded.answer.to_string();
+    fn verify(&self, case: Case, result: &GraphqlResult, markers: &[String]) -> Result<(), String> {
+        let text = result.response.to_string();
         if let Some(marker) = markers.iter().find(|marker| text.contains(marker.as_str())) {
             return Err(format!("it shows {marker}: {text}"));
         }
         let field = self.root.field["name"].as_str().expect("a name");
-        let data = yielded.data(field);
+        let data = result.data(field);
         let refusals = data["userErrors"].as_array().map(Vec::as_slice).unwrap_or_default();
         let is_hidden = match self.root.kind {
-            "query" => data.is_null() && yielded.errors().is_empty(),
+            "query" => data.is_null() && result.errors().is_empty(),
             "mutation" => !refusals.is_empty() && refusals.iter().all(|one| ends_as_absent(&one["code"])),
-            _ => yielded.errors().iter().all(|error| ends_as_absent(&error["extensions"]["code"])),
+            _ => result.errors().iter().all(|error| ends_as_absent(&error["extensions"]["code"])),
         };
-        let is_forbidden = yielded.codes() == ["FORBIDDEN"] && data.is_null();
+        let is_forbidden = result.codes() == ["FORBIDDEN"] && data.is_null();
         let outcome = if case.may_be_forbidden && is_forbidden { Outcome::Forbidden } else { case.outcome };
         // A payload with a token is resolved as the customer whom it logs in.
         let closed = self.closed_to(if data["token"].is_string() && data["user"]["role"] != "ADMIN" {
@@ -148,13 +146,13 @@ impl<'a> Trial<'a> {
             return Err(format!("it shows {shown}"));
         }
         let is_as_expected = match outcome {
-            Outcome::Done => !data.is_null() && refusals.is_empty() && self.only_refuses(&closed, yielded),
-            Outcome::Nothing => self.only_refuses(&closed, yielded),
-            Outcome::Unknown => yielded.codes() == ["UNAUTHENTICATED"] && data.is_null(),
+            Outcome::Done => !data.is_null() && refusals.is_empty() && self.only_refuses(&closed, result),
+            Outcome::Nothing => self.only_refuses(&closed, result),
+            Outcome::Unknown => result.codes() == ["UNAUTHENTICATED"] && data.is_null(),
             Outcome::Forbidden => is_forbidden,
             Outcome::Hidden => is_hidden,
         };
-        if is_as_expected { Ok(()) } else { Err(format!("not {outcome:?}: {} {text}", yielded.answer["errors"])) }
+        if is_as_expected { Ok(()) } else { Err(format!("not {outcome:?}: {} {text}", result.response["errors"])) }
     }
 
     /// Returns the nested fields that the caller may not read.
@@ -182,8 +180,8 @@ impl<'a> Trial<'a> {
     }
 
     /// Whether all errors are refusals of `closed` fields.
-    fn only_refuses(&self, closed: &[&str], yielded: &Yield) -> bool {
-        yielded.errors().iter().all(|error| {
+    fn only_refuses(&self, closed: &[&str], result: &GraphqlResult) -> bool {
+        result.errors().iter().all(|error| {
             let path: Vec<&str> = error["path"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
             let is_refusal = ["UNAUTHENTICATED", "FORBIDDEN"].iter().any(|code| error["extensions"]["code"] == *code);
             is_refusal && closed.contains(&self.field_at(&path).as_str())
@@ -223,56 +221,56 @@ fn ends_as_absent(code: &Value) -> bool {
 }
 
 #[tokio::test]
-async fn every_field_shows_and_changes_only_what_the_caller_may() {
+async fn every_field_enforces_its_access_rule() {
     let world = World::open().await;
     let (schema, rules) = (Schema::of(&world).await, rules());
     let roots = schema.roots();
-    let (mut trials, mut owners, mut wrong) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut checks, mut owners, mut failures) = (Vec::new(), Vec::new(), Vec::new());
     for root in &roots {
         let Some(rule) = rules.iter().find(|rule| rule.name == root.name()) else {
-            wrong.push(format!("{} is not described", root.name()));
+            failures.push(format!("{} is not described", root.name()));
             continue;
         };
-        trials.push(Trial { world: &world, schema: &schema, root, rule, wrong: Vec::new() });
+        checks.push(Check { world: &world, schema: &schema, root, rule, failures: Vec::new() });
         owners.push(world.person(Role::User).await);
     }
     // Everything is made beforehand, so that rest is waited for once.
     let mut guarded = Vec::new();
-    for (trial, owner) in trials.iter().zip(&owners) {
-        guarded.push(trial.prepare(owner).await);
+    for (check, owner) in checks.iter().zip(&owners) {
+        guarded.push(check.prepare(owner).await);
     }
-    let before = State::at_rest(&world).await;
-    for (trial, guarded) in trials.iter_mut().zip(guarded) {
-        trial.refusals(guarded).await;
+    let before = State::when_idle(&world).await;
+    for (check, guarded) in checks.iter_mut().zip(guarded) {
+        check.refusals(guarded).await;
     }
-    wrong.extend(before.unexpected_changes(&world, "refused calls").await);
-    for mut trial in trials {
-        trial.declared_permission();
-        trial.successes().await;
-        wrong.append(&mut trial.wrong);
+    failures.extend(before.unexpected_changes(&world, "refused calls").await);
+    for mut check in checks {
+        check.declared_permission();
+        check.successes().await;
+        failures.append(&mut check.failures);
     }
     let gone = rules.iter().filter(|rule| !roots.iter().any(|root| root.name() == rule.name));
-    wrong.extend(gone.map(|rule| format!("{} is described, but does not exist", rule.name)));
-    wrong.extend(unclassified(&schema));
-    assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
+    failures.extend(gone.map(|rule| format!("{} is described, but does not exist", rule.name)));
+    failures.extend(unclassified(&schema));
+    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
 }
 
 /// Types of which nobody has said who may see them, and ways from public types to others that nobody guards.
 fn unclassified(schema: &Schema) -> Vec<String> {
-    let known: BTreeSet<&str> = [PUBLIC_TYPES, OWNED_TYPES, OPERATORS_TYPES].concat().into_iter().collect();
-    let mut wrong = Vec::new();
+    let known: BTreeSet<&str> = [PUBLIC_TYPES, OWNED_TYPES, STAFF_TYPES].concat().into_iter().collect();
+    let mut failures = Vec::new();
     for name in schema.objects().filter(|name| !name.ends_with("Payload") && !known.contains(name)) {
-        wrong.push(format!("of the type {name} nobody has said who may see it"));
+        failures.push(format!("of the type {name} nobody has said who may see it"));
     }
     for name in PUBLIC_TYPES {
         for field in schema.fields(name) {
             let (target, field) =
                 (innermost(&field["type"]), format!("{name}.{}", field["name"].as_str().expect("a name")));
-            let is_private = OWNED_TYPES.contains(&target) || OPERATORS_TYPES.contains(&target);
+            let is_private = OWNED_TYPES.contains(&target) || STAFF_TYPES.contains(&target);
             if is_private && !GUARDED.iter().any(|(guarded, _)| *guarded == field) {
-                wrong.push(format!("{field} leads from everybody to {target}, unguarded"));
+                failures.push(format!("{field} leads from everybody to {target}, unguarded"));
             }
         }
     }
-    wrong
+    failures
 }

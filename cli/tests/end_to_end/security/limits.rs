@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 use service::Role;
 use uuid::Uuid;
 
+use crate::surface::fixtures::{Fixtures, PASSWORD};
 use crate::surface::graphql::Socket;
-use crate::surface::things::{PASSWORD, Things};
-use crate::surface::{Answer, World};
+use crate::surface::{Response, World};
 
-const FRIEND: &str = "https://friend.example";
-const STRANGER: &str = "https://evil.example";
+const ALLOWED_ORIGIN: &str = "https://friend.example";
+const OTHER_ORIGIN: &str = "https://evil.example";
 /// Requests per minute and address; more than any test but the one about it needs.
 const PER_MINUTE: &str = "200";
 
@@ -22,12 +22,12 @@ async fn behind_a_proxy() -> World {
     let settings = [
         ("TRUSTED_PROXIES", "127.0.0.1,::1"),
         ("RATE_LIMIT_PER_ADDRESS", PER_MINUTE),
-        ("CORS_ALLOWED_ORIGINS", FRIEND),
+        ("CORS_ALLOWED_ORIGINS", ALLOWED_ORIGIN),
     ];
     World::with(&settings, None).await
 }
 
-async fn log_in(world: &World, email: &str, password: &str, from: &str) -> Answer {
+async fn log_in(world: &World, email: &str, password: &str, from: &str) -> Response {
     let document = "mutation($email: String!, $password: String!) {
         loginUser(input: {email: $email, password: $password}) { token userErrors { code } } }";
     let request = world.query(document, &json!({"email": email, "password": password}), None);
@@ -35,14 +35,15 @@ async fn log_in(world: &World, email: &str, password: &str, from: &str) -> Answe
 }
 
 /// `OK`, or the code of what refused it.
-fn outcome(answer: &Answer) -> &str {
-    let payload = &answer.json["data"]["loginUser"];
-    let refusal = payload["userErrors"][0]["code"].as_str().or(answer.json["errors"][0]["extensions"]["code"].as_str());
+fn outcome(response: &Response) -> &str {
+    let payload = &response.json["data"]["loginUser"];
+    let refusal =
+        payload["userErrors"][0]["code"].as_str().or(response.json["errors"][0]["extensions"]["code"].as_str());
     refusal.unwrap_or(if payload["token"].is_string() { "OK" } else { "(nothing)" })
 }
 
 #[tokio::test]
-async fn guesses_are_locked_out_by_account_and_address_and_nobody_else_is() {
+async fn failed_logins_lock_only_that_account_at_that_address() {
     let world = behind_a_proxy().await;
     let (ann, bob) = (world.person(Role::User).await, world.person(Role::User).await);
     for _ in 0..10 {
@@ -63,7 +64,7 @@ async fn guesses_are_locked_out_by_account_and_address_and_nobody_else_is() {
 }
 
 #[tokio::test]
-async fn without_a_proxy_nobody_is_believed_about_an_address() {
+async fn forwarded_addresses_are_ignored_without_a_trusted_proxy() {
     let world = World::open().await;
     let ann = world.person(Role::User).await;
     let mut outcomes = Vec::new();
@@ -76,76 +77,79 @@ async fn without_a_proxy_nobody_is_believed_about_an_address() {
 }
 
 #[tokio::test]
-async fn a_flood_is_stopped_where_it_comes_from() {
+async fn the_rate_limit_applies_per_address() {
     let world = behind_a_proxy().await;
-    let ask = |from: &'static str, path: &'static str| {
-        let request = world.ask("gateway", Method::GET, path).header("x-forwarded-for", from);
+    let get = |from: &'static str, path: &'static str| {
+        let request = world.request("gateway", Method::GET, path).header("x-forwarded-for", from);
         async { world.send(request).await.expect("an answer") }
     };
     let path = "/graphql?query=%7B__typename%7D";
-    let answers = join_all((0..260).map(|_| ask("198.51.100.9", path))).await;
-    let refused: Vec<&Answer> = answers.iter().filter(|answer| answer.status == 429).collect();
+    let responses = join_all((0..260).map(|_| get("198.51.100.9", path))).await;
+    let refused: Vec<&Response> = responses.iter().filter(|response| response.status == 429).collect();
     assert_eq!(refused.len(), 60);
-    for answer in &answers {
-        assert!(answer.common_complaint().is_none(), "{:?}", answer.common_complaint());
-        assert!(answer.header("ratelimit-policy").contains("q=200;w=60"), "{}", answer.header("ratelimit-policy"));
-        assert!(answer.header("ratelimit").starts_with("\"address\";r="), "{}", answer.header("ratelimit"));
+    for response in &responses {
+        assert!(response.common_violation().is_none(), "{:?}", response.common_violation());
+        assert!(response.header("ratelimit-policy").contains("q=200;w=60"), "{}", response.header("ratelimit-policy"));
+        assert!(response.header("ratelimit").starts_with("\"address\";r="), "{}", response.header("ratelimit"));
     }
-    assert!(refused.iter().all(|answer| answer.complaint().is_none() && !answer.header("retry-after").is_empty()));
-    assert_eq!(ask("203.0.113.50, 198.51.100.9", path).await.status, 429, "a made-up hop does not help");
-    assert_eq!(ask("198.51.100.10", path).await.status, 200, "a neighbour notices nothing");
-    assert_eq!(ask("198.51.100.9", "/health").await.status, 200, "who watches is not counted");
+    assert!(
+        refused.iter().all(|response| response.violation().is_none() && !response.header("retry-after").is_empty())
+    );
+    assert_eq!(get("203.0.113.50, 198.51.100.9", path).await.status, 429, "a made-up hop does not help");
+    assert_eq!(get("198.51.100.10", path).await.status, 200, "a neighbour notices nothing");
+    assert_eq!(get("198.51.100.9", "/health").await.status, 200, "who watches is not counted");
 
     let mut socket = Socket::open_with(&world, &[("x-forwarded-for", "198.51.100.11")]).await.expect("opened");
-    socket.say(r#"{"type": "connection_init"}"#).await.expect("said");
-    socket.hear().await.expect("acknowledged");
+    socket.send(r#"{"type": "connection_init"}"#).await.expect("said");
+    socket.receive().await.expect("acknowledged");
     let mut admitted = 0;
     let refusal = loop {
         let query = json!({"id": "1", "type": "subscribe", "payload": {"query": "{ __typename }"}});
-        socket.say(&query.to_string()).await.expect("said");
-        let answer = socket.hear().await.expect("answered");
-        if answer["type"] != "next" {
-            break answer;
+        socket.send(&query.to_string()).await.expect("said");
+        let response = socket.receive().await.expect("answered");
+        if response["type"] != "next" {
+            break response;
         }
         admitted += 1;
-        assert_eq!(socket.hear().await.expect("answered")["type"], "complete");
+        assert_eq!(socket.receive().await.expect("answered")["type"], "complete");
     };
     assert_eq!(refusal["payload"][0]["extensions"]["code"], "RATE_LIMITED", "{refusal}");
     assert_eq!(admitted, 199, "the handshake counts, and each operation after it");
 }
 
 #[tokio::test]
-async fn pages_of_others_get_nothing_but_the_one_on_the_list() {
+async fn only_listed_origins_may_make_cross_origin_requests() {
     let world = behind_a_proxy().await;
     for (service, path) in [("gateway", "/graphql"), ("orders", "/orders"), ("users", "/login")] {
-        for (origin, is_allowed) in [(FRIEND, true), (STRANGER, false), ("null", false)] {
-            let preflight = world.ask(service, Method::OPTIONS, path).header("origin", origin);
+        for (origin, is_allowed) in [(ALLOWED_ORIGIN, true), (OTHER_ORIGIN, false), ("null", false)] {
+            let preflight = world.request(service, Method::OPTIONS, path).header("origin", origin);
             let preflight = preflight.header("access-control-request-method", "POST");
-            let asked =
-                world.send(world.ask(service, Method::POST, path).header("origin", origin).json(&json!({}))).await;
-            for answer in [world.send(preflight).await.expect("an answer"), asked.expect("an answer")] {
-                let allowed = answer.header("access-control-allow-origin");
+            let posted =
+                world.send(world.request(service, Method::POST, path).header("origin", origin).json(&json!({}))).await;
+            for response in [world.send(preflight).await.expect("an answer"), posted.expect("an answer")] {
+                let allowed = response.header("access-control-allow-origin");
                 assert_eq!(allowed, if is_allowed { origin } else { "" }, "{service} {path} from {origin}");
-                assert_eq!(answer.header("access-control-allow-credentials"), "", "{service} {path} from {origin}");
+                assert_eq!(response.header("access-control-allow-credentials"), "", "{service} {path} from {origin}");
             }
         }
     }
-    assert!(Socket::open_with(&world, &[("origin", FRIEND)]).await.is_ok());
-    for origin in [STRANGER, "null", "http://127.0.0.1:1"] {
+    assert!(Socket::open_with(&world, &[("origin", ALLOWED_ORIGIN)]).await.is_ok());
+    for origin in [OTHER_ORIGIN, "null", "http://127.0.0.1:1"] {
         let refused = Socket::open_with(&world, &[("origin", origin)]).await;
         assert!(refused.is_err_and(|error| error.contains("403")), "{origin}");
     }
     // A form of a foreign page can send these without asking first.
     for content_type in ["text/plain", "application/x-www-form-urlencoded", "multipart/form-data; boundary=x"] {
         let body = json!({"query": "mutation { createCart { cart { id } } }"}).to_string();
-        let request = world.ask("gateway", Method::POST, "/graphql").header("content-type", content_type).body(body);
-        let answer = world.send(request).await.expect("an answer");
-        assert_eq!(answer.status, 415, "{content_type}: {}", answer.text);
+        let request =
+            world.request("gateway", Method::POST, "/graphql").header("content-type", content_type).body(body);
+        let response = world.send(request).await.expect("an answer");
+        assert_eq!(response.status, 415, "{content_type}: {}", response.text);
     }
 }
 
 #[tokio::test]
-async fn limits_of_documents_hold_on_the_running_shop() {
+async fn graphql_document_limits_are_enforced() {
     let world = World::open().await;
     let nested =
         |depth: usize| format!("{}id{}", "{category(id: 1){products{edges{node".repeat(depth), "}}}}}".repeat(depth));
@@ -160,19 +164,25 @@ async fn limits_of_documents_hold_on_the_running_shop() {
         ("costly", costly.to_owned()),
         ("deep values", format!("{{product(id: {}{})}}", "[".repeat(5_000), "]".repeat(5_000))),
     ] {
-        let answer = world.send(world.query(&document, &json!({}), None)).await.expect("an answer");
-        assert!(answer.common_complaint().is_none() && answer.json["data"].is_null(), "{what}: {}", answer.start());
-        assert!(answer.json["errors"][0]["extensions"]["code"].is_string(), "{what}: {}", answer.start());
+        let response = world.send(world.query(&document, &json!({}), None)).await.expect("an answer");
+        assert!(
+            response.common_violation().is_none() && response.json["data"].is_null(),
+            "{what}: {}",
+            response.start()
+        );
+        assert!(response.json["errors"][0]["extensions"]["code"].is_string(), "{what}: {}", response.start());
     }
     let batch = json!([{"query": "{__typename}"}, {"query": "{__typename}"}]);
-    let answer = world.send(world.ask("gateway", Method::POST, "/graphql").json(&batch)).await.expect("an answer");
-    assert_eq!(answer.status, 400, "{}", answer.text);
+    let response =
+        world.send(world.request("gateway", Method::POST, "/graphql").json(&batch)).await.expect("an answer");
+    assert_eq!(response.status, 400, "{}", response.text);
     let by_get = "/graphql?query=mutation%7BcreateCart%7Bcart%7Bid%7D%7D%7D";
-    let answer = world.send(world.ask("gateway", Method::GET, by_get)).await.expect("an answer");
-    assert_eq!((answer.status, answer.header("allow")), (405, "POST"), "{}", answer.text);
+    let response = world.send(world.request("gateway", Method::GET, by_get)).await.expect("an answer");
+    assert_eq!((response.status, response.header("allow")), (405, "POST"), "{}", response.text);
     let huge =
         format!("{{\"query\": \"{{__typename}}\", \"variables\": {{\"a\": \"{}\"}}}}", "x".repeat(2 * 1024 * 1024));
-    let request = world.ask("gateway", Method::POST, "/graphql").header("content-type", "application/json").body(huge);
+    let request =
+        world.request("gateway", Method::POST, "/graphql").header("content-type", "application/json").body(huge);
     assert_eq!(world.send(request).await.expect("an answer").status, 413);
 }
 
@@ -183,16 +193,16 @@ fn median(mut times: Vec<Duration>) -> Duration {
 
 /// Interleaved, so that whatever else the machine does slows both alike.
 #[tokio::test]
-async fn a_login_tells_nobody_by_its_time_whether_there_is_an_account() {
+async fn a_login_takes_as_long_for_an_unknown_account() {
     let world = behind_a_proxy().await;
     let ann = world.person(Role::User).await;
     let (mut known, mut unknown) = (Vec::new(), Vec::new());
     for round in 0..25 {
         for (email, times) in [(ann.email.as_str(), &mut known), ("nobody@example.com", &mut unknown)] {
             let began = Instant::now();
-            let answer = log_in(&world, email, "a wrong guess", &format!("198.51.100.{round}")).await;
+            let response = log_in(&world, email, "a wrong guess", &format!("198.51.100.{round}")).await;
             times.push(began.elapsed());
-            assert_eq!(outcome(&answer), "INVALID_CREDENTIALS", "{}", answer.text);
+            assert_eq!(outcome(&response), "INVALID_CREDENTIALS", "{}", response.text);
         }
     }
     let (known, unknown) = (median(known), median(unknown));
@@ -208,21 +218,22 @@ async fn a_flood_of_logins_does_not_slow_checkouts() {
     let owner = world.person(Role::User).await;
     let mut carts = Vec::new();
     for _ in 0..20 {
-        let mut things = Things::of(&world, "orders", &owner);
-        carts.push(things.fill("$cart").await);
+        let mut fixtures = Fixtures::of(&world, "orders", &owner);
+        carts.push(fixtures.fill("$cart").await);
     }
     let (calm, busy) = carts.split_at(10);
     let quiet = check_out_all(&world, &owner.token, calm).await;
     let flood = (0..400).map(|number| {
         let login = json!({"email": format!("nobody-{number}@example.com"), "password": "a guess of a flood"});
-        world.ask("users", Method::POST, "/login").json(&login).send()
+        world.request("users", Method::POST, "/login").json(&login).send()
     });
     let flooding = tokio::spawn(join_all(flood));
     let flooded = check_out_all(&world, &owner.token, busy).await;
     assert!(!flooding.is_finished(), "the flood was over before it was felt");
     assert!(flooded < quiet * 5 + Duration::from_millis(300), "a checkout takes {quiet:?}, in a flood {flooded:?}");
-    let answers = flooding.await.expect("a flood");
-    let statuses: Vec<u16> = answers.into_iter().map(|answer| answer.expect("an answer").status().as_u16()).collect();
+    let responses = flooding.await.expect("a flood");
+    let statuses: Vec<u16> =
+        responses.into_iter().map(|response| response.expect("an answer").status().as_u16()).collect();
     let refused = statuses.iter().filter(|status| **status == 503).count();
     assert!(refused > 0 && statuses.iter().all(|status| [401, 503].contains(status)), "{statuses:?}");
 }
@@ -231,10 +242,10 @@ async fn a_flood_of_logins_does_not_slow_checkouts() {
 async fn check_out_all(world: &World, token: &str, carts: &[String]) -> Duration {
     let mut times = Vec::new();
     for cart in carts {
-        let to: Value = crate::surface::things::address();
+        let to: Value = crate::surface::fixtures::address();
         let place = json!({"cart_id": cart, "payment_method": "pm_card_visa", "shipping_address": to});
         let began = Instant::now();
-        let request = world.ask("orders", Method::POST, "/orders").bearer_auth(token).json(&place);
+        let request = world.request("orders", Method::POST, "/orders").bearer_auth(token).json(&place);
         world.succeed(request.header("idempotency-key", Uuid::now_v7().to_string())).await;
         times.push(began.elapsed());
     }

@@ -10,9 +10,9 @@ use uuid::Uuid;
 
 use crate::support::shop::JWT_SECRET;
 use crate::support::{Shop, Transport};
+use crate::surface::fixtures::{PASSWORD, address};
 use crate::surface::log::SECRETS;
 use crate::surface::state::State;
-use crate::surface::things::{PASSWORD, address};
 use crate::surface::{Log, World};
 
 const SOON: Duration = Duration::from_secs(60);
@@ -32,9 +32,9 @@ impl Secrets {
         self.0.push((what, secret));
     }
 
-    fn keep_tokens(&mut self, answer: &Value) {
+    fn keep_tokens(&mut self, response: &Value) {
         for name in ["token", "refresh_token"] {
-            if let Some(token) = answer[name].as_str() {
+            if let Some(token) = response[name].as_str() {
                 self.keep("a token", token);
             }
         }
@@ -42,23 +42,23 @@ impl Secrets {
 }
 
 #[tokio::test]
-async fn the_log_keeps_every_secret() {
-    keeps_every_secret(Transport::Postgres, &[]).await;
+async fn the_log_contains_no_secrets() {
+    assert_no_secrets_logged(Transport::Postgres, &[]).await;
 }
 
 #[tokio::test]
-async fn a_log_in_json_names_each_request_and_keeps_every_secret() {
+async fn the_json_log_has_correlation_ids_and_no_secrets() {
     let redis = testkit::redis_url().await;
-    let log = keeps_every_secret(Transport::Rabbit, &[("REDIS_URL", &redis), ("LOG_FORMAT", "json")]).await;
+    let log = assert_no_secrets_logged(Transport::Rabbit, &[("REDIS_URL", &redis), ("LOG_FORMAT", "json")]).await;
     let mut requests = 0;
     for line in log.lines() {
-        let said: Value = serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}"));
+        let entry: Value = serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}"));
         for name in ["timestamp", "level", "target"] {
-            assert!(said[name].is_string(), "no {name}: {line}");
+            assert!(entry[name].is_string(), "no {name}: {line}");
         }
-        if said["target"] == "http" {
+        if entry["target"] == "http" {
             let mut ids =
-                said["spans"].as_array().into_iter().flatten().filter_map(|span| span["correlation_id"].as_str());
+                entry["spans"].as_array().into_iter().flatten().filter_map(|span| span["correlation_id"].as_str());
             assert!(ids.any(|id| Uuid::parse_str(id).is_ok()), "of no request: {line}");
             requests += 1;
         }
@@ -67,15 +67,15 @@ async fn a_log_in_json_names_each_request_and_keeps_every_secret() {
 }
 
 /// At the most talkative level there is; the log.
-async fn keeps_every_secret(transport: Transport, settings: &[(&str, &str)]) -> String {
+async fn assert_no_secrets_logged(transport: Transport, settings: &[(&str, &str)]) -> String {
     let (log, file) = Log::new();
     let own = [("RUST_LOG", "trace"), ("JWT_SECRET_PREVIOUS", "an older secret, of 32 bytes or more")];
     let world = World::of(Shop::over(transport, &[settings, &own].concat(), Some(file)).await).await;
     let mut secrets = Secrets::default();
     sign_in_and_out(&world, &mut secrets).await;
     shop(&world, &mut secrets).await;
-    nonsense(&world, &mut secrets).await;
-    State::at_rest(&world).await;
+    send_malformed_requests(&world, &mut secrets).await;
+    State::when_idle(&world).await;
 
     secrets.keep("JWT_SECRET", JWT_SECRET);
     secrets.keep("JWT_SECRET_PREVIOUS", "an older secret, of 32 bytes or more");
@@ -86,7 +86,7 @@ async fn keeps_every_secret(transport: Transport, settings: &[(&str, &str)]) -> 
 
     let log = log.read();
     assert!(log.contains("DEBUG") && log.contains("request rejected"), "the log says too little to prove anything");
-    let told: Vec<String> = secrets
+    let leaks: Vec<String> = secrets
         .0
         .iter()
         .filter_map(|(what, secret)| {
@@ -94,7 +94,7 @@ async fn keeps_every_secret(transport: Transport, settings: &[(&str, &str)]) -> 
         })
         .chain(log.lines().filter(|line| holds_card_number(line)).map(|line| format!("a card: {line}")))
         .collect();
-    assert!(told.is_empty(), "{}", told.join("\n"));
+    assert!(leaks.is_empty(), "{}", leaks.join("\n"));
     log
 }
 
@@ -108,7 +108,7 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     let email = "logged@example.com";
     let new = json!({"email": email, "username": "logged", "password": "a password to register"});
     let login = |password: &str| json!({"email": email, "password": password});
-    let post = |path: &str, body: &Value| world.ask("users", Method::POST, path).json(body);
+    let post = |path: &str, body: &Value| world.request("users", Method::POST, path).json(body);
     secrets.keep("a password", "a password to register");
     secrets.keep_tokens(&world.succeed(post("/register", &new)).await.json);
     secrets.keep("a wrong password", "a password that is wrong");
@@ -131,12 +131,12 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     let in_graphql = "mutation($email: String!, $password: String!) {
         loginUser(input: {email: $email, password: $password}) { token userErrors { code } } }";
     let variables = json!({"email": email, "password": "a password to change to"});
-    let answer = world.succeed(world.query(in_graphql, &variables, None)).await;
-    secrets.keep_tokens(&answer.json["data"]["loginUser"]);
-    let cookie = answer.header("set-cookie").split(';').next().and_then(|cookie| cookie.split_once('='));
+    let response = world.succeed(world.query(in_graphql, &variables, None)).await;
+    secrets.keep_tokens(&response.json["data"]["loginUser"]);
+    let cookie = response.header("set-cookie").split(';').next().and_then(|cookie| cookie.split_once('='));
     secrets.0.extend(cookie.map(|(_, token)| ("the token of a cookie", token.to_owned())));
-    let token = answer.json["data"]["loginUser"]["token"].as_str().expect("a token");
-    world.succeed(world.ask("users", Method::POST, "/logout").bearer_auth(token)).await;
+    let token = response.json["data"]["loginUser"]["token"].as_str().expect("a token");
+    world.succeed(world.request("users", Method::POST, "/logout").bearer_auth(token)).await;
 }
 
 /// Card numbers where no one asks for them, and where one might think so.
@@ -146,43 +146,46 @@ async fn shop(world: &World, secrets: &mut Secrets) {
     let admin = world.person(Role::Admin).await;
     let product = json!({"name": "Oolong", "sku": Uuid::now_v7().simple().to_string(), "stock_quantity": 9,
                          "price": {"amount": "4.20", "currency": "EUR"}});
-    let made =
-        world.succeed(world.ask("products", Method::POST, "/products").bearer_auth(&admin.token).json(&product)).await;
+    let made = world
+        .succeed(world.request("products", Method::POST, "/products").bearer_auth(&admin.token).json(&product))
+        .await;
     let add = json!({"product_id": made.json["id"]});
-    let cart =
-        world.succeed(world.ask("cart", Method::POST, "/cart/items").bearer_auth(&owner.token).json(&add)).await.json;
+    let cart = world
+        .succeed(world.request("cart", Method::POST, "/cart/items").bearer_auth(&owner.token).json(&add))
+        .await
+        .json;
     let mut to = address();
     to["line2"] = json!(format!("card {CARD}"));
     to["phone"] = json!(SPACED_CARD);
     secrets.keep("a line of an address", to["line1"].as_str().expect("a line"));
     let place = |method: &str| json!({"cart_id": cart["id"], "payment_method": method, "shipping_address": to});
     let order =
-        |method: &str| world.ask("orders", Method::POST, "/orders").bearer_auth(&owner.token).json(&place(method));
+        |method: &str| world.request("orders", Method::POST, "/orders").bearer_auth(&owner.token).json(&place(method));
     for method in [CARD, SPACED_CARD, "4242-4242-4242-4242", "pm_4242424242424242"] {
-        let answer = world.send(order(method)).await.expect("an answer");
+        let response = world.send(order(method)).await.expect("an answer");
         assert_eq!(
-            (answer.status, answer.json["error"].as_str()),
+            (response.status, response.json["error"].as_str()),
             (422, Some("validation_failed")),
             "{method}: {}",
-            answer.text
+            response.text
         );
-        assert!(!answer.text.contains(method), "{}", answer.text);
+        assert!(!response.text.contains(method), "{}", response.text);
     }
     let placed = world.succeed(order("pm_card_chargeDeclined")).await.json;
     let uri = format!("/orders/{}", placed["id"].as_str().expect("an id"));
     eventually(SOON, || async {
-        let order = world.send(world.ask("orders", Method::GET, &uri).bearer_auth(&owner.token)).await?;
+        let order = world.send(world.request("orders", Method::GET, &uri).bearer_auth(&owner.token)).await?;
         if order.json["status"] == "COMPENSATED" { Ok(()) } else { Err(order.text) }
     })
     .await;
-    let cancel = world.ask("orders", Method::POST, &format!("{uri}/cancel")).bearer_auth(&owner.token);
+    let cancel = world.request("orders", Method::POST, &format!("{uri}/cancel")).bearer_auth(&owner.token);
     let refused =
         world.send(cancel.json(&json!({"reason": format!("charge {CARD} instead")}))).await.expect("an answer");
     assert_eq!(refused.status, 409, "{}", refused.text);
 }
 
 /// Requests that break, with secrets in them.
-async fn nonsense(world: &World, secrets: &mut Secrets) {
+async fn send_malformed_requests(world: &World, secrets: &mut Secrets) {
     secrets.keep("a password in pieces", "hunter2-in-pieces");
     for (path, body) in [
         ("/login", r#"{"email": 7, "password": "hunter2-in-pieces"}"#),
@@ -192,15 +195,16 @@ async fn nonsense(world: &World, secrets: &mut Secrets) {
         ("/refresh?refresh_token=hunter2-in-pieces", r#"{"refresh_token": "hunter2-in-pieces"}"#),
         ("/nowhere/hunter2-in-pieces", "{}"),
     ] {
-        let request = world.ask("users", Method::POST, path).header("content-type", "application/json").body(body);
-        let answer = world.send(request.header("authorization", "Bearer hunter2-in-pieces")).await.expect("an answer");
-        assert!(answer.complaint().is_none() && (400..500).contains(&answer.status), "{path}: {}", answer.text);
+        let request = world.request("users", Method::POST, path).header("content-type", "application/json").body(body);
+        let response =
+            world.send(request.header("authorization", "Bearer hunter2-in-pieces")).await.expect("an answer");
+        assert!(response.violation().is_none() && (400..500).contains(&response.status), "{path}: {}", response.text);
     }
     let document = "mutation { loginUser(input: {email: 7, password: \"hunter2-in-pieces\"}) { token } }";
-    let answer = world.send(world.query(document, &json!({}), Some("hunter2-in-pieces"))).await.expect("an answer");
-    assert!(answer.text.contains("GRAPHQL_VALIDATION_FAILED"), "{}", answer.text);
+    let response = world.send(world.query(document, &json!({}), Some("hunter2-in-pieces"))).await.expect("an answer");
+    assert!(response.text.contains("GRAPHQL_VALIDATION_FAILED"), "{}", response.text);
     let wrong_password = json!({"email": "first@example.com", "password": format!("{PASSWORD} not")});
-    world.send(world.ask("users", Method::POST, "/login").json(&wrong_password)).await.expect("an answer");
+    world.send(world.request("users", Method::POST, "/login").json(&wrong_password)).await.expect("an answer");
     secrets.keep("a password", PASSWORD);
 }
 

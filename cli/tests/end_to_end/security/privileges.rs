@@ -64,26 +64,26 @@ async fn reach(database: &Client, role: &str, own: &str) -> Vec<String> {
     reached
 }
 
-async fn each_role_reaches_its_own_schema_and_nothing_else(shop: &Shop) {
+async fn each_role_can_access_only_its_own_schema(shop: &Shop) {
     let databases = [
         ("prost", connect(shop.setting("DATABASE_URL")).await),
         ("analytics", connect(shop.setting("ANALYTICS_DATABASE_URL")).await),
     ];
-    let mut wrong = BTreeMap::new();
+    let mut failures = BTreeMap::new();
     for (role, own) in OWN {
         for (name, database) in &databases {
             // The schema `public` is analytics' in its own database only.
             let is_home = (role == "prost_analytics") == (*name == "analytics");
             let reached = reach(database, role, if is_home { own } else { "(none)" }).await;
             if !reached.is_empty() {
-                wrong.insert(format!("{role} in {name}"), reached);
+                failures.insert(format!("{role} in {name}"), reached);
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
-async fn no_role_is_more_than_a_role(shop: &Shop) {
+async fn no_role_has_administrative_rights(shop: &Shop) {
     let owner = connect(shop.setting("DATABASE_URL")).await;
     let roles = OWN.map(|(role, _)| format!("'{role}'")).join(", ");
     let powers = format!(
@@ -122,7 +122,7 @@ async fn no_role_is_more_than_a_role(shop: &Shop) {
 }
 
 /// Every function of messaging that names a queue, tried by every role on somebody else's.
-async fn nobody_reaches_into_the_queue_of_another(shop: &Shop) {
+async fn no_role_can_access_another_services_queue(shop: &Shop) {
     let owner = connect(shop.setting("DATABASE_URL")).await;
     let of_queues = "SELECT p.oid::regprocedure::text FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace
                      WHERE n.nspname = 'messaging' AND 'queue_name' = ANY (p.proargnames) AND p.proname <> 'own_queue' ORDER BY 1";
@@ -163,7 +163,7 @@ fn call_of(function: &str, queue: &str) -> String {
 #[tokio::test]
 async fn service_roles_have_least_privilege() {
     let shop = Shop::migrated(Transport::Postgres).await;
-    each_role_reaches_its_own_schema_and_nothing_else(&shop).await;
-    no_role_is_more_than_a_role(&shop).await;
-    nobody_reaches_into_the_queue_of_another(&shop).await;
+    each_role_can_access_only_its_own_schema(&shop).await;
+    no_role_has_administrative_rights(&shop).await;
+    no_role_can_access_another_services_queue(&shop).await;
 }

@@ -12,12 +12,12 @@ use uuid::Uuid;
 
 use crate::support::shop::{JWT_SECRET, SERVICES};
 use crate::surface::access::Outcome;
-use crate::surface::graphql::Yield;
+use crate::surface::graphql::GraphqlResult;
 use crate::surface::introspection::Schema;
-use crate::surface::openapi::{self, Described};
+use crate::surface::openapi::{self, Operation};
 use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
-use crate::surface::{Answer, World, fields};
+use crate::surface::{Response, World, fields};
 
 const PREVIOUS: &str = "the secret before the present one, long enough";
 const FOREIGN: &str = "the secret of somebody else entirely, long enough";
@@ -28,7 +28,7 @@ fn claims() -> Claims {
 }
 
 /// A header of our choice before good claims, signed as HS256 with this secret, or with nothing.
-fn headed(header: &Value, secret: Option<&str>) -> String {
+fn with_header(header: &Value, secret: Option<&str>) -> String {
     if let Some(secret) = secret {
         return token_with_header(header, Algorithm::HS256, secret, &claims());
     }
@@ -59,12 +59,12 @@ fn bad_tokens() -> Vec<(String, String)> {
         ("in HS384", signed(Algorithm::HS384, JWT_SECRET, &good)),
         ("in HS512", signed(Algorithm::HS512, JWT_SECRET, &good)),
         ("forged", forged),
-        ("unsigned", headed(&json!({"alg": "none", "typ": "JWT"}), None)),
-        ("unsigned, in capitals", headed(&json!({"alg": "NONE"}), None)),
-        ("none, but signed", headed(&json!({"alg": "none"}), Some(JWT_SECRET))),
-        ("RS256, signed as HS256", headed(&json!({"alg": "RS256", "typ": "JWT"}), Some(JWT_SECRET))),
-        ("ES256, signed as HS256", headed(&json!({"alg": "ES256", "typ": "JWT"}), Some(JWT_SECRET))),
-        ("bringing its key", headed(&json!({"alg": "HS256", "kid": "../../dev/null"}), Some(""))),
+        ("unsigned", with_header(&json!({"alg": "none", "typ": "JWT"}), None)),
+        ("unsigned, in capitals", with_header(&json!({"alg": "NONE"}), None)),
+        ("none, but signed", with_header(&json!({"alg": "none"}), Some(JWT_SECRET))),
+        ("RS256, signed as HS256", with_header(&json!({"alg": "RS256", "typ": "JWT"}), Some(JWT_SECRET))),
+        ("ES256, signed as HS256", with_header(&json!({"alg": "ES256", "typ": "JWT"}), Some(JWT_SECRET))),
+        ("bringing its key", with_header(&json!({"alg": "HS256", "kid": "../../dev/null"}), Some(""))),
         ("empty", String::new()),
         ("in pieces", "a.b.c".to_owned()),
         ("huge", format!("{}.x.y", "x".repeat(50_000))),
@@ -81,9 +81,9 @@ fn bad_tokens() -> Vec<(String, String)> {
 }
 
 /// A request that needs a login, at each service, and two at the gateway; without any.
-fn doors(world: &World) -> Vec<(&'static str, RequestBuilder)> {
+fn entry_points(world: &World) -> Vec<(&'static str, RequestBuilder)> {
     let rules = rules();
-    let mut doors = Vec::new();
+    let mut entry_points = Vec::new();
     for service in SERVICES.into_iter().filter(|service| *service != "gateway") {
         let needs_login = |uri: &str| !uri.contains('$') || uri == "/profile/$user";
         let rule = rules.iter().find(|rule| {
@@ -94,58 +94,61 @@ fn doors(world: &World) -> Vec<(&'static str, RequestBuilder)> {
         });
         let uri = rule
             .map_or_else(|| "/admin/outbox".to_owned(), |rule| rule.uri.replace("$user", &UserId::new().to_string()));
-        doors.push((service, world.ask(service, Method::GET, &uri)));
+        entry_points.push((service, world.request(service, Method::GET, &uri)));
     }
     let query = json!({"query": "{ users { pageInfo { hasNextPage } } }"});
-    doors.push(("gateway", world.ask("gateway", Method::POST, "/graphql").json(&query)));
+    entry_points.push(("gateway", world.request("gateway", Method::POST, "/graphql").json(&query)));
     let in_query = "/graphql?query=%7Busers%7BpageInfo%7BhasNextPage%7D%7D%7D";
-    doors.push(("gateway by GET", world.ask("gateway", Method::GET, in_query)));
-    doors
+    entry_points.push(("gateway by GET", world.request("gateway", Method::GET, in_query)));
+    entry_points
 }
 
 #[tokio::test]
-async fn no_door_opens_to_a_token_that_is_not_ours() {
+async fn every_service_rejects_invalid_tokens() {
     let world = World::with(&[("JWT_SECRET_PREVIOUS", PREVIOUS)], None).await;
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (what, token) in bad_tokens() {
-        for (door, request) in doors(&world) {
+        for (entry_point, request) in entry_points(&world) {
             match world.send(request.header("authorization", format!("Bearer {token}"))).await {
-                Ok(answer) if answer.status != 401 || !answer.header("www-authenticate").starts_with("Bearer") => {
-                    wrong.push(format!("{door}, a token {what}: {} {}", answer.status, answer.start()));
+                Ok(response)
+                    if response.status != 401 || !response.header("www-authenticate").starts_with("Bearer") =>
+                {
+                    failures.push(format!("{entry_point}, a token {what}: {} {}", response.status, response.start()));
                 }
-                Ok(answer) => {
-                    wrong.extend(answer.common_complaint().map(|complaint| format!("{door}, {what}: {complaint}")))
-                }
-                Err(error) => wrong.push(format!("{door}, a token {what}: {error}")),
+                Ok(response) => failures
+                    .extend(response.common_violation().map(|violation| format!("{entry_point}, {what}: {violation}"))),
+                Err(error) => failures.push(format!("{entry_point}, a token {what}: {error}")),
             }
         }
         let live = world.subscribe("subscription { nothing }", "{}", Some(&token)).await;
-        wrong.extend(unless_shut(&live).map(|found| format!("WebSocket, a token {what}: {found}")));
+        failures.extend(unless_closed(&live).map(|found| format!("WebSocket, a token {what}: {found}")));
     }
-    assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
 
     let admin = json!(claims());
     for (secret, whose) in [(JWT_SECRET, "present"), (PREVIOUS, "previous")] {
-        for (door, request) in doors(&world) {
-            let answer =
+        for (entry_point, request) in entry_points(&world) {
+            let response =
                 world.send(request.bearer_auth(signed(Algorithm::HS256, secret, &admin))).await.expect("an answer");
-            let is_open = [200, 404].contains(&answer.status) && answer.json["errors"].is_null();
-            assert!(is_open, "{door} with the {whose} secret: {} {}", answer.status, answer.start());
+            let is_open = [200, 404].contains(&response.status) && response.json["errors"].is_null();
+            assert!(is_open, "{entry_point} with the {whose} secret: {} {}", response.status, response.start());
         }
     }
 }
 
 #[tokio::test]
-async fn a_token_counts_only_where_it_belongs() {
+async fn a_token_is_accepted_only_in_the_authorization_header() {
     let world = World::open().await;
     let token = signed(Algorithm::HS256, JWT_SECRET, &json!(claims()));
-    for (door, request) in doors(&world).into_iter().filter(|(door, _)| !door.starts_with("gateway")) {
+    for (entry_point, request) in
+        entry_points(&world).into_iter().filter(|(entry_point, _)| !entry_point.starts_with("gateway"))
+    {
         let elsewhere = request
             .query(&[("access_token", &token), ("token", &token), ("authorization", &format!("Bearer {token}"))])
             .header("cookie", format!("token={token}; access_token={token}; authorization=Bearer {token}"))
             .header("x-authorization", format!("Bearer {token}"));
-        let answer = world.send(elsewhere).await.expect("an answer");
-        assert_eq!((answer.status, answer.json["error"].as_str()), (401, Some("unauthenticated")), "{door}");
+        let response = world.send(elsewhere).await.expect("an answer");
+        assert_eq!((response.status, response.json["error"].as_str()), (401, Some("unauthenticated")), "{entry_point}");
     }
 }
 
@@ -176,55 +179,55 @@ const DISREGARDED_FIELDS: [&str; 9] = [
 ];
 
 /// An operation about things that there need not be: nobody gets that far.
-fn blind(world: &World, operation: &Described, rule: &Rule) -> RequestBuilder {
+fn with_dummy_ids(world: &World, operation: &Operation, rule: &Rule) -> RequestBuilder {
     let uri =
         rule.uri.split('/').map(|part| if part.starts_with('$') { Uuid::nil().to_string() } else { part.to_owned() });
-    world.ask(operation.service, operation.method.clone(), &uri.collect::<Vec<_>>().join("/")).json(&json!({}))
+    world.request(operation.service, operation.method.clone(), &uri.collect::<Vec<_>>().join("/")).json(&json!({}))
 }
 
 /// What is wrong with the answer to a bad token.
-fn unless_refused(answer: &Answer) -> Option<String> {
-    let is_refused = answer.status == 401 && answer.header("www-authenticate").starts_with("Bearer");
-    answer.common_complaint().or((!is_refused).then(|| format!("{} {}", answer.status, answer.start())))
+fn unless_refused(response: &Response) -> Option<String> {
+    let is_refused = response.status == 401 && response.header("www-authenticate").starts_with("Bearer");
+    response.common_violation().or((!is_refused).then(|| format!("{} {}", response.status, response.start())))
 }
 
 /// What is wrong with what a WebSocket says to a bad token.
-fn unless_shut(live: &Result<Yield, String>) -> Option<String> {
-    let is_shut = live.as_ref().is_err_and(|ending| ending == "closed: 4403");
-    (!is_shut).then(|| format!("{live:?}"))
+fn unless_closed(live: &Result<GraphqlResult, String>) -> Option<String> {
+    let is_closed = live.as_ref().is_err_and(|ending| ending == "closed: 4403");
+    (!is_closed).then(|| format!("{live:?}"))
 }
 
 #[tokio::test]
-async fn no_operation_and_no_field_takes_a_token_that_is_not_ours() {
+async fn every_operation_and_field_rejects_expired_and_forged_tokens() {
     let world = World::open().await;
     let (operations, rules, schema) = (openapi::operations(&world).await, rules(), Schema::of(&world).await);
     let field_rules = fields::rules();
-    let described = |operation: &&Described| rules.iter().any(|rule| rule.describes(operation));
-    let mut wrong = Vec::new();
-    let before = State::at_rest(&world).await;
+    let described = |operation: &&Operation| rules.iter().any(|rule| rule.describes(operation));
+    let mut failures = Vec::new();
+    let before = State::when_idle(&world).await;
     for (what, token) in bad_tokens().into_iter().filter(|(what, _)| EVERYWHERE.contains(&what.as_str())) {
         for operation in operations.iter().filter(described) {
             let rule = rules.iter().find(|rule| rule.describes(operation)).expect("a rule");
-            let request = blind(&world, operation, rule);
+            let request = with_dummy_ids(&world, operation, rule);
             let without = request.try_clone().expect("a body in memory");
-            let answer = world.send(request.bearer_auth(&token)).await.expect("an answer");
-            let complaint = if DISREGARDED.contains(&rule.path) {
+            let response = world.send(request.bearer_auth(&token)).await.expect("an answer");
+            let violation = if DISREGARDED.contains(&rule.path) {
                 let without = world.send(without).await.expect("an answer");
-                (answer.json["error"] != without.json["error"]).then(|| format!("it matters: {}", answer.start()))
+                (response.json["error"] != without.json["error"]).then(|| format!("it matters: {}", response.start()))
             } else {
-                unless_refused(&answer)
+                unless_refused(&response)
             };
-            let Described { service, method, path, .. } = operation;
-            wrong.extend(complaint.map(|found| format!("{service} {method} {path}, a token {what}: {found}")));
+            let Operation { service, method, path, .. } = operation;
+            failures.extend(violation.map(|found| format!("{service} {method} {path}, a token {what}: {found}")));
         }
         for root in &schema.roots() {
             let Some(rule) = field_rules.iter().find(|rule| rule.name == root.name()) else { continue };
             let document = schema.document(root, &rule.arguments);
             if root.kind == "subscription" {
                 let live = world.subscribe(&document, &rule.arguments.to_string(), Some(&token)).await;
-                wrong.extend(unless_shut(&live).map(|found| format!("{}, a token {what}: {found}", rule.name)));
+                failures.extend(unless_closed(&live).map(|found| format!("{}, a token {what}: {found}", rule.name)));
             }
-            let complaint = if DISREGARDED_FIELDS.contains(&rule.name) {
+            let violation = if DISREGARDED_FIELDS.contains(&rule.name) {
                 let ask = async |token| world.send(world.query(&document, &json!({"input": {}}), token)).await;
                 let (with, without) = (ask(Some(&token)).await, ask(None).await);
                 let (with, without) = (with.expect("an answer"), without.expect("an answer"));
@@ -233,9 +236,9 @@ async fn no_operation_and_no_field_takes_a_token_that_is_not_ours() {
                 let request = world.query(&document, &rule.arguments, Some(&token));
                 unless_refused(&world.send(request).await.expect("an answer"))
             };
-            wrong.extend(complaint.map(|found| format!("{}, a token {what}: {found}", rule.name)));
+            failures.extend(violation.map(|found| format!("{}, a token {what}: {found}", rule.name)));
         }
     }
-    assert!(wrong.is_empty(), "{} surprises:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
     assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new());
 }

@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 
 /// A received span.
 #[derive(Debug, Clone)]
-pub struct Seen {
+pub struct ReceivedSpan {
     /// `service.name` of its resource.
     pub service: String,
     pub name: String,
@@ -28,7 +28,7 @@ pub struct Seen {
     pub is_error: bool,
 }
 
-type Spans = Arc<Mutex<Vec<Seen>>>;
+type Spans = Arc<Mutex<Vec<ReceivedSpan>>>;
 
 /// A collector that listens until the test ends.
 pub struct Collector {
@@ -47,7 +47,7 @@ impl Collector {
     }
 
     /// Returns all spans received so far.
-    pub fn spans(&self) -> Vec<Seen> {
+    pub fn spans(&self) -> Vec<ReceivedSpan> {
         self.spans.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }
@@ -59,13 +59,13 @@ async fn take(State(spans): State<Spans>, body: Bytes) -> StatusCode {
         let resource = texts(of_resource.resource.map(|resource| resource.attributes).unwrap_or_default());
         let service = resource.get("service.name").cloned().unwrap_or_default();
         let seen = of_resource.scope_spans.into_iter().flat_map(|scope| scope.spans);
-        spans.extend(seen.map(|span| seen_by(&service, span)));
+        spans.extend(seen.map(|span| convert(&service, span)));
     }
     StatusCode::OK
 }
 
-fn seen_by(service: &str, span: Span) -> Seen {
-    Seen {
+fn convert(service: &str, span: Span) -> ReceivedSpan {
+    ReceivedSpan {
         service: service.to_owned(),
         name: span.name,
         trace: hex(&span.trace_id),

@@ -75,8 +75,8 @@ impl Client {
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
         }
-        let answer = request.send().await.map_err(|error| error.to_string())?;
-        let body: Value = answer.json().await.map_err(|error| error.to_string())?;
+        let response = request.send().await.map_err(|error| error.to_string())?;
+        let body: Value = response.json().await.map_err(|error| error.to_string())?;
         match body.get("errors") {
             Some(errors) => Err(errors.to_string()),
             None => Ok(body["data"].clone()),
@@ -165,12 +165,12 @@ impl Client {
         Client { gateway, ..self.clone() }
     }
 
-    /// Subscribes to an order until the subscription ends. Calls `told` with each status as it arrives, and returns
+    /// Subscribes to an order until the subscription ends. Calls `on_status` with each status as it arrives, and returns
     /// them all.
-    pub async fn watch(&self, order: &str, told: impl Fn(&str)) -> Vec<String> {
+    pub async fn watch(&self, order: &str, on_status: impl Fn(&str)) -> Vec<String> {
         let mut states = Vec::new();
         let watching = self.try_watch(order, |status| {
-            told(status);
+            on_status(status);
             states.push(status.to_owned());
         });
         watching.await.unwrap_or_else(|error| panic!("watching {order}: {error}"));
@@ -178,7 +178,7 @@ impl Client {
     }
 
     /// Like `watch`, but returns `Err` if the subscription is interrupted.
-    pub async fn try_watch(&self, order: &str, mut told: impl FnMut(&str)) -> Result<(), String> {
+    pub async fn try_watch(&self, order: &str, mut on_status: impl FnMut(&str)) -> Result<(), String> {
         let url = format!("{}/graphql", self.gateway.replacen("http", "ws", 1));
         let mut request = url.into_client_request().expect("a WebSocket URL");
         request.headers_mut().insert("sec-websocket-protocol", "graphql-transport-ws".parse().expect("a header"));
@@ -188,9 +188,9 @@ impl Client {
         let query = "subscription($id: ID!) { orderStatus(orderId: $id) { id status } }";
         let subscribe =
             json!({"id": "1", "type": "subscribe", "payload": {"query": query, "variables": {"id": order}}});
-        let mut say = Some(init);
+        let mut outgoing = Some(init);
         loop {
-            if let Some(message) = say.take() {
+            if let Some(message) = outgoing.take() {
                 socket.send(Message::text(message.to_string())).await.map_err(|error| error.to_string())?;
             }
             let text = match socket.next().await {
@@ -201,9 +201,9 @@ impl Client {
             let message: Value = serde_json::from_str(&text).expect("JSON");
             let status = message["payload"]["data"]["orderStatus"]["status"].as_str();
             match (message["type"].as_str(), status) {
-                (Some("connection_ack"), _) => say = Some(subscribe.clone()),
-                (Some("next"), Some(status)) => told(status),
-                (Some("ping"), _) => say = Some(json!({"type": "pong"})),
+                (Some("connection_ack"), _) => outgoing = Some(subscribe.clone()),
+                (Some("next"), Some(status)) => on_status(status),
+                (Some("ping"), _) => outgoing = Some(json!({"type": "pong"})),
                 (Some("complete"), _) => return Ok(()),
                 _ => return Err(format!("unexpected: {message}")),
             }

@@ -302,13 +302,13 @@ fn breaks(rule: &'static str, found: Vec<String>) -> Option<(&'static str, Strin
 
 /// Checks once that the shop is idle, all invariants hold, and there are `poison` dead letters.
 pub async fn holds_now(shop: &Shop, owner: &Client, analytics: &Client, poison: i64) -> Result<(), String> {
-    let mut said: Vec<String> =
+    let mut violations: Vec<String> =
         broken(owner, analytics).await?.iter().map(|(rule, what)| format!("{rule}: {what}")).collect();
     let dead = dead_letters(shop).await?;
     if dead.values().sum::<i64>() != poison {
-        said.push(format!("dead letters: {dead:?}, but {poison} were poison"));
+        violations.push(format!("dead letters: {dead:?}, but {poison} were poison"));
     }
-    if said.is_empty() { Ok(()) } else { Err(said.join("\n  ")) }
+    if violations.is_empty() { Ok(()) } else { Err(violations.join("\n  ")) }
 }
 
 /// Waits until the shop is idle, all invariants hold, and there are exactly `poison` dead letters. Panics with the
@@ -342,38 +342,39 @@ pub async fn interrupted_orders_end(shop: &Shop, limit: Duration) {
 pub type DeadLetter = (String, String);
 
 /// Returns the dead letter that this message becomes in this queue.
-pub fn letter(queue: &str, body: &str) -> DeadLetter {
+pub fn dead_letter(queue: &str, body: &str) -> DeadLetter {
     (queue.to_owned(), body.chars().take(1_000).collect())
 }
 
 /// Like `holds`, but expects exactly these dead letters.
-pub async fn holds_but_for(shop: &Shop, poison: &[DeadLetter], limit: Duration) {
+pub async fn holds_with_dead_letters(shop: &Shop, poison: &[DeadLetter], limit: Duration) {
     holds(shop, i64::try_from(poison.len()).expect("a few"), limit).await;
     let mut poison = poison.to_vec();
     poison.sort_unstable();
-    assert_eq!(letters(shop).await, poison, "the dead letters are the poison");
+    assert_eq!(all_dead_letters(shop).await, poison, "the dead letters are the poison");
 }
 
 /// All dead letters, in order.
-pub async fn letters(shop: &Shop) -> Vec<DeadLetter> {
-    let mut letters = Vec::new();
+pub async fn all_dead_letters(shop: &Shop) -> Vec<DeadLetter> {
+    let mut all_dead_letters = Vec::new();
     match &shop.broker {
         Some(broker) => {
             let transport = broker.transport();
             for queue in QUEUES {
                 let found = transport.dead_letters(queue, &DeadLetterFilter::default(), usize::MAX).await;
-                letters.extend(found.expect("look").iter().map(|found| letter(&found.queue, &found.body)));
+                all_dead_letters
+                    .extend(found.expect("look").iter().map(|found| dead_letter(&found.queue, &found.body)));
             }
         }
         None => {
             let all =
                 "SELECT q.name, l.body FROM messaging.dead_letters l JOIN messaging.queues q ON q.id = l.queue_id";
             let rows = shop.database.owner().await.query(all, &[]).await.expect("look");
-            letters.extend(rows.iter().map(|row| letter(row.get(0), row.get(1))));
+            all_dead_letters.extend(rows.iter().map(|row| dead_letter(row.get(0), row.get(1))));
         }
     }
-    letters.sort_unstable();
-    letters
+    all_dead_letters.sort_unstable();
+    all_dead_letters
 }
 
 /// Returns the dead letter count of each queue that has any. Fails if any message is waiting or in flight.

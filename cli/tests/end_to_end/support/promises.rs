@@ -11,22 +11,22 @@ use super::Shop;
 #[derive(Debug)]
 pub struct Promise {
     pub order: Uuid,
-    pub told: Told,
+    pub reported: Reported,
     /// Whether the shopper disconnected at least once before the response.
-    pub hung_up: bool,
+    pub disconnected: bool,
 }
 
 /// The last order status that a shopper received.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Told {
+pub enum Reported {
     /// It is placed.
     Placed,
     /// It is confirmed, and the shopper never asked to call it off.
     Confirmed,
     /// It is being called off.
-    CalledOff,
+    Cancelled,
     /// It is placed; whether it was called off, too, the shopper never heard.
-    PerhapsCalledOff,
+    PerhapsCancelled,
 }
 
 /// Asserts that all promises were kept. Call it once the shop is idle.
@@ -45,19 +45,20 @@ pub async fn broken(owner: &Client, promises: &[Promise]) -> Vec<String> {
                  GROUP BY cart_id HAVING count(*) > 1";
     let twice = owner.query(twice, &[]).await.expect("read carts");
     let orders = promises.iter().filter_map(|promise| {
-        let Promise { order, told, .. } = promise;
+        let Promise { order, reported, .. } = promise;
         let status = found.get(order).map(String::as_str);
-        (!told.is_kept_by(status)).then(|| format!("{order} was told {told:?}, and is {}", status.unwrap_or("gone")))
+        (!reported.is_kept_by(status))
+            .then(|| format!("{order} was reported as {reported:?}, and is {}", status.unwrap_or("gone")))
     });
     orders.chain(twice.iter().map(|row| format!("cart {} was bought twice", row.get::<_, &str>(0)))).collect()
 }
 
-impl Told {
+impl Reported {
     fn is_kept_by(self, status: Option<&str>) -> bool {
         match self {
-            Told::Placed | Told::PerhapsCalledOff => status.is_some(),
-            Told::Confirmed => matches!(status, Some("CONFIRMED" | "SHIPPED" | "DELIVERED")),
-            Told::CalledOff => matches!(status, Some("CANCELLED" | "COMPENSATED")),
+            Reported::Placed | Reported::PerhapsCancelled => status.is_some(),
+            Reported::Confirmed => matches!(status, Some("CONFIRMED" | "SHIPPED" | "DELIVERED")),
+            Reported::Cancelled => matches!(status, Some("CANCELLED" | "COMPENSATED")),
         }
     }
 }

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::Client;
 
-pub mod hurt;
+pub mod faults;
 
 /// The services, in the order of their ports.
 pub const SERVICES: [&str; 7] = ["gateway", "products", "cart", "users", "orders", "payments", "analytics"];
@@ -251,7 +251,7 @@ impl Shop {
 
     /// Sends SIGTERM and waits for the drain without blocking. The shop's TCP proxies are tasks of this runtime, and
     /// the service cannot drain if they stall.
-    pub async fn end_in_order(&mut self, service: &str) {
+    pub async fn stop_gracefully(&mut self, service: &str) {
         self.signal(service, Signal::SIGTERM);
         let child = self.processes.get_mut(service).expect("it runs");
         while child.try_wait().expect("look at the process").is_none() {
@@ -341,8 +341,8 @@ pub async fn is_ready(service: &str, url: &str) {
     let http = super::client::http();
     eventually(Duration::from_secs(60), || async {
         match http.get(format!("{url}/health")).send().await {
-            Ok(answer) if answer.status().is_success() => Ok(()),
-            Ok(answer) => Err(format!("{service}: {}", answer.status())),
+            Ok(response) if response.status().is_success() => Ok(()),
+            Ok(response) => Err(format!("{service}: {}", response.status())),
             Err(error) => Err(format!("{service}: {error}")),
         }
     })

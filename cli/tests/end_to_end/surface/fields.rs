@@ -7,8 +7,8 @@ use service::Permission::{self, *};
 
 use super::access::Outcome::{Done, Hidden, Nothing, Unknown};
 use super::access::*;
+use super::fixtures::{PASSWORD, WEBHOOK_URL, address};
 use super::operations::PNG;
-use super::things::{PASSWORD, WEBHOOK_URL, address};
 
 /// The service that admin fields are tested on.
 pub const OPERATED: &str = "cart";
@@ -89,7 +89,7 @@ pub const OWNED_TYPES: &[&str] = &[
 ];
 
 /// Types visible only with a permission.
-pub const OPERATORS_TYPES: &[&str] = &[
+pub const STAFF_TYPES: &[&str] = &[
     "AbandonedCarts",
     "AbandonedDay",
     "ApiKey",
@@ -201,11 +201,11 @@ pub struct FieldRule {
     /// Sent along as a cookie.
     pub cookie: Option<&'static str>,
     /// Inputs whose errors are reported alongside a partial success.
-    pub is_told_beside: &'static [&'static str],
+    pub non_fatal_inputs: &'static [&'static str],
 }
 
 fn field(name: &'static str, access: Access, arguments: Value) -> FieldRule {
-    FieldRule { name, access, arguments, cookie: None, is_told_beside: &[] }
+    FieldRule { name, access, arguments, cookie: None, non_fatal_inputs: &[] }
 }
 
 /// A mutation, by its input.
@@ -215,7 +215,7 @@ fn change(name: &'static str, access: Access, input: Value) -> FieldRule {
 
 /// One that takes a cart over, if that can be done.
 fn with_cart(rule: FieldRule) -> FieldRule {
-    FieldRule { is_told_beside: &["/input/cartId"], ..rule }
+    FieldRule { non_fatal_inputs: &["/input/cartId"], ..rule }
 }
 
 /// One that works on the session of the browser.
@@ -633,17 +633,21 @@ fn returns() -> Vec<FieldRule> {
 }
 
 fn operators() -> Vec<FieldRule> {
-    let letter = json!({"service": OPERATED, "queue": "$queue", "ids": ["$letter"]});
-    let thrown = json!({"service": OPERATED, "queue": "$queue", "ids": ["$letter"], "reason": "made by a test"});
+    let replay = json!({"service": OPERATED, "queue": "$queue", "ids": ["$dead_letter"]});
+    let discard = json!({"service": OPERATED, "queue": "$queue", "ids": ["$dead_letter"], "reason": "made by a test"});
     let event = json!({"service": OPERATED, "eventId": "$event"});
-    let given_up = json!({"service": OPERATED, "eventId": "$event", "reason": "made by a test"});
+    let discard_event = json!({"service": OPERATED, "eventId": "$event", "reason": "made by a test"});
     vec![
         field(
             "Query.deadLetters",
             staff(SystemRead),
             json!({"first": 5, "service": OPERATED, "queue": "$queue", "about": "x"}),
         ),
-        field("Query.deadLetter", staff(SystemRead), json!({"service": OPERATED, "queue": "$queue", "id": "$letter"})),
+        field(
+            "Query.deadLetter",
+            staff(SystemRead),
+            json!({"service": OPERATED, "queue": "$queue", "id": "$dead_letter"}),
+        ),
         field("Query.outboxes", staff(SystemRead), json!({})),
         field("Query.outboxEvents", staff(SystemRead), json!({"first": 5, "service": OPERATED, "status": "FAILED"})),
         field("Query.outboxEvent", staff(SystemRead), json!({"service": OPERATED, "eventId": "$event"})),
@@ -657,10 +661,10 @@ fn operators() -> Vec<FieldRule> {
             Permission::ALL.into_iter().fold(staff(OrdersRead), Access::or),
             json!({"text": "$order"}),
         ),
-        change("Mutation.replayDeadLetters", staff(SystemWrite), letter),
-        change("Mutation.discardDeadLetters", staff(SystemWrite), thrown),
+        change("Mutation.replayDeadLetters", staff(SystemWrite), replay),
+        change("Mutation.discardDeadLetters", staff(SystemWrite), discard),
         change("Mutation.retryOutboxEvent", staff(SystemWrite), event),
-        change("Mutation.discardOutboxEvent", staff(SystemWrite), given_up),
+        change("Mutation.discardOutboxEvent", staff(SystemWrite), discard_event),
         // Poison is for demo shops.
         change("Mutation.sendPoisonMessage", staff(SystemWrite).absent(), json!({})),
         change("Mutation.retrySaga", staff(SystemWrite), json!({"id": "$stuck"})),

@@ -10,24 +10,24 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
-use super::{Answer, World};
+use super::{Response, World};
 
 /// Longer than anything here takes.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The first result of an operation (`data` and `errors`), on either transport.
 #[derive(Debug, Clone)]
-pub struct Yield {
-    pub answer: Value,
+pub struct GraphqlResult {
+    pub response: Value,
 }
 
-impl Yield {
+impl GraphqlResult {
     pub fn data(&self, field: &str) -> &Value {
-        &self.answer["data"][field]
+        &self.response["data"][field]
     }
 
     pub fn errors(&self) -> &[Value] {
-        self.answer["errors"].as_array().map(Vec::as_slice).unwrap_or_default()
+        self.response["errors"].as_array().map(Vec::as_slice).unwrap_or_default()
     }
 
     /// The codes of its errors; an error without a code is a defect.
@@ -36,11 +36,11 @@ impl Yield {
     }
 
     /// Returns the result's violation of the GraphQL conventions, if any.
-    pub fn complaint(&self) -> Option<String> {
+    pub fn violation(&self) -> Option<String> {
         let codes = self.codes();
         let bad = ["(no code)", "INTERNAL", "UNAVAILABLE", "INTERNAL_ERROR"];
         let is_bad = codes.iter().any(|code| bad.contains(code));
-        is_bad.then(|| format!("a fault: {}", self.answer["errors"]))
+        is_bad.then(|| format!("a fault: {}", self.response["errors"]))
     }
 }
 
@@ -48,40 +48,45 @@ impl World {
     /// A query or a mutation, not sent yet.
     pub fn query(&self, document: &str, variables: &Value, token: Option<&str>) -> RequestBuilder {
         let body = json!({"query": document, "variables": variables});
-        let request = self.ask("gateway", Method::POST, "/graphql").json(&body);
+        let request = self.request("gateway", Method::POST, "/graphql").json(&body);
         token.into_iter().fold(request, |request, token| request.bearer_auth(token))
     }
 
     /// Subscribes and returns the first result. `variables` is sent as is, so it may be invalid JSON.
-    pub async fn subscribe(&self, document: &str, variables: &str, token: Option<&str>) -> Result<Yield, String> {
+    pub async fn subscribe(
+        &self,
+        document: &str,
+        variables: &str,
+        token: Option<&str>,
+    ) -> Result<GraphqlResult, String> {
         let mut socket = Socket::open(self).await?;
         let payload = token.map_or(json!({}), |token| json!({"authorization": format!("Bearer {token}")}));
-        socket.say(&json!({"type": "connection_init", "payload": payload}).to_string()).await?;
-        let acknowledged = socket.hear().await?;
+        socket.send(&json!({"type": "connection_init", "payload": payload}).to_string()).await?;
+        let acknowledged = socket.receive().await?;
         if acknowledged["type"] != "connection_ack" {
             return Err(format!("no acknowledgement: {acknowledged}"));
         }
         let payload = format!("{{\"query\": {}, \"variables\": {variables}}}", json!(document));
-        socket.say(&format!("{{\"id\": \"1\", \"type\": \"subscribe\", \"payload\": {payload}}}")).await?;
-        let first = socket.hear().await?;
+        socket.send(&format!("{{\"id\": \"1\", \"type\": \"subscribe\", \"payload\": {payload}}}")).await?;
+        let first = socket.receive().await?;
         match first["type"].as_str() {
-            Some("next") => Ok(Yield { answer: first["payload"].clone() }),
-            Some("error") => Ok(Yield { answer: json!({"data": null, "errors": first["payload"]}) }),
+            Some("next") => Ok(GraphqlResult { response: first["payload"].clone() }),
+            Some("error") => Ok(GraphqlResult { response: json!({"data": null, "errors": first["payload"]}) }),
             _ => Err(format!("unexpected: {first}")),
         }
     }
 }
 
 /// Parses a `/graphql` response.
-pub fn yielded(answer: &Answer) -> Result<Yield, String> {
-    if let Some(complaint) = answer.common_complaint() {
-        return Err(complaint);
+pub fn parse_result(response: &Response) -> Result<GraphqlResult, String> {
+    if let Some(violation) = response.common_violation() {
+        return Err(violation);
     }
-    let yielded = Yield { answer: answer.json.clone() };
-    match yielded.complaint() {
-        Some(complaint) => Err(complaint),
-        None if answer.json.is_object() => Ok(yielded),
-        None => Err(format!("no JSON object: {} {}", answer.status, answer.start())),
+    let result = GraphqlResult { response: response.json.clone() };
+    match result.violation() {
+        Some(violation) => Err(violation),
+        None if response.json.is_object() => Ok(result),
+        None => Err(format!("no JSON object: {} {}", response.status, response.start())),
     }
 }
 
@@ -105,14 +110,14 @@ impl Socket {
         Ok(Socket(socket))
     }
 
-    pub async fn say(&mut self, message: &str) -> Result<(), String> {
+    pub async fn send(&mut self, message: &str) -> Result<(), String> {
         self.0.send(Message::text(message)).await.map_err(|error| error.to_string())
     }
 
     /// The next message; `Err` with the code if the gateway closes instead.
-    pub async fn hear(&mut self) -> Result<Value, String> {
+    pub async fn receive(&mut self) -> Result<Value, String> {
         loop {
-            let message = tokio::time::timeout(PATIENCE, self.0.next()).await.map_err(|_| "silence".to_owned())?;
+            let message = tokio::time::timeout(TIMEOUT, self.0.next()).await.map_err(|_| "silence".to_owned())?;
             match message {
                 Some(Ok(Message::Text(text))) => return serde_json::from_str(&text).map_err(|error| error.to_string()),
                 Some(Ok(Message::Close(Some(frame)))) => return Err(format!("closed: {}", u16::from(frame.code))),

@@ -45,9 +45,9 @@ impl Root {
 
 impl Schema {
     pub async fn of(world: &World) -> Schema {
-        let request = world.ask("gateway", Method::POST, "/graphql").json(&json!({"query": QUERY}));
-        let answer = world.succeed(request).await.json;
-        let types = answer["data"]["__schema"]["types"].as_array().unwrap_or_else(|| panic!("{answer}"));
+        let request = world.request("gateway", Method::POST, "/graphql").json(&json!({"query": QUERY}));
+        let response = world.succeed(request).await.json;
+        let types = response["data"]["__schema"]["types"].as_array().unwrap_or_else(|| panic!("{response}"));
         Schema(types.iter().map(|one| (one["name"].as_str().expect("a name").to_owned(), one.clone())).collect())
     }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use uuid::Uuid;
 
-use super::things::{PASSWORD, address};
+use super::fixtures::{PASSWORD, address};
 
 /// Prefixes of JWTs, bcrypt hashes, API keys and webhook secrets.
 pub const SECRETS: [&str; 5] = ["eyJ0eXAi", "eyJhbGci", "$2b$10$", service::API_KEY_PREFIX, "whsec_"];
@@ -33,18 +33,18 @@ impl Log {
 
     /// Returns the problems in a log that should reflect only client errors: error lines, panics, injected lines,
     /// secrets, and any of the `sent` texts.
-    pub fn complaints(&self, sent: &[&str]) -> Vec<String> {
+    pub fn violations(&self, sent: &[&str]) -> Vec<String> {
         let log = self.read();
         assert!(log.contains("request rejected"), "the log says too little to prove anything");
         let address = address();
         let private = ["full_name", "line1", "city", "phone"].map(|line| address[line].as_str().expect("a line"));
-        let unsaid: Vec<&str> =
+        let forbidden: Vec<&str> =
             SECRETS.iter().chain(&private).chain(&[PASSWORD, "panicked"]).chain(sent).copied().collect();
         let is_bad = |line: &&str| {
             let is_made = MADE_BY_TESTS.iter().any(|made| line.contains(made));
             level(line).is_none_or(|level| level == "ERROR" && !is_made)
                 || line.contains(char::is_control)
-                || unsaid.iter().any(|text| line.contains(text))
+                || forbidden.iter().any(|text| line.contains(text))
         };
         log.lines()
             .filter(is_bad)

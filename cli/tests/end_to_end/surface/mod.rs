@@ -2,17 +2,17 @@
 //! may call it and how; a missing rule fails a test.
 
 pub mod access;
-pub mod answer;
 pub mod fields;
+pub mod fixtures;
 pub mod graphql;
 pub mod introspection;
 pub mod log;
 pub mod openapi;
 pub mod operations;
+pub mod response;
 pub mod state;
-pub mod things;
 pub mod world;
 
-pub use answer::Answer;
 pub use log::Log;
+pub use response::Response;
 pub use world::{Person, World};

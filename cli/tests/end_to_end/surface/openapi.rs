@@ -7,11 +7,11 @@ use super::World;
 use crate::support::shop::SERVICES;
 
 /// What every service has for whoever watches it; nobody logs in there.
-const WATCHED: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
+const MONITORING: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
 
 /// One operation, as its service describes it.
 #[derive(Debug, Clone)]
-pub struct Described {
+pub struct Operation {
     pub service: &'static str,
     pub method: Method,
     pub path: String,
@@ -21,10 +21,10 @@ pub struct Described {
 }
 
 /// What every process tells of itself is nobody's; GraphQL has a surface of its own.
-const ELSEWHERE: [&str; 2] = ["process", "graphql"];
+const EXCLUDED_TAGS: [&str; 2] = ["process", "graphql"];
 
 /// Returns the REST operations of all services. [`super::introspection`] lists the gateway's GraphQL fields.
-pub async fn operations(world: &World) -> Vec<Described> {
+pub async fn operations(world: &World) -> Vec<Operation> {
     let mut all = Vec::new();
     for service in SERVICES.into_iter().filter(|service| *service != "gateway") {
         all.extend(operations_of(world, service).await);
@@ -34,23 +34,23 @@ pub async fn operations(world: &World) -> Vec<Described> {
 }
 
 /// Returns the gateway's uploads and downloads: its routes that read a token, apart from GraphQL.
-pub async fn file_routes(world: &World) -> Vec<Described> {
+pub async fn file_routes(world: &World) -> Vec<Operation> {
     let mut routes = operations_of(world, "gateway").await;
     routes.retain(|route| route.operation["security"][0].is_object());
     routes
 }
 
-async fn operations_of(world: &World, service: &'static str) -> Vec<Described> {
+async fn operations_of(world: &World, service: &'static str) -> Vec<Operation> {
     let mut all = Vec::new();
-    let document = world.succeed(world.ask(service, Method::GET, "/openapi.json")).await.json;
+    let document = world.succeed(world.request(service, Method::GET, "/openapi.json")).await.json;
     let paths = document["paths"].as_object().into_iter().flatten();
-    for (path, operations) in paths.filter(|(path, _)| !WATCHED.contains(&path.as_str())) {
+    for (path, operations) in paths.filter(|(path, _)| !MONITORING.contains(&path.as_str())) {
         for (method, operation) in operations.as_object().expect("operations by method") {
             let Ok(method) = Method::from_bytes(method.to_uppercase().as_bytes()) else { continue };
-            if operation["tags"][0].as_str().is_some_and(|tag| ELSEWHERE.contains(&tag)) {
+            if operation["tags"][0].as_str().is_some_and(|tag| EXCLUDED_TAGS.contains(&tag)) {
                 continue;
             }
-            all.push(Described {
+            all.push(Operation {
                 service,
                 method,
                 path: path.clone(),

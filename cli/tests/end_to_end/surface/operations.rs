@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use service::Permission::*;
 
 use super::access::*;
-use super::openapi::Described;
-use super::things::{PASSWORD, WEBHOOK_URL, address};
+use super::fixtures::{PASSWORD, WEBHOOK_URL, address};
+use super::openapi::Operation;
 
 /// The minimum content that passes as a PNG image.
 pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n and nothing else";
@@ -57,7 +57,7 @@ impl Rule {
         Rule { body: Some(body), ..self }
     }
 
-    fn answers(self, status: u16) -> Rule {
+    fn responds(self, status: u16) -> Rule {
         Rule { status, ..self }
     }
 
@@ -74,7 +74,7 @@ impl Rule {
     }
 
     /// Whether this rule applies to the operation.
-    pub fn describes(&self, operation: &Described) -> bool {
+    pub fn describes(&self, operation: &Operation) -> bool {
         (self.service == operation.service || self.service == "*")
             && self.method == operation.method
             && self.path == operation.path
@@ -128,13 +128,13 @@ pub fn rules() -> Vec<Rule> {
 /// Returns the rules for [`super::openapi::file_routes`].
 pub fn file_rules() -> Vec<Rule> {
     vec![
-        post("gateway", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).answers(201),
+        post("gateway", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).responds(201),
         get("gateway", "/pictures/{file}", PUBLIC).at("/pictures/$upload"),
         get("gateway", "/images/{file}", PUBLIC).at("/images/$picture"),
         put("gateway", "/imports/{id}/chunks/{number}", staff(CatalogueWrite))
             .at("/imports/$import/chunks/0")
             .upload("application/octet-stream", PRODUCT_FILE)
-            .answers(204),
+            .responds(204),
         post("gateway", "/tax-rate-imports", staff(SettingsWrite)).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
         get("gateway", "/downloads/invoices/{file}", held_or(OrdersRead)).at("/downloads/invoices/$invoice.pdf"),
         get("gateway", "/downloads/books/{file}", staff(OrdersRead))
@@ -147,24 +147,26 @@ fn users() -> Vec<Rule> {
     let login = json!({"email": "$email", "password": PASSWORD});
     let change = json!({"current_password": PASSWORD, "new_password": PASSWORD});
     vec![
-        post("users", "/register", PUBLIC).body(new).answers(201),
-        post("users", "/guests", PUBLIC).body(json!({"email": "$unique@example.com"})).answers(201),
+        post("users", "/register", PUBLIC).body(new).responds(201),
+        post("users", "/guests", PUBLIC).body(json!({"email": "$unique@example.com"})).responds(201),
         // Nobody here is a guest.
         post("users", "/keep-account", SIGNED_IN)
             .body(json!({"username": "$unique", "password": PASSWORD}))
-            .answers(409),
+            .responds(409),
         post("users", "/login", PUBLIC).body(login),
         post("users", "/refresh", PUBLIC).body(json!({"refresh_token": "$refresh"})),
         // Whoever holds a refresh token may end its session; one that does not exist ends none.
         post("users", "/logout", PUBLIC)
             .body(json!({"refresh_token": "$refresh"}))
-            .answers(204)
+            .responds(204)
             .takes_any(&["/refresh_token"]),
-        post("users", "/password", SIGNED_IN).body(change).answers(204),
+        post("users", "/password", SIGNED_IN).body(change).responds(204),
         // This shop sends no letters, so there are no links either.
         get("users", "/password/forgotten", PUBLIC),
-        post("users", "/password/forgotten", PUBLIC).body(json!({"email": "$email"})).answers(409),
-        post("users", "/password/reset", PUBLIC).body(json!({"token": "$uuid", "new_password": PASSWORD})).answers(422),
+        post("users", "/password/forgotten", PUBLIC).body(json!({"email": "$email"})).responds(409),
+        post("users", "/password/reset", PUBLIC)
+            .body(json!({"token": "$uuid", "new_password": PASSWORD}))
+            .responds(422),
         get("users", "/profile/{id}", own_or(CustomersRead)).at("/profile/$user"),
         patch("users", "/profile/{id}", own_or(CustomersWrite))
             .at("/profile/$user")
@@ -172,7 +174,7 @@ fn users() -> Vec<Rule> {
         delete("users", "/profile/{id}", own_or(CustomersWrite)).at("/profile/$user"),
         get("users", "/profile/{id}/export", own_or(CustomersRead)).at("/profile/$user/export"),
         post("users", "/profile/{id}/role", ADMIN).at("/profile/$user/role").body(json!({"role": "admin"})),
-        post("users", "/close-account", SIGNED_IN).body(json!({"password": PASSWORD})).answers(204),
+        post("users", "/close-account", SIGNED_IN).body(json!({"password": PASSWORD})).responds(204),
         get("users", "/users", staff(CustomersRead)).at("/users?q=name&role=user&limit=5"),
         get("users", "/setup", staff(SettingsRead)),
         // This shop has admins, so there is no setup link.
@@ -180,9 +182,9 @@ fn users() -> Vec<Rule> {
             .body(
                 json!({"token": "$uuid", "email": "$unique@example.com", "username": "$unique", "password": PASSWORD}),
             )
-            .answers(422),
+            .responds(422),
         delete("users", "/setup/demo-logins", ADMIN),
-        post("users", "/setup/test-email", staff(SettingsWrite)).answers(409),
+        post("users", "/setup/test-email", staff(SettingsWrite)).responds(409),
         get("users", "/revocations", ADMIN).at("/revocations?since_us=1"),
         get("users", "/users/by-ids", listed(CustomersRead)).at("/users/by-ids?ids=$user"),
     ]
@@ -196,7 +198,7 @@ fn members() -> Vec<Rule> {
     let change = json!({"current_password": PASSWORD, "new_password": PASSWORD});
     vec![
         get("users", "/staff/roles", staff(SystemRead)),
-        post("users", "/staff/roles", manager).body(role.clone()).answers(201),
+        post("users", "/staff/roles", manager).body(role.clone()).responds(201),
         patch("users", "/staff/roles/{id}", manager).at("/staff/roles/$staff_role").body(role),
         delete("users", "/staff/roles/{id}", manager).at("/staff/roles/$staff_role"),
         get("users", "/staff/members", staff(SystemRead)),
@@ -208,16 +210,16 @@ fn members() -> Vec<Rule> {
         get("users", "/staff/invitations", staff(SystemRead)),
         post("users", "/staff/invitations", manager)
             .body(json!({"email": "$unique@example.com", "role_id": "$staff_role"}))
-            .answers(201),
+            .responds(201),
         delete("users", "/staff/invitations/{id}", manager).at("/staff/invitations/$invitation"),
         post("users", "/invitation/preview", PUBLIC).body(json!({"token": "$invitation_token"})),
         post("users", "/invitation/accept", PUBLIC).body(accept),
         get("users", "/totp", SIGNED_IN),
         post("users", "/totp/setup", any_member()).body(json!({"password": PASSWORD})),
         // No caller here has two-factor authentication, or has begun its setup.
-        post("users", "/totp/confirm", any_member()).body(json!({"code": "123456"})).answers(409),
-        post("users", "/totp/recovery-codes", SIGNED_IN).body(factors.clone()).answers(409),
-        post("users", "/totp/disable", SIGNED_IN).body(factors).answers(409),
+        post("users", "/totp/confirm", any_member()).body(json!({"code": "123456"})).responds(409),
+        post("users", "/totp/recovery-codes", SIGNED_IN).body(factors.clone()).responds(409),
+        post("users", "/totp/disable", SIGNED_IN).body(factors).responds(409),
         post("users", "/password/change", SIGNED_IN).body(change),
     ]
 }
@@ -228,7 +230,7 @@ fn api_keys() -> Vec<Rule> {
     vec![
         get("users", "/api-keys", staff(SystemRead)).at("/api-keys?limit=5"),
         get("users", "/api-keys/by-ids", staff(SystemRead)).at("/api-keys/by-ids?ids=$api_key"),
-        post("users", "/api-keys", manager).body(new).answers(201),
+        post("users", "/api-keys", manager).body(new).responds(201),
         post("users", "/api-keys/{id}/revoke", manager).at("/api-keys/$api_key/revoke"),
         post("users", "/api-keys/token", PUBLIC).body(json!({"key": "$api_secret"})),
     ]
@@ -242,9 +244,9 @@ fn products() -> Vec<Rule> {
     let filter = "/products?q=tea&category=$category&min_price=1.00&max_price=9.00&in_stock=true&sort=name&limit=5";
     vec![
         get("products", "/products", PUBLIC).at(filter),
-        post("products", "/products", staff(CatalogueWrite)).body(new).answers(201),
+        post("products", "/products", staff(CatalogueWrite)).body(new).responds(201),
         get("products", "/demo-data", staff(SettingsRead)),
-        delete("products", "/demo-data", ADMIN).answers(200),
+        delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),
         get("products", "/products/suggestions", PUBLIC).at("/products/suggestions?q=oolong"),
         get("products", "/products/related", PUBLIC).at("/products/related?ids=$product&limit=2"),
@@ -275,13 +277,13 @@ fn products() -> Vec<Rule> {
         patch("products", "/product-groups/{id}", staff(CatalogueWrite))
             .at("/product-groups/$group")
             .body(json!({"name": "Gyokuro"})),
-        delete("products", "/product-groups/{id}", staff(CatalogueWrite)).at("/product-groups/$group").answers(200),
+        delete("products", "/product-groups/{id}", staff(CatalogueWrite)).at("/product-groups/$group").responds(200),
         patch("products", "/product-groups", staff(CatalogueWrite))
             .body(json!({"group_ids": ["$group"], "draft": true})),
         get("products", "/categories", PUBLIC).at("/categories?limit=5"),
         post("products", "/categories", staff(CatalogueWrite))
             .body(json!({"name": "$unique", "description": "All of it."}))
-            .answers(201),
+            .responds(201),
         get("products", "/categories/batch", PUBLIC).at("/categories/batch?ids=$category"),
         get("products", "/categories/facets", PUBLIC).at("/categories/facets?ids=$category"),
         get("products", "/categories/products", PUBLIC).at("/categories/products?ids=$category&limit=5"),
@@ -291,7 +293,7 @@ fn products() -> Vec<Rule> {
             .body(json!({"name": "$unique"})),
         delete("products", "/categories/{id}", staff(CatalogueWrite)).at("/categories/$category"),
         get("products", "/images/{file}", PUBLIC).at("/images/$picture"),
-        post("products", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).answers(201),
+        post("products", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).responds(201),
         get("products", "/pictures/{file}", PUBLIC).at("/pictures/$upload"),
     ]
 }
@@ -302,17 +304,17 @@ fn imports() -> Vec<Rule> {
         get("products", "/imports", staff(CatalogueRead)).at("/imports?limit=5"),
         post("products", "/imports", staff(CatalogueWrite))
             .body(json!({"file_name": "products.csv", "size_bytes": 20}))
-            .answers(201),
+            .responds(201),
         get("products", "/imports/{id}", staff(CatalogueRead)).at("/imports/$import"),
         put("products", "/imports/{id}/chunks/{number}", staff(CatalogueWrite))
             .at("/imports/$import/chunks/0")
             .upload("application/octet-stream", PRODUCT_FILE)
-            .answers(204),
+            .responds(204),
         post("products", "/imports/{id}/preview", staff(CatalogueWrite))
             .at("/imports/$import/preview")
             .body(options)
-            .answers(202),
-        post("products", "/imports/{id}/start", staff(CatalogueWrite)).at("/imports/$previewed/start").answers(202),
+            .responds(202),
+        post("products", "/imports/{id}/start", staff(CatalogueWrite)).at("/imports/$previewed/start").responds(202),
         post("products", "/imports/{id}/cancel", staff(CatalogueWrite)).at("/imports/$import/cancel"),
         get("products", "/imports/{id}/lines", staff(CatalogueRead))
             .at("/imports/$previewed/lines?kind=refused&limit=5"),
@@ -324,19 +326,19 @@ fn carts() -> Vec<Rule> {
     let checkout = json!({"payment_method": "pm_card_visa", "shipping_address": address()});
     let free = json!({"shipping": {"amount": "0.00", "currency": "EUR"}, "tax_percent": "0", "tax_included": true});
     vec![
-        post("cart", "/cart", PUBLIC).answers(201),
+        post("cart", "/cart", PUBLIC).responds(201),
         // An admin is told that there is no cart, an other user about the own one; both see nothing of the owner's.
         get("cart", "/cart", own_or(OrdersRead)).at("/cart?user_id=$user&$cart"),
         get("cart", "/carts", held_listed(OrdersRead)).at("/carts?ids=$cart"),
         get("cart", "/carts/active", listed(OrdersRead)).at("/carts/active?user_ids=$user"),
         post("cart", "/cart/items", CART_CHANGED)
             .body(json!({"cart_id": "$cart", "product_id": "$product", "quantity": 1}))
-            .answers(201),
+            .responds(201),
         patch("cart", "/cart/items/{id}", CART_CHANGED).at("/cart/items/$item").body(json!({"quantity": 3})),
-        delete("cart", "/cart/items/{id}", CART_CHANGED).at("/cart/items/$item").answers(200),
+        delete("cart", "/cart/items/{id}", CART_CHANGED).at("/cart/items/$item").responds(200),
         get("cart", "/cart/{id}", held_or(OrdersRead)).at("/cart/$cart"),
         delete("cart", "/cart/{id}", CART_CHANGED).at("/cart/$cart"),
-        delete("cart", "/cart/{id}/items", CART_CHANGED).at("/cart/$cart/items").answers(200),
+        delete("cart", "/cart/{id}/items", CART_CHANGED).at("/cart/$cart/items").responds(200),
         post("cart", "/cart/{id}/adopt", OWN).at("/cart/$cart/adopt"),
         post("cart", "/cart/{id}/checkout", OWN).at("/cart/$cart/checkout").body(checkout),
         get("cart", "/cart/{id}/charges", held_or(OrdersRead)).at("/cart/$cart/charges?country_code=GB"),
@@ -347,7 +349,7 @@ fn carts() -> Vec<Rule> {
         get("cart", "/shipping-methods", PUBLIC),
         post("cart", "/shipping-methods", staff(SettingsWrite))
             .body(json!({"country_code": "$zone", "name": "Express", "price": {"amount": "9.00", "currency": "CHF"}}))
-            .answers(201),
+            .responds(201),
         patch("cart", "/shipping-methods/{id}", staff(SettingsWrite))
             .at("/shipping-methods/$shipping_method")
             .body(json!({"name": "Courier"})),
@@ -382,7 +384,7 @@ fn discounts() -> Vec<Rule> {
     let discount = json!({"target": "order", "percent": "10", "code": "$unique", "name": "Sale", "usage_limit": 5});
     vec![
         get("cart", "/discounts", staff(DiscountsRead)).at("/discounts?limit=5&search=$discount_code"),
-        post("cart", "/discounts", staff(DiscountsWrite)).body(discount).answers(201),
+        post("cart", "/discounts", staff(DiscountsWrite)).body(discount).responds(201),
         get("cart", "/discounts/{id}", staff(DiscountsRead)).at("/discounts/$discount"),
         patch("cart", "/discounts/{id}", staff(DiscountsWrite))
             .at("/discounts/$discount")
@@ -391,20 +393,20 @@ fn discounts() -> Vec<Rule> {
         post("cart", "/discounts/{id}/codes", staff(DiscountsWrite))
             .at("/discounts/$discount/codes")
             .body(json!({"count": 2, "prefix": "VIP-"}))
-            .answers(201),
+            .responds(201),
         post("cart", "/cart/{id}/discount-codes", CART_CHANGED)
             .at("/cart/$cart/discount-codes")
             .body(json!({"code": "$discount_code"})),
         delete("cart", "/cart/{id}/discount-codes", CART_CHANGED)
             .at("/cart/$cart/discount-codes?code=$discount_code")
-            .answers(200),
+            .responds(200),
     ]
 }
 
 fn metadata() -> Vec<Rule> {
     let change = json!({"metadata": [{"key": "note", "value": "Happy birthday"}]});
     vec![
-        post("cart", "/carts", PUBLIC).body(change.clone()).answers(201),
+        post("cart", "/carts", PUBLIC).body(change.clone()).responds(201),
         patch("cart", "/cart/{id}/metadata", held_or(OrdersWrite)).at("/cart/$cart/metadata").body(change.clone()),
         get("cart", "/carts/private-metadata", staff(OrdersRead)).at("/carts/private-metadata?ids=$cart"),
         patch("orders", "/orders/{id}/metadata", staff(OrdersWrite)).at("/orders/$order/metadata").body(change.clone()),
@@ -426,7 +428,7 @@ fn pages() -> Vec<Rule> {
         get("cart", "/terms/{version}", PUBLIC).at("/terms/$terms"),
         post("cart", "/page-previews", staff(SettingsRead)).body(json!({"markdown": "Tea."})),
         // This shop does not offer the form.
-        post("orders", "/withdrawals", PUBLIC).body(withdrawal).answers(409),
+        post("orders", "/withdrawals", PUBLIC).body(withdrawal).responds(409),
         get("orders", "/withdrawals", staff(OrdersRead)).at("/withdrawals?status=open&limit=5"),
         get("orders", "/withdrawals/open-count", staff(OrdersRead)),
         get("orders", "/sales-summary", staff(OrdersRead)).at("/sales-summary?from=2026-01-01&to=2026-12-31"),
@@ -438,11 +440,11 @@ fn pages() -> Vec<Rule> {
         get("orders", "/order-invoices", listed(OrdersRead)).at("/order-invoices?ids=$invoiced"),
         get("orders", "/invoices/{id}/pdf", held_or(OrdersRead)).at("/invoices/$invoice/pdf"),
         get("orders", "/invoices/{id}/xml", held_or(OrdersRead)).at("/invoices/$invoice/xml"),
-        post("orders", "/orders/{id}/invoice", staff(OrdersWrite)).at("/orders/$invoiced/invoice").answers(204),
+        post("orders", "/orders/{id}/invoice", staff(OrdersWrite)).at("/orders/$invoiced/invoice").responds(204),
         get("orders", "/withdrawals/own", SIGNED_IN),
         post("orders", "/withdrawals/{id}/complete", staff(OrdersWrite))
             .at("/withdrawals/$withdrawal/complete")
-            .answers(204),
+            .responds(204),
     ]
 }
 
@@ -454,7 +456,7 @@ fn parcels() -> Vec<Rule> {
         post("orders", "/orders/{id}/fulfillments", staff(OrdersWrite))
             .at("/orders/$order/fulfillments")
             .body(parcel.clone())
-            .answers(201),
+            .responds(201),
         patch("orders", "/fulfillments/{id}", staff(OrdersWrite)).at("/fulfillments/$fulfillment").body(parcel),
         post("orders", "/fulfillments/{id}/cancel", staff(OrdersWrite)).at("/fulfillments/$fulfillment/cancel"),
         post("orders", "/fulfillments/bulk", staff(OrdersWrite)).body(bulk),
@@ -464,8 +466,8 @@ fn parcels() -> Vec<Rule> {
         post("orders", "/orders/{id}/notes", staff(OrdersWrite))
             .at("/orders/$order/notes")
             .body(json!({"text": "Ring twice"}))
-            .answers(201),
-        delete("orders", "/order-notes/{id}", staff(OrdersWrite)).at("/order-notes/$order_note").answers(204),
+            .responds(201),
+        delete("orders", "/order-notes/{id}", staff(OrdersWrite)).at("/order-notes/$order_note").responds(204),
     ]
 }
 
@@ -474,7 +476,7 @@ fn orders() -> Vec<Rule> {
     let mut elsewhere = address();
     elsewhere["postal_code"] = json!("N1 9GW");
     vec![
-        post("orders", "/orders", OWN).body(place).answers(202),
+        post("orders", "/orders", OWN).body(place).responds(202),
         get("orders", "/orders/by-users", listed(OrdersRead)).at("/orders/by-users?user_ids=$user&limit=5"),
         get("orders", "/orders", listed(OrdersRead)).at("/orders?user_id=$user&limit=5&$order"),
         get("orders", "/orders/{id}", own_or(OrdersRead)).at("/orders/$order"),
@@ -499,7 +501,7 @@ fn orders() -> Vec<Rule> {
         post("orders", "/orders/{id}/refunds", staff(RefundsWrite))
             .at("/orders/$order/refunds")
             .body(json!({"items": [{"item_id": "$order_item", "quantity": 1}], "reason": "damaged"}))
-            .answers(201),
+            .responds(201),
         post("orders", "/orders/{id}/cancel-items", staff(RefundsWrite))
             .at("/orders/$order/cancel-items")
             .body(json!({"items": [{"item_id": "$order_item", "quantity": 1}], "reason": "sold out"})),
@@ -518,7 +520,7 @@ fn returns() -> Vec<Rule> {
         post("orders", "/orders/{id}/returns", held_or(OrdersWrite))
             .at("/orders/$returnable/returns")
             .body(request)
-            .answers(201),
+            .responds(201),
         get("orders", "/returns", staff(OrdersRead)).at("/returns?status=REQUESTED&limit=5"),
         get("orders", "/returns/open-count", staff(OrdersRead)),
         get("orders", "/returns/by-orders", listed(OrdersRead)).at("/returns/by-orders?ids=$order"),
@@ -547,7 +549,7 @@ fn payments() -> Vec<Rule> {
         post("payments", "/payments/{id}/refunds", staff(RefundsWrite))
             .at("/payments/$payment/refunds")
             .body(refund)
-            .answers(201),
+            .responds(201),
         post("payments", "/payments/{id}/refunds/{refund_id}/take-back", staff(RefundsWrite))
             .at("/payments/$payment/refunds/$booked/take-back")
             .body(json!({"reason": "the transfer was never made"})),
@@ -576,29 +578,29 @@ fn webhooks() -> Vec<Rule> {
     vec![
         get("analytics", "/webhook-event-types", staff(SystemRead)),
         get("analytics", "/webhooks", staff(SystemRead)),
-        post("analytics", "/webhooks", manager).body(new.clone()).answers(201),
+        post("analytics", "/webhooks", manager).body(new.clone()).responds(201),
         get("analytics", "/webhooks/{id}", staff(SystemRead)).at("/webhooks/$webhook"),
         patch("analytics", "/webhooks/{id}", manager).at("/webhooks/$webhook").body(new),
         delete("analytics", "/webhooks/{id}", manager).at("/webhooks/$webhook"),
         post("analytics", "/webhooks/{id}/rotate-secret", manager).at("/webhooks/$webhook/rotate-secret"),
-        post("analytics", "/webhooks/{id}/test", manager).at("/webhooks/$webhook/test").answers(202),
+        post("analytics", "/webhooks/{id}/test", manager).at("/webhooks/$webhook/test").responds(202),
         get("analytics", "/webhooks/{id}/deliveries", staff(SystemRead))
             .at("/webhooks/$webhook/deliveries?status=PENDING&limit=5"),
-        post("analytics", "/webhooks/{id}/replay-failed", manager).at("/webhooks/$webhook/replay-failed").answers(202),
+        post("analytics", "/webhooks/{id}/replay-failed", manager).at("/webhooks/$webhook/replay-failed").responds(202),
         get("analytics", "/webhook-deliveries/{id}", staff(SystemRead)).at("/webhook-deliveries/$webhook_delivery"),
         post("analytics", "/webhook-deliveries/{id}/replay", manager)
             .at("/webhook-deliveries/$webhook_delivery/replay")
-            .answers(202),
+            .responds(202),
     ]
 }
 
 fn analytics() -> Vec<Rule> {
     vec![
         get("analytics", "/reports", staff(OrdersRead)),
-        post("analytics", "/admin/reports/rebuild", staff(SystemWrite)).answers(202),
+        post("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(202),
         get("analytics", "/admin/reports/rebuild", staff(SystemRead)),
         // There is none to be stopped.
-        delete("analytics", "/admin/reports/rebuild", staff(SystemWrite)).answers(409),
+        delete("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(409),
         get("analytics", "/reports/{name}", staff(OrdersRead))
             .at("/reports/sales_per_day?from=2026-01-01&to=2026-01-31&limit=5"),
     ]
@@ -606,12 +608,12 @@ fn analytics() -> Vec<Rule> {
 
 /// Under `/admin` of every service.
 fn operators() -> Vec<Rule> {
-    let letters = json!({"ids": ["$letter"], "queue": "$queue"});
-    let discard = json!({"ids": ["$letter"], "queue": "$queue", "reason": "made by a test"});
+    let replay = json!({"ids": ["$dead_letter"], "queue": "$queue"});
+    let discard = json!({"ids": ["$dead_letter"], "queue": "$queue", "reason": "made by a test"});
     let everything = json!({"all": true, "reason": "there is none"});
     vec![
         // Nobody sends anything to users, so it has no letters.
-        get("users", "/admin/dlq/{queue}/{id}", staff(SystemRead)).at("/admin/dlq/none/$uuid").answers(404),
+        get("users", "/admin/dlq/{queue}/{id}", staff(SystemRead)).at("/admin/dlq/none/$uuid").responds(404),
         get("users", "/admin/dlq", staff(SystemRead)),
         post("users", "/admin/dlq/replay", staff(SystemWrite)).body(json!({"all": true})),
         post("users", "/admin/dlq/discard", staff(SystemWrite)).body(everything),
@@ -622,8 +624,8 @@ fn operators() -> Vec<Rule> {
             .at("/admin/outbox/$event/discard")
             .body(json!({"reason": "made by a test"})),
         get("*", "/admin/dlq", staff(SystemRead)).at("/admin/dlq?queue=$queue&about=x&limit=5"),
-        get("*", "/admin/dlq/{queue}/{id}", staff(SystemRead)).at("/admin/dlq/$queue/$letter"),
-        post("*", "/admin/dlq/replay", staff(SystemWrite)).body(letters),
+        get("*", "/admin/dlq/{queue}/{id}", staff(SystemRead)).at("/admin/dlq/$queue/$dead_letter"),
+        post("*", "/admin/dlq/replay", staff(SystemWrite)).body(replay),
         post("*", "/admin/dlq/discard", staff(SystemWrite)).body(discard),
         get("*", "/admin/events", staff(SystemRead)).at("/admin/events?event_id=$uuid&limit=5"),
         get("*", "/admin/deliveries", staff(SystemRead)).at("/admin/deliveries?event_ids=$uuid"),

@@ -9,11 +9,11 @@ use tokio_postgres::Client;
 use super::World;
 use crate::support::oracle;
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Counts unfinished work: unsent or unhandled messages, open provider calls, invoices to issue,
 /// and refund checks, except those that keep waiting for a stalled refund.
-const UNDER_WAY: &str = "SELECT
+const UNFINISHED: &str = "SELECT
     (SELECT count(*) FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
   + (SELECT count(*) FROM messaging.delayed_messages)
   + (SELECT count(*) FROM catalog.imports WHERE status IN ('previewing', 'importing'))
@@ -28,7 +28,7 @@ const UNDER_WAY: &str = "SELECT
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// discount codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
-const RESTLESS: [&str; 10] = [
+const VOLATILE: [&str; 10] = [
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",
@@ -47,9 +47,9 @@ pub struct State(BTreeMap<String, String>);
 
 impl State {
     /// Reads the state of all databases once all work in progress has finished.
-    pub async fn at_rest(world: &World) -> State {
-        eventually(PATIENCE, || async {
-            match oracle::count(&world.database, UNDER_WAY).await {
+    pub async fn when_idle(world: &World) -> State {
+        eventually(TIMEOUT, || async {
+            match oracle::count(&world.database, UNFINISHED).await {
                 0 => Ok(()),
                 messages => Err(format!("{messages} messages, charges and refunds are under way")),
             }
@@ -93,7 +93,7 @@ pub async fn fingerprint(database: &Client) -> String {
                WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition
                  AND n.nspname NOT LIKE 'pg\\_%' AND n.nspname <> 'information_schema' ORDER BY 1";
     let rows = database.query(sql, &[]).await.expect("list the tables");
-    let tables = rows.iter().map(|row| row.get::<_, String>(0)).filter(|table| !RESTLESS.contains(&table.as_str()));
+    let tables = rows.iter().map(|row| row.get::<_, String>(0)).filter(|table| !VOLATILE.contains(&table.as_str()));
     let print = |table: String| {
         format!(
             "SELECT '{table}', count(*) || ' ' || coalesce(sum(hashtextextended(t::text, 0)::numeric), 0) FROM {table} t"

@@ -11,7 +11,7 @@ use testkit::connect;
 use tokio_postgres::Client;
 
 use super::state;
-use super::{Answer, things::PASSWORD};
+use super::{Response, fixtures::PASSWORD};
 use crate::support::Shop;
 use crate::support::client::http;
 use crate::support::shop::JWT_SECRET;
@@ -64,15 +64,16 @@ impl World {
         ]);
         let keys = TokenKeys::new(JWT_SECRET, None).expect("a valid secret");
         let world = World { shop, database, analytics, fingerprints, keys, http: http() };
-        world.register_the_first().await;
+        world.register_first_user().await;
         world
     }
 
     /// Whose hash of [`PASSWORD`] the others copy: hashing is slow on purpose.
-    async fn register_the_first(&self) {
+    async fn register_first_user(&self) {
         let first = json!({"email": "first@example.com", "username": "first", "password": PASSWORD});
-        let answer = self.send(self.ask("users", Method::POST, "/register").json(&first)).await.expect("register");
-        assert_eq!(answer.status, 201, "{}", answer.text);
+        let response =
+            self.send(self.request("users", Method::POST, "/register").json(&first)).await.expect("register");
+        assert_eq!(response.status, 201, "{}", response.text);
     }
 
     /// A new account with [`PASSWORD`].
@@ -90,19 +91,19 @@ impl World {
     }
 
     /// A request to a service, not sent yet.
-    pub fn ask(&self, service: &str, method: Method, uri: &str) -> RequestBuilder {
+    pub fn request(&self, service: &str, method: Method, uri: &str) -> RequestBuilder {
         self.http.request(method, format!("{}{uri}", self.shop.url(service)))
     }
 
     /// Sends a request and reads the response.
-    pub async fn send(&self, request: RequestBuilder) -> Result<Answer, String> {
-        Answer::of(request.send().await.map_err(|error| format!("no answer: {error:?}"))?).await
+    pub async fn send(&self, request: RequestBuilder) -> Result<Response, String> {
+        Response::of(request.send().await.map_err(|error| format!("no answer: {error:?}"))?).await
     }
 
     /// Sends a request that must succeed.
-    pub async fn succeed(&self, request: RequestBuilder) -> Answer {
-        let answer = self.send(request).await.expect("an answer");
-        assert!(answer.status < 300, "{} {}", answer.status, answer.text);
-        answer
+    pub async fn succeed(&self, request: RequestBuilder) -> Response {
+        let response = self.send(request).await.expect("an answer");
+        assert!(response.status < 300, "{} {}", response.status, response.text);
+        response
     }
 }

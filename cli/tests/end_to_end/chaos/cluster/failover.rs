@@ -34,6 +34,6 @@ pub async fn run() {
     load.note("promoted the standby");
     load.confirms(60).await;
     shop.ready().await;
-    let failures = load.judge(&shop, "Failover to a synchronous PostgreSQL standby").await;
+    let failures = load.finish(&shop, "Failover to a synchronous PostgreSQL standby").await;
     assert!(!failures.is_empty(), "no request failed, so the shop did not depend on the killed server");
 }

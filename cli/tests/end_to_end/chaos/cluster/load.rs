@@ -16,7 +16,7 @@ use uuid::Uuid;
 
 use super::OUTAGE_LIMIT;
 use super::deployment::Deployment;
-use crate::support::promises::{self, Promise, Told};
+use crate::support::promises::{self, Promise, Reported};
 use crate::support::{Client, oracle};
 
 const SHOPPERS: usize = 6;
@@ -29,7 +29,7 @@ const OUTCOME_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long the shop may make no progress before the test gives up.
 const STALL_LIMIT: Duration = Duration::from_secs(120);
 
-/// Shoppers who order until [`Load::judge`] is called.
+/// Shoppers who order until [`Load::finish`] is called.
 pub struct Load {
     shoppers: JoinSet<()>,
     record: Arc<watch::Sender<Record>>,
@@ -92,7 +92,7 @@ impl Load {
     /// Stops the shoppers and prints the result. Asserts that the oracle holds, that no order is lost or doubled, and
     /// that confirmations never paused for more than 30 seconds. Returns the failures: requests that had to be repeated,
     /// and orders that were not confirmed although their product was in stock.
-    pub async fn judge(self, shop: &Deployment, title: &str) -> Vec<String> {
+    pub async fn finish(self, shop: &Deployment, title: &str) -> Vec<String> {
         let stopped = Instant::now();
         self.stop.cancel();
         self.shoppers.join_all().await;
@@ -141,11 +141,11 @@ async fn buy(shopper: &Client, product: &str, in_stock: bool, record: &watch::Se
         sleep(PAUSE).await;
         status = retry(record, "/order/status", || shopper.try_graphql(query, json!({"id": id}))).await;
     }
-    let told = if status == "CONFIRMED" { Told::Confirmed } else { Told::Placed };
+    let reported = if status == "CONFIRMED" { Reported::Confirmed } else { Reported::Placed };
     record.send_modify(|record| {
-        record.acknowledged.push(Promise { order, told, hung_up: false });
+        record.acknowledged.push(Promise { order, reported, disconnected: false });
         record.in_stock.extend(in_stock.then_some(order));
-        record.confirmations.extend((told == Told::Confirmed).then(Instant::now));
+        record.confirmations.extend((reported == Reported::Confirmed).then(Instant::now));
     });
 }
 

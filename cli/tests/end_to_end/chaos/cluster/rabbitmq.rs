@@ -46,7 +46,8 @@ pub async fn run() {
     load.confirms(ORDERS).await;
 
     // The node stays down, so the queues must empty without it.
-    let failures = load.judge(&shop, "Three RabbitMQ nodes, with a leader and the connected node killed in turn").await;
+    let failures =
+        load.finish(&shop, "Three RabbitMQ nodes, with a leader and the connected node killed in turn").await;
     assert!(failures.is_empty(), "{failures:#?}");
 }
 

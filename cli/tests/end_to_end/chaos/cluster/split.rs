@@ -16,7 +16,7 @@ pub async fn run() {
     load.confirms(40).await;
     load.note("importing the tables of orders for the oracle");
     import_orders(&main.url(MAIN), &orders_url).await;
-    let failures = load.judge(&shop, "Orders on a PostgreSQL cluster of its own").await;
+    let failures = load.finish(&shop, "Orders on a PostgreSQL cluster of its own").await;
     assert!(failures.is_empty(), "{failures:#?}");
 }
 

@@ -68,7 +68,7 @@ pub async fn run() {
             load.confirms(10).await;
         }
     }
-    let failures = load.judge(&shop, "Rolling upgrade of two replicas of every service").await;
+    let failures = load.finish(&shop, "Rolling upgrade of two replicas of every service").await;
     assert!(failures.is_empty(), "{failures:#?}");
 }
 

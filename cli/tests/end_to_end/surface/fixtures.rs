@@ -18,7 +18,7 @@ pub const PASSWORD: &str = "correct horse battery";
 /// A webhook URL that is never requested: the shop refuses loopback addresses before it connects.
 pub const WEBHOOK_URL: &str = "http://127.0.0.1:0/hooks";
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Returns an address whose every line is private data that must not leak.
 pub fn address() -> Value {
@@ -27,16 +27,16 @@ pub fn address() -> Value {
 }
 
 /// The resources of one owner, each created on first use.
-pub struct Things<'a> {
+pub struct Fixtures<'a> {
     world: &'a World,
     service: &'a str,
     owner: &'a Person,
     made: BTreeMap<String, String>,
 }
 
-impl<'a> Things<'a> {
-    pub fn of(world: &'a World, service: &'a str, owner: &'a Person) -> Things<'a> {
-        Things { world, service, owner, made: BTreeMap::new() }
+impl<'a> Fixtures<'a> {
+    pub fn of(world: &'a World, service: &'a str, owner: &'a Person) -> Fixtures<'a> {
+        Fixtures { world, service, owner, made: BTreeMap::new() }
     }
 
     /// Returns strings that only the owner and admins may see.
@@ -54,7 +54,7 @@ impl<'a> Things<'a> {
             "upload",
             "queue",
             "event",
-            "letter",
+            "dead_letter",
             "page",
             "page_version",
             "zone",
@@ -118,7 +118,7 @@ impl<'a> Things<'a> {
             "invitation" | "invitation_token" => return self.invitation().await,
             "refresh" => self.refresh_token().await,
             "event" => self.failed_event().await,
-            "letter" | "queue" => return self.letter().await,
+            "dead_letter" | "queue" => return self.dead_letter().await,
             "cart" | "item" => return self.cart().await,
             "order" | "payment" => return self.order().await,
             "order_item" => self.order_item().await,
@@ -153,20 +153,21 @@ impl<'a> Things<'a> {
         let admin = self.world.person(Role::Admin).await;
         let product = json!({"name": "Oolong", "sku": Uuid::now_v7().simple().to_string(), "stock_quantity": 50,
                              "price": {"amount": "4.20", "currency": "EUR"}});
-        let request = self.world.ask("products", Method::POST, "/products").bearer_auth(&admin.token).json(&product);
+        let request =
+            self.world.request("products", Method::POST, "/products").bearer_auth(&admin.token).json(&product);
         id_of(&self.world.succeed(request).await.json)
     }
 
     async fn product_sku(&self) -> String {
         let path = format!("/products/{}", self.product().await);
-        let product = self.world.succeed(self.world.ask("products", Method::GET, &path)).await.json;
+        let product = self.world.succeed(self.world.request("products", Method::GET, &path)).await.json;
         product["sku"].as_str().expect("a SKU").to_owned()
     }
 
     async fn group(&mut self) {
         // The group of a simple product has that product's id.
         let path = format!("/product-groups/{}", self.product().await);
-        let group = self.world.succeed(self.world.ask("products", Method::GET, &path)).await.json;
+        let group = self.world.succeed(self.world.request("products", Method::GET, &path)).await.json;
         self.made.insert("group".to_owned(), id_of(&group));
         self.made.insert("slug".to_owned(), group["slug"].as_str().expect("a slug").to_owned());
     }
@@ -174,7 +175,8 @@ impl<'a> Things<'a> {
     async fn category(&self) -> String {
         let admin = self.world.person(Role::Admin).await;
         let category = json!({"name": Uuid::now_v7().simple().to_string()});
-        let request = self.world.ask("products", Method::POST, "/categories").bearer_auth(&admin.token).json(&category);
+        let request =
+            self.world.request("products", Method::POST, "/categories").bearer_auth(&admin.token).json(&category);
         id_of(&self.world.succeed(request).await.json)
     }
 
@@ -188,33 +190,33 @@ impl<'a> Things<'a> {
     async fn tax_rate(&self) -> String {
         let admin = self.world.person(Role::Admin).await;
         let rate = json!({"country_code": "IS", "tax_class": Uuid::now_v7(), "percent": "11"});
-        let request = self.world.ask("cart", Method::POST, "/tax-rates").bearer_auth(&admin.token).json(&rate);
+        let request = self.world.request("cart", Method::POST, "/tax-rates").bearer_auth(&admin.token).json(&rate);
         id_of(&self.world.succeed(request).await.json["tax_rate"])
     }
 
     async fn upload(&self) -> String {
         let admin = self.world.person(Role::Admin).await;
-        let request = self.world.ask("products", Method::POST, "/pictures").bearer_auth(&admin.token);
-        let answer = self.world.succeed(request.header("content-type", "image/png").body(PNG)).await.json;
-        answer["url"].as_str().and_then(|url| url.rsplit('/').next()).expect("a file").to_owned()
+        let request = self.world.request("products", Method::POST, "/pictures").bearer_auth(&admin.token);
+        let response = self.world.succeed(request.header("content-type", "image/png").body(PNG)).await.json;
+        response["url"].as_str().and_then(|url| url.rsplit('/').next()).expect("a file").to_owned()
     }
 
     /// An import whose file is uploaded.
     async fn import(&self) -> String {
         let admin = self.world.person(Role::Admin).await;
-        let ask = |method, uri: &str| self.world.ask("products", method, uri).bearer_auth(&admin.token);
+        let as_admin = |method, uri: &str| self.world.request("products", method, uri).bearer_auth(&admin.token);
         let new = json!({"file_name": "products.csv", "size_bytes": PRODUCT_FILE.len()});
-        let id = id_of(&self.world.succeed(ask(Method::POST, "/imports").json(&new)).await.json);
-        self.world.succeed(ask(Method::PUT, &format!("/imports/{id}/chunks/0")).body(PRODUCT_FILE)).await;
+        let id = id_of(&self.world.succeed(as_admin(Method::POST, "/imports").json(&new)).await.json);
+        self.world.succeed(as_admin(Method::PUT, &format!("/imports/{id}/chunks/0")).body(PRODUCT_FILE)).await;
         id
     }
 
     async fn previewed_import(&self) -> String {
         let (id, admin) = (self.import().await, self.world.person(Role::Admin).await);
-        let ask = |method, uri: String| self.world.ask("products", method, &uri).bearer_auth(&admin.token);
-        self.world.succeed(ask(Method::POST, format!("/imports/{id}/preview")).json(&json!({}))).await;
-        eventually(PATIENCE, || async {
-            let status = self.world.send(ask(Method::GET, format!("/imports/{id}"))).await?.json["status"].clone();
+        let as_admin = |method, uri: String| self.world.request("products", method, &uri).bearer_auth(&admin.token);
+        self.world.succeed(as_admin(Method::POST, format!("/imports/{id}/preview")).json(&json!({}))).await;
+        eventually(TIMEOUT, || async {
+            let status = self.world.send(as_admin(Method::GET, format!("/imports/{id}"))).await?.json["status"].clone();
             if status == "ready" { Ok(()) } else { Err(format!("the import is {status}")) }
         })
         .await;
@@ -224,7 +226,7 @@ impl<'a> Things<'a> {
     async fn api_key(&mut self) {
         let admin = self.world.person(Role::Admin).await;
         let key = json!({"name": "Warehouse", "permissions": ["ORDERS_READ"]});
-        let request = self.world.ask("users", Method::POST, "/api-keys").bearer_auth(&admin.token).json(&key);
+        let request = self.world.request("users", Method::POST, "/api-keys").bearer_auth(&admin.token).json(&key);
         let created = self.world.succeed(request).await.json;
         self.made.insert("api_key".to_owned(), id_of(&created["api_key"]));
         self.made.insert("api_secret".to_owned(), created["secret"].as_str().expect("a secret").to_owned());
@@ -261,7 +263,7 @@ impl<'a> Things<'a> {
         let admin = self.world.person(Role::Admin).await;
         let email = format!("{}@example.com", Uuid::now_v7().simple());
         let invite = json!({"email": email, "role_id": self.shared_staff_role().await});
-        let request = self.world.ask("users", Method::POST, "/staff/invitations").bearer_auth(&admin.token);
+        let request = self.world.request("users", Method::POST, "/staff/invitations").bearer_auth(&admin.token);
         let invited = self.world.succeed(request.json(&invite)).await.json;
         let (_, token) = invited["url"].as_str().and_then(|url| url.split_once('#')).expect("a link");
         self.made.insert("invitation".to_owned(), id_of(&invited["invitation"]));
@@ -271,7 +273,7 @@ impl<'a> Things<'a> {
     /// A disabled webhook with a pending delivery.
     async fn webhook(&mut self) {
         let admin = self.world.person(Role::Admin).await;
-        let post = |uri: &str| self.world.ask("analytics", Method::POST, uri).bearer_auth(&admin.token);
+        let post = |uri: &str| self.world.request("analytics", Method::POST, uri).bearer_auth(&admin.token);
         let new = json!({"url": WEBHOOK_URL, "events": ["product.deleted"], "enabled": false});
         let id = id_of(&self.world.succeed(post("/webhooks").json(&new)).await.json["webhook"]);
         let delivery = id_of(&self.world.succeed(post(&format!("/webhooks/{id}/test"))).await.json);
@@ -281,14 +283,14 @@ impl<'a> Things<'a> {
 
     async fn refresh_token(&self) -> String {
         let login = json!({"email": self.owner.email, "password": PASSWORD});
-        let answer = self.world.succeed(self.world.ask("users", Method::POST, "/login").json(&login)).await;
-        answer.json["refresh_token"].as_str().expect("a refresh token").to_owned()
+        let response = self.world.succeed(self.world.request("users", Method::POST, "/login").json(&login)).await;
+        response.json["refresh_token"].as_str().expect("a refresh token").to_owned()
     }
 
     async fn cart(&mut self) {
         let product = self.product().await;
         let add = json!({"product_id": product, "quantity": 2});
-        let request = self.world.ask("cart", Method::POST, "/cart/items").bearer_auth(&self.owner.token).json(&add);
+        let request = self.world.request("cart", Method::POST, "/cart/items").bearer_auth(&self.owner.token).json(&add);
         let cart = self.world.succeed(request).await.json;
         self.made.insert("cart".to_owned(), id_of(&cart));
         self.made.insert("item".to_owned(), id_of(&cart["items"][0]));
@@ -297,8 +299,9 @@ impl<'a> Things<'a> {
     /// A discount with a shared code and one generated code.
     async fn discount(&mut self) {
         let (admin, code) = (self.world.person(Role::Admin).await, Uuid::now_v7().simple().to_string());
-        let post =
-            |uri: &str, body: Value| self.world.ask("cart", Method::POST, uri).bearer_auth(&admin.token).json(&body);
+        let post = |uri: &str, body: Value| {
+            self.world.request("cart", Method::POST, uri).bearer_auth(&admin.token).json(&body)
+        };
         let terms = json!({"target": "order", "percent": "10", "code": code});
         let id = id_of(&self.world.succeed(post("/discounts", terms)).await.json);
         self.world.succeed(post(&format!("/discounts/{id}/codes"), json!({"count": 1}))).await;
@@ -311,17 +314,17 @@ impl<'a> Things<'a> {
         self.cart().await;
         let place =
             json!({"cart_id": self.made["cart"], "payment_method": "pm_card_visa", "shipping_address": address()});
-        let request = self.world.ask("orders", Method::POST, "/orders").bearer_auth(&self.owner.token).json(&place);
+        let request = self.world.request("orders", Method::POST, "/orders").bearer_auth(&self.owner.token).json(&place);
         let order = id_of(&self.world.succeed(request).await.json);
         let uri = format!("/orders/{order}");
-        eventually(PATIENCE, || async {
-            let request = self.world.ask("orders", Method::GET, &uri).bearer_auth(&self.owner.token);
+        eventually(TIMEOUT, || async {
+            let request = self.world.request("orders", Method::GET, &uri).bearer_auth(&self.owner.token);
             let status = self.world.send(request).await?.json["status"].clone();
             if status == "CONFIRMED" { Ok(()) } else { Err(format!("the order is {status}")) }
         })
         .await;
         let uri = format!("/payments?order_id={order}");
-        let request = self.world.ask("payments", Method::GET, &uri).bearer_auth(&self.owner.token);
+        let request = self.world.request("payments", Method::GET, &uri).bearer_auth(&self.owner.token);
         let payment = id_of(&self.world.succeed(request).await.json["items"][0]);
         self.made.insert("order".to_owned(), order);
         self.made.insert("payment".to_owned(), payment);
@@ -333,7 +336,7 @@ impl<'a> Things<'a> {
             self.order().await;
         }
         let uri = format!("/orders/{}", self.made["order"]);
-        let request = self.world.ask("orders", Method::GET, &uri).bearer_auth(&self.owner.token);
+        let request = self.world.request("orders", Method::GET, &uri).bearer_auth(&self.owner.token);
         id_of(&self.world.succeed(request).await.json["items"][0])
     }
 
@@ -341,7 +344,7 @@ impl<'a> Things<'a> {
     async fn refunded(&mut self) -> String {
         let refund = json!({"items": [{"item_id": self.order_item().await, "quantity": 1}]});
         let (admin, order) = (self.world.person(Role::Admin).await, self.made["order"].clone());
-        let request = self.world.ask("orders", Method::POST, &format!("/orders/{order}/refunds"));
+        let request = self.world.request("orders", Method::POST, &format!("/orders/{order}/refunds"));
         self.world.succeed(request.bearer_auth(&admin.token).json(&refund)).await;
         order
     }
@@ -355,7 +358,7 @@ impl<'a> Things<'a> {
         let uri = format!("/payments/{}/refunds", self.made["payment"]);
         let refund = json!({"amount": {"amount": "1.00", "currency": "EUR"}, "reason": "by bank transfer",
                             "returned_elsewhere": true});
-        let request = self.world.ask("payments", Method::POST, &uri).bearer_auth(&admin.token).json(&refund);
+        let request = self.world.request("payments", Method::POST, &uri).bearer_auth(&admin.token).json(&refund);
         id_of(&self.world.succeed(request).await.json)
     }
 
@@ -400,7 +403,7 @@ impl<'a> Things<'a> {
         let admin = self.world.person(Role::Admin).await;
         let uri = format!("/orders/{}/{resource}", self.made["order"]);
         self.world
-            .succeed(self.world.ask("orders", Method::POST, &uri).bearer_auth(&admin.token).json(&body))
+            .succeed(self.world.request("orders", Method::POST, &uri).bearer_auth(&admin.token).json(&body))
             .await
             .json
     }
@@ -409,7 +412,7 @@ impl<'a> Things<'a> {
         self.order().await;
         let admin = self.world.person(Role::Admin).await;
         let uri = format!("/orders/{}/ship", self.made["order"]);
-        self.world.succeed(self.world.ask("orders", Method::POST, &uri).bearer_auth(&admin.token)).await;
+        self.world.succeed(self.world.request("orders", Method::POST, &uri).bearer_auth(&admin.token)).await;
         self.made.insert("shipped".to_owned(), self.made["order"].clone());
     }
 
@@ -417,7 +420,8 @@ impl<'a> Things<'a> {
     async fn returnable(&mut self) {
         self.shipped().await;
         let order = self.made["shipped"].clone();
-        let request = self.world.ask("orders", Method::GET, &format!("/orders/{order}")).bearer_auth(&self.owner.token);
+        let request =
+            self.world.request("orders", Method::GET, &format!("/orders/{order}")).bearer_auth(&self.owner.token);
         let item = id_of(&self.world.succeed(request).await.json["items"][0]);
         self.made.extend([("returnable".to_owned(), order), ("returnable_item".to_owned(), item)]);
     }
@@ -427,7 +431,7 @@ impl<'a> Things<'a> {
         self.returnable().await;
         let admin = self.world.person(Role::Admin).await;
         let post = |uri: String, body: Value| {
-            self.world.ask("orders", Method::POST, &uri).bearer_auth(&admin.token).json(&body)
+            self.world.request("orders", Method::POST, &uri).bearer_auth(&admin.token).json(&body)
         };
         let request = json!({"items": [{"item_id": self.made["returnable_item"], "quantity": 1}], "reason": "OTHER"});
         let uri = format!("/orders/{}/returns", self.made["returnable"]);
@@ -541,14 +545,14 @@ impl<'a> Things<'a> {
     }
 
     /// A dead letter in some queue of the service.
-    async fn letter(&mut self) {
+    async fn dead_letter(&mut self) {
         let sql = "WITH queue AS (SELECT id, name FROM messaging.queues WHERE service = $1 AND NOT transient ORDER BY name LIMIT 1),
                    letter AS (INSERT INTO messaging.dead_letters (queue_id, event_id, exchange, routing_key, body, attempts, reason)
                               SELECT id, gen_random_uuid(), 'products.events', 'product.updated', '{', 5, 'made by a test' FROM queue
                               RETURNING letter_id)
                    SELECT letter_id::text, name FROM letter, queue";
         let row = self.world.database.query_one(sql, &[&self.service]).await.expect("park a letter");
-        self.made.insert("letter".to_owned(), row.get(0));
+        self.made.insert("dead_letter".to_owned(), row.get(0));
         self.made.insert("queue".to_owned(), row.get(1));
     }
 

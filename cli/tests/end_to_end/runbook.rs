@@ -64,7 +64,7 @@ async fn buy(shopper: &Client, product: &str, method: &str, end: &str) -> String
 }
 
 #[tokio::test]
-async fn every_command_of_the_handbook_works() {
+async fn every_prost_command_in_the_runbook_works() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Ceylon", "3.90", 9).await;
     let order = buy(&shop.client().signed_in(Role::User), &product, "pm_card_chargeDeclined", "COMPENSATED").await;
@@ -96,7 +96,7 @@ async fn every_command_of_the_handbook_works() {
 /// The last two messages of a sale are lost with the broker: the stock stays held, the cart stays checking out, until
 /// everything is sent again as the handbook says.
 #[tokio::test]
-async fn what_a_broker_lost_is_sent_again() {
+async fn messages_that_the_broker_lost_can_be_republished() {
     let mut shop = Shop::in_processes(Transport::Rabbit).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Assam", "4.50", 9).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -136,7 +136,7 @@ async fn what_a_broker_lost_is_sent_again() {
 }
 
 #[test]
-fn the_handbook_names_containers_that_there_are() {
+fn the_runbook_names_only_existing_containers() {
     let file = include_str!("../../../deploy/compose.yaml");
     let lines: Vec<&str> = commands().into_iter().filter(|line| line.starts_with("docker compose")).collect();
     assert!(lines.len() > 5, "{lines:?}");
@@ -182,7 +182,7 @@ fn archives(folder: &Path, script: &str) -> bool {
 }
 
 #[test]
-fn what_a_full_disk_cut_off_is_archived_again_and_nothing_is_overwritten() {
+fn wal_archiving_retries_a_truncated_segment_and_overwrites_nothing() {
     let folder = folder();
     std::fs::create_dir(folder.join("wal")).expect("make the archive");
     let line = commands().into_iter().find(|line| line.contains("archive_command = ")).expect("how to archive");
@@ -201,7 +201,7 @@ fn what_a_full_disk_cut_off_is_archived_again_and_nothing_is_overwritten() {
 }
 
 #[test]
-fn old_backups_go_with_the_log_that_only_they_needed() {
+fn old_backups_are_deleted_with_their_wal_segments() {
     let folder = folder();
     std::fs::create_dir(folder.join("wal")).expect("make the archive");
     for number in 1..=4 {
@@ -225,19 +225,19 @@ fn old_backups_go_with_the_log_that_only_they_needed() {
 }
 
 #[test]
-fn every_alert_has_its_entry() {
-    let handbook = include_str!("../../../docs/operations.md");
+fn every_alert_has_a_runbook_entry() {
+    let runbook = include_str!("../../../docs/operations.md");
     let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
     let names: Vec<&str> = alerts.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")).collect();
     assert!(names.len() > 9, "{names:?}");
     for name in names {
-        assert!(handbook.contains(&format!("`{name}`")), "docs/operations.md does not say what to do about {name}");
+        assert!(runbook.contains(&format!("`{name}`")), "docs/operations.md does not say what to do about {name}");
     }
 }
 
 /// So that a line that is not copied whole is noticed.
 #[test]
-fn every_block_of_the_handbook_is_commands() {
+fn shell_blocks_contain_only_known_commands() {
     let mut kinds: BTreeMap<&str, usize> = BTreeMap::new();
     for line in commands() {
         let program = line.split_whitespace().next().expect("no empty lines");

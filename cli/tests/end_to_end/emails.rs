@@ -11,7 +11,7 @@ use crate::support::{Client, Shop, Transport};
 const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
-async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
+async fn order_emails_are_sent_in_the_shoppers_language() {
     let mut mail = MailServer::start().await;
     let settings =
         [("SMTP_URL", mail.url()), ("MAIL_FROM", "Teahouse <orders@shop.test>"), ("SHOP_URL", "https://shop.test")];
@@ -30,9 +30,9 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
                          "countryCode": "AT"});
     let input =
         json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": address, "language": "de-AT"});
-    let answer = shopper.graphql(checkout, json!({ "input": input })).await;
-    let order = answer["checkout"]["order"]["id"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned();
-    let number = answer["checkout"]["order"]["number"].as_str().expect("a number");
+    let response = shopper.graphql(checkout, json!({ "input": input })).await;
+    let order = response["checkout"]["order"]["id"].as_str().unwrap_or_else(|| panic!("{response}")).to_owned();
+    let number = response["checkout"]["order"]["number"].as_str().expect("a number");
     let link = format!("https://shop.test/orders/{order}/view#token=");
 
     let confirmed = mail.next_email().await;
@@ -40,8 +40,9 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
         (confirmed.subject, &*confirmed.to),
         (format!("Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
     );
-    for told in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "Hauptstraße 1\n1010 Wien", &link] {
-        assert!(confirmed.text.contains(told), "{told} is missing in {}", confirmed.text);
+    for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "Hauptstraße 1\n1010 Wien", &link]
+    {
+        assert!(confirmed.text.contains(expected), "{expected} is missing in {}", confirmed.text);
     }
     assert!(confirmed.html.contains(&format!(r#"<a href="{link}"#)), "{}", confirmed.html);
     assert_metadata_reached_the_order(&admin, &shopper, &order, &confirmed.text).await;
@@ -67,9 +68,9 @@ async fn a_shopper_reads_in_their_language_what_becomes_of_an_order() {
     assert_pickup_emails(&admin, &shopper, &mut mail, &cart, address).await;
 
     let listed: Value = serde_json::from_str(&shop.run(&["mail", "list", "--json", "--about", &order])).expect("JSON");
-    let texts: Vec<&Value> =
-        listed["items"].as_array().expect("a list").iter().map(|letter| &letter["template"]).collect();
-    assert_eq!(texts, ["order_shipped", "order_confirmed"]);
+    let templates: Vec<&Value> =
+        listed["items"].as_array().expect("a list").iter().map(|email| &email["template"]).collect();
+    assert_eq!(templates, ["order_shipped", "order_confirmed"]);
     let findings: Value = serde_json::from_str(&shop.run(&["doctor", "--json"])).expect("JSON");
     let server = findings.as_array().expect("a list").iter().find(|finding| finding["what"] == "mail");
     assert!(server.is_some_and(|finding| finding["verdict"] == "good"), "{findings}");

@@ -13,7 +13,7 @@ use super::{SERVICES, Shop, Transport};
 const RECOVERY: Duration = Duration::from_secs(180);
 
 /// TCP proxies between the shop's processes and its servers.
-pub struct Wires {
+pub struct Proxies {
     pub postgres: FaultProxy,
     pub rabbit: Option<FaultProxy>,
 }
@@ -21,7 +21,11 @@ pub struct Wires {
 impl Shop {
     /// Starts one process per service with extra settings, on dedicated servers behind fault-injecting proxies. The
     /// test's own connections bypass the proxies. PostgreSQL stores its data on `disk`, if given.
-    pub async fn behind_wires(transport: Transport, settings: &[(&str, String)], disk: Option<&Path>) -> (Shop, Wires) {
+    pub async fn behind_proxies(
+        transport: Transport,
+        settings: &[(&str, String)],
+        disk: Option<&Path>,
+    ) -> (Shop, Proxies) {
         let postgres = match disk {
             Some(disk) => PrivatePostgres::start_on(disk).await,
             None => PrivatePostgres::start().await,
@@ -31,7 +35,7 @@ impl Shop {
             Transport::Postgres => None,
         };
         let mut shop = Shop::prepare(transport, Some(postgres), rabbit).await;
-        let wires = Wires {
+        let proxies = Proxies {
             postgres: FaultProxy::of_url(shop.setting("DATABASE_URL")).await,
             rabbit: match shop.environment.get("AMQP_URL") {
                 Some(url) => Some(FaultProxy::of_url(url).await),
@@ -43,15 +47,15 @@ impl Shop {
         shop.environment.insert("RUST_LOG".to_owned(), log);
         shop.environment.extend(settings.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
         for variable in ["DATABASE_URL", "ANALYTICS_DATABASE_URL"] {
-            let url = wires.postgres.rewrite(shop.setting(variable));
+            let url = proxies.postgres.rewrite(shop.setting(variable));
             shop.environment.insert(variable.to_owned(), url);
         }
-        if let Some(wire) = &wires.rabbit {
-            let url = wire.rewrite(shop.setting("AMQP_URL"));
+        if let Some(proxy) = &proxies.rabbit {
+            let url = proxy.rewrite(shop.setting("AMQP_URL"));
             shop.environment.insert("AMQP_URL".to_owned(), url);
         }
         shop.recover().await;
-        (shop, wires)
+        (shop, proxies)
     }
 
     /// Sends a signal to the service's process without waiting.
@@ -61,20 +65,20 @@ impl Shop {
     }
 
     /// Starts a second instance of a service on another port, with its own relay, consumers and workers.
-    pub fn start_twin(&mut self, service: &str) {
-        self.start_twin_on(service, &reserve_ports().start.to_string());
+    pub fn start_replica(&mut self, service: &str) {
+        self.start_replica_on(service, &reserve_ports().start.to_string());
     }
 
-    /// Like `start_twin`, on the given port.
-    pub fn start_twin_on(&mut self, service: &str, port: &str) {
+    /// Like `start_replica`, on the given port.
+    pub fn start_replica_on(&mut self, service: &str, port: &str) {
         let mut command = self.command(&["serve", service]);
         let child = command.env(format!("{}_PORT", service.to_uppercase()), port).spawn().expect("start prost");
-        self.processes.insert(twin(service), child);
+        self.processes.insert(replica_name(service), child);
     }
 
     /// Kills the second instance with SIGKILL.
-    pub fn crash_twin(&mut self, service: &str) {
-        self.crash(&twin(service));
+    pub fn crash_replica(&mut self, service: &str) {
+        self.crash(&replica_name(service));
     }
 
     /// Waits until every service is ready. Restarts any that exits meanwhile, as a container runtime would.
@@ -84,8 +88,9 @@ impl Shop {
         let mut waiting = SERVICES.to_vec();
         while let Some(service) = waiting.last() {
             self.start_missing();
-            let answer = http.get(format!("{}/health", self.url(service))).timeout(Duration::from_secs(5)).send().await;
-            if answer.is_ok_and(|answer| answer.status().is_success()) {
+            let response =
+                http.get(format!("{}/health", self.url(service))).timeout(Duration::from_secs(5)).send().await;
+            if response.is_ok_and(|response| response.status().is_success()) {
                 waiting.pop();
             } else {
                 assert!(Instant::now() < end, "after {RECOVERY:?} {service} is not ready");
@@ -108,6 +113,6 @@ impl Shop {
     }
 }
 
-fn twin(service: &str) -> String {
+fn replica_name(service: &str) -> String {
     format!("{service} twin")
 }

@@ -23,7 +23,7 @@ pub async fn checkout_in_a_trace(shop: &Shop, token: &str, cart: &str, tracepare
     let document = "mutation($input: CheckoutInput!) { checkout(input: $input) { order { id } userErrors { code } } }";
     let input = json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": {
         "fullName": "Ada Lovelace", "line1": "1 Analytical Way", "city": "London", "postalCode": "N1 9GU", "countryCode": "GB"}});
-    let answer = client::http()
+    let response = client::http()
         .post(format!("{}/graphql", shop.url("gateway")))
         .bearer_auth(token)
         .header("traceparent", traceparent)
@@ -31,7 +31,7 @@ pub async fn checkout_in_a_trace(shop: &Shop, token: &str, cart: &str, tracepare
         .send()
         .await
         .expect("an answer");
-    let body: Value = answer.json().await.expect("JSON");
+    let body: Value = response.json().await.expect("JSON");
     body["data"]["checkout"]["order"]["id"].as_str().unwrap_or_else(|| panic!("{body}")).to_owned()
 }
 
@@ -57,7 +57,7 @@ async fn settled(admin: &Client, order: &str) -> Value {
 }
 
 #[tokio::test]
-async fn an_order_is_followed_through_all_services() {
+async fn a_saga_shows_its_events_in_all_services() {
     let shop = Shop::in_processes(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Sencha", "7.00", 5).await;
@@ -69,7 +69,7 @@ async fn an_order_is_followed_through_all_services() {
     let saga = settled(&admin, &order).await;
     assert_eq!(saga["customerEmail"], "Ada@example.com");
     let events = saga["events"].as_array().expect("events");
-    let told: Vec<(&str, &str)> = events
+    let seen: Vec<(&str, &str)> = events
         .iter()
         .map(|event| (event["service"].as_str().expect("a service"), event["eventType"].as_str().expect("a name")))
         .collect();
@@ -81,7 +81,7 @@ async fn an_order_is_followed_through_all_services() {
         ("payments", "PaymentProcessed"),
         ("orders", "OrderConfirmed"),
     ];
-    assert_eq!(told, expected);
+    assert_eq!(seen, expected);
     for (event, before) in events.iter().zip([None].into_iter().chain(events.iter().map(Some))) {
         assert_eq!(event["causationId"], before.map_or(Value::Null, |before| before["eventId"].clone()), "{event}");
         assert_eq!((&event["traceId"], &event["published"]), (&json!(TRACE), &json!(true)), "{event}");
@@ -102,7 +102,7 @@ async fn an_order_is_followed_through_all_services() {
         assert!(text.contains(line), "{line}:\n{text}");
     }
     assert_eq!(shop.run(&["saga", "show", &number_of(&order)]), text);
-    whatever_is_in_hand_finds_it(&shop, &admin, &order, &saga).await;
+    search_finds_it_by_any_id(&shop, &admin, &order, &saga).await;
 }
 
 /// Returns the short number, which earlier releases showed.
@@ -110,7 +110,7 @@ fn number_of(order: &str) -> String {
     order[28..].to_uppercase()
 }
 
-async fn whatever_is_in_hand_finds_it(shop: &Shop, admin: &Client, order: &str, saga: &Value) {
+async fn search_finds_it_by_any_id(shop: &Shop, admin: &Client, order: &str, saga: &Value) {
     let search = "query($text: String!) { search(text: $text) { saga { orderId } sagas { orderId } orders { id }
         users { email } } }";
     let event = saga["events"][2]["eventId"].as_str().expect("an id");
@@ -138,7 +138,7 @@ async fn whatever_is_in_hand_finds_it(shop: &Shop, admin: &Client, order: &str, 
 
 /// A delivery that failed, then succeeded, tells how often and why, afterwards, too.
 #[tokio::test]
-async fn what_took_several_attempts_says_why() {
+async fn a_retried_delivery_shows_its_attempts_and_last_error() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Gyokuro", "30.00", 5).await;
@@ -171,7 +171,7 @@ async fn what_took_several_attempts_says_why() {
 
 /// Each gateway has the news in a queue of its own: nobody takes it from somebody who watches at another.
 #[tokio::test]
-async fn whichever_gateway_one_watches_at_tells_everything() {
+async fn subscribers_at_every_gateway_get_the_order_status() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
     let other = shop.another_gateway().await;
     let product = shop.client().signed_in(Role::Admin).create_product("Darjeeling", "11.00", 5).await;
@@ -181,17 +181,17 @@ async fn whichever_gateway_one_watches_at_tells_everything() {
     let order = shopper.checkout(&shopper.cart_with(&product, 1).await, "pm_card_visa").await;
     shopper.order_in(&order, &["INVENTORY_RESERVED"], SOON).await;
 
-    let (told, mut heard) = tokio::sync::mpsc::unbounded_channel();
+    let (seen, mut received) = tokio::sync::mpsc::unbounded_channel();
     let watching = [shopper.clone(), shopper.at(other)].map(|shopper| {
-        let (order, told) = (order.clone(), told.clone());
+        let (order, seen) = (order.clone(), seen.clone());
         tokio::spawn(async move {
-            let tell = |status: &str| told.send(status.to_owned()).expect("the test listens");
-            shopper.watch(&order, tell).await
+            let forward = |status: &str| seen.send(status.to_owned()).expect("the test listens");
+            shopper.watch(&order, forward).await
         })
     });
-    drop(told);
+    drop(seen);
     for _ in &watching {
-        assert_eq!(heard.recv().await.as_deref(), Some("INVENTORY_RESERVED"), "as it is, at once");
+        assert_eq!(received.recv().await.as_deref(), Some("INVENTORY_RESERVED"), "as it is, at once");
     }
     owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("mend it");
     for watched in watching {
@@ -200,34 +200,34 @@ async fn whichever_gateway_one_watches_at_tells_everything() {
     }
 }
 
-async fn printed(shop: &Shop) -> String {
-    let answer = client::http().get(format!("{}/metrics", shop.url("gateway"))).send().await.expect("metrics");
-    answer.text().await.expect("text")
+async fn exported(shop: &Shop) -> String {
+    let response = client::http().get(format!("{}/metrics", shop.url("gateway"))).send().await.expect("metrics");
+    response.text().await.expect("text")
 }
 
-async fn until_printed(shop: &Shop, line: &str) {
+async fn until_exported(shop: &Shop, line: &str) {
     eventually(SOON, || async {
-        let text = printed(shop).await;
-        if text.lines().any(|printed| printed == line) { Ok(()) } else { Err(format!("{line} is not in\n{text}")) }
+        let text = exported(shop).await;
+        if text.lines().any(|exported| exported == line) { Ok(()) } else { Err(format!("{line} is not in\n{text}")) }
     })
     .await;
 }
 
 /// The alert about services that are gone asks for what each of them tells, in one process, too.
-fn every_service_would_be_missed(printed: &str) {
+fn every_service_has_an_absence_alert(exported: &str) {
     let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
-    let asked: Vec<&str> = alerts.split("absent(").skip(1).filter_map(|rest| rest.split('}').next()).collect();
+    let alerted: Vec<&str> = alerts.split("absent(").skip(1).filter_map(|rest| rest.split('}').next()).collect();
     for service in SERVICES {
         let label = format!("{{service=\"{service}\"");
-        let series = asked.iter().find(|series| series.ends_with(&label));
-        let series = series.unwrap_or_else(|| panic!("no alert misses {service}: {asked:?}"));
-        assert!(printed.lines().any(|line| line.starts_with(series)), "{series} is not printed");
+        let series = alerted.iter().find(|series| series.ends_with(&label));
+        let series = series.unwrap_or_else(|| panic!("no alert misses {service}: {alerted:?}"));
+        assert!(exported.lines().any(|line| line.starts_with(series)), "{series} is not printed");
     }
 }
 
 /// Somebody meddles with the payments: the comparison says so, and that it is over.
 #[tokio::test]
-async fn the_books_are_compared_and_everything_measured_is_documented() {
+async fn reconciliation_reports_differences_and_exported_metrics_are_documented() {
     let shop = Shop::with_settings(&[("ORDERS_RECONCILE_INTERVAL_S", "1")], None).await;
     let product = shop.client().signed_in(Role::Admin).create_product("Matcha", "18.00", 5).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -237,7 +237,7 @@ async fn the_books_are_compared_and_everything_measured_is_documented() {
     shopper.order_in(&declined, &["COMPENSATED"], SOON).await;
     oracle::holds(&shop, 0, SOON).await;
     let differences = |kind: &str, count: i32| format!("reconciliation_differences{{kind=\"{kind}\"}} {count}");
-    until_printed(&shop, &differences("confirmed_without_capture", 0)).await;
+    until_exported(&shop, &differences("confirmed_without_capture", 0)).await;
     let owner = shop.database.owner().await;
     let set = async |order: &str, status: &str, captured: &str| {
         let sql = format!(
@@ -247,16 +247,16 @@ async fn the_books_are_compared_and_everything_measured_is_documented() {
     };
     set(&paid, "declined", "0").await;
     set(&declined, "captured", "amount").await;
-    until_printed(&shop, &differences("confirmed_without_capture", 1)).await;
-    until_printed(&shop, &differences("captured_though_undone", 1)).await;
+    until_exported(&shop, &differences("confirmed_without_capture", 1)).await;
+    until_exported(&shop, &differences("captured_though_undone", 1)).await;
     set(&paid, "captured", "amount").await;
     set(&declined, "declined", "0").await;
-    until_printed(&shop, &differences("confirmed_without_capture", 0)).await;
-    until_printed(&shop, &differences("captured_though_undone", 0)).await;
+    until_exported(&shop, &differences("confirmed_without_capture", 0)).await;
+    until_exported(&shop, &differences("captured_though_undone", 0)).await;
 
     let table = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/metrics.md")).expect("the table");
-    let text = printed(&shop).await;
-    every_service_would_be_missed(&text);
+    let text = exported(&shop).await;
+    every_service_has_an_absence_alert(&text);
     let names: BTreeSet<&str> =
         text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()).collect();
     for name in &names {

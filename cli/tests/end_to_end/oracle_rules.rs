@@ -6,14 +6,14 @@ use std::time::Duration;
 use testkit::connect;
 use tokio_postgres::Client;
 
-use crate::messages::trade;
-use crate::support::promises::{self, Promise, Told};
+use crate::messages::place_sample_orders;
+use crate::support::promises::{self, Promise, Reported};
 use crate::support::{Shop, Transport, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// A rule, and what breaks it after [`trade`]. `session_replication_role` turns off the trigger that protects invoices.
-const BREAKS: &[(&str, &str)] = &[
+/// A rule, and what breaks it after [`place_sample_orders`]. `session_replication_role` turns off the trigger that protects invoices.
+const CORRUPTIONS: &[(&str, &str)] = &[
     (
         "available + held + sold = received, per product",
         "UPDATE catalog.products SET stock_quantity = stock_quantity + 1",
@@ -255,11 +255,17 @@ const BREAKS: &[(&str, &str)] = &[
     ),
 ];
 /// What shoppers were told, and what breaks it in the same shop.
-const BREAKS_OF_PROMISES: &[(&str, &str)] = &[
-    ("told Placed, and is gone", "DELETE FROM orders.orders WHERE status = 'COMPENSATED'"),
-    ("told Confirmed, and is gone", "DELETE FROM orders.orders WHERE status = 'CONFIRMED'"),
-    ("told Confirmed, and is CANCELLED", "UPDATE orders.orders SET status = 'CANCELLED' WHERE status = 'CONFIRMED'"),
-    ("told CalledOff, and is CONFIRMED", "UPDATE orders.orders SET status = 'CONFIRMED' WHERE status = 'CANCELLED'"),
+const BROKEN_PROMISES: &[(&str, &str)] = &[
+    ("reported as Placed, and is gone", "DELETE FROM orders.orders WHERE status = 'COMPENSATED'"),
+    ("reported as Confirmed, and is gone", "DELETE FROM orders.orders WHERE status = 'CONFIRMED'"),
+    (
+        "reported as Confirmed, and is CANCELLED",
+        "UPDATE orders.orders SET status = 'CANCELLED' WHERE status = 'CONFIRMED'",
+    ),
+    (
+        "reported as Cancelled, and is CONFIRMED",
+        "UPDATE orders.orders SET status = 'CONFIRMED' WHERE status = 'CANCELLED'",
+    ),
     (
         "was bought twice",
         "UPDATE orders.orders SET cart_id = (SELECT cart_id FROM orders.orders WHERE status = 'CONFIRMED' LIMIT 1)
@@ -270,57 +276,63 @@ const ARCHIVED: &str = "the archive of analytics holds every event";
 const NOT_ARCHIVED: &str = "DELETE FROM events_archive WHERE event_type = 'OrderRolledBack'";
 
 #[tokio::test]
-async fn what_breaks_one_rule_of_the_oracle_is_noticed_by_that_rule_alone() {
+async fn each_corruption_violates_exactly_its_own_rule() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
-    trade(&shop).await;
+    place_sample_orders(&shop).await;
     oracle::holds(&shop, 0, SOON).await;
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     let mut noticed = BTreeSet::new();
-    for (rule, sql) in BREAKS.iter().chain([&(ARCHIVED, NOT_ARCHIVED)]) {
+    for (rule, sql) in CORRUPTIONS.iter().chain([&(ARCHIVED, NOT_ARCHIVED)]) {
         let broken = if *rule == ARCHIVED { &analytics } else { &owner };
         broken.batch_execute(&format!("BEGIN; {sql}")).await.unwrap_or_else(|error| panic!("{sql}: {error:?}"));
-        let said = oracle::broken(&owner, &analytics).await.expect("asked");
+        let violations = oracle::broken(&owner, &analytics).await.expect("asked");
         broken.batch_execute("ROLLBACK").await.expect("roll back");
-        assert_eq!(said.iter().map(|(rule, _)| *rule).collect::<Vec<_>>(), [*rule], "{sql}: {said:?}");
+        assert_eq!(violations.iter().map(|(rule, _)| *rule).collect::<Vec<_>>(), [*rule], "{sql}: {violations:?}");
         noticed.insert(*rule);
     }
     assert_eq!(noticed, oracle::rules().into_iter().collect(), "a rule that nothing breaks");
 
-    let promises = as_they_are(&owner).await;
+    let promises = current_promises(&owner).await;
     assert_eq!(promises::broken(&owner, &promises).await, [""; 0]);
-    for (wrong, sql) in BREAKS_OF_PROMISES {
+    for (wrong, sql) in BROKEN_PROMISES {
         owner.batch_execute(&format!("BEGIN; {sql}")).await.unwrap_or_else(|error| panic!("{sql}: {error:?}"));
-        let said = promises::broken(&owner, &promises).await;
+        let violations = promises::broken(&owner, &promises).await;
         owner.batch_execute("ROLLBACK").await.expect("roll back");
-        assert!(!said.is_empty() && said.iter().all(|said| said.ends_with(wrong)), "{sql}: {said:?}");
+        assert!(
+            !violations.is_empty() && violations.iter().all(|violations| violations.ends_with(wrong)),
+            "{sql}: {violations:?}"
+        );
     }
 
-    let letter = "INSERT INTO messaging.dead_letters (queue_id, exchange, routing_key, body, attempts, reason)
+    let dead_letter = "INSERT INTO messaging.dead_letters (queue_id, exchange, routing_key, body, attempts, reason)
                   SELECT id, 'cart.events', 'cart.cleared', 'a letter', 1, 'a test'
                   FROM messaging.queues WHERE name = 'analytics.cart.events.queue'";
-    owner.batch_execute(letter).await.expect("park one");
-    let said = oracle::holds_now(&shop, &owner, &analytics, 0).await.expect_err("a dead letter");
-    assert!(said.starts_with("dead letters: {\"analytics.cart.events.queue\": 1}"), "{said}");
-    assert_eq!(oracle::letters(&shop).await, [oracle::letter("analytics.cart.events.queue", "a letter")]);
+    owner.batch_execute(dead_letter).await.expect("park one");
+    let violations = oracle::holds_now(&shop, &owner, &analytics, 0).await.expect_err("a dead letter");
+    assert!(violations.starts_with("dead letters: {\"analytics.cart.events.queue\": 1}"), "{violations}");
+    assert_eq!(oracle::all_dead_letters(&shop).await, [oracle::dead_letter("analytics.cart.events.queue", "a letter")]);
     owner.batch_execute("DELETE FROM messaging.dead_letters").await.expect("take it away");
 
     let waits = "INSERT INTO messaging.delayed_messages (queue_id, exchange, routing_key, body, attempts, due_at)
                  SELECT id, 'cart.events', 'cart.cleared', 'waits', 1, now() + interval '1 hour'
                  FROM messaging.queues WHERE name = 'analytics.cart.events.queue'";
     owner.batch_execute(waits).await.expect("delay one");
-    let said = oracle::holds_now(&shop, &owner, &analytics, 0).await.expect_err("a message that waits");
-    assert!(said.starts_with("analytics.cart.events.queue holds 0 ready, 1 delayed"), "{said}");
+    let violations = oracle::holds_now(&shop, &owner, &analytics, 0).await.expect_err("a message that waits");
+    assert!(violations.starts_with("analytics.cart.events.queue holds 0 ready, 1 delayed"), "{violations}");
     owner.batch_execute("DELETE FROM messaging.delayed_messages").await.expect("take it away");
     oracle::holds(&shop, 0, SOON).await;
 }
 
 /// All orders, as if each shopper had heard the last of it.
-async fn as_they_are(owner: &Client) -> Vec<Promise> {
+async fn current_promises(owner: &Client) -> Vec<Promise> {
     let orders = owner.query("SELECT id, status FROM orders.orders", &[]).await.expect("read orders");
-    let told = |status| match status {
-        "CONFIRMED" => Told::Confirmed,
-        "CANCELLED" => Told::CalledOff,
-        _ => Told::Placed,
+    let reported = |status| match status {
+        "CONFIRMED" => Reported::Confirmed,
+        "CANCELLED" => Reported::Cancelled,
+        _ => Reported::Placed,
     };
-    orders.iter().map(|row| Promise { order: row.get("id"), told: told(row.get("status")), hung_up: false }).collect()
+    orders
+        .iter()
+        .map(|row| Promise { order: row.get("id"), reported: reported(row.get("status")), disconnected: false })
+        .collect()
 }

@@ -16,7 +16,7 @@ const FAKETIME: [&str; 2] =
     ["/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1", "/usr/lib/aarch64-linux-gnu/faketime/libfaketimeMT.so.1"];
 
 /// Redis, clocks and disk of a long storm. Cleaned up on drop.
-pub struct Surroundings {
+pub struct Infrastructure {
     folder: PathBuf,
     redis: RedisServer,
     faketime: Option<&'static str>,
@@ -33,17 +33,17 @@ impl Drop for Filler {
     }
 }
 
-impl Surroundings {
-    pub async fn start() -> Surroundings {
+impl Infrastructure {
+    pub async fn start() -> Infrastructure {
         let folder = std::env::temp_dir().join(format!("storm-{}", Uuid::new_v4().simple()));
         fs::create_dir_all(&folder).expect("make a folder");
         let redis = RedisServer::new(folder.join("redis"));
         redis.start(&progress()).await.expect("start Redis");
         let faketime = FAKETIME.into_iter().find(|library| fs::exists(library).is_ok_and(|exists| exists));
         let disk = std::env::var_os("CHAOS_DISK").map(PathBuf::from);
-        let surroundings = Surroundings { folder, redis, faketime, disk };
-        surroundings.set_clocks(0);
-        surroundings
+        let infrastructure = Infrastructure { folder, redis, faketime, disk };
+        infrastructure.set_clocks(0);
+        infrastructure
     }
 
     /// Returns the environment variables for the shop's processes.
@@ -109,7 +109,7 @@ impl Surroundings {
     }
 }
 
-impl Drop for Surroundings {
+impl Drop for Infrastructure {
     fn drop(&mut self) {
         let killed = self.redis.kill().map_err(|error| error.to_string());
         let gone = fs::remove_dir_all(&self.folder).map_err(|error| error.to_string());

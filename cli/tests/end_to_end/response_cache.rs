@@ -14,26 +14,26 @@ const LIST: &str = "query($f: ProductFilter) { products(first: 100, filter: $f) 
     id name stockQuantity price { amount currencyCode } } } totalCount } }";
 
 /// What a metric of the gateway with these labels says.
-async fn counted(shop: &Shop, metric: &str, labels: [&str; 2]) -> u64 {
+async fn metric_value(shop: &Shop, metric: &str, labels: [&str; 2]) -> u64 {
     let url = format!("{}/metrics", shop.url("gateway"));
     let text = client::http().get(url).send().await.expect("metrics").text().await.expect("a text");
-    let is_it = |line: &&str| line.starts_with(metric) && labels.iter().all(|label| line.contains(label));
-    let line = text.lines().find(is_it);
+    let matches = |line: &&str| line.starts_with(metric) && labels.iter().all(|label| line.contains(label));
+    let line = text.lines().find(matches);
     line.and_then(|line| line.rsplit(' ').next()?.parse().ok()).unwrap_or(0)
 }
 
 /// Whole answers that were at hand so far.
 async fn hits(shop: &Shop) -> u64 {
-    counted(shop, "cache_reads_total", ["cache=\"answer\"", "outcome=\"hit\""]).await
+    metric_value(shop, "cache_reads_total", ["cache=\"answer\"", "outcome=\"hit\""]).await
 }
 
 /// Questions that were answered so far.
-async fn answered(shop: &Shop) -> u64 {
-    counted(shop, "graphql_operation_duration_seconds_count", ["kind=\"query\"", "outcome=\"ok\""]).await
+async fn query_count(shop: &Shop) -> u64 {
+    metric_value(shop, "graphql_operation_duration_seconds_count", ["kind=\"query\"", "outcome=\"ok\""]).await
 }
 
 /// What everybody sees, once it is kept: whatever is seen next is either a change or comes from there.
-async fn kept(shop: &Shop, guest: &Client) -> Value {
+async fn cached_list(shop: &Shop, guest: &Client) -> Value {
     let before = hits(shop).await;
     eventually(SOON, || async {
         guest.graphql(LIST, json!({})).await;
@@ -51,12 +51,12 @@ fn node<'a>(list: &'a Value, id: &str) -> Option<&'a Value> {
 async fn change(admin: &Client, field: &str, input: Value) {
     let capital = field[..1].to_uppercase() + &field[1..];
     let query = format!("mutation($i: {capital}Input!) {{ {field}(input: $i) {{ userErrors {{ code }} }} }}");
-    let told = admin.graphql(&query, json!({"i": input})).await;
-    assert_eq!(told[field]["userErrors"], json!([]), "{told}");
+    let data = admin.graphql(&query, json!({"i": input})).await;
+    assert_eq!(data[field]["userErrors"], json!([]), "{data}");
 }
 
 #[tokio::test]
-async fn every_change_shows_at_once_in_a_list_that_is_kept() {
+async fn a_cached_list_shows_every_change_immediately() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let (guest, shopper) = (shop.client(), shop.client().signed_in(Role::User));
@@ -64,11 +64,11 @@ async fn every_change_shows_at_once_in_a_list_that_is_kept() {
     let seen = async || guest.graphql(LIST, json!({})).await;
 
     for units in 40..45 {
-        kept(&shop, &guest).await;
+        cached_list(&shop, &guest).await;
         change(&admin, "adjustStock", json!({"productId": tea, "setTo": units, "reason": "count"})).await;
         assert_eq!(node(&seen().await, &tea).expect("listed")["stockQuantity"], units);
     }
-    kept(&shop, &guest).await;
+    cached_list(&shop, &guest).await;
     let price = json!({"amount": "8.80", "currencyCode": "EUR"});
     change(&admin, "updateProduct", json!({"id": tea, "price": price})).await;
     assert_eq!(node(&seen().await, &tea).expect("listed")["price"], price);
@@ -76,43 +76,43 @@ async fn every_change_shows_at_once_in_a_list_that_is_kept() {
     // A sale: from the moment that the buyer can know of it.
     for sold in 1..4 {
         let cart = shopper.cart_with(&tea, 1).await;
-        kept(&shop, &guest).await;
+        cached_list(&shop, &guest).await;
         let order = shopper.checkout(&cart, "pm_card_visa").await;
         shopper.order_in(&order, &["INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED"], SOON).await;
         assert_eq!(node(&seen().await, &tea).expect("listed")["stockQuantity"], 44 - sold);
         shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     }
 
-    kept(&shop, &guest).await;
+    cached_list(&shop, &guest).await;
     let coffee = admin.create_product("Guji", "12.50", 1).await;
     assert!(node(&seen().await, &coffee).is_some());
-    kept(&shop, &guest).await;
+    cached_list(&shop, &guest).await;
     change(&admin, "deleteProduct", json!({"id": tea})).await;
     assert_eq!(node(&seen().await, &tea), None);
 
-    let before = kept(&shop, &guest).await["products"]["totalCount"].as_i64().expect("a count");
+    let before = cached_list(&shop, &guest).await["products"]["totalCount"].as_i64().expect("a count");
     shop.run(&["seed"]); // another process
     assert!(seen().await["products"]["totalCount"].as_i64().expect("a count") > before);
     // And when it is gone, answers are kept again.
-    kept(&shop, &guest).await;
+    cached_list(&shop, &guest).await;
 }
 
 #[tokio::test]
-async fn what_one_is_told_another_is_not() {
+async fn cached_responses_are_not_shared_across_roles_or_variables() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     let tea = admin.create_product("Sencha", "9.90", 5).await;
-    kept(&shop, &shop.client()).await;
+    cached_list(&shop, &shop.client()).await;
     let before = hits(&shop).await;
-    let questions = answered(&shop).await;
+    let queries = query_count(&shop).await;
     for _ in 0..3 {
         shop.client().graphql(LIST, json!({})).await;
     }
-    assert_eq!(answered(&shop).await, questions + 3, "an answer counts, wherever it comes from");
+    assert_eq!(query_count(&shop).await, queries + 3, "an answer counts, wherever it comes from");
     let history = "query($id: ID!) { product(id: $id) { name stockHistory { edges { node { reason } } } } }";
     for _ in 0..2 {
-        let told = admin.graphql(history, json!({"id": tea})).await;
-        assert!(told["product"]["stockHistory"]["edges"][0]["node"]["reason"].is_string(), "{told}");
+        let data = admin.graphql(history, json!({"id": tea})).await;
+        assert!(data["product"]["stockHistory"]["edges"][0]["node"]["reason"].is_string(), "{data}");
         let refused = shop.client().try_graphql(history, json!({"id": tea})).await.expect_err("for admins");
         assert!(refused.contains("UNAUTHENTICATED"), "{refused}");
     }

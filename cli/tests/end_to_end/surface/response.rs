@@ -5,7 +5,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 /// What would tell a stranger how the shop is made inside.
-const INSIDES: [&str; 14] = [
+const INTERNALS: [&str; 14] = [
     "panicked",
     ".rs:",
     "stack backtrace",
@@ -28,7 +28,7 @@ const SECURITY_HEADERS: [(&str, &str); 3] =
 
 /// An HTTP response from the shop.
 #[derive(Debug, Clone)]
-pub struct Answer {
+pub struct Response {
     pub status: u16,
     pub headers: HeaderMap,
     pub text: String,
@@ -36,13 +36,13 @@ pub struct Answer {
     pub json: Value,
 }
 
-impl Answer {
-    pub async fn of(answer: reqwest::Response) -> Result<Answer, String> {
-        let (status, headers) = (answer.status().as_u16(), answer.headers().clone());
-        let bytes = answer.bytes().await.map_err(|error| format!("the answer broke off: {error}"))?;
+impl Response {
+    pub async fn of(response: reqwest::Response) -> Result<Response, String> {
+        let (status, headers) = (response.status().as_u16(), response.headers().clone());
+        let bytes = response.bytes().await.map_err(|error| format!("the answer broke off: {error}"))?;
         let text = String::from_utf8_lossy(&bytes).into_owned();
         let json = serde_json::from_str(&text).unwrap_or_default();
-        Ok(Answer { status, headers, text, json })
+        Ok(Response { status, headers, text, json })
     }
 
     pub fn header(&self, name: &str) -> &str {
@@ -50,12 +50,12 @@ impl Answer {
     }
 
     /// Returns the response's violation of the REST conventions, if any.
-    pub fn complaint(&self) -> Option<String> {
-        self.common_complaint().or_else(|| if self.status < 400 { None } else { self.error_complaint() })
+    pub fn violation(&self) -> Option<String> {
+        self.common_violation().or_else(|| if self.status < 400 { None } else { self.error_violation() })
     }
 
     /// Returns a violation of the rules that REST and GraphQL responses share, if any.
-    pub fn common_complaint(&self) -> Option<String> {
+    pub fn common_violation(&self) -> Option<String> {
         if self.status >= 500 {
             return Some(format!("a fault: {} {}", self.status, self.start()));
         }
@@ -70,12 +70,12 @@ impl Answer {
         }
         // API keys start like the names of database roles.
         let text = self.text.replace("prost_sk_", "");
-        let shown = INSIDES.iter().find(|word| text.contains(**word));
+        let shown = INTERNALS.iter().find(|word| text.contains(**word));
         shown.map(|word| format!("it tells about the inside ({word}): {}", self.start()))
     }
 
     /// Every error has the uniform shape.
-    fn error_complaint(&self) -> Option<String> {
+    fn error_violation(&self) -> Option<String> {
         let text = |name: &str| self.json[name].as_str().unwrap_or_default();
         let code = text("error");
         let is_code = !code.is_empty() && code.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');

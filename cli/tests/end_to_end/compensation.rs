@@ -7,26 +7,26 @@ use service::Role;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::messages::{state_but_for_events, trade};
+use crate::messages::{place_sample_orders, state_without_events};
 use crate::support::{Client, Shop, Transport, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
 /// What undoes a step, and what answers that: each in the table that tells of it.
-const UNDOS: [(&str, &str); 3] = [
+const COMPENSATIONS: [(&str, &str); 3] = [
     ("RefundRequested", "payments.events WHERE event_type = 'PaymentRefunded'"),
     ("ReleaseRequested", "catalog.events WHERE event_type = 'StockReleased'"),
     ("ReopenRequested", "cart.events WHERE event_type = 'CartReopened'"),
 ];
 
 /// Charges cannot be written down, so nobody learns what became of them.
-const SILENCE: &str = "CREATE FUNCTION public.silence() RETURNS trigger LANGUAGE plpgsql AS
+const BREAK_PROVIDER: &str = "CREATE FUNCTION public.silence() RETURNS trigger LANGUAGE plpgsql AS
         'BEGIN RAISE ''the provider is away''; END';
     CREATE TRIGGER silence BEFORE INSERT ON payments.test_provider_charges FOR EACH ROW
         EXECUTE FUNCTION public.silence()";
 
 /// Repeats each compensation of this type under a new event id, as orders does after a timeout. Returns their number.
-pub async fn ask_again(shop: &Shop, event_type: &str) -> i64 {
+pub async fn repeat_compensation(shop: &Shop, event_type: &str) -> i64 {
     let sql = "SELECT DISTINCT ON (aggregate_id) exchange, routing_key, envelope::text
                FROM orders.events WHERE event_type = $1";
     let rows = shop.database.owner().await.query(sql, &[&event_type]).await.expect("read what was asked for");
@@ -39,7 +39,7 @@ pub async fn ask_again(shop: &Shop, event_type: &str) -> i64 {
 }
 
 /// Buys that, and waits until it is given up, for this reason.
-async fn is_given_up(shopper: &Client, order: &str, code: &str) {
+async fn is_compensated(shopper: &Client, order: &str, code: &str) {
     let order = shopper.order_in(order, &["COMPENSATED"], SOON).await;
     assert_eq!(order["failureCode"], code, "{order}");
 }
@@ -51,11 +51,11 @@ async fn each_step_fails(shop: &Shop) {
     let shopper = shop.client().signed_in(Role::User);
     let cart = shopper.cart_with(&last, 2).await;
     let refused = shopper.checkout(&cart, "pm_card_visa").await;
-    is_given_up(&shopper, &refused, "OUT_OF_STOCK").await;
-    trade(shop).await;
+    is_compensated(&shopper, &refused, "OUT_OF_STOCK").await;
+    place_sample_orders(shop).await;
 
     let owner = shop.database.owner().await;
-    owner.batch_execute(SILENCE).await.expect("silence the provider");
+    owner.batch_execute(BREAK_PROVIDER).await.expect("silence the provider");
     let cart = shopper.cart_with(&last, 1).await;
     let late = shopper.checkout(&cart, "pm_card_visa").await;
     shopper.order_in(&late, &["INVENTORY_RESERVED"], SOON).await;
@@ -63,32 +63,32 @@ async fn each_step_fails(shop: &Shop) {
     let id: Uuid = late.parse().expect("an id");
     owner.execute(expire, &[&id]).await.expect("let its time be up");
     shopper.order_in(&late, &["FAILED"], SOON).await;
-    let speak = "DROP TRIGGER silence ON payments.test_provider_charges";
-    owner.batch_execute(speak).await.expect("let the provider speak");
-    is_given_up(&shopper, &late, "EXPIRED").await;
+    let repair = "DROP TRIGGER silence ON payments.test_provider_charges";
+    owner.batch_execute(repair).await.expect("let the provider speak");
+    is_compensated(&shopper, &late, "EXPIRED").await;
 }
 
 #[tokio::test]
-async fn each_step_fails_and_each_undo_is_asked_for_again() {
+async fn every_failed_step_is_compensated_and_repeats_change_nothing() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     each_step_fails(&shop).await;
     oracle::holds(&shop, 0, SOON).await;
-    let before = state_but_for_events(&shop).await;
+    let before = state_without_events(&shop).await;
 
     let owner = shop.database.owner().await;
-    for (undo, answers) in UNDOS {
-        let count = format!("SELECT count(*) FROM {answers}");
-        let answered = oracle::count(&owner, &count).await;
-        let asked = ask_again(&shop, undo).await;
-        assert!(asked > 0, "nobody asked for {undo}");
+    for (compensation, replies) in COMPENSATIONS {
+        let count = format!("SELECT count(*) FROM {replies}");
+        let before_repeat = oracle::count(&owner, &count).await;
+        let repeated = repeat_compensation(&shop, compensation).await;
+        assert!(repeated > 0, "nobody asked for {compensation}");
         eventually(SOON, || async {
-            match oracle::count(&owner, &count).await - answered {
-                again if again == asked => Ok(()),
-                again => Err(format!("{undo}: {asked} were asked for again, {again} answered")),
+            match oracle::count(&owner, &count).await - before_repeat {
+                again if again == repeated => Ok(()),
+                again => Err(format!("{compensation}: {repeated} were asked for again, {again} answered")),
             }
         })
         .await;
     }
     oracle::holds(&shop, 0, SOON).await;
-    assert_eq!(state_but_for_events(&shop).await, before, "what is asked for again is answered and changes nothing");
+    assert_eq!(state_without_events(&shop).await, before, "what is asked for again is answered and changes nothing");
 }
