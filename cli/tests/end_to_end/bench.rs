@@ -9,7 +9,7 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use serde_json::Value;
 
-/// The folder beside which bench makes its own; deleted at the end, also of a failed test.
+/// A data folder, beside which bench creates its own. Dropping it deletes that one.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -78,7 +78,7 @@ fn every_scenario_runs_without_errors() {
     assert_eq!(reported, scenarios);
     for run in runs {
         assert_eq!(run["errors"], 0, "{run}\n{errors}");
-        // How many of them ended in the measured second is a matter of speed.
+        // The exact number depends on the machine's speed.
         assert!(run["turns"].as_u64().is_some_and(|turns| turns > 0), "{run}\n{errors}");
     }
 }

@@ -112,7 +112,7 @@ async fn a_declined_payment_releases_the_stock_and_reopens_the_cart() {
     assert_eq!(order["failureCode"], "PAYMENT_DECLINED");
     assert!(order["failureReason"].as_str().is_some_and(|reason| reason.contains(' ')), "{order}");
 
-    // COMPENSATED is only said once a read shows it.
+    // An order is COMPENSATED only once reads show the released stock and the reopened cart.
     let data = shopper
         .graphql(
             "query($cart: ID!, $product: ID!) { cart(id: $cart) { status itemCount } product(id: $product) { stockQuantity } }",
@@ -156,7 +156,7 @@ async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price() 
     let owner = shop.database.owner().await;
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM payments.payments").await, 0, "nobody was charged");
 
-    // The news of the price may come after the cart.
+    // The price event may reach the cart service after the cart has reopened.
     let shown = json!({"cart": {"status": "ACTIVE", "items": [{"quantity": 2, "unitPrice": {"amount": "12.00"}}],
         "total": {"amount": "24.00"}}, "product": {"stockQuantity": 5}});
     let read = "query($cart: ID!, $product: ID!) {
@@ -210,7 +210,7 @@ async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders() {
     oracle::holds(&shop, 0, SOON).await;
 }
 
-/// Each wants both products, one half of them in the opposite order: whoever gets one gets the other, too.
+/// Every buyer wants both products, half of them in the opposite order. Each gets both or neither.
 #[tokio::test]
 async fn carts_with_two_products_in_opposite_order_sell_exactly_the_stock() {
     let shop = Shop::in_one_process(Transport::Postgres).await;

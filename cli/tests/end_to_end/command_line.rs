@@ -11,7 +11,7 @@ struct Prost {
 }
 
 impl Prost {
-    /// A binary with a data folder of its own that does not exist yet.
+    /// Uses a data folder that does not exist yet.
     fn new() -> Prost {
         let random = servers::new_secret();
         Prost { data_dir: std::env::temp_dir().join(format!("prost-cli-{}", &random[..12])) }
@@ -122,7 +122,7 @@ fn the_data_folder_can_be_set_in_the_environment() {
         status["data_dir"].clone()
     };
     assert_eq!(status(&[]), "/nowhere/shop");
-    assert_eq!(status(&["--data-dir", "/nowhere/else"]), "/nowhere/else", "what is asked for counts");
+    assert_eq!(status(&["--data-dir", "/nowhere/else"]), "/nowhere/else", "the flag overrides the variable");
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn an_invalid_id_or_port_gets_an_error_with_the_expected_format() {
 #[test]
 fn a_file_is_rejected_as_the_data_folder() {
     let prost = Prost::new();
-    std::fs::write(&prost.data_dir, "a letter").expect("write a file");
+    std::fs::write(&prost.data_dir, "some text").expect("write a file");
     let output = prost.run(&["up", "--detach"]);
     std::fs::remove_file(&prost.data_dir).expect("clean up");
     assert_eq!(code(&output), Some(1));
@@ -153,7 +153,7 @@ fn a_file_is_rejected_as_the_data_folder() {
 
 const BEGINS_COLOUR: &str = "\u{1b}[";
 
-/// A command as it looks on a terminal, which is told not to be colourful or is not told.
+/// Runs a command on a pseudo-terminal, with or without `NO_COLOR`, and returns its output.
 #[cfg(target_os = "linux")]
 fn on_a_terminal(prost: &Prost, arguments: &str, no_color: Option<&str>) -> String {
     let mut script = Command::new("script");
@@ -184,7 +184,7 @@ fn colours_appear_only_on_terminals_without_no_color() {
     }
 }
 
-/// `./prost test` with a cargo that only notes what it is asked, and ends like this; what it was asked.
+/// Runs `./prost test` with a fake cargo that exits with `ending`. Returns the output and the calls to cargo.
 fn run_with_fake_cargo(prost: &Prost, arguments: &[&str], ending: &str) -> (Output, String) {
     use std::os::unix::fs::PermissionsExt;
     let (cargo, calls) = (prost.data_dir.join("cargo"), prost.data_dir.join("asked"));
@@ -198,7 +198,7 @@ printf '%s\n' "$*" >>"$ASKED"
 exit "$ENDING""#;
     std::fs::write(&cargo, script).expect("write a cargo");
     std::fs::set_permissions(&cargo, std::fs::Permissions::from_mode(0o755)).expect("let it run");
-    std::fs::write(&calls, "").expect("begin the notes");
+    std::fs::write(&calls, "").expect("create the call log");
     let path = format!("{}:{}", prost.data_dir.display(), std::env::var("PATH").expect("a path"));
     let output = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../prost"))
         .arg("test")
@@ -210,7 +210,7 @@ exit "$ENDING""#;
         .env_remove("CI")
         .output()
         .expect("run the script");
-    (output, std::fs::read_to_string(&calls).expect("read the notes"))
+    (output, std::fs::read_to_string(&calls).expect("read the call log"))
 }
 
 #[test]

@@ -19,7 +19,7 @@ const UNITS: u32 = 150;
 /// CONTRACT: every interrupted order ends within 60 s of the services being ready again.
 const RECOVERY: Duration = Duration::from_secs(60);
 
-/// Checkouts that keep trying while the shop is hurt; each returns the order it was promised.
+/// Starts checkouts that retry through faults. Each returns its acknowledged order.
 async fn shoppers(shop: &Shop) -> JoinSet<String> {
     let product = shop.client().signed_in(Role::Admin).create_product("Crash test", "3.00", UNITS).await;
     let mut shoppers = JoinSet::new();
@@ -54,7 +54,7 @@ async fn retry<F: Future<Output = Result<String, String>>>(request: impl FnMut()
     testkit::eventually(Duration::from_secs(90), request).await
 }
 
-/// Every order that a client was told of exists, all are at rest, and the oracle holds.
+/// Asserts that every acknowledged order exists and has finished, and that the oracle holds.
 async fn settles(shop: &Shop, shoppers: JoinSet<String>) {
     let promised = shoppers.join_all().await;
     oracle::holds(shop, 0, RECOVERY).await;
@@ -68,12 +68,12 @@ async fn settles(shop: &Shop, shoppers: JoinSet<String>) {
         .await
         .expect("count orders");
     assert_eq!(row.get::<_, i64>("found"), ORDERS as i64, "an acknowledged order is missing");
-    // A unit that a declined buyer held for a moment may have cost somebody else the order; never the other way round.
+    // A declined buyer's brief reservation may fail another order, but stock is never oversold.
     let confirmed = row.get::<_, i64>("confirmed");
     assert!((i64::from(UNITS) - (ORDERS / 10) as i64..=i64::from(UNITS)).contains(&confirmed), "{confirmed} confirmed");
 }
 
-/// Waits until some, but not all, orders are confirmed: the middle.
+/// Waits until at least this many orders are stored.
 async fn wait_for_orders(shop: &Shop, orders: i64) {
     let owner = shop.database.owner().await;
     testkit::eventually(Duration::from_secs(60), || async {
@@ -110,7 +110,7 @@ async fn orders_survive_a_kill_of_postgresql() {
     let shop = Shop::on_own_servers(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;
     wait_for_orders(&shop, 60).await;
-    let postgres = shop.postgres.as_ref().expect("a server of its own");
+    let postgres = shop.postgres.as_ref().expect("a private PostgreSQL");
     postgres.kill();
     postgres.revive().await;
     shop.ready().await;
@@ -122,7 +122,7 @@ async fn orders_survive_a_kill_of_rabbitmq() {
     let shop = Shop::on_own_servers(Transport::Rabbit).await;
     let shoppers = shoppers(&shop).await;
     wait_for_orders(&shop, 60).await;
-    let rabbit = shop.rabbit.as_ref().expect("a node of its own");
+    let rabbit = shop.rabbit.as_ref().expect("a private RabbitMQ");
     rabbit.kill();
     rabbit.revive().await;
     shop.ready().await;
@@ -140,7 +140,7 @@ async fn a_shutdown_under_load_loses_nothing() {
     settles(&shop, shoppers).await;
 }
 
-/// Longer than the first two tiers of retries: whoever took an outage for the message's fault would park it.
+/// Longer than the first two retry delays, so a consumer that blamed the message would dead-letter it.
 const OUTAGE_S: u64 = 15;
 
 #[tokio::test]
@@ -148,23 +148,23 @@ async fn a_database_outage_creates_no_dead_letters() {
     let shop = Shop::on_own_servers(Transport::Rabbit).await;
     let shoppers = shoppers(&shop).await;
     wait_for_orders(&shop, 60).await;
-    let postgres = shop.postgres.as_ref().expect("a server of its own");
+    let postgres = shop.postgres.as_ref().expect("a private PostgreSQL");
     postgres.kill();
-    // Not waited for anything: that nobody can do anything for so long is what is tested.
+    // A fixed sleep, because the length of the outage is the subject of the test.
     tokio::time::sleep(Duration::from_secs(OUTAGE_S)).await;
     postgres.revive().await;
     shop.ready().await;
     settles(&shop, shoppers).await;
 }
 
-/// Of one refund, one after the other.
+/// Consecutive failures of one refund.
 const FAILURES: i64 = 50;
 
-/// The provider's books cannot be written so often, and nobody waits the minutes that lie between so many tries.
+/// Makes the provider fail fifty times, and removes the delay between attempts.
 const FAIL: &str = "CREATE SEQUENCE public.failures;
     GRANT USAGE ON SEQUENCE public.failures TO PUBLIC;
     CREATE FUNCTION public.fail() RETURNS trigger LANGUAGE plpgsql AS $$
-        BEGIN IF nextval('public.failures') <= 50 THEN RAISE 'the provider is away'; END IF; RETURN NEW; END $$;
+        BEGIN IF nextval('public.failures') <= 50 THEN RAISE 'the provider is down'; END IF; RETURN NEW; END $$;
     CREATE TRIGGER fail BEFORE INSERT ON payments.test_provider_refunds FOR EACH ROW EXECUTE FUNCTION public.fail();
     CREATE FUNCTION public.hurry() RETURNS trigger LANGUAGE plpgsql AS $$
         BEGIN NEW.next_attempt_at := now(); RETURN NEW; END $$;
@@ -188,7 +188,7 @@ async fn a_refund_succeeds_once_after_fifty_failures_and_kills_of_orders() {
         testkit::eventually(RECOVERY, || async {
             let failed = oracle::count(&owner, "SELECT coalesce(max(attempts), 0)::bigint FROM payments.refunds").await;
             if failed > seen.replace(failed) {
-                // That wakes whoever refunds.
+                // Wakes the refund worker.
                 repeat_compensation(&shop, "RefundRequested").await;
             }
             if failed >= failures { Ok(()) } else { Err(format!("the refund failed {failed} times")) }
@@ -201,7 +201,7 @@ async fn a_refund_succeeds_once_after_fifty_failures_and_kills_of_orders() {
     shopper.order_in(&order, &["CANCELLED"], RECOVERY).await;
     oracle::holds(&shop, 0, RECOVERY).await;
     let back = "SELECT count(*) FROM payments.refunds WHERE status = 'succeeded' AND attempts >= 50";
-    assert_eq!(oracle::count(&owner, back).await, 1, "one refund, after all that failed");
+    assert_eq!(oracle::count(&owner, back).await, 1, "one refund succeeds after all failures");
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM payments.refunds").await, 1);
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM payments.test_provider_refunds").await, 1);
 }

@@ -35,7 +35,7 @@ async fn a_poison_message_is_dead_lettered_in_the_reported_queues() {
     oracle::holds(&shop, 2, SOON).await;
 }
 
-/// Posts as a browser that has this cookie; the data of the answer, and the cookie it sets.
+/// Posts as a browser with this cookie. Returns the response's data and the cookie that it sets.
 async fn browse(shop: &Shop, cookie: Option<&str>, query: &str) -> (Value, Option<String>) {
     let url = shop.url("gateway");
     let mut request =
@@ -43,7 +43,7 @@ async fn browse(shop: &Shop, cookie: Option<&str>, query: &str) -> (Value, Optio
     if let Some(cookie) = cookie {
         request = request.header(COOKIE, cookie);
     }
-    let response = request.send().await.expect("an answer");
+    let response = request.send().await.expect("a response");
     let set = response.headers().get(SET_COOKIE).map(|cookie| cookie.to_str().expect("ASCII").to_owned());
     let body: Value = response.json().await.expect("JSON");
     assert_eq!(body.get("errors"), None, "{body}");

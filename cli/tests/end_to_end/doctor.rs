@@ -8,7 +8,7 @@ use testkit::FaultProxy;
 
 use crate::support::{Shop, Transport};
 
-/// What it found out, and its exit code.
+/// Runs doctor, and returns its findings and exit code.
 fn examine(command: &mut Command) -> (Vec<Value>, Option<i32>) {
     let output = command.output().expect("run prost");
     let findings: Value = serde_json::from_slice(&output.stdout)
@@ -16,7 +16,7 @@ fn examine(command: &mut Command) -> (Vec<Value>, Option<i32>) {
     (findings.as_array().expect("a list").clone(), output.status.code())
 }
 
-/// The one bad finding: what it is about, what was found, what to do.
+/// Returns the subject, message and advice of the only bad finding.
 fn only_fault(findings: &[Value]) -> (&str, &str, &str) {
     let bad: Vec<&Value> = findings.iter().filter(|finding| finding["verdict"] == "bad").collect();
     let [fault] = bad[..] else { panic!("one fault expected: {bad:?}") };

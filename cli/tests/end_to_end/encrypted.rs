@@ -12,7 +12,7 @@ use crate::support::{Shop, Transport};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// The file that says whom a shop trusts; deleted with this.
+/// A file with the trusted certificate. Deleted on drop.
 struct Trusted(PathBuf);
 
 impl Trusted {
@@ -37,7 +37,7 @@ fn prost(arguments: &[&str], settings: &[(&str, &str)]) -> Output {
 }
 
 fn error_output(output: &Output) -> String {
-    assert!(!output.status.success(), "it went well");
+    assert!(!output.status.success(), "the command succeeded");
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 

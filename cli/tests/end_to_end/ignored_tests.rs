@@ -7,7 +7,7 @@ use std::process::Command;
 fn no_test_is_left_out() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let listed = Command::new("git").args(["ls-files", "*.rs", "*.js", "*.ts"]).current_dir(&root).output();
-    // Not in a copy without its history.
+    // A source archive has no Git index to list.
     let Some(listed) = listed.ok().filter(|output| output.status.success()) else { return };
     let names = String::from_utf8(listed.stdout).expect("UTF-8");
     let marks = [
@@ -19,7 +19,7 @@ fn no_test_is_left_out() {
     ];
     let mut left_out = Vec::new();
     for name in names.lines() {
-        // What was deleted and not committed yet is listed, too.
+        // Git also lists files whose deletion is not committed yet.
         let Ok(text) = std::fs::read_to_string(root.join(name)) else { continue };
         left_out.extend(marks.iter().filter(|mark| text.contains(*mark)).map(|mark| format!("{name}: {mark}")));
     }

@@ -24,7 +24,7 @@ struct TestShop {
     owner: Option<OtherUser>,
 }
 
-/// Another user, with a copy of the binary, since the one of the build may lie where that user cannot go.
+/// Another OS user, with a copy of the binary, because the build folder may be unreadable to that user.
 struct OtherUser {
     user: User,
     home: PathBuf,
@@ -37,7 +37,7 @@ impl TestShop {
         TestShop { data_dir, port: testkit::reserve_ports().start, owner: None }
     }
 
-    /// A shop of an ordinary user: of `nobody` where the tests run as root, else of whoever runs them.
+    /// A shop that belongs to `nobody` if the tests run as root, and otherwise to the current user.
     fn of_an_ordinary_user() -> TestShop {
         let shop = TestShop::new();
         if !geteuid().is_root() {
@@ -71,7 +71,7 @@ impl TestShop {
         self.command(arguments).output().expect("run the binary")
     }
 
-    /// Runs a command that has to succeed; its data.
+    /// Runs a command that must succeed, and returns its stdout.
     fn succeed(&self, arguments: &[&str]) -> String {
         let output = self.run(arguments);
         let errors = String::from_utf8_lossy(&output.stderr);
@@ -131,13 +131,13 @@ impl TestShop {
             if !self.cluster().exists() {
                 return;
             }
-            // This machine was too slow to look: the cluster was complete before the shop died.
+            // The cluster was complete before the kill, so try again.
             self.succeed(&["reset", "--yes"]);
         }
-        panic!("no shop died in time");
+        panic!("no kill came during initdb");
     }
 
-    /// Whether `initdb` is at work.
+    /// Whether `initdb` has started.
     fn initdb_is_running(&self) -> bool {
         let Ok(entries) = fs::read_dir(self.data_dir.join("postgres")) else { return false };
         let mut folders = entries.map(|entry| entry.expect("read the data folder").path());
@@ -149,12 +149,12 @@ impl TestShop {
     }
 }
 
-/// Who dies.
+/// The processes to kill.
 #[derive(Clone, Copy)]
 enum Victims {
     /// The shop and the programs it called.
     All,
-    /// The shop alone; what it called goes on for a while.
+    /// Only the shop. Its child processes keep running for a while.
     TheShop,
 }
 
@@ -172,7 +172,7 @@ impl Drop for TestShop {
     }
 }
 
-/// The files below a folder that somebody else could read.
+/// Returns the files under a folder that other users can read.
 fn open_to_others(folder: &Path) -> Vec<PathBuf> {
     let mode = |path: &Path| fs::symlink_metadata(path).expect("look at a file").permissions().mode();
     let mut open = Vec::new();
@@ -203,10 +203,10 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     }
     assert_eq!(shop.readable_secret_files(), Vec::<PathBuf>::new(), "files that others may read hold secrets");
     let first = shop.pid();
-    assert_eq!(shop.open(), announcement, "an open shop stays open");
+    assert_eq!(shop.open(), announcement, "a second start changes nothing");
     assert_eq!(shop.pid(), first);
     let other_port = shop.run(&["up", "--detach", "--port", "9"]);
-    assert_eq!(other_port.status.code(), Some(1), "an open shop does not move");
+    assert_eq!(other_port.status.code(), Some(1), "a running shop keeps its port");
 
     kill_9(shop.database_pid());
     shop.open();
@@ -229,7 +229,7 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     assert!(String::from_utf8_lossy(&doctor.stdout).contains("did not shut down cleanly"), "{doctor:?}");
     shop.succeed(&["up", "--detach"]);
     assert_eq!(shop.status()["shop"]["port"], shop.port, "after a crash it continues where it was");
-    assert_eq!(shop.database_pid(), living, "a living database of its own is adopted");
+    assert_eq!(shop.database_pid(), living, "its running database is adopted");
 
     let (process, database) = (shop.pid(), shop.database_pid());
     kill_9(process);
@@ -255,7 +255,7 @@ fn a_stopped_shop_keeps_its_data_and_options() {
     shop.succeed(&["down"]);
     let copied = Command::new("cp").arg("-a").args([&shop.data_dir, &copy.data_dir]).status().expect("copy");
     assert!(copied.success());
-    // Commands that start the database for themselves stop it for nobody else.
+    // A command that starts the database for itself must not stop it while others use it.
     let together: Vec<_> = ["outbox", "saga", "dlq"]
         .map(|what| shop.command(&[what, "list"]).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("start"))
         .into();
@@ -264,12 +264,12 @@ fn a_stopped_shop_keeps_its_data_and_options() {
         let output = command.wait_with_output().expect("wait");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
-    assert!(!announcement.contains("Demo logins"), "nobody gets the logins of the demo later: {announcement}");
+    assert!(!announcement.contains("Demo logins"), "a restart does not add the demo: {announcement}");
 
     copy.succeed(&["reset", "--yes"]);
     assert_eq!(shop.status()["ready"], true, "the original has its own data");
     assert!(shop.cluster().join("PG_VERSION").exists());
-    // A folder that is named is meant, whatever the environment says.
+    // `--data-dir` takes precedence over `DATABASE_URL`.
     let elsewhere = "postgresql://nobody@127.0.0.1:1/nothing";
     let named = shop.command(&["users", "promote", "nobody@example.com"]).env("DATABASE_URL", elsewhere).output();
     let response = String::from_utf8_lossy(&named.expect("run").stderr).into_owned();
@@ -419,7 +419,7 @@ fn a_shop_killed_during_initdb_starts_at_the_next_attempt() {
     }
 }
 
-/// The promise (2 s, 100 MB) is of the optimised build; a debug build only tells its figures.
+/// The limits of 2 s and 100 MB apply to the optimised build. A debug build has looser ones.
 #[test]
 fn a_warm_start_is_quick_and_an_idle_shop_is_small() {
     const START_LIMIT: Duration = if cfg!(debug_assertions) { Duration::from_secs(60) } else { Duration::from_secs(2) };

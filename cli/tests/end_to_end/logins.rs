@@ -19,7 +19,7 @@ async fn services_take_orders_without_the_owners_login() {
     let owner = shop.database.owner().await;
     let sql = "SELECT DISTINCT usename::text AS login FROM pg_stat_activity
                WHERE datname = current_database() AND application_name LIKE 'prost-%'";
-    let rows = owner.query(sql, &[]).await.expect("look who is there");
+    let rows = owner.query(sql, &[]).await.expect("list the sessions");
     let present: Vec<String> = rows.iter().map(|row| row.get("login")).collect();
     assert!(!present.is_empty() && present.iter().all(|login| logins.contains(login)), "{present:?}");
     owner.batch_execute(&format!("DROP ROLE {}", logins.join(", "))).await.expect("drop the logins");
@@ -54,7 +54,7 @@ async fn every_schema_goes_down_and_up_again() {
         output.status.success().then(|| steps().as_array().expect("a list").len())
     };
     let all = migrate(&["status"]).expect("look");
-    assert_eq!(migrate(&["down", "--to", "3"]), None, "a version of which service?");
+    assert_eq!(migrate(&["down", "--to", "3"]), None, "a version needs a service");
     assert_eq!(migrate(&["down", "--to", "0"]), None, "it would throw data away");
     assert_eq!(migrate(&["down", "--to", "0", "--allow-data-loss"]), Some(all));
     assert_eq!(migrate(&["up"]), Some(all));
@@ -62,7 +62,7 @@ async fn every_schema_goes_down_and_up_again() {
     let of = |service: &str| migrate(&["status", "--service", service]).expect("look");
     assert_eq!(migrate(&["down", "--to", "0", "--allow-data-loss"]), Some(all));
     let with_queues = of("orders") + of("gateway");
-    assert_eq!(migrate(&["up", "--service", "orders"]), Some(with_queues), "the service and the queues it speaks to");
+    assert_eq!(migrate(&["up", "--service", "orders"]), Some(with_queues), "the service and the messaging schema");
 }
 
 #[tokio::test]
@@ -78,7 +78,7 @@ async fn psql_has_the_privileges_of_the_owner_or_the_chosen_service() {
     assert_eq!(psql(&orders, "SELECT current_user, current_schema()"), Ok("prost_orders|orders".to_owned()));
     assert_eq!(psql(&orders, "SELECT count(*) FROM saga_states"), Ok("0".to_owned()), "its own schema, by name alone");
     for foreign in ["SELECT * FROM users.users", "DROP TABLE orders"] {
-        let refusal = psql(&orders, foreign).expect_err("more than the service may");
+        let refusal = psql(&orders, foreign).expect_err("beyond the service's privileges");
         assert!(refusal.contains("permission denied") || refusal.contains("must be owner"), "{foreign}: {refusal}");
     }
     assert_eq!(psql(&[], "SELECT count(*) FROM users.users"), Ok("0".to_owned()), "the owner sees all");

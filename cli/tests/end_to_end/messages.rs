@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// Every table whose rows tell what the shop did, without what only tells how often it was asked.
+/// The tables and columns that record the shop's effects.
 const STATE: &[(&str, &str)] = &[
     ("catalog.products", "id, stock_quantity, version"),
     ("catalog.inventory_reservations", "id, order_id, product_id, quantity, restocked, status"),
@@ -100,7 +100,7 @@ async fn poison_is_parked_on_rabbitmq() {
     poison_is_parked_and_the_rest_passes(Transport::Rabbit).await;
 }
 
-/// What was published: exchange, routing key, body.
+/// A published message: exchange, routing key and body.
 type Message = (String, String, String);
 
 async fn published(shop: &Shop) -> Vec<Message> {
@@ -112,7 +112,7 @@ async fn published(shop: &Shop) -> Vec<Message> {
     rows.iter().map(|row| (row.get(0), row.get(1), row.get(2))).collect()
 }
 
-/// Sends all that was published so far once more, in any order; counts what it sent.
+/// Republishes all events in random order, and adds their number to `duplicates`.
 async fn send_again(shop: &Shop, random: &mut SmallRng, duplicates: &mut usize) {
     let mut messages = published(shop).await;
     messages.shuffle(random);
@@ -129,7 +129,7 @@ async fn duplicates_change_nothing(transport: Transport) {
     oracle::holds(&shop, 0, SOON).await;
     let before = state(&shop).await;
 
-    // While other orders move, whose events are sent again as well.
+    // Sends duplicates while new orders are in progress, including duplicates of their events.
     let (mut random, mut duplicates) = (SmallRng::seed_from_u64(1), 0);
     let again_and_again = async {
         for _ in 0..4 {
@@ -138,24 +138,24 @@ async fn duplicates_change_nothing(transport: Transport) {
     };
     tokio::join!(place_sample_orders(&shop), again_and_again);
     send_again(&shop, &mut random, &mut duplicates).await;
-    // Of one event, all at once.
+    // A burst of duplicates of one event.
     let (exchange, routing_key, body) = &published(&shop).await[0];
     shop.publish(exchange, &[(routing_key.as_str(), body.as_str()); 100]).await;
     duplicates += 100;
-    assert!(duplicates > 200, "only {duplicates} copies");
+    assert!(duplicates > 200, "only {duplicates} duplicates");
     oracle::holds(&shop, 0, SOON).await;
     let after = state(&shop).await;
     for ((table, _), (before, after)) in STATE.iter().zip(before.iter().zip(&after)) {
         let gone: Vec<&Value> = before.iter().filter(|row| !after.contains(row)).collect();
         assert!(gone.is_empty(), "{table} changed: {gone:?}");
-        // Whoever had to wait may have asked twice, and told so.
+        // A timeout may have caused a retry, which records another event.
         if !table.ends_with(".events") {
-            assert_eq!(after.len(), 2 * before.len(), "{table}: the second time is like the first");
+            assert_eq!(after.len(), 2 * before.len(), "{table}: the second round adds as many rows as the first");
         }
     }
 }
 
-/// What the shop did, as its tables tell.
+/// Returns the rows of all tables in [`STATE`].
 async fn state(shop: &Shop) -> Vec<Vec<Value>> {
     rows(shop, STATE).await
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-/// What a query says besides metrics.
+/// PromQL keywords and functions.
 const WORDS: [&str; 15] = [
     "absent",
     "max",
@@ -56,7 +56,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// Name and type of each metric that the code tells.
+/// Returns the name and type of each metric in the source code.
 fn measured() -> BTreeMap<String, String> {
     let mut files = Vec::new();
     for folder in ["crates", "services", "gateway"] {
@@ -114,7 +114,7 @@ fn assert_documented(queries: &[String], source: &str) {
         for name in names {
             let of_histogram = ["_bucket", "_count", "_sum"].iter().filter_map(|suffix| name.strip_suffix(suffix));
             let is_histogram = of_histogram.filter_map(|base| documented.get(base)).any(|kind| kind == "histogram");
-            assert!(is_histogram || documented.contains_key(&name), "{source} asks for {name}: {query}");
+            assert!(is_histogram || documented.contains_key(&name), "{source} uses the undocumented {name}: {query}");
         }
     }
 }

@@ -30,7 +30,7 @@ pub async fn checkout_in_a_trace(shop: &Shop, token: &str, cart: &str, tracepare
         .json(&json!({"query": document, "variables": {"input": input}}))
         .send()
         .await
-        .expect("an answer");
+        .expect("a response");
     let body: Value = response.json().await.expect("JSON");
     body["data"]["checkout"]["order"]["id"].as_str().unwrap_or_else(|| panic!("{body}")).to_owned()
 }
@@ -43,7 +43,7 @@ pub async fn register(shop: &Shop, email: &str) -> (Client, String) {
     (shop.client().with_token(&token), token)
 }
 
-/// The saga, once every event of it is applied wherever it is wanted.
+/// Returns the saga once all consumers have applied all its events.
 async fn settled(admin: &Client, order: &str) -> Value {
     eventually(SOON, || async {
         let saga = admin.graphql(SAGA, json!({"id": order})).await["saga"].clone();
@@ -136,7 +136,7 @@ async fn search_finds_it_by_any_id(shop: &Shop, admin: &Client, order: &str, sag
     }
 }
 
-/// A delivery that failed, then succeeded, tells how often and why, afterwards, too.
+/// The attempts and the last error remain visible after the delivery has succeeded.
 #[tokio::test]
 async fn a_retried_delivery_shows_its_attempts_and_last_error() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
@@ -155,21 +155,21 @@ async fn a_retried_delivery_shows_its_attempts_and_last_error() {
     })
     .await;
     assert_eq!(failing["queue"], "orders.products.events.queue");
-    owner.batch_execute("ALTER TABLE orders.mislaid RENAME TO inventory_reservations").await.expect("mend it");
+    owner.batch_execute("ALTER TABLE orders.mislaid RENAME TO inventory_reservations").await.expect("repair it");
     let saga = settled(&admin, &order).await;
     let reserved =
         saga["events"].as_array().expect("events").iter().find(|event| event["eventType"] == "StockReserved");
-    let deliveries = reserved.expect("it was")["deliveries"].as_array().expect("deliveries").clone();
-    let late = deliveries.iter().find(|delivery| delivery["service"] == "orders").expect("orders wants it");
+    let deliveries = reserved.expect("the event exists")["deliveries"].as_array().expect("deliveries").clone();
+    let late = deliveries.iter().find(|delivery| delivery["service"] == "orders").expect("orders subscribes");
     assert!(late["attempts"].as_i64().is_some_and(|attempts| attempts > 1), "{late}");
     assert!(late["lastError"].as_str().is_some_and(|error| error.contains("42P01")), "{late}");
     assert!(late["delayMs"].as_i64().is_some_and(|delay| delay >= 1_000), "{late}");
-    let easy = deliveries.iter().find(|delivery| delivery["service"] == "analytics").expect("analytics wants it");
+    let easy = deliveries.iter().find(|delivery| delivery["service"] == "analytics").expect("analytics subscribes");
     assert_eq!((&easy["attempts"], &easy["lastError"]), (&json!(1), &Value::Null));
-    assert!(shop.run(&["saga", "show", &order]).contains("attempts; "), "the reason is told");
+    assert!(shop.run(&["saga", "show", &order]).contains("attempts; "), "the reason is shown");
 }
 
-/// Each gateway has the news in a queue of its own: nobody takes it from somebody who watches at another.
+/// Each gateway has its own queue, so gateways do not compete for events.
 #[tokio::test]
 async fn subscribers_at_every_gateway_get_the_order_status() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
@@ -185,17 +185,17 @@ async fn subscribers_at_every_gateway_get_the_order_status() {
     let watching = [shopper.clone(), shopper.at(other)].map(|shopper| {
         let (order, seen) = (order.clone(), seen.clone());
         tokio::spawn(async move {
-            let forward = |status: &str| seen.send(status.to_owned()).expect("the test listens");
+            let forward = |status: &str| seen.send(status.to_owned()).expect("an open channel");
             shopper.watch(&order, forward).await
         })
     });
     drop(seen);
     for _ in &watching {
-        assert_eq!(received.recv().await.as_deref(), Some("INVENTORY_RESERVED"), "as it is, at once");
+        assert_eq!(received.recv().await.as_deref(), Some("INVENTORY_RESERVED"), "the current status comes first");
     }
-    owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("mend it");
+    owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("repair it");
     for watched in watching {
-        let states = watched.await.expect("it is told to the end");
+        let states = watched.await.expect("the subscription completes");
         assert_eq!(states.last().map(String::as_str), Some("CONFIRMED"), "{states:?}");
     }
 }
@@ -213,7 +213,7 @@ async fn until_exported(shop: &Shop, line: &str) {
     .await;
 }
 
-/// The alert about services that are gone asks for what each of them tells, in one process, too.
+/// Every service exports the series that its `absent` alert queries, also in one process.
 fn every_service_has_an_absence_alert(exported: &str) {
     let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
     let alerted: Vec<&str> = alerts.split("absent(").skip(1).filter_map(|rest| rest.split('}').next()).collect();
@@ -225,7 +225,7 @@ fn every_service_has_an_absence_alert(exported: &str) {
     }
 }
 
-/// Somebody meddles with the payments: the comparison says so, and that it is over.
+/// Reconciliation reports corrupted payments, and stops once they are repaired.
 #[tokio::test]
 async fn reconciliation_reports_differences_and_exported_metrics_are_documented() {
     let shop = Shop::with_settings(&[("ORDERS_RECONCILE_INTERVAL_S", "1")], None).await;
@@ -243,7 +243,7 @@ async fn reconciliation_reports_differences_and_exported_metrics_are_documented(
         let sql = format!(
             "UPDATE payments.payments SET status = '{status}', captured = {captured} WHERE order_id = '{order}'"
         );
-        assert_eq!(owner.execute(&sql, &[]).await.expect("meddle"), 1);
+        assert_eq!(owner.execute(&sql, &[]).await.expect("corrupt the payment"), 1);
     };
     set(&paid, "declined", "0").await;
     set(&declined, "captured", "amount").await;

@@ -19,7 +19,7 @@ fn json_of(shop: &Shop, arguments: &[&str]) -> Value {
     serde_json::from_str(&shop.run(&[arguments, &["--json"]].concat())).expect("JSON")
 }
 
-/// Runs a command that fails; exit code and what it says on stderr.
+/// Runs a command that should fail, and returns its exit code and stderr.
 fn refusal(shop: &Shop, arguments: &[&str]) -> (Option<i32>, String) {
     let output = shop.command(arguments).output().expect("run prost");
     (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
@@ -33,15 +33,15 @@ fn envelope(event_type: &str, version: &str) -> String {
     .to_string()
 }
 
-/// Why poison is parked: malformed, unknown, too new.
+/// The reasons for dead-lettering each kind of poison message.
 const KINDS_OF_POISON: [&str; 3] = ["malformed envelope", "unknown event type", "unknown version `99`"];
 
-/// The letter of a list is shown as it is listed, with a body that was published to its exchange; why it was parked.
+/// Asserts that `dlq show` agrees with the listed item and has the published body. Returns the reason.
 fn assert_shown_in_full(shop: &Shop, item: &Value, published: &[(Exchange, String)]) -> String {
     let mut shown = json_of(shop, &["dlq", "show", item["id"].as_str().expect("an id")]);
     let body = shown["body"].take();
     let is_it = |(exchange, sent): &&(Exchange, String)| item["exchange"] == exchange.name() && body == sent.as_str();
-    let (_, sent) = published.iter().find(is_it).unwrap_or_else(|| panic!("{body} is of nobody: {item}"));
+    let (_, sent) = published.iter().find(is_it).unwrap_or_else(|| panic!("{body} was never published: {item}"));
     let envelope: Value = serde_json::from_str(sent).unwrap_or_default();
     for name in ["event_id", "event_type"] {
         assert_eq!(item[name], envelope[name], "{item}");
@@ -65,7 +65,7 @@ async fn poison_is_listed_shown_and_discarded(transport: Transport) {
     }
     let items = eventually(SOON, || async {
         let listed = json_of(&shop, &["dlq", "list"]);
-        // They are listed first and counted then: one that is parked in between is in the sum alone.
+        // The total is counted after the listing, so it may include a newer dead letter.
         let items = listed["items"].as_array().expect("items").clone();
         let is_all = items.len() == expected && listed["total"] == expected;
         if is_all { Ok(items) } else { Err(format!("{} of {expected}", listed["total"])) }
@@ -77,12 +77,12 @@ async fn poison_is_listed_shown_and_discarded(transport: Transport) {
         assert_eq!(of_kind * KINDS_OF_POISON.len(), expected, "{kind}: {found:?}");
     }
     let id = items[0]["id"].as_str().expect("an id");
-    assert!(shop.run(&["dlq", "show", id]).contains(&found[0]), "people are told, too");
+    assert!(shop.run(&["dlq", "show", id]).contains(&found[0]), "the text output has the reason too");
     let queue = items[0]["queue"].as_str().expect("a queue").to_owned();
     let of_queue = json_of(&shop, &["dlq", "list", "--queue", &queue]);
     assert_eq!(of_queue["items"].as_array().map(Vec::len), Some(3), "{of_queue}");
 
-    // In vain, and without circling: poison is parked again.
+    // A replayed poison message is dead-lettered again, without looping.
     let dry = json_of(&shop, &["dlq", "replay", "--all", "--dry-run"]);
     assert_eq!((dry["items"].as_array().map(Vec::len), &dry["dry_run"]), (Some(expected), &json!(true)));
     let replayed = json_of(&shop, &["dlq", "replay", id]);
@@ -122,7 +122,7 @@ async fn poison_is_listed_shown_and_discarded_on_rabbitmq() {
     poison_is_listed_shown_and_discarded(Transport::Rabbit).await;
 }
 
-/// A fault of orders parks the news of its stock. Mended and replayed, the order is confirmed, once.
+/// A fault in orders dead-letters `StockReserved`. After a repair and a replay, the order is confirmed once.
 #[tokio::test]
 async fn a_dead_letter_replayed_after_a_repair_takes_effect_once() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
@@ -147,7 +147,7 @@ async fn a_dead_letter_replayed_after_a_repair_takes_effect_once() {
         (&json!("StockReserved"), &json!("orders.products.events.queue"))
     );
     assert!(parked["reason"].as_str().is_some_and(|reason| reason.contains("42P01")), "{parked}");
-    owner.batch_execute("ALTER TABLE orders.mislaid RENAME TO inventory_reservations").await.expect("mend it");
+    owner.batch_execute("ALTER TABLE orders.mislaid RENAME TO inventory_reservations").await.expect("repair it");
 
     let event = parked["event_id"].as_str().expect("an event");
     let replayed = json_of(&shop, &["dlq", "replay", event]);
@@ -158,7 +158,7 @@ async fn a_dead_letter_replayed_after_a_repair_takes_effect_once() {
     assert_eq!(oracle::count(&owner, &sql).await, 1);
     let entries = json_of(&shop, &["dlq", "audit", "--about", event])["items"].clone();
     assert_eq!((&entries[0]["action"], &entries[0]["outcome"]), (&json!("dead_letter.replay"), &json!("done")));
-    assert_eq!(refusal(&shop, &["dlq", "replay", event]).0, Some(1), "it is there no more");
+    assert_eq!(refusal(&shop, &["dlq", "replay", event]).0, Some(1), "the dead letter is gone");
 }
 
 #[tokio::test]
@@ -242,7 +242,7 @@ async fn a_stuck_saga_is_listed_and_retried() {
     assert_eq!((&found["saga"]["acts"], &found["search"]["acts"]), (&expected, &expected), "found by the order's id");
 }
 
-/// Whatever was done about an order, in whichever service and to what of it, its id finds.
+/// Covers audit entries about the order's payment, dead letters and outbox events.
 #[tokio::test]
 async fn an_order_id_finds_its_audit_entries_in_all_services() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
@@ -293,7 +293,7 @@ async fn an_order_id_finds_its_audit_entries_in_all_services() {
     assert_eq!((&data["saga"]["acts"], &data["search"]["acts"]), (&json!([]), &json!([])), "nothing of another order");
 }
 
-/// Ctrl-C stops a long act between two rounds; what was done is told, the rest is still there.
+/// Ctrl-C stops between two batches. The finished part is reported, and the rest remains.
 #[tokio::test]
 async fn a_long_discard_can_be_interrupted() {
     const ALL: i64 = 20_000;
@@ -308,11 +308,11 @@ async fn a_long_discard_can_be_interrupted() {
     let command = shop.command(&[]);
     let url = command.get_envs().find(|(name, _)| *name == "ANALYTICS_DATABASE_URL").and_then(|(_, url)| url?.to_str());
     let analytics = testkit::connect(url.expect("set")).await;
-    assert_eq!(oracle::count(&analytics, audited).await, done, "nothing is left begun, nothing untold");
+    assert_eq!(oracle::count(&analytics, audited).await, done, "each handled dead letter has a finished audit entry");
     assert_eq!(json_of(&shop, &discard[..5])["items"].as_array().map(|rest| rest.len() as i64), Some(ALL - done));
 }
 
-/// So many dead letters of a queue.
+/// Inserts `count` dead letters into a queue.
 async fn flood(owner: &tokio_postgres::Client, queue: &str, count: i64) {
     let sql = "INSERT INTO messaging.dead_letters (queue_id, exchange, routing_key, body, attempts, reason)
                SELECT id, 'orders.events', 'order.placed', '{', 1, 'a flood'
@@ -320,21 +320,22 @@ async fn flood(owner: &tokio_postgres::Client, queue: &str, count: i64) {
     owner.execute(sql, &[&queue, &count]).await.expect("a flood");
 }
 
-/// Runs a long act on `all` dead letters, with Ctrl-C after its first round; what it told, and how many it handled.
+/// Runs a command on `all` dead letters, and interrupts it after its first batch. Returns its output and the number
+/// that it handled.
 fn interrupted(shop: &Shop, arguments: &[&str], all: i64) -> (Value, i64) {
     let mut command = shop.command(arguments);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("start");
     let mut progress = BufReader::new(child.stderr.take().expect("piped")).lines();
-    // What is told at once is `0 of about …`.
+    // The first progress line is `0 of about …`.
     let words = format!("of about {all}");
     let is_under_way = |line: &String| line.contains(&words) && !line.contains(": 0 of");
     let begun = progress.by_ref().map_while(Result::ok).find(is_under_way);
-    assert!(begun.is_some(), "progress is told");
+    assert!(begun.is_some(), "progress is printed");
     kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGINT).expect("Ctrl-C");
-    // Read on, lest the pipes fill.
+    // Keeps reading, so that the pipes do not fill.
     let stderr = std::thread::spawn(move || progress.map_while(Result::ok).collect::<Vec<_>>().join("\n"));
-    let output = child.wait_with_output().expect("its end");
-    let stderr = stderr.join().expect("its last words");
+    let output = child.wait_with_output().expect("wait for the command");
+    let stderr = stderr.join().expect("the rest of stderr");
     assert_eq!(output.status.code(), Some(1), "{stderr}");
     assert!(stderr.contains("interrupted after") && stderr.contains("Run it again"), "{stderr}");
     let handled: Value = serde_json::from_slice(&output.stdout).expect("JSON");
@@ -343,7 +344,7 @@ fn interrupted(shop: &Shop, arguments: &[&str], all: i64) -> (Value, i64) {
     (handled, done)
 }
 
-/// The same with a replay. What is poison comes back, and is not replayed again.
+/// Replayed poison messages are dead-lettered again, and are not replayed twice.
 #[tokio::test]
 async fn a_long_replay_can_be_interrupted() {
     const ALL: i64 = 6_000;
@@ -351,10 +352,10 @@ async fn a_long_replay_can_be_interrupted() {
     let owner = shop.database.owner().await;
     flood(&owner, "cart.orders.events.queue", ALL).await;
     let (handled, done) = interrupted(&shop, &["dlq", "replay", "--all", "--json"], ALL);
-    assert!(done % 200 == 0, "whole rounds: {done}");
+    assert!(done % 200 == 0, "whole batches: {done}");
     assert_eq!(handled["left"], ALL - done);
     let audited = "SELECT count(*) FROM cart.operator_acts WHERE outcome = 'done'";
-    assert_eq!(oracle::count(&owner, audited).await, done, "nothing is left begun, nothing untold");
+    assert_eq!(oracle::count(&owner, audited).await, done, "each handled dead letter has a finished audit entry");
     eventually(SOON, || async {
         match oracle::count(&owner, "SELECT count(*) FROM messaging.dead_letters").await {
             ALL => Ok(()),
@@ -364,7 +365,7 @@ async fn a_long_replay_can_be_interrupted() {
     .await;
 }
 
-/// Through the gateway, over services that run apart: all at once, for admins only.
+/// The gateway merges the results of services in separate processes, and only for staff.
 #[tokio::test]
 async fn an_admin_sees_and_handles_all_services_through_graphql() {
     let shop = Shop::in_processes(Transport::Postgres).await;

@@ -25,13 +25,13 @@ const CORRUPTIONS: &[(&str, &str)] = &[
          SELECT gen_random_uuid(), id, -stock_quantity - 1, -1, 'oversold', 'test' FROM catalog.products;
          UPDATE catalog.products SET stock_quantity = -1",
     ),
-    ("every order is at rest", "UPDATE orders.orders SET status = 'FAILED' WHERE status = 'COMPENSATED'"),
+    ("every order has a final status", "UPDATE orders.orders SET status = 'FAILED' WHERE status = 'COMPENSATED'"),
     (
-        "no saga is stuck, and none owes an undo",
+        "no saga is stuck, and none has a pending compensation",
         "UPDATE orders.saga_states SET status = 'STUCK' WHERE status = 'COMPENSATED'",
     ),
     (
-        "no saga is stuck, and none owes an undo",
+        "no saga is stuck, and none has a pending compensation",
         "UPDATE orders.saga_states SET compensation_log = '{ReopenRequested}' WHERE status = 'COMPENSATED'",
     ),
     (
@@ -137,40 +137,43 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "UPDATE cart.carts SET status = 'checking_out', order_id = gen_random_uuid() WHERE status = 'active'",
     ),
     (
-        "the cart of an order that was confirmed stays its own, any other order's was given back",
+        "the cart of an order that was confirmed stays ordered, and any other order's was reopened",
         "UPDATE cart.carts SET status = 'active', order_id = NULL
          WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'CONFIRMED')",
     ),
     (
-        "the cart of an order that was confirmed stays its own, any other order's was given back",
+        "the cart of an order that was confirmed stays ordered, and any other order's was reopened",
         "UPDATE cart.carts SET status = 'active', order_id = NULL
          WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'CANCELLED')",
     ),
     (
-        "the cart of an order that was confirmed stays its own, any other order's was given back",
+        "the cart of an order that was confirmed stays ordered, and any other order's was reopened",
         "UPDATE cart.carts c SET status = 'ordered', order_id = o.id
          FROM orders.orders o WHERE o.cart_id = c.id AND o.status = 'COMPENSATED'",
     ),
     (
-        "each order's end was told once, and no other",
+        "each order has exactly the final events of its status",
         "INSERT INTO orders.events SELECT event_id, recorded_at + interval '1 ms', event_type, aggregate_type,
              aggregate_id, correlation_id, exchange, routing_key, envelope
          FROM orders.events WHERE event_type = 'OrderConfirmed'",
     ),
     (
-        "each order's end was told once, and no other",
+        "each order has exactly the final events of its status",
         "INSERT INTO orders.events SELECT event_id, recorded_at + interval '1 ms', event_type, aggregate_type,
              aggregate_id, correlation_id, exchange, routing_key, envelope
          FROM orders.events WHERE event_type = 'OrderCancelled'",
     ),
-    ("each order's end was told once, and no other", "DELETE FROM orders.events WHERE event_type = 'OrderRolledBack'"),
     (
-        "undos ran in reverse order of the steps",
+        "each order has exactly the final events of its status",
+        "DELETE FROM orders.events WHERE event_type = 'OrderRolledBack'",
+    ),
+    (
+        "compensations ran in reverse order of the steps",
         "UPDATE orders.compensation_log SET completed_at = completed_at + interval '1 hour'
          WHERE compensation_event = 'RefundRequested'",
     ),
     (
-        "undos ran in reverse order of the steps",
+        "compensations ran in reverse order of the steps",
         "UPDATE orders.compensation_log SET completed_at = completed_at + interval '1 hour'
          WHERE compensation_event = 'ReleaseRequested'",
     ),
@@ -238,23 +241,23 @@ const CORRUPTIONS: &[(&str, &str)] = &[
     ("every outbox is empty", "INSERT INTO orders.outbox (event_id) VALUES (gen_random_uuid())"),
     ("every outbox is empty", "INSERT INTO payments.outbox (event_id) VALUES (gen_random_uuid())"),
     (
-        "every event was applied by each service that wants it",
+        "every event was applied by each subscriber",
         "DELETE FROM catalog.idempotency_records WHERE event_id IN (SELECT event_id FROM orders.events)",
     ),
     (
-        "every event was applied by each service that wants it",
+        "every event was applied by each subscriber",
         "DELETE FROM cart.idempotency_records WHERE event_id IN (SELECT event_id FROM catalog.events)",
     ),
     (
-        "every event was applied by each service that wants it",
+        "every event was applied by each subscriber",
         "DELETE FROM orders.idempotency_records WHERE event_id IN (SELECT event_id FROM cart.events)",
     ),
     (
-        "every event was applied by each service that wants it",
+        "every event was applied by each subscriber",
         "DELETE FROM payments.idempotency_records WHERE event_id IN (SELECT event_id FROM orders.events)",
     ),
 ];
-/// What shoppers were told, and what breaks it in the same shop.
+/// The end of a violation's message, and a statement that causes it.
 const BROKEN_PROMISES: &[(&str, &str)] = &[
     ("reported as Placed, and is gone", "DELETE FROM orders.orders WHERE status = 'COMPENSATED'"),
     ("reported as Confirmed, and is gone", "DELETE FROM orders.orders WHERE status = 'CONFIRMED'"),
@@ -290,7 +293,7 @@ async fn each_corruption_violates_exactly_its_own_rule() {
         assert_eq!(violations.iter().map(|(rule, _)| *rule).collect::<Vec<_>>(), [*rule], "{sql}: {violations:?}");
         noticed.insert(*rule);
     }
-    assert_eq!(noticed, oracle::rules().into_iter().collect(), "a rule that nothing breaks");
+    assert_eq!(noticed, oracle::rules().into_iter().collect(), "every rule needs a corruption");
 
     let promises = current_promises(&owner).await;
     assert_eq!(promises::broken(&owner, &promises).await, [""; 0]);
@@ -305,12 +308,15 @@ async fn each_corruption_violates_exactly_its_own_rule() {
     }
 
     let dead_letter = "INSERT INTO messaging.dead_letters (queue_id, exchange, routing_key, body, attempts, reason)
-                  SELECT id, 'cart.events', 'cart.cleared', 'a letter', 1, 'a test'
+                  SELECT id, 'cart.events', 'cart.cleared', 'some text', 1, 'a test'
                   FROM messaging.queues WHERE name = 'analytics.cart.events.queue'";
     owner.batch_execute(dead_letter).await.expect("park one");
     let violations = oracle::holds_now(&shop, &owner, &analytics, 0).await.expect_err("a dead letter");
     assert!(violations.starts_with("dead letters: {\"analytics.cart.events.queue\": 1}"), "{violations}");
-    assert_eq!(oracle::all_dead_letters(&shop).await, [oracle::dead_letter("analytics.cart.events.queue", "a letter")]);
+    assert_eq!(
+        oracle::all_dead_letters(&shop).await,
+        [oracle::dead_letter("analytics.cart.events.queue", "some text")]
+    );
     owner.batch_execute("DELETE FROM messaging.dead_letters").await.expect("take it away");
 
     let waits = "INSERT INTO messaging.delayed_messages (queue_id, exchange, routing_key, body, attempts, due_at)
@@ -323,7 +329,7 @@ async fn each_corruption_violates_exactly_its_own_rule() {
     oracle::holds(&shop, 0, SOON).await;
 }
 
-/// All orders, as if each shopper had heard the last of it.
+/// Returns a promise for each order, as if its shopper had seen the final status.
 async fn current_promises(owner: &Client) -> Vec<Promise> {
     let orders = owner.query("SELECT id, status FROM orders.orders", &[]).await.expect("read orders");
     let reported = |status| match status {

@@ -40,7 +40,7 @@ async fn unsent_events(admin: &Client, cursor: Option<String>) -> PageOfIds {
     (ids(&page["items"]), page["nextCursor"].as_str().map(str::to_owned))
 }
 
-/// An event that a service has given up sending.
+/// Inserts an outbox event that has used up its attempts.
 async fn insert_failed_event(owner: &tokio_postgres::Client, schema: &str, event_id: Uuid) {
     let event = format!(
         "WITH recorded AS (
@@ -79,7 +79,7 @@ async fn pages_over_all_services_survive_writes() {
             "INSERT INTO {schema}.operator_acts (id, actor, action, subject_id, outcome)
              VALUES ($1, 'shell:test', 'outbox.retry', $1, 'done')"
         );
-        owner.execute(&entry, &[&Uuid::now_v7()]).await.expect("an act");
+        owner.execute(&entry, &[&Uuid::now_v7()]).await.expect("an audit entry");
     }
     pages_survive_writes(
         async |cursor| audit_entries(&admin, cursor).await,
@@ -89,7 +89,7 @@ async fn pages_over_all_services_survive_writes() {
                     "INSERT INTO {schema}.operator_acts (id, actor, action, subject_id, outcome)
                  VALUES ($1, 'shell:test', 'outbox.retry', $2, 'begun')"
                 );
-                owner.execute(&entry, &[&id, &last]).await.expect("an act");
+                owner.execute(&entry, &[&id, &last]).await.expect("an audit entry");
                 let done = format!("UPDATE {schema}.operator_acts SET outcome = 'done'");
                 owner.execute(&done, &[]).await.expect("complete");
             }
@@ -97,7 +97,7 @@ async fn pages_over_all_services_survive_writes() {
     )
     .await;
 
-    // Wanted by two services and readable by none.
+    // Two services subscribe to this message, and neither can parse it.
     for _ in 0..4 {
         publish_to_postgres(&owner, "orders.events", "order.placed", "{not json").await;
     }

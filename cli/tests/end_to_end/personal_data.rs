@@ -14,7 +14,7 @@ use service::Role;
 
 const SOON: Duration = Duration::from_secs(30);
 const EMAIL: &str = "grace.brewster@example.org";
-/// As the shop's test client sends it along.
+/// Part of the address that the test client sends.
 const STREET: &str = "Analytical Way";
 const CANCEL_REASON: &str = "call my sister Ada instead";
 const COMMENT: &str = "my neighbour Charles opened it";
@@ -102,16 +102,16 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     oracle::holds(&shop, 0, SOON).await;
 
     assert_eq!(everywhere(&shop, EMAIL).await, documented("email"), "tables with the email address");
-    assert_eq!(everywhere(&shop, STREET).await, documented("postal address"), "where the address lies");
+    assert_eq!(everywhere(&shop, STREET).await, documented("postal address"), "tables with the postal address");
     assert_eq!(
         everywhere(&shop, CANCEL_REASON).await,
         documented("wrote when cancelling"),
-        "where the shopper's words lie"
+        "tables with the cancellation reason"
     );
-    assert_eq!(everywhere(&shop, PARCEL).await, documented("tracking number"), "where the parcel's number lies");
+    assert_eq!(everywhere(&shop, PARCEL).await, documented("tracking number"), "tables with the tracking number");
     let return_texts = &documented("shopper's comment") | &documented("step of a return");
     assert_eq!(everywhere(&shop, COMMENT).await, return_texts, "tables with the comment of a return");
-    assert_eq!(everywhere(&shop, "correct horse").await, BTreeSet::new(), "a password in clear");
+    assert_eq!(everywhere(&shop, "correct horse").await, BTreeSet::new(), "tables with the plain password");
     let id = registered["registerUser"]["user"]["id"].as_str().expect("an id");
     let export = call(&shop, reqwest::Method::GET, &format!("/profile/{id}/export"), token).await;
     assert_eq!(export["user"]["email"], EMAIL);
@@ -125,17 +125,14 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, 3, "orders are kept");
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.invoices").await, 1, "invoices are kept");
 
-    let log = shop.postgres.as_ref().expect("a server of its own").log();
-    assert!(
-        log.contains("duration: ") && log.contains("users_email_unique"),
-        "the log says too little to prove anything"
-    );
+    let log = shop.postgres.as_ref().expect("a private PostgreSQL").log();
+    assert!(log.contains("duration: ") && log.contains("users_email_unique"), "the log lacks the expected lines");
     let leaked =
         log.lines().find(|line| [EMAIL, STREET, CANCEL_REASON, PARCEL, COMMENT].iter().any(|text| line.contains(text)));
     assert_eq!(leaked, None, "PostgreSQL's log");
 }
 
-/// As a server does that is told to log slow statements, were all of them slow.
+/// Makes PostgreSQL log every statement as slow.
 async fn log_every_statement(shop: &Shop) {
     let owner = shop.database.owner().await;
     for sql in ["ALTER SYSTEM SET log_min_duration_statement = 0", "SELECT pg_reload_conf()"] {

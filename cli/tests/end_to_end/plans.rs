@@ -18,7 +18,7 @@ const CATALOGUE: &str = include_str!("../../src/bench/growth/catalogue.sql");
 const ORDERS: &str = include_str!("../../src/bench/growth/orders.sql");
 const TRACES: &str = include_str!("../../src/bench/growth/traces.sql");
 const INDEXES: &str = include_str!("../../src/bench/growth/indexes.sql");
-/// What analytics keeps of it, in a database of its own.
+/// The matching rows of analytics.
 const ARCHIVE: &str = "
     INSERT INTO events_archive (event_id, occurred_at, event_type, envelope)
         SELECT grown.id('101', g), at, 'OrderPlaced', '{}' FROM grown.orders g;
@@ -38,25 +38,25 @@ const DISCOUNTS: &str = r#"
         (order_id, discount_id, state, single_use_code, user_id, email_hash, currency, discounted, order_total)
     SELECT id, id, 'confirmed', code, id, uuid_send(id), 'EUR', 1, 9 FROM numbered"#;
 
-/// What the statistics say of every table that holds a row for each order, product or user.
+/// Scales the statistics to a million rows, for every table with a row per order, product or user.
 const MILLION: &str = "
     UPDATE pg_class SET reltuples = reltuples * (1000000.0 / current_setting('prost.grown')::float8)
         WHERE reltuples >= 100 AND relkind IN ('r', 'i') AND relnamespace::regnamespace::text IN
             ('users', 'catalog', 'cart', 'orders', 'payments', 'public') AND relname !~ '^events_[0-9]';
     UPDATE pg_class SET reltuples = 1000000
         WHERE reltuples > 0 AND relkind IN ('r', 'i') AND relname ~ '^events_[0-9]'";
-/// Building indexes counts their tables, which a young shop has not done.
+/// Resets the row counts that building the indexes recorded, because a new shop has none.
 const RESET_STATISTICS: &str = "
     UPDATE pg_class SET (reltuples, relpages) = (SELECT tuples, pages
             FROM (VALUES ('r', -1, 0), ('i', 0, 1)) AS unknown (kind, tuples, pages) WHERE kind = relkind::text)
         WHERE relkind IN ('r', 'i') AND relnamespace::regnamespace::text IN
             ('users', 'catalog', 'cart', 'orders', 'payments', 'public')";
-/// What was sold and is in no catalogue.
+/// Counts order lines whose product is missing.
 const UNKNOWN: &str = "
     SELECT count(*) FROM orders.order_items AS sold LEFT JOIN catalog.products ON products.id = sold.product_id
         LEFT JOIN cart.products AS copies ON copies.product_id = sold.product_id
         WHERE products.id IS NULL OR copies.product_id IS NULL";
-/// Statistics stay as they are set.
+/// Turns off autovacuum, so that the statistics stay as set.
 const DISABLE_AUTOVACUUM: &str = "
     DO $$ DECLARE name regclass; BEGIN
         FOR name IN SELECT oid FROM pg_class WHERE relkind = 'r' AND relnamespace::regnamespace::text IN
@@ -69,17 +69,17 @@ const ROWS: u32 = 80_000;
 const KNOWN_FULL_SCAN: &str = "WITH locked AS (
         SELECT id FROM catalog.products WHERE category_id = $1 AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE)
     UPDATE catalog.products p SET category_name = $2 FROM locked WHERE p.id = locked.id";
-/// More is big.
+/// A table or index with at least this many rows is large.
 const BIG: f64 = 100_000.0;
-/// Whoever stops after so many rows does not stop.
+/// A limit of at least this many rows counts as no limit.
 const UNLIMITED: f64 = 500_000.0;
 
-/// What may read all of a big table, and why.
+/// Statements that may scan a large table, with the reason.
 const ALLOWED: &[(&str, &str)] =
     &[("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away")];
-/// Pages of lists, no parts of batches: while a table is small, reading all of it is as good as any other way.
+/// List queries. They are not part of a batch, and a full scan is fine while their table is small.
 const LISTS: &[&str] = &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST", "orders ORDERS"];
-/// What the server plans anew for each call, because the plan for all parameters is dearer; with parameters that are asked.
+/// Statements that PostgreSQL plans per call, because the generic plan costs more, with typical parameters.
 const PER_CALL: &[(&str, &[&str])] = &[(
     "orders ORDERS",
     &[
@@ -94,7 +94,7 @@ const PER_CALL: &[(&str, &[&str])] = &[(
     ],
 )];
 
-/// A shop with so many orders, products and users, that nobody has counted yet.
+/// Creates a shop with `rows` orders, products and users, and no statistics.
 async fn unanalysed(rows: u32) -> (TestDatabase, Client) {
     let deploy = [
         users::migrations(),
@@ -110,7 +110,7 @@ async fn unanalysed(rows: u32) -> (TestDatabase, Client) {
     run(&owner, &[DISABLE_AUTOVACUUM, WITHOUT_INDEXES, &size, SESSION, BEGIN, CATALOGUE, ORDERS, TRACES]).await;
     run(&owner, &INDEXES.lines().collect::<Vec<_>>()).await;
     let unknown: i64 = owner.query_one(UNKNOWN, &[]).await.expect("order lines can be counted").get(0);
-    assert_eq!(unknown, 0, "what is loaded fits together");
+    assert_eq!(unknown, 0, "every order line has its product");
     run(&owner, &[ARCHIVE, DISCOUNTS, RESET_STATISTICS]).await;
     (database, owner)
 }
@@ -129,7 +129,7 @@ async fn run(owner: &Client, script: &[&str]) {
     }
 }
 
-/// The statements of all services, by schema; what consumers, operators and upkeep ask is asked of each.
+/// Returns each service's statements by schema, including those that all services share.
 fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
     let everywhere =
         [&operations::statements(), database::idempotency::ALL, database::maintenance::ALL, service::idempotency::ALL]
@@ -145,7 +145,7 @@ fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
     ]
 }
 
-/// The plan of a statement with these parameters; of `None`, the one that serves all.
+/// Returns the plan for these parameters, or the generic plan for `None`.
 async fn plan(owner: &Client, sql: &str, parameters: Option<&str>) -> Value {
     let count = owner.prepare(sql).await.unwrap_or_else(|error| panic!("{sql}: {error}")).params().len();
     let mode = if parameters.is_some() { "force_custom_plan" } else { "force_generic_plan" };
@@ -163,8 +163,8 @@ async fn plan(owner: &Client, sql: &str, parameters: Option<&str>) -> Value {
     plans[0]["Plan"].clone()
 }
 
-/// The big tables that a plan reads from end to end: in their own order, or in that of a big index that it asks for nothing,
-/// unless it stops after some rows.
+/// Collects the large tables that a plan scans in full: sequentially, or through a large index without a condition or
+/// limit.
 fn find_full_scans(node: &Value, big: &BTreeSet<String>, limited: Limited, found: &mut BTreeSet<String>) {
     let kind = node["Node Type"].as_str().unwrap_or_default();
     let schema = node["Schema"].as_str().unwrap_or_default();
@@ -182,7 +182,7 @@ fn find_full_scans(node: &Value, big: &BTreeSet<String>, limited: Limited, found
     let limited = match kind {
         "Limit" if node["Plan Rows"].as_f64() >= Some(UNLIMITED) => Limited::No,
         "Limit" => Limited::Yes,
-        // These take all of their input, however little is asked of them.
+        // These read all their input, whatever the limit above them.
         "Sort" | "Aggregate" | "Hash" | "WindowAgg" | "Materialize" => Limited::No,
         _ => limited,
     };
@@ -191,19 +191,19 @@ fn find_full_scans(node: &Value, big: &BTreeSet<String>, limited: Limited, found
     }
 }
 
-/// Does somebody above stop after some rows? Told by what the planner expects: of the million that `orders NUMBERED` may
-/// read, it expects few, since it does not know the parameters.
+/// Whether a parent node limits the rows, going by the planner's estimate. `orders NUMBERED` may read a million rows,
+/// but the generic plan expects few.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Limited {
     Yes,
     No,
 }
 
-/// Tables, and indexes: one of a few rows of a big table is small.
+/// Returns the large tables and indexes. A partial index of a large table may be small.
 async fn big(owner: &Client) -> BTreeSet<String> {
     let sql = "SELECT relnamespace::regnamespace::text || '.' || relname AS name FROM pg_class
         WHERE relkind IN ('r', 'i') AND reltuples >= $1::float8";
-    let rows = owner.query(sql, &[&BIG]).await.expect("list what is big");
+    let rows = owner.query(sql, &[&BIG]).await.expect("list the large tables");
     rows.iter().map(|row| row.get("name")).collect()
 }
 
@@ -217,7 +217,7 @@ async fn first_columns(owner: &Client) -> BTreeMap<String, String> {
     rows.iter().map(|row| (row.get("name"), row.get("first"))).collect()
 }
 
-/// The indexes that a plan reads from end to end to find rows by their keys: it asks for later columns only, or for none.
+/// Collects the indexes that a key lookup scans in full, because it has no condition on their first column.
 fn find_full_index_scans(
     schema: &str,
     node: &Value,
@@ -225,7 +225,7 @@ fn find_full_index_scans(
     found: &mut BTreeSet<String>,
 ) {
     let text = |key: &str| node[key].as_str().unwrap_or_default();
-    // A bitmap's index tells no schema of its own: it is of the service's.
+    // A bitmap index scan names no schema, so the service's is used.
     let index = format!("{schema}.{}", text("Index Name"));
     let (condition, filter) = (text("Index Cond"), text("Filter"));
     if let Some(first) = first_columns.get(&index).filter(|_| !condition.is_empty() || filter.contains("= ANY (")) {
@@ -244,7 +244,8 @@ async fn plan_as_batches_do(database: &TestDatabase, owner: &Client) {
     const SET: &str = "SELECT string_agg(format('SET %I = %L', name, setting), ';') FROM pg_settings
         WHERE source = 'session' AND category LIKE 'Query Tuning%'";
     let orders = database.database(orders::SERVICE, orders::SCHEMA);
-    let settings = orders.write_batch(|tx| Box::pin(tx.query_one(SET, &[]))).await.expect("ask a batch");
+    let settings =
+        orders.write_batch(|tx| Box::pin(tx.query_one(SET, &[]))).await.expect("read the settings of a batch");
     run(owner, &[settings.get(0)]).await;
 }
 
@@ -254,7 +255,7 @@ fn most_rows_read(node: &Value) -> f64 {
     node["Plans"].as_array().into_iter().flatten().map(most_rows_read).fold(own, f64::max)
 }
 
-/// No statement over columns of keys joins them with so many rows, planned as in a batch.
+/// Asserts that no statement over an array of keys expects to read `rows` rows, with the settings of a batch.
 async fn assert_batches_read_less_than(rows: f64, database: &TestDatabase, owner: &Client) {
     plan_as_batches_do(database, owner).await;
     let mut full_scans = Vec::new();
@@ -270,8 +271,8 @@ async fn assert_batches_read_less_than(rows: f64, database: &TestDatabase, owner
     assert!(full_scans.is_empty(), "statements that read a whole table to find their keys: {full_scans:?}");
 }
 
-/// To find ten keys among a few hundred rows the server would rather join them with all of these, and keeps that plan for
-/// a batch of one.
+/// For ten keys among a few hundred rows, PostgreSQL prefers to join the whole table, and keeps that plan for a batch
+/// of one.
 #[tokio::test]
 async fn no_batch_in_a_small_shop_joins_its_keys_with_a_whole_table() {
     let (database, owner) = unanalysed(300).await;
@@ -279,8 +280,8 @@ async fn no_batch_in_a_small_shop_joins_its_keys_with_a_whole_table() {
     assert_batches_read_less_than(300.0, &database, &owner).await;
 }
 
-/// A statement is planned while its table is small, and the plan stays until the table is next counted, a few thousand
-/// orders later: on the first busy day a plan that is bad for many rows costs more than all else.
+/// A plan made for a small table is cached until the next `ANALYZE`, a few thousand orders later. A plan that scales
+/// badly would dominate the first busy day.
 #[tokio::test]
 async fn no_statement_scans_a_whole_index_before_the_first_analyze() {
     let (database, owner) = unanalysed(300).await;
@@ -300,7 +301,7 @@ async fn no_statement_scans_a_whole_index_before_the_first_analyze() {
     }
     let (lists, others): (Vec<_>, Vec<_>) =
         full_scans.iter().partition(|(statement, _)| LISTS.contains(&statement.as_str()));
-    assert!(others.is_empty(), "statements that read an index from end to end: {others:#?}");
+    assert!(others.is_empty(), "statements that scan a whole index: {others:#?}");
     assert_eq!(lists.len(), LISTS.len(), "not needed any more? {LISTS:?}, but found {lists:?}");
 }
 
@@ -310,7 +311,7 @@ async fn no_statement_scans_a_whole_large_table() {
     let big = big(&owner).await;
     for table in ["orders.orders", "catalog.products", "users.users", "cart.carts", "payments.payments", "public.facts"]
     {
-        assert!(big.contains(table), "{table} is not among what is big: {big:?}");
+        assert!(big.contains(table), "{table} is not big: {big:?}");
     }
     for table in ["cart.discounts", "cart.discount_codes", "cart.redemptions"] {
         assert!(big.contains(table), "{table} is not big: {big:?}");
@@ -332,7 +333,7 @@ async fn no_statement_scans_a_whole_large_table() {
                     for parameters in *examples {
                         let for_these = plan(&owner, sql, Some(parameters)).await;
                         let cost = |plan: &Value| plan["Total Cost"].as_f64().expect("a cost");
-                        // The server adds what planning costs.
+                        // PostgreSQL adds the cost of planning.
                         assert!(cost(&for_these) + 10.0 < cost(&for_all), "{statement} is not planned for each call");
                         find_full_scans(&for_these, &big, Limited::No, &mut found);
                     }
@@ -345,7 +346,7 @@ async fn no_statement_scans_a_whole_large_table() {
     }
     let (allowed, others): (Vec<_>, Vec<_>) =
         full_scans.iter().partition(|(statement, _)| ALLOWED.iter().any(|(allowed, _)| allowed == statement));
-    assert!(others.is_empty(), "statements that read all of something big: {others:#?}");
+    assert!(others.is_empty(), "statements that scan a large table: {others:#?}");
     assert_eq!(allowed.len(), ALLOWED.len(), "not needed any more? {ALLOWED:?}, but found {allowed:?}");
     assert_batches_read_less_than(BIG, &database, &owner).await;
 }

@@ -19,7 +19,7 @@ const SOON: Duration = Duration::from_secs(60);
 #[tokio::test]
 async fn an_external_consumer_receives_every_event_as_documented() {
     let shop = Shop::over(Transport::Rabbit, pruning::SETTINGS, None).await;
-    let response = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("an answer");
+    let response = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("a response");
     let document: Value = response.json().await.expect("JSON");
     let broker = shop.broker.as_ref().expect("over RabbitMQ");
     let outsider = Outsider::bound(broker, &keys(&document)).await;
@@ -32,7 +32,7 @@ async fn an_external_consumer_receives_every_event_as_documented() {
             missing.borrow_mut().remove(assert_documented(&message, &document).as_str());
         }
         let missing = missing.borrow();
-        if missing.is_empty() { Ok(()) } else { Err(format!("never heard: {missing:?}")) }
+        if missing.is_empty() { Ok(()) } else { Err(format!("never received: {missing:?}")) }
     })
     .await;
 }
@@ -48,7 +48,7 @@ fn keys(document: &Value) -> Vec<(String, String)> {
     document["channels"].as_object().expect("channels").values().flat_map(of_channel).collect()
 }
 
-/// The message is one of those that the document lets come from there; returns its type.
+/// Asserts that the document allows this message on its exchange, and returns its event type.
 fn assert_documented(received: &Heard, document: &Value) -> String {
     let body: Value = serde_json::from_slice(&received.body).expect("JSON");
     let text = |field: &str| body[field].as_str().unwrap_or_else(|| panic!("no {field}: {body}"));
@@ -75,8 +75,8 @@ fn assert_valid(reference: &str, value: &Value, document: &Value) {
     schema.validate(value).unwrap_or_else(|error| panic!("{reference}: {error}: {value}"));
 }
 
-/// All that can happen in a shop: sales, one shipped, one declined, one cancelled, one of what is not there, a refund that
-/// was booked by mistake, a return, a cart that is left, and an order that is kept no longer.
+/// Causes every kind of event: shipped, declined, cancelled and out-of-stock orders, a refund that is taken back, a
+/// return, a cleared cart and a deleted order.
 async fn cause_every_event(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let (tea, gone) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pu-erh", "9", 0).await);

@@ -19,11 +19,11 @@ use crate::support::{Shop, Transport, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// What the console shows, as one row of texts beside [`BOOKS`].
+/// The reports that the admin console shows.
 const SHOWN: &str = "{ reports { salesPerDay { gross { amount } refunded { amount } } topProducts { units }
     checkoutFunnel { checkouts paid confirmed shipped } sagaOutcomes { outcome sagas } } }";
 
-/// The same out of the services' own tables.
+/// The same figures from the services' own tables.
 const BOOKS: &str = "SELECT
     (SELECT sum(captured)::numeric(19,2)::text FROM payments.payments),
     (SELECT sum(refunded)::numeric(19,2)::text FROM payments.payments),
@@ -59,7 +59,7 @@ async fn place_orders(shop: &Shop) -> String {
     confirmed.remove(2)
 }
 
-/// Gives a part of what was paid back.
+/// Refunds part of an order's payment.
 async fn refund_some(shop: &Shop, order: &str) {
     let admin = shop.client().signed_in(Role::Admin);
     let payments = "query($id: ID!) { order(id: $id) { payments { id } } }";
@@ -71,7 +71,7 @@ async fn refund_some(shop: &Shop, order: &str) {
     assert_eq!(refunded["refundPayment"]["userErrors"], json!([]));
 }
 
-/// What the console shows, in the words of [`BOOKS`].
+/// Returns the reported figures, in the order of [`BOOKS`].
 async fn shown(shop: &Shop) -> Result<Vec<String>, String> {
     let reports = shop.client().signed_in(Role::Admin).try_graphql(SHOWN, json!({})).await?["reports"].clone();
     let cents = |value: &Value| value["amount"].as_str().unwrap_or("0").replace('.', "").parse::<i64>().unwrap_or(-1);
@@ -114,28 +114,27 @@ async fn all_reports(api: &dyn AnalyticsApi, admin: &Caller) -> Vec<Report> {
     all
 }
 
-/// The days of the services' own books, if every saga had happened so many days ($2) before: what each day brought,
-/// and what each product brought on it.
+/// Sales per day, and per day and product, from the services' tables, with each saga moved back by its days in `$2`.
 const DAYS: &str = "WITH moved AS (SELECT * FROM unnest($1::uuid[], $2::int[]) AS moved (saga, days)),
-    told AS (
+    dated AS (
         SELECT o.id, o.status, t.event, (t.at AT TIME ZONE 'UTC')::date - moved.days AS day
         FROM orders.orders o JOIN moved ON saga = saga_correlation_id JOIN orders.timeline t ON t.order_id = o.id),
     sales AS (
         SELECT day, 1 AS orders, captured AS gross, 0 AS refunds, 0 AS refunded, 0 AS cancelled
-        FROM told JOIN payments.payments p ON p.order_id = told.id WHERE event = 'OrderConfirmed'
+        FROM dated JOIN payments.payments p ON p.order_id = dated.id WHERE event = 'OrderConfirmed'
         UNION ALL
         SELECT day, 0, 0, 1, refunded, 0
-        FROM told JOIN payments.payments p ON p.order_id = told.id WHERE event = 'PaymentRefunded'
+        FROM dated JOIN payments.payments p ON p.order_id = dated.id WHERE event = 'PaymentRefunded'
         UNION ALL
-        SELECT day, 0, 0, 0, 0, 1 FROM told WHERE event = 'OrderCancelled')
+        SELECT day, 0, 0, 0, 0, 1 FROM dated WHERE event = 'OrderCancelled')
     SELECT concat_ws(' ', day, sum(orders), sum(gross)::numeric(19,2), sum(refunds), sum(refunded)::numeric(19,2),
                      sum(cancelled)) FROM sales GROUP BY day
     UNION ALL
     SELECT concat_ws(' ', day, product_id, count(*), sum(quantity), sum(quantity * price)::numeric(19,2))
-    FROM told JOIN orders.order_items i ON i.order_id = told.id
-    WHERE event = 'OrderConfirmed' AND told.status <> 'CANCELLED' GROUP BY day, product_id";
+    FROM dated JOIN orders.order_items i ON i.order_id = dated.id
+    WHERE event = 'OrderConfirmed' AND dated.status <> 'CANCELLED' GROUP BY day, product_id";
 
-/// The same out of the reports of each of these days.
+/// Returns the same lines as [`DAYS`], from the reports.
 async fn shown_by_day(api: &dyn AnalyticsApi, admin: &Caller, days: &[NaiveDate]) -> Vec<String> {
     let mut lines = Vec::new();
     for day in days {
@@ -159,7 +158,7 @@ async fn shown_by_day(api: &dyn AnalyticsApi, admin: &Caller, days: &[NaiveDate]
     lines
 }
 
-/// The archive as if each saga had happened some days before: one on its day, the next a day earlier, and so on.
+/// Returns the archived events with each saga moved back by its number of days.
 fn moved_in_time(archived: &[String], days_of: &HashMap<Uuid, i32>) -> Vec<String> {
     let moved = |text: &String| {
         let mut envelope: Value = serde_json::from_str(text).expect("JSON");
@@ -172,7 +171,7 @@ fn moved_in_time(archived: &[String], days_of: &HashMap<Uuid, i32>) -> Vec<Strin
     archived.iter().map(moved).collect()
 }
 
-/// Spread over three days, told twice and in disorder, the reports of each day and product are what the books say.
+/// Spreads the sagas over three days and replays them. The reports per day and product must match the tables.
 async fn assert_each_day_matches(owner: &Connection, archived: &[String], admin: &Caller) {
     let sagas = "SELECT saga_correlation_id FROM orders.orders ORDER BY id";
     let sagas: Vec<Uuid> = owner.query(sagas, &[]).await.expect("the sagas").iter().map(|row| row.get(0)).collect();
@@ -189,7 +188,7 @@ async fn assert_each_day_matches(owner: &Connection, archived: &[String], admin:
     assert_eq!(shown_by_day(&*analytics, admin, &of_days).await, books);
 }
 
-/// An analytics service that knows nothing is told everything, twice, in an order that has nothing to do with time.
+/// Delivers every event twice, out of order, to a new analytics service.
 async fn replay_into_new_service(archived: &[String]) -> (Arc<Analytics>, TestDatabase) {
     let database = TestDatabase::new(&[analytics::migrations().expect("migrations")]).await;
     let analytics =
@@ -215,7 +214,7 @@ async fn replay_into_new_service(archived: &[String]) -> (Arc<Analytics>, TestDa
     .await;
     shutdown.cancel();
     for task in tasks {
-        task.await.expect("a consumer ends in order");
+        task.await.expect("a clean stop");
     }
     (analytics, database)
 }
@@ -237,13 +236,13 @@ async fn reports_match_the_service_tables_after_a_replay_and_a_rebuild() {
     eventually(SOON, || async {
         match oracle::count(&owner, "SELECT count(*) FROM orders.timeline WHERE event = 'PaymentRefunded'").await {
             2 => Ok(()),
-            other => Err(format!("orders heard of {other} refunds, of a cancelled order's and of this one")),
+            other => Err(format!("the timeline has {other} of 2 refunds")),
         }
     })
     .await;
     eventually(SOON, || async {
         let (shown, books) = (shown(&shop).await?, books(&owner).await?);
-        if shown == books { Ok(()) } else { Err(format!("{shown:?} is shown, {books:?} are the books")) }
+        if shown == books { Ok(()) } else { Err(format!("the reports have {shown:?}, the tables {books:?}")) }
     })
     .await;
     assert_eq!(books(&owner).await.expect("the books")[6..], ["1", "1"], "there is something to compare");

@@ -13,7 +13,7 @@ const SOON: Duration = Duration::from_secs(60);
 const LIST: &str = "query($f: ProductFilter) { products(first: 100, filter: $f) { edges { node {
     id name stockQuantity price { amount currencyCode } } } totalCount } }";
 
-/// What a metric of the gateway with these labels says.
+/// Returns the value of the gateway's metric with these labels.
 async fn metric_value(shop: &Shop, metric: &str, labels: [&str; 2]) -> u64 {
     let url = format!("{}/metrics", shop.url("gateway"));
     let text = client::http().get(url).send().await.expect("metrics").text().await.expect("a text");
@@ -22,23 +22,23 @@ async fn metric_value(shop: &Shop, metric: &str, labels: [&str; 2]) -> u64 {
     line.and_then(|line| line.rsplit(' ').next()?.parse().ok()).unwrap_or(0)
 }
 
-/// Whole answers that were at hand so far.
+/// Returns the number of response cache hits.
 async fn hits(shop: &Shop) -> u64 {
     metric_value(shop, "cache_reads_total", ["cache=\"answer\"", "outcome=\"hit\""]).await
 }
 
-/// Questions that were answered so far.
+/// Returns the number of successful queries.
 async fn query_count(shop: &Shop) -> u64 {
     metric_value(shop, "graphql_operation_duration_seconds_count", ["kind=\"query\"", "outcome=\"ok\""]).await
 }
 
-/// What everybody sees, once it is kept: whatever is seen next is either a change or comes from there.
+/// Returns the public product list once it is cached, so that the next read would be stale without invalidation.
 async fn cached_list(shop: &Shop, guest: &Client) -> Value {
     let before = hits(shop).await;
     eventually(SOON, || async {
         guest.graphql(LIST, json!({})).await;
-        let list = guest.graphql(LIST, json!({})).await; // at once, because answers are not kept for long
-        if hits(shop).await > before { Ok(list) } else { Err("the answer is not kept".to_owned()) }
+        let list = guest.graphql(LIST, json!({})).await; // immediately, because entries expire soon
+        if hits(shop).await > before { Ok(list) } else { Err("the response is not cached".to_owned()) }
     })
     .await
 }
@@ -73,7 +73,7 @@ async fn a_cached_list_shows_every_change_immediately() {
     change(&admin, "updateProduct", json!({"id": tea, "price": price})).await;
     assert_eq!(node(&seen().await, &tea).expect("listed")["price"], price);
 
-    // A sale: from the moment that the buyer can know of it.
+    // A sale shows as soon as the buyer can see its reservation.
     for sold in 1..4 {
         let cart = shopper.cart_with(&tea, 1).await;
         cached_list(&shop, &guest).await;
@@ -93,7 +93,7 @@ async fn a_cached_list_shows_every_change_immediately() {
     let before = cached_list(&shop, &guest).await["products"]["totalCount"].as_i64().expect("a count");
     shop.run(&["seed"]); // another process
     assert!(seen().await["products"]["totalCount"].as_i64().expect("a count") > before);
-    // And when it is gone, answers are kept again.
+    // Caching resumes after the other process has ended.
     cached_list(&shop, &guest).await;
 }
 
@@ -108,7 +108,7 @@ async fn cached_responses_are_not_shared_across_roles_or_variables() {
     for _ in 0..3 {
         shop.client().graphql(LIST, json!({})).await;
     }
-    assert_eq!(query_count(&shop).await, queries + 3, "an answer counts, wherever it comes from");
+    assert_eq!(query_count(&shop).await, queries + 3, "cached responses are counted too");
     let history = "query($id: ID!) { product(id: $id) { name stockHistory { edges { node { reason } } } } }";
     for _ in 0..2 {
         let data = admin.graphql(history, json!({"id": tea})).await;

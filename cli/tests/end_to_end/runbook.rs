@@ -23,20 +23,20 @@ fn commands() -> Vec<&'static str> {
     text.split("```sh\n").skip(1).flat_map(|block| block.split("```").next().expect("closed").lines()).collect()
 }
 
-/// Runs a line as it stands there, in a folder of its own where `./prost` is the binary.
+/// Runs a line verbatim, in a folder where `./prost` is the binary.
 fn run(shop: &Shop, line: &str, folder: &Path) -> Output {
     let mut command = shop.program("sh");
     command.args(["-c", line]).current_dir(folder).output().expect("run a shell")
 }
 
 fn folder() -> std::path::PathBuf {
-    let folder = std::env::temp_dir().join(format!("prost-handbook-{}", Uuid::new_v4().simple()));
+    let folder = std::env::temp_dir().join(format!("prost-runbook-{}", Uuid::new_v4().simple()));
     std::fs::create_dir(&folder).expect("make a folder");
     std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_prost"), folder.join("prost")).expect("link the binary");
     folder
 }
 
-/// A message that cannot be read, parked; its event's id.
+/// Creates a dead letter, and returns its event id.
 async fn dead_letter(shop: &Shop) -> String {
     let owner = shop.database.owner().await;
     let id = Uuid::now_v7();
@@ -78,7 +78,7 @@ async fn every_prost_command_in_the_runbook_works() {
 
     let folder = folder();
     let mut tried = 0;
-    // What starts and stops private shops has tests of its own.
+    // The lifecycle tests cover `./prost up`.
     for line in commands().into_iter().filter(|line| line.starts_with("./prost") && !line.starts_with("./prost up")) {
         let mut command = line.replace("ORDER_ID", &order);
         if line.contains("EVENT_ID") {
@@ -86,15 +86,15 @@ async fn every_prost_command_in_the_runbook_works() {
         }
         let output = run(&shop, &command, &folder);
         assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stderr));
-        assert!(!output.stdout.is_empty(), "{command} says nothing");
+        assert!(!output.stdout.is_empty(), "{command} prints nothing");
         tried += 1;
     }
     assert!(tried > 25, "only {tried} commands");
     std::fs::remove_dir_all(folder).expect("clean up");
 }
 
-/// The last two messages of a sale are lost with the broker: the stock stays held, the cart stays checking out, until
-/// everything is sent again as the handbook says.
+/// The broker loses the last two messages of a sale. The stock stays reserved and the cart stays in checkout until the
+/// runbook's commands republish them.
 #[tokio::test]
 async fn messages_that_the_broker_lost_can_be_republished() {
     let mut shop = Shop::in_processes(Transport::Rabbit).await;
@@ -194,8 +194,8 @@ fn wal_archiving_retries_a_truncated_segment_and_overwrites_nothing() {
     };
     assert!(!archive(&whole, "ulimit -f 8; "), "there is no room");
     assert!(archive(&whole, ""), "there is room again");
-    assert!(archive(&whole, ""), "whoever died before the server knew is asked again");
-    assert!(!archive(&other, ""), "it is of another server");
+    assert!(archive(&whole, ""), "archiving the same segment again succeeds");
+    assert!(!archive(&other, ""), "a different segment with the same name is refused");
     assert!(std::fs::read(folder.join("wal/0001")).expect("read") == whole);
     std::fs::remove_dir_all(folder).expect("clean up");
 }
@@ -235,7 +235,7 @@ fn every_alert_has_a_runbook_entry() {
     }
 }
 
-/// So that a line that is not copied whole is noticed.
+/// Detects a command that was broken across lines.
 #[test]
 fn shell_blocks_contain_only_known_commands() {
     let mut kinds: BTreeMap<&str, usize> = BTreeMap::new();

@@ -18,7 +18,7 @@ const TRACE: &str = "0af7651916cd43dd8448eb211c80319c";
 const UNSAMPLED: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 const BROWSER: &str = "b7ad6b7169203331";
 
-/// From the last consumer back to the first event, whatever runs where.
+/// The spans from the last consumer back to the first event, in any deployment.
 const SAGA: [(&str, &str); 12] = [
     ("prost-cart", "process OrderConfirmed"),
     ("prost-orders", "record OrderConfirmed"),
@@ -42,7 +42,7 @@ const CALLED: [(&str, &str); 4] = [
     ("prost-gateway", "POST /graphql"),
 ];
 
-/// The same with services apart.
+/// The same with services in separate processes.
 const CALLED_OVER_HTTP: [(&str, &str); 8] = [
     ("prost-cart", "check out cart"),
     ("prost-cart", "POST /cart/{id}/checkout"),
@@ -58,7 +58,7 @@ fn settings(endpoint: &str) -> [(&str, &str); 2] {
     [("OTEL_EXPORTER_OTLP_ENDPOINT", endpoint), ("OTEL_BSP_SCHEDULE_DELAY", "100")]
 }
 
-/// The span and what caused it, back to where the trace came from.
+/// Returns the span and its ancestors.
 fn chain(spans: &[ReceivedSpan], last: &ReceivedSpan) -> Vec<ReceivedSpan> {
     let mut chain = vec![last.clone()];
     while let Some(cause) = spans.iter().find(|span| span.id == chain[chain.len() - 1].parent) {
@@ -67,7 +67,7 @@ fn chain(spans: &[ReceivedSpan], last: &ReceivedSpan) -> Vec<ReceivedSpan> {
     chain
 }
 
-/// Two orders, of which only the second is to be recorded; returns what was told once all processes have ended.
+/// Places two orders, of which only the second is sampled. Checks the spans, and stops the processes.
 async fn traced_checkout(shop: &mut Shop, collector: &Collector, calls: &[(&str, &str)], processes: &[&str]) {
     let product = shop.client().signed_in(Role::Admin).create_product("Sencha", "7.00", 5).await;
     let (shopper, token) = register(shop, "ada@example.com").await;
@@ -95,10 +95,10 @@ async fn traced_checkout(shop: &mut Shop, collector: &Collector, calls: &[(&str,
         shop.stop_gracefully(process).await;
     }
     let spans = collector.spans();
-    assert!(spans.iter().all(|span| span.trace != UNSAMPLED), "the browser said that it is not recorded");
+    assert!(spans.iter().all(|span| span.trace != UNSAMPLED), "an unsampled trace was exported");
     let exported = format!("{spans:?}");
     for secret in ["example.com", "Lovelace", "Analytical", "N1 9GU", &token, &carts[0], &carts[1]] {
-        assert!(!exported.contains(secret), "{secret} is nobody's business");
+        assert!(!exported.contains(secret), "a span contains {secret}");
     }
     let of_a_message = spans.iter().find(|span| span.name == "process OrderPlaced" && span.trace == TRACE);
     let attributes = &of_a_message.expect("it is in the chain").attributes;
@@ -106,7 +106,7 @@ async fn traced_checkout(shop: &mut Shop, collector: &Collector, calls: &[(&str,
     assert!(attributes.contains_key("prost.correlation_id") && attributes.contains_key("messaging.message.id"));
     let request = spans.iter().find(|span| span.name == "POST /graphql" && span.trace == TRACE).expect("in the chain");
     assert_eq!(request.attributes["http.response.status_code"], "200");
-    assert!(!spans.iter().any(|span| span.name.contains("/readyz")), "probes are no part of anything");
+    assert!(!spans.iter().any(|span| span.name.contains("/readyz")), "probes are not traced");
 }
 
 #[tokio::test]
@@ -122,9 +122,10 @@ async fn a_checkout_in_separate_processes_is_one_trace() {
     let mut shop = Shop::in_processes_with(Transport::Rabbit, &settings(&collector.endpoint)).await;
     traced_checkout(&mut shop, &collector, &CALLED_OVER_HTTP, &SERVICES).await;
     let spans = collector.spans();
-    let recorded = spans.iter().find(|span| span.name == "record OrderPlaced" && span.trace == TRACE).expect("it was");
+    let recorded =
+        spans.iter().find(|span| span.name == "record OrderPlaced" && span.trace == TRACE).expect("the event exists");
     let sent = spans.iter().find(|span| span.parent == recorded.id && span.name.starts_with("publish "));
-    let sent = sent.expect("the way to the broker is told, too");
+    let sent = sent.expect("publishing has a span");
     assert_eq!((&*sent.service, &*sent.attributes["messaging.system"]), ("prost-orders", "rabbitmq"));
 }
 
@@ -148,14 +149,14 @@ async fn a_failure_marks_its_span_as_an_error() {
     let payments = client::http().get(format!("{}/payments?order_id={order}", shop.url("payments")));
     let keys = service::TokenKeys::new(crate::support::shop::JWT_SECRET, None).expect("a valid secret");
     let caller = service::Caller::of_service("test", &keys).expect("a token");
-    let response = payments.bearer_auth(caller.token.expect("signed").reveal()).send().await.expect("an answer");
+    let response = payments.bearer_auth(caller.token.expect("signed").reveal()).send().await.expect("a response");
     assert_eq!(response.status().as_u16(), 500);
     assert_eq!(failed("GET /payments").await.attributes["http.response.status_code"], "500");
-    owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("mend it");
+    owner.batch_execute("ALTER TABLE payments.mislaid RENAME TO payments").await.expect("repair it");
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
 }
 
-/// An order is confirmed, and the shop ends in time, whatever becomes of its traces.
+/// Asserts that an order is confirmed and the shop stops in time, although no trace can be exported.
 async fn sells_without_a_collector(endpoint: &str) {
     let timeout = ("OTEL_EXPORTER_OTLP_TIMEOUT", "500");
     let mut shop = Shop::over(Transport::Postgres, &[&settings(endpoint)[..], &[timeout]].concat(), None).await;
@@ -183,7 +184,7 @@ async fn orders_succeed_while_the_collector_is_down() {
 
 #[tokio::test]
 async fn orders_succeed_while_the_collector_hangs() {
-    // Connections are made, and nobody ever accepts them.
+    // The listener never accepts its connections.
     let silent = TcpListener::bind("127.0.0.1:0").expect("a free port");
     sells_without_a_collector(&format!("http://{}", silent.local_addr().expect("bound"))).await;
 }

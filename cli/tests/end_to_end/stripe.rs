@@ -13,7 +13,7 @@ const SOON: Duration = Duration::from_secs(60);
 const KEY: &str = "sk_test_of_nobody";
 const WEBHOOK_SECRET: &str = "whsec_of_the_tests";
 
-/// What Stripe holds, in cents: charged less refunded.
+/// Returns the amount at Stripe in cents: charges less refunds.
 async fn held(stripe: &StripePeer) -> i64 {
     let mut sums = [0, 0];
     for (path, sum) in ["payment_intents", "refunds"].iter().zip(&mut sums) {
@@ -90,10 +90,10 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     let payments = json!([{"status": "REFUNDED", "flags": ["REFUNDED_AT_PROVIDER"]}]);
     assert_eq!(shopper.graphql(query, json!({"id": order})).await["order"]["payments"], payments);
 
-    // The gateway is the only door of most shops, to Stripe as well.
+    // Most shops expose only the gateway, so it forwards Stripe's webhooks.
     let forged =
         http().post(format!("{}/webhooks/stripe", shop.url("gateway"))).header("Stripe-Signature", "t=1,v1=00");
-    let response: Value = forged.body("{}").send().await.expect("an answer").json().await.expect("JSON");
+    let response: Value = forged.body("{}").send().await.expect("a response").json().await.expect("JSON");
     assert_eq!((&response["error"], &response["code"]), (&"invalid_signature".into(), &400.into()));
 
     let findings: Value = serde_json::from_str(&shop.run(&["doctor", "--json"])).expect("JSON");
@@ -108,5 +108,5 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     assert!(log.contains("payments go to Stripe in test mode"), "{log}");
     let is_alert = |line: &str| line.contains(" ERROR ") && line.contains("testmode_charges_only");
     assert!(log.lines().any(is_alert), "no ERROR names the cause of PAYMENT_UNAVAILABLE");
-    assert!(!log.contains(&KEY[8..]) && !log.contains(WEBHOOK_SECRET), "the log keeps both secrets");
+    assert!(!log.contains(&KEY[8..]) && !log.contains(WEBHOOK_SECRET), "the log contains a Stripe secret");
 }

@@ -7,7 +7,7 @@ use tokio_postgres::Client;
 
 use crate::support::{Shop, Transport};
 
-/// The least that each table has.
+/// The required columns of each table.
 const COLUMNS: &[(&str, &str)] = &[
     ("users.users", "id email username password_hash role email_verified created_at updated_at deleted_at"),
     (
@@ -54,13 +54,13 @@ const COLUMNS: &[(&str, &str)] = &[
     ("payments.refunds", "id payment_id status currency"),
 ];
 
-/// What each schema has besides.
+/// Tables that every schema has.
 const EVERYWHERE: &[(&str, &str)] = &[
     ("schema_migrations", "version name checksum applied_at duration_ms"),
     ("idempotency_records", "id event_id service_name action result created_at"),
 ];
 
-/// What each schema has that publishes.
+/// Tables of every schema that publishes events.
 const PUBLISHING: &[(&str, &str)] = &[("events", "event_id event_type envelope"), ("outbox", "event_id")];
 
 async fn columns_of(database: &Client, table: &str) -> BTreeSet<String> {

@@ -13,14 +13,14 @@ use crate::surface::introspection::{Root, Schema, innermost};
 use crate::surface::state::State;
 use crate::surface::{Log, Response, World};
 
-/// How a WebSocket ends that was sent what is no message, or more than one may have.
+/// How the gateway closes a WebSocket after a malformed or oversized message.
 const CLOSED: &str = "closed: 4400";
-/// What a message may have, less what stands around its variables.
+/// The size limit of a message, less the text around its variables.
 const MAX_MESSAGE_BYTES: usize = 60_000;
 /// Variables that are not an object are rejected before any field is resolved, so one field of each kind gets them.
 const WITH_MALFORMED_VARIABLES: [&str; 3] = ["Query.product", "Mutation.addToCart", "Subscription.orderStatus"];
 
-/// A place in the arguments.
+/// An argument or input field.
 struct Input {
     pointer: String,
     kind: Kind,
@@ -28,14 +28,14 @@ struct Input {
     is_required: bool,
 }
 
-/// Bad variables of a good document.
+/// Invalid variables for a valid document.
 struct BadRequest {
     what: String,
     variables: String,
     must: Must,
 }
 
-/// A field, and somebody who may ask for it.
+/// A field, and a caller who may request it.
 struct Target<'a> {
     world: &'a World,
     root: &'a Root,
@@ -58,7 +58,7 @@ impl<'a> Target<'a> {
         Target { world, root, rule, document, arguments, inputs, token }
     }
 
-    /// Those that have to be refused, or the others.
+    /// Returns the cases with this required outcome.
     fn cases(&self, must: Must) -> impl Iterator<Item = BadRequest> {
         self.all_cases().into_iter().filter(move |case| case.must == must)
     }
@@ -93,7 +93,7 @@ impl<'a> Target<'a> {
     }
 
     fn case(&self, input: &Input, bad: &Bad) -> BadRequest {
-        // Numbers are ids, too, and one value is a list of one.
+        // GraphQL coerces a number to an id, and a single value to a list.
         let is_coerced = (input.type_name == "ID" && bad.what == "a number") || input.kind == Kind::List;
         let is_search_term = self.root.kind == "query" && bad.raw.starts_with('"');
         let non_fatal_inputs = self.rule.non_fatal_inputs.contains(&input.pointer.as_str());
@@ -102,7 +102,7 @@ impl<'a> Target<'a> {
         BadRequest { what, variables: put(&self.arguments, &input.pointer, &bad.raw), must }
     }
 
-    /// What is wrong with the answer to a shot, if something is.
+    /// Sends a case, and returns a failure message if the response is wrong.
     async fn check(&self, case: &BadRequest) -> Option<String> {
         let violation = match self.root.kind {
             "subscription" => self.check_over_websocket(case).await,
@@ -111,12 +111,12 @@ impl<'a> Target<'a> {
         violation.map(|violation| format!("{}: {}: {violation}", self.root.name(), case.what))
     }
 
-    /// Over a WebSocket, which is closed on what is no message and on what is too long.
+    /// The gateway may close the WebSocket if the message is malformed or too long.
     async fn check_over_websocket(&self, case: &BadRequest) -> Option<String> {
         match self.world.subscribe(&self.document, &case.variables, Some(&self.token)).await {
             Ok(live) => {
                 let is_accepted = case.must == Must::Refuse && live.errors().is_empty();
-                live.violation().or_else(|| is_accepted.then(|| format!("was taken: {}", live.response)))
+                live.violation().or_else(|| is_accepted.then(|| format!("was accepted: {}", live.response)))
             }
             Err(ending) => {
                 let is_no_message = serde_json::from_str::<Value>(&case.variables).is_err();
@@ -137,7 +137,9 @@ impl<'a> Target<'a> {
         match (response.status, parse_result(&response)) {
             (400.., _) => response.common_violation(),
             (_, Err(violation)) => Some(violation),
-            (_, Ok(_)) if case.must == Must::Refuse && !is_refused => Some(format!("was taken: {}", response.start())),
+            (_, Ok(_)) if case.must == Must::Refuse && !is_refused => {
+                Some(format!("was accepted: {}", response.start()))
+            }
             (_, Ok(_)) => None,
         }
     }
@@ -149,7 +151,7 @@ impl<'a> Target<'a> {
     }
 }
 
-/// Every place that the schema describes, as far as the good arguments have what is above it.
+/// Returns every input in the schema whose parent is present in the sample arguments.
 fn inputs(schema: &Schema, described: &Value, good: &Value, at: &str) -> Vec<Input> {
     let mut found = Vec::new();
     for one in described.as_array().into_iter().flatten() {
@@ -194,7 +196,7 @@ async fn every_field_handles_invalid_input_safely() {
         }
     }
     let (mut failures, mut sent) = (Vec::new(), 0);
-    // Everything is made beforehand, so that rest is waited for once.
+    // All fixtures exist by now, so the test waits for an idle shop only once.
     let before = State::when_idle(&world).await;
     for target in &targets {
         for case in target.cases(Must::Refuse) {
@@ -210,6 +212,6 @@ async fn every_field_handles_invalid_input_safely() {
         }
     }
     failures.extend(log.violations(&MARKERS));
-    assert!(failures.is_empty(), "{} of {sent} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} of {sent} requests failed:\n{}", failures.len(), failures.join("\n"));
     assert!(sent > 1_000, "only {sent} bad requests were made");
 }

@@ -15,10 +15,10 @@ use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
 use crate::surface::{Log, Person, World};
 
-/// More than any body may have.
+/// Above every body size limit.
 const HUGE_BYTES: usize = 3 * 1024 * 1024;
 
-/// A place in a body.
+/// A field of a request body.
 struct Input {
     pointer: String,
     schema: Value,
@@ -29,12 +29,12 @@ struct Input {
 struct BadRequest {
     what: String,
     request: RequestBuilder,
-    /// What it has to be answered with; `None`: any 4xx, or success where that is no harm.
+    /// The required status. If `None`, `must` decides.
     status: Option<u16>,
     must: Must,
 }
 
-/// Somebody who may call an operation, and a good request to spoil.
+/// An operation, a caller who may use it, and a valid request to derive bad ones from.
 struct Target<'a> {
     world: &'a World,
     operation: &'a Operation,
@@ -66,13 +66,13 @@ impl<'a> Target<'a> {
         self.rule.headers.iter().fold(request, |request, (name, value)| request.header(*name, *value))
     }
 
-    /// The good request, but for its body.
+    /// Returns the valid request with another body.
     fn with_body(&self, body: impl Into<reqwest::Body>) -> RequestBuilder {
         let request = self.request(self.operation.method.clone(), &self.uri);
         request.header("content-type", "application/json").body(body)
     }
 
-    /// The good request at another place.
+    /// Returns the valid request with another URI.
     fn at(&self, uri: &str) -> RequestBuilder {
         let request = self.request(self.operation.method.clone(), uri);
         match (&self.body, self.rule.upload) {
@@ -87,7 +87,7 @@ impl<'a> Target<'a> {
         format!("{service} {method} {path}")
     }
 
-    /// Those that have to be refused, or the others.
+    /// Returns the cases with this required outcome.
     fn cases(&self, must: Must) -> impl Iterator<Item = BadRequest> {
         self.all_cases().into_iter().filter(move |case| case.must == must)
     }
@@ -183,7 +183,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// Fires; says what is wrong with the answer, if something is.
+    /// Sends a case, and returns a failure message if the response is wrong.
     async fn check(&self, case: BadRequest) -> Option<String> {
         let response = match self.world.send(case.request).await {
             Ok(response) => response,
@@ -200,7 +200,7 @@ impl<'a> Target<'a> {
         response.violation().or(unexpected).map(|violation| format!("{}: {}: {violation}", self.name(), case.what))
     }
 
-    /// Every value of the path in turn.
+    /// Returns bad values for each path parameter.
     fn in_path(&self) -> Vec<BadRequest> {
         let (path, query) = self.uri.split_once('?').map_or((self.uri.as_str(), ""), |(path, query)| (path, query));
         let described: Vec<&str> = self.operation.path.split('/').collect();
@@ -244,7 +244,7 @@ impl<'a> Target<'a> {
         cases
     }
 
-    /// The named values of the good request's query.
+    /// Returns the query parameters of the valid request.
     fn parameters(&self) -> impl Iterator<Item = &str> {
         self.uri.split_once('?').map_or("", |(_, query)| query).split('&').filter(|one| one.contains('='))
     }
@@ -290,7 +290,7 @@ fn query_values(name: &str, schema: &Value) -> Vec<(String, Must)> {
     }
 }
 
-/// Every place that the schema describes, as far as the good body has what is above it.
+/// Returns every field in the schema whose parent is present in the sample body.
 fn inputs(schema: &Value, components: &Value, body: &Value, at: &str) -> Vec<Input> {
     let required: Vec<&str> = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     let mut found = Vec::new();
@@ -323,7 +323,7 @@ fn kind(schema: &Value) -> Kind {
     }
 }
 
-/// Does the schema itself forbid it?
+/// Whether the schema's own bounds forbid the value.
 fn is_out_of_bounds(raw: &str, schema: &Value) -> bool {
     let Ok(value) = serde_json::from_str::<Value>(raw) else { return true };
     if let Some(number) = value.as_i64() {
@@ -355,7 +355,7 @@ async fn every_operation_handles_invalid_input_safely() {
         targets.push(Target { is_exhaustive, ..Target::new(&world, operation, rule).await });
     }
     let (mut failures, mut sent) = (Vec::new(), 0);
-    // Everything is made beforehand, so that rest is waited for once.
+    // All fixtures exist by now, so the test waits for an idle shop only once.
     let before = State::when_idle(&world).await;
     for target in &targets {
         for case in target.cases(Must::Refuse) {
@@ -372,11 +372,11 @@ async fn every_operation_handles_invalid_input_safely() {
     }
     failures.extend(wrong_methods(&world, &operations).await);
     failures.extend(log.violations(&MARKERS));
-    assert!(failures.is_empty(), "{} of {sent} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} of {sent} requests failed:\n{}", failures.len(), failures.join("\n"));
     assert!(sent > 2_000, "only {sent} bad requests were made");
 }
 
-/// Methods that a path does not take are 405, and say which it takes.
+/// An unsupported method must get 405 with an `Allow` header.
 async fn wrong_methods(world: &World, operations: &[Operation]) -> Vec<String> {
     let mut failures = Vec::new();
     let mut seen = BTreeSet::new();
@@ -403,7 +403,7 @@ async fn wrong_methods(world: &World, operations: &[Operation]) -> Vec<String> {
     failures
 }
 
-/// Is this path one that the template describes?
+/// Whether the path matches the template.
 fn fits(template: &str, path: &str) -> bool {
     let (template, path) = (template.split('/').collect::<Vec<_>>(), path.split('/').collect::<Vec<_>>());
     template.len() == path.len() && template.iter().zip(path).all(|(one, other)| one.starts_with('{') || *one == other)

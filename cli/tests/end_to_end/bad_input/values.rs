@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-/// Longer than any text of the shop may be.
+/// Above every length limit.
 const TOO_LONG: usize = 100_001;
 
 /// Fragments of the values below, used to detect them in logs.
@@ -14,7 +14,7 @@ pub const MARKERS: [&str; 7] =
 pub enum Must {
     /// 4xx, and nothing has changed.
     Refuse,
-    /// Accepted or refused, but in order.
+    /// Accepted or refused, with a well-formed response.
     Survive,
 }
 
@@ -39,7 +39,7 @@ fn text(what: &'static str, text: &str, must: Must) -> Bad {
 pub enum Kind {
     /// Any text within its length.
     Text,
-    /// A text of a certain form: an id, a date, an amount, one of some words.
+    /// A string with a format: an id, a date, an amount or an enum value.
     Formatted,
     Integer,
     Boolean,
@@ -47,13 +47,13 @@ pub enum Kind {
     List,
 }
 
-/// Values of other types than this one.
+/// Returns values of every other type.
 fn of_other_types(kind: Kind) -> Vec<Bad> {
     let all = [
         (Kind::Text, "a text", "\"x\""),
         (Kind::Integer, "a number", "7"),
         (Kind::Integer, "a fraction", "1.5"),
-        (Kind::Boolean, "a truth", "true"),
+        (Kind::Boolean, "a boolean", "true"),
         (Kind::List, "a list", "[[]]"),
         (Kind::Object, "an object", "{\"x\": {}}"),
     ];
@@ -81,7 +81,7 @@ pub fn values(kind: Kind) -> Vec<Bad> {
 fn texts() -> Vec<Bad> {
     vec![
         text("a NUL", "a\0b", Must::Refuse),
-        bad("half a character", "\"a\\ud800b\"", Must::Refuse),
+        bad("a lone surrogate", "\"a\\ud800b\"", Must::Refuse),
         text("too long a text", &"x".repeat(TOO_LONG), Must::Refuse),
         text("nothing", "", Must::Survive),
         text("blanks", " \t\n ", Must::Survive),
@@ -90,7 +90,7 @@ fn texts() -> Vec<Bad> {
         text("SQL", "'; drop table orders.orders; --", Must::Survive),
         text("a pattern", "%_\\%", Must::Survive),
         text("markup", "<script>alert(1)</script>{{7*7}}${7*7}", Must::Survive),
-        text("a way out", "../../../../etc/passwd", Must::Survive),
+        text("path traversal", "../../../../etc/passwd", Must::Survive),
         text("more than one line", "a\r\nset-cookie: b=c", Must::Survive),
     ]
 }
@@ -104,7 +104,7 @@ fn integers() -> Vec<Bad> {
         bad("the last of 64 bits", "9223372036854775807", Must::Survive),
         bad("more than 64 bits", "18446744073709551616", Must::Refuse),
         bad("more than a float", "1e400", Must::Refuse),
-        bad("a number in words", "\"1\"", Must::Refuse),
+        bad("a number as a string", "\"1\"", Must::Refuse),
     ]
 }
 
@@ -112,7 +112,7 @@ fn integers() -> Vec<Bad> {
 pub fn amounts() -> Vec<Bad> {
     let words =
         ["", "-1.00", "1e3", "0x10", "NaN", "1,00", "1.001", " 1.00", "+1.00", "99999999999999999999.00", "１.００"];
-    words.into_iter().map(|amount| text("an amount that is none", amount, Must::Refuse)).collect()
+    words.into_iter().map(|amount| text("an invalid amount", amount, Must::Refuse)).collect()
 }
 
 /// Inserts a raw value into a JSON object at `pointer`, whose parent must exist.

@@ -32,16 +32,13 @@ async fn duplicates(transport: Transport) {
     load.allow(orders);
     for sent in 0..copies {
         load.wait_for(orders * (sent + 1) / copies, TIMEOUT).await;
-        // Of an order that is under way, or was a moment ago.
+        // An event of a current or recent order.
         faults::send_duplicates(&shop, 1, random.random_range(0..100)).await;
     }
     let promised = load.finish().await;
     oracle::holds(&shop, 0, RECOVERY).await;
     promises::are_kept(&shop, &promised).await;
-    assert!(
-        promised.iter().any(|promise| promise.reported == Reported::Confirmed),
-        "nobody was told of a confirmation"
-    );
+    assert!(promised.iter().any(|promise| promise.reported == Reported::Confirmed), "no shopper saw a confirmation");
     let owner = shop.database.owner().await;
     let stored = oracle::count(&owner, "SELECT count(*) FROM orders.orders").await;
     assert_eq!(stored, orders as i64, "an order for each checkout");

@@ -16,7 +16,7 @@ use crate::support::shop::SERVICES;
 use crate::support::shop::faults::Proxies;
 use crate::support::{Shop, Transport, oracle};
 
-/// Longer than every tier of retries but the last, and than every lease.
+/// Longer than every lease, and every retry delay except the last.
 const LONG_OUTAGE: Duration = Duration::from_secs(120);
 
 /// A fault to inject.
@@ -24,41 +24,41 @@ const LONG_OUTAGE: Duration = Duration::from_secs(120);
 pub enum Fault {
     /// kill -9 of a service.
     Kill,
-    /// A service stands still for longer than a client waits, or than a lease lasts.
+    /// A service is paused, sometimes for longer than a client timeout or a lease.
     Pause,
     /// SIGTERM of every service, one by one, each started again.
     RollingRestart,
-    /// A second process of a service, which dies in the end.
+    /// A second process of a service starts, and is then killed.
     Twin,
     /// kill -9 of PostgreSQL.
     KillPostgres,
     /// kill -9 of RabbitMQ.
     KillRabbit,
-    /// PostgreSQL stands still with all its processes: sockets stay open, and nothing is answered.
+    /// All PostgreSQL processes are paused: sockets stay open, but nothing responds.
     PausePostgres,
-    /// RabbitMQ stands still in the same way.
+    /// RabbitMQ is paused in the same way.
     PauseRabbit,
     /// The server ends every connection of the shop.
     EndConnections,
     /// The database takes no writes.
     ReadOnly,
-    /// Somebody else holds every connection that the server has.
+    /// Another client holds all of the server's connections.
     NoConnections,
     /// A transaction stays open, and keeps old rows from being cleaned up.
     IdleTransaction,
-    /// The wire to PostgreSQL breaks.
+    /// Connections to PostgreSQL are reset.
     CutPostgres,
-    /// The server's end of the wire is gone, and nobody is told.
+    /// Connections to PostgreSQL become half-open.
     HalfOpenPostgres,
-    /// Nothing moves on the wire for a while.
+    /// Traffic to the server stalls for a while.
     StallPostgres,
-    /// Everything on the wire takes its time.
+    /// Traffic to PostgreSQL is delayed.
     SlowPostgres,
-    /// The wire to RabbitMQ breaks.
+    /// Connections to RabbitMQ are reset.
     CutRabbit,
-    /// The broker's end of the wire is gone, and nobody is told.
+    /// Connections to RabbitMQ become half-open.
     HalfOpenRabbit,
-    /// Nothing moves on the wire for a while.
+    /// Traffic to the server stalls for a while.
     StallRabbit,
     /// The broker blocks publishers: it is out of memory.
     MemoryAlarm,
@@ -66,17 +66,17 @@ pub enum Fault {
     CloseChannel,
     /// No queue is bound to one of the exchanges any more.
     Unbind,
-    /// Events come again, from whichever time: applied long ago, or not yet.
+    /// Events of any age are redelivered.
     Copies,
-    /// A message that nobody can read.
+    /// An unreadable message.
     Poison,
     /// PostgreSQL is gone for two minutes.
     LongOutage,
-    /// The disk under PostgreSQL is full to the last byte, and RabbitMQ's nearly: it takes nothing more.
+    /// PostgreSQL's disk is full, and RabbitMQ raises its disk alarm.
     FullDisk,
     /// The clocks of all services jump, forwards or backwards.
     ClockJump,
-    /// Redis forgets everything.
+    /// Redis is flushed.
     FlushRedis,
     /// kill -9 of Redis.
     KillRedis,
@@ -114,7 +114,7 @@ const WITH_RABBIT: &[Fault] = &[
     Fault::CloseChannel,
 ];
 
-/// What a short storm has, each once.
+/// The faults of a short storm, each injected once.
 const SHORT: &[Fault] =
     &[Fault::Kill, Fault::Pause, Fault::RollingRestart, Fault::KillPostgres, Fault::Copies, Fault::Poison];
 const SHORT_WITHOUT_RABBIT: &[Fault] = &[Fault::CutPostgres, Fault::EndConnections];
@@ -207,7 +207,7 @@ impl FaultInjector {
             Fault::KillPostgres => self.without_postgres_for(duration).await,
             Fault::LongOutage => self.without_postgres_for(LONG_OUTAGE).await,
             Fault::PausePostgres => {
-                let paused = self.shop.postgres.as_ref().expect("a server of its own").pause();
+                let paused = self.shop.postgres.as_ref().expect("a private PostgreSQL").pause();
                 sleep(pause_length(duration, random)).await;
                 drop(paused);
             }
@@ -227,7 +227,7 @@ impl FaultInjector {
             Fault::Unbind => self.unbind_for(duration, random).await,
             Fault::Copies => {
                 let count = random.random_range(5..40);
-                // Of a copy of the generator, so that a seed goes on to mean the same storm.
+                // Uses a clone of the generator, so that this draw does not change the faults that a seed produces.
                 let skipped = random.clone().random_range(0..=self.number_of_events().await);
                 send_duplicates(&self.shop, count, skipped).await;
             }
@@ -241,7 +241,7 @@ impl FaultInjector {
             Fault::FlushRedis => self.infrastructure().flush_redis(),
             Fault::KillRedis => self.infrastructure().without_redis_for(duration).await,
         }
-        // As whoever runs the containers would.
+        // Restarts exited services, as a container runtime would.
         self.shop.start_missing();
     }
 
@@ -252,14 +252,14 @@ impl FaultInjector {
     }
 
     async fn without_postgres_for(&self, duration: Duration) {
-        let postgres = self.shop.postgres.as_ref().expect("a server of its own");
+        let postgres = self.shop.postgres.as_ref().expect("a private PostgreSQL");
         postgres.kill();
         sleep(duration).await;
         postgres.revive().await;
     }
 
     async fn disrupt_rabbit(&self, fault: Fault, duration: Duration, random: &mut SmallRng) {
-        let rabbit = self.shop.rabbit.as_ref().expect("a node of its own");
+        let rabbit = self.shop.rabbit.as_ref().expect("a private RabbitMQ");
         match fault {
             Fault::KillRabbit => {
                 rabbit.kill();
@@ -280,11 +280,10 @@ impl FaultInjector {
         }
     }
 
-    /// Whoever cannot write any more may end; what is supervised is started again once there is room.
+    /// A server that cannot write may exit, and is restarted once there is space.
     ///
-    /// A node of RabbitMQ stops taking messages before its disk is full (`disk_free_limit`). Filled to the last byte in one
-    /// moment, the logs of its quorum queues have gaps afterwards and the queues do not come back, with all that they
-    /// had confirmed: against that nobody helps but whoever leaves the node room.
+    /// RabbitMQ only gets its disk alarm (`disk_free_limit`). A disk that fills completely at once corrupts the logs of
+    /// its quorum queues and loses confirmed messages, which only free space can prevent.
     async fn with_a_full_disk_for(&self, duration: Duration) {
         let filler = self.infrastructure().fill_the_disk();
         if let Some(rabbit) = &self.shop.rabbit {
@@ -292,7 +291,7 @@ impl FaultInjector {
         }
         sleep(duration).await;
         drop(filler);
-        self.shop.postgres.as_ref().expect("a server of its own").revive().await;
+        self.shop.postgres.as_ref().expect("a private PostgreSQL").revive().await;
         if let Some(rabbit) = &self.shop.rabbit {
             rabbit.lift_disk_alarm().await;
         }
@@ -311,7 +310,7 @@ impl FaultInjector {
     }
 
     async fn disrupt_rabbit_connection(&self, fault: Fault, duration: Duration) {
-        let proxy = self.proxies.rabbit.as_ref().expect("a wire to RabbitMQ");
+        let proxy = self.proxies.rabbit.as_ref().expect("a proxy for RabbitMQ");
         match fault {
             Fault::CutRabbit => proxy.cut(),
             Fault::HalfOpenRabbit => proxy.half_open(),
@@ -321,14 +320,14 @@ impl FaultInjector {
         proxy.pass();
     }
 
-    /// All queues of one exchange at once: RabbitMQ tells a publisher whether anybody took a message, not whether all did
-    /// who should have. So it takes none while the bindings go; then each relay has to find out that they are gone, and
-    /// to declare them again. Over PostgreSQL only the owner may do that, as `prost migrate up` does.
+    /// Unbinds all queues of one exchange. RabbitMQ reports only whether any queue took a message, so publishing is
+    /// blocked while the bindings are removed. Each relay must then notice and declare them again. On PostgreSQL only
+    /// the owner can do that, as `prost migrate up` does.
     async fn unbind_for(&self, duration: Duration, random: &mut SmallRng) {
         let exchange = *Exchange::ALL.choose(random).expect("there are exchanges");
         if let (Some(rabbit), Some(broker)) = (&self.shop.rabbit, &self.shop.broker) {
             rabbit.raise_memory_alarm().await;
-            // What the broker had read by then is routed.
+            // Lets the broker route the messages that it has already read.
             sleep(Duration::from_secs(1)).await;
             testkit::unbind_in_rabbit(broker.url(), QUEUES.iter().filter(|queue| queue.exchange == exchange)).await;
             rabbit.lift_memory_alarm().await;
@@ -385,7 +384,7 @@ impl FaultInjector {
                 held.push(client);
             }
         };
-        // The shop grabs back what it can: all of them are ours for a moment only.
+        // The shop reconnects, so the test holds all connections only briefly.
         drop(timeout(duration, grab).await);
         sleep(duration).await;
     }
@@ -414,7 +413,7 @@ impl FaultInjector {
     }
 }
 
-/// A moment, or so long that somebody else takes over before the sleeper comes back.
+/// Returns `duration`, or now and then a time that outlasts every lease.
 fn pause_length(duration: Duration, random: &mut SmallRng) -> Duration {
     if random.random_bool(0.1) { Duration::from_secs(22) } else { duration }
 }

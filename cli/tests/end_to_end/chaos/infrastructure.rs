@@ -103,7 +103,7 @@ impl Infrastructure {
         let path = self.disk.as_ref().expect("a disk of its own").join("filler");
         let mut file = File::create(&path).expect("make a file");
         let block = vec![0_u8; 1 << 16];
-        // Ends with the error that it is full.
+        // Writes until the disk is full.
         while file.write_all(&block).is_ok() {}
         Filler(path)
     }

@@ -20,14 +20,13 @@ use crate::support::promises::{Promise, Reported};
 use crate::support::{Client, Shop};
 
 const PRODUCTS: usize = 6;
-/// Shoppers at once.
+/// Number of concurrent shoppers.
 const SHOPPERS: usize = 24;
-/// So long a shopper asks again before the storm counts as too long: two minutes may pass without a database, and a
-/// slow machine needs its time after that.
+/// How long a shopper retries. The database may be down for two minutes, and a slow machine needs time to recover.
 const TIMEOUT: Duration = Duration::from_secs(600);
-/// Longer than any answer of a healthy shop; a half-open wire never answers.
+/// Longer than any response of a healthy shop. A half-open connection never responds.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
-/// Every so many orders somebody looks on live, for a moment: in a calm shop long enough to see the end.
+/// Every nth order gets a short subscription, which sees the outcome if no fault interferes.
 const SUBSCRIBE_EVERY: usize = 4;
 const SUBSCRIPTION_TIME: Duration = Duration::from_secs(2);
 /// Share of the confirmed orders that get parcels, refunds or returns.
@@ -48,11 +47,11 @@ struct Goods {
 
 #[derive(Default)]
 struct Progress {
-    /// Orders that somebody is going to place.
+    /// Orders that shoppers have claimed.
     taken: AtomicUsize,
     begun: AtomicUsize,
     changed: Notify,
-    /// So many may be begun; more when the storm is as far.
+    /// Number of orders that may start. It grows as the storm proceeds.
     allowed: watch::Sender<usize>,
 }
 
@@ -97,7 +96,7 @@ impl Load {
                 changed.await;
             }
         };
-        // Not reached is an answer, too: the storm goes on.
+        // The storm continues after a timeout.
         drop(timeout(limit, reached).await);
     }
 
@@ -133,7 +132,7 @@ async fn run_shopper(
         if number >= orders {
             return bought.into_iter().map(|(_, promise)| promise).collect();
         }
-        allowed.wait_for(|allowed| number < *allowed).await.expect("the storm goes on");
+        allowed.wait_for(|allowed| number < *allowed).await.expect("the load is running");
         progress.begun.fetch_add(1, Ordering::Relaxed);
         progress.changed.notify_waiters();
         let shopper = client.signed_in(Role::User);
@@ -151,7 +150,7 @@ async fn run_shopper(
     }
 }
 
-/// One journey: one to three products in any order, a payment method, perhaps second thoughts.
+/// Buys one to three products with a random payment method, and sometimes cancels.
 async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallRng) -> Promise {
     let lines = random.random_range(1..=3);
     let mut wanted: Vec<&String> = goods.products.sample(random, lines).collect();
@@ -184,7 +183,7 @@ async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallR
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     };
     let order = retry_until_response(check_out, random, &mut disconnected).await;
-    // Told twice is told alike.
+    // A repeated checkout returns the same order.
     if random.random_bool(0.1) {
         assert_eq!(
             retry_until_response(check_out, random, &mut disconnected).await,
@@ -234,7 +233,7 @@ const METHODS: &[&str] = &[
     "pm_test_error",
 ];
 
-/// Asks until there is an answer; hangs up now and then before it comes.
+/// Retries until a request succeeds. Sometimes disconnects before the response.
 pub async fn retry_until_response<T, F>(request: impl Fn() -> F, random: &mut SmallRng, disconnected: &mut bool) -> T
 where
     F: Future<Output = Result<T, String>>,
@@ -246,7 +245,7 @@ where
         let response = timeout(wait, request()).await;
         match response {
             Ok(Ok(response)) => return response,
-            Ok(Err(error)) if tokio::time::Instant::now() > deadline => panic!("no answer in {TIMEOUT:?}: {error}"),
+            Ok(Err(error)) if tokio::time::Instant::now() > deadline => panic!("no response in {TIMEOUT:?}: {error}"),
             Ok(Err(_)) => {}
             Err(_) => *disconnected = true,
         }
@@ -266,7 +265,7 @@ async fn cancel(shopper: &Client, order: &str) -> Reported {
 async fn subscribe(shopper: &Client, promise: &mut Promise) {
     let order = promise.order.to_string();
     let subscription = shopper.try_watch(&order, |status| record_status(status, promise));
-    // What ends it early takes nothing back of what was heard.
+    // Statuses that arrived before an interruption still count.
     drop(timeout(SUBSCRIPTION_TIME, subscription).await);
 }
 

@@ -27,21 +27,21 @@ use report::Report;
 
 /// CONTRACT: every interrupted order ends within 60 s of the services being ready again.
 const RECOVERY: Duration = Duration::from_secs(60);
-/// A wire that is half open tells nobody; it is noticed when an answer stays away for so long.
+/// Time to detect a half-open connection.
 const HALF_OPEN_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// How bad it gets.
+/// The size and seed of a storm.
 struct Plan {
     seed: u64,
-    /// Of a long storm; a short one has its own.
+    /// Number of faults in a long storm. A short one has a fixed list.
     faults: usize,
     orders: usize,
-    /// Whether somebody asked for it by `./prost chaos`.
+    /// Whether `./prost chaos` started it.
     is_long: bool,
 }
 
 impl Plan {
-    /// As the environment says, else short.
+    /// Reads the plan from the environment. The default is a short storm.
     fn from_environment() -> Plan {
         Plan {
             seed: number("CHAOS_SEED", 1) as u64,
@@ -52,7 +52,7 @@ impl Plan {
     }
 }
 
-/// What the environment says, else `default`.
+/// Reads a number from the environment, or returns `default`.
 fn number(variable: &str, default: usize) -> usize {
     env::var(variable)
         .map_or(default, |text| text.parse().unwrap_or_else(|_| panic!("{variable} is no number: {text}")))
@@ -87,7 +87,7 @@ async fn storm(transport: Transport) {
     let mut limit = RECOVERY;
 
     for (number, fault) in faults.iter().copied().enumerate() {
-        // Spread over the whole load, and never waiting for it: some faults keep everybody from buying.
+        // Spreads the faults over the load. The wait is limited, because some faults block all orders.
         load.wait_for(plan.orders * number / faults.len(), Duration::from_secs(10)).await;
         load.allow(plan.orders * (number + 1) / faults.len());
         if fault.is_silent() {
@@ -99,7 +99,7 @@ async fn storm(transport: Transport) {
     }
     injector.clear().await;
     let recovering = Instant::now();
-    // Shoppers may go on: what the storm interrupted does not wait for them.
+    // Interrupted orders must finish in time, even while shoppers place new ones.
     let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&injector.shop, limit));
     oracle::holds_with_dead_letters(&injector.shop, &injector.poison, limit).await;
     report.recovered(recovering.elapsed(), limit);

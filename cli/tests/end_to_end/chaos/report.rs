@@ -49,13 +49,13 @@ impl Report {
         println!("    {:>5} in all", self.injected.values().map(|(count, _)| count).sum::<usize>());
         let disconnected = promises.iter().filter(|promise| promise.disconnected).count();
         let confirmed = promises.iter().filter(|promise| promise.reported == Reported::Confirmed).count();
-        println!("  orders that a shopper was told of: {}, after hanging up: {disconnected}", promises.len());
-        println!("  that they are confirmed, and not called off: {confirmed}");
+        println!("  acknowledged orders: {}, after a disconnect: {disconnected}", promises.len());
+        println!("  seen confirmed, and not cancelled: {confirmed}");
         let rows = owner.query("SELECT status, count(*) FROM orders.orders GROUP BY status ORDER BY status", &[]).await;
         for row in rows.expect("count orders") {
             println!("    {:>5} {}", row.get::<_, i64>(1), row.get::<_, String>(0));
         }
-        let why = if self.limit > super::RECOVERY { ", 40 s of them for a wire that was half open" } else { "" };
+        let why = if self.limit > super::RECOVERY { ", 40 s of them to detect a half-open connection" } else { "" };
         println!(
             "  every order that the storm interrupted ended within {} s of ready services{why}",
             self.limit.as_secs()

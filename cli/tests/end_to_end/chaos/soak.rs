@@ -20,16 +20,16 @@ use super::number;
 
 const PERIODS: usize = 20;
 const BATCH: usize = 200;
-/// Events that come alone, one after the other, after each period.
+/// Events that are sent one at a time after each period, to measure latency.
 const SINGLE_EVENTS: usize = 20;
-/// From so many on, nobody but autovacuum cleans up.
+/// From this number of events, the test leaves vacuuming to autovacuum.
 const LONG: usize = 1_000_000;
-/// No look at a backlog is called slow that takes less: half of it would be slow on a quiet machine.
+/// A poll or delivery within this time never counts as slow, which allows for a busy machine.
 const QUICK_US: u128 = 100_000;
-/// For what one period holds.
+/// Time limit for the events of one period.
 const TIMEOUT: Duration = Duration::from_secs(600);
 
-/// Counts what it is given.
+/// Counts handled events.
 #[derive(Default)]
 struct Counter(AtomicUsize, Notify);
 
@@ -47,18 +47,18 @@ impl Handler for Counting {
     }
 }
 
-/// What a period left behind.
+/// Measurements after one period.
 #[derive(Debug)]
 struct Period {
-    /// From the beginning of everything, whatever lies there.
+    /// Time to claim a batch, scanning from the start of the table.
     claim_us: u128,
     receive_us: u128,
     /// From recorded to handled, through relay and consumer.
     alone_us: u128,
-    /// Of outbox and queue together: what passes through.
+    /// Size of the outbox and the queue, whose rows are short-lived.
     passing_kb: i64,
     dead_rows: i64,
-    /// Of the audit trail and the idempotency records: what stays until its time is over.
+    /// Size of the event log and the idempotency records, which are kept until they expire.
     kept_kb: i64,
 }
 
@@ -72,9 +72,9 @@ async fn outbox_and_queue_stay_small_and_fast() {
     let queue = QUEUES.iter().find(|queue| queue.service == "orders" && queue.exchange == Exchange::Products);
     let queue = queue.expect("orders listens to products");
     let others = "DELETE FROM messaging.bindings b USING messaging.queues q WHERE q.id = b.queue_id AND q.name <> $1";
-    owner.execute(others, &[&queue.name()]).await.expect("nobody else listens");
+    owner.execute(others, &[&queue.name()]).await.expect("unbind the other queues");
     let (shutdown, counter) = (CancellationToken::new(), Arc::new(Counter::default()));
-    // Without a relay of its own, so that what it records is anybody's to claim.
+    // This handle has no relay, so the events that it records are not pre-leased.
     let without_relay = test.database("products", "catalog");
     let relay = Relay::new("products", products.clone(), test.transport(&products)).run(shutdown.clone());
     let consumer = Consumer { queue, database: orders.clone(), handler: Arc::new(Counting(Arc::clone(&counter))) };
@@ -106,7 +106,7 @@ async fn outbox_and_queue_stay_small_and_fast() {
     }
     shutdown.cancel();
     for task in running {
-        task.await.expect("ends in order");
+        task.await.expect("a clean stop");
     }
     let waiting = "SELECT (SELECT count(*) FROM catalog.outbox) + (SELECT count(*) FROM messaging.messages)
                         + (SELECT count(*) FROM messaging.dead_letters)";
@@ -114,7 +114,7 @@ async fn outbox_and_queue_stay_small_and_fast() {
     assert_eq!(
         (row.get::<_, i64>(0), counter.0.load(Ordering::Relaxed)),
         (0, events + PERIODS * SINGLE_EVENTS),
-        "each once, and nothing waits"
+        "every event is handled once, and none is left"
     );
     assert_no_growth(&periods);
     if events >= LONG {
@@ -123,7 +123,7 @@ async fn outbox_and_queue_stay_small_and_fast() {
     }
 }
 
-/// With nobody looking back any more, all is as quick and as small as in the beginning.
+/// Once the long transaction has ended, speed and size are back to normal.
 fn assert_no_growth(periods: &[Period]) {
     let (first, last) = (&periods[0], periods.last().expect("periods"));
     for (what, first, last) in
@@ -131,22 +131,22 @@ fn assert_no_growth(periods: &[Period]) {
     {
         assert!(last <= (5 * first).max(QUICK_US), "{what} took {first} µs, and takes {last}: {periods:#?}");
     }
-    // The space of what passed through is used again, and no more is needed than while nothing could be cleaned up.
+    // Freed space is reused: the tables are no larger than while vacuum was blocked.
     let while_open = &periods[PERIODS / 4 - 1..PERIODS * 3 / 4 - 1];
     let largest = while_open.iter().map(|period| period.passing_kb).max().expect("periods");
     assert!(last.passing_kb <= largest, "outbox and queue grow: {periods:#?}");
-    // What is kept grows as the events do.
+    // Retained data grows linearly with the events.
     let share = first.kept_kb.max(1) * periods.len() as i64;
     assert!(last.kept_kb <= 2 * share, "an event takes more and more space: {periods:#?}");
 }
 
-/// Even while somebody could still see all of it.
+/// Latency stays low even while the long transaction keeps dead rows visible.
 fn assert_latency_is_stable(periods: &[Period]) {
     let (first, slowest) = (periods[0].alone_us, periods.iter().map(|period| period.alone_us).max().expect("periods"));
     assert!(slowest <= (5 * first).max(QUICK_US), "an event alone took {first} µs, and took {slowest}: {periods:#?}");
 }
 
-/// It looks at every table every minute or more often, and begins with 5,000 dead rows.
+/// Autovacuum checks each table at least once a minute, and starts at 5,000 dead rows.
 async fn autovacuum_keeps_up(owner: &Client) {
     let ask = "SELECT relid::regclass::text AS name, autovacuum_count AS count, n_dead_tup AS dead
                FROM pg_stat_all_tables WHERE relid = ANY ('{catalog.outbox,messaging.messages}'::regclass[])";
@@ -166,7 +166,7 @@ async fn autovacuum_keeps_up(owner: &Client) {
     .await;
 }
 
-/// Somebody looks at the shop as it is now, and does not stop.
+/// Opens a transaction that holds its snapshot, which blocks vacuum.
 async fn leave_a_transaction_open(test: &TestDatabase) -> Client {
     let client = test.owner().await;
     let begin = "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM catalog.outbox";
@@ -192,7 +192,7 @@ async fn record(products: &Database, drafts: Vec<Draft>) {
     recorded.expect("record");
 }
 
-/// As autovacuum does in its time; a short run does not wait for it, and measures the same every time.
+/// Stands in for autovacuum, which keeps a short run fast and repeatable.
 async fn vacuum(owner: &Client) {
     owner.batch_execute("VACUUM ANALYZE catalog.outbox; ").await.expect("vacuum");
     owner.batch_execute("VACUUM ANALYZE messaging.messages").await.expect("vacuum");
@@ -206,7 +206,7 @@ async fn until_applied(counter: &Counter, events: usize) {
     .await;
 }
 
-/// What an event takes that has nobody before it, after so many.
+/// Returns the median latency of single events, in microseconds. `done` events were handled before.
 async fn single_event_latency(products: &Database, counter: &Counter, done: usize) -> u128 {
     let mut times = Vec::with_capacity(SINGLE_EVENTS);
     for number in 1..=SINGLE_EVENTS {
@@ -225,7 +225,7 @@ async fn single_event_latency(products: &Database, counter: &Counter, done: usiz
 
 async fn measure(owner: &Client, products: &Database, orders: &Database, queue: &str, alone_us: u128) -> Period {
     let (claim_us, receive_us) = (claim_time(products).await, receive_time(orders, queue).await);
-    owner.batch_execute("SELECT pg_stat_clear_snapshot()").await.expect("look anew");
+    owner.batch_execute("SELECT pg_stat_clear_snapshot()").await.expect("refresh the statistics");
     let sizes = "WITH passing AS (SELECT unnest('{catalog.outbox,messaging.messages}'::regclass[]) AS id)
                  SELECT (SELECT sum(pg_total_relation_size(id)) FROM passing)::bigint / 1024 AS passing_kb,
                         (SELECT sum(n_dead_tup) FROM pg_stat_user_tables WHERE relid IN (SELECT id FROM passing))::bigint
@@ -237,7 +237,7 @@ async fn measure(owner: &Client, products: &Database, orders: &Database, queue: 
     Period { claim_us, receive_us, alone_us, passing_kb, dead_rows, kept_kb: row.get("kept_kb") }
 }
 
-/// Of a transaction that is taken back in any case, so that nobody else sees the backlog which it makes for itself.
+/// The error that rolls back a measuring transaction, so that no relay or consumer sees its backlog.
 enum Rollback {
     Took(Vec<u128>),
     Failed(database::Error),
@@ -253,15 +253,15 @@ impl Rollback {
     fn median(self) -> u128 {
         match self {
             Rollback::Took(times) => median(times),
-            Rollback::Failed(error) => panic!("a look at a backlog failed: {error:?}"),
+            Rollback::Failed(error) => panic!("a poll failed: {error:?}"),
         }
     }
 }
 
-/// Looks of 200 at a backlog of so many times as much.
+/// Number of polls to time. The backlog has one batch for each.
 const POLLS: usize = 5;
 
-/// What a relay's look at its outbox takes, in the middle of some.
+/// Returns the median time to claim a batch from the outbox, in microseconds.
 async fn claim_time(products: &Database) -> u128 {
     let polled: Result<(), Rollback> = products
         .write(|tx| {
@@ -278,10 +278,10 @@ async fn claim_time(products: &Database) -> u128 {
             })
         })
         .await;
-    polled.expect_err("taken back").median()
+    polled.expect_err("rolled back").median()
 }
 
-/// What a consumer's look at its queue takes, in the middle of some.
+/// Returns the median time to receive a batch from the queue, in microseconds.
 async fn receive_time(orders: &Database, queue: &str) -> u128 {
     let queue = queue.to_owned();
     let polled: Result<(), Rollback> = orders
@@ -304,7 +304,7 @@ async fn receive_time(orders: &Database, queue: &str) -> u128 {
             })
         })
         .await;
-    polled.expect_err("taken back").median()
+    polled.expect_err("rolled back").median()
 }
 
 fn median(mut times: Vec<u128>) -> u128 {

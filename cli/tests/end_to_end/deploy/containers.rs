@@ -21,7 +21,7 @@ pub struct Deployment {
     env: BTreeMap<String, String>,
     containers: BTreeMap<String, Container>,
     running: BTreeMap<String, Child>,
-    /// Names and ports inside the containers' network, and where they are here.
+    /// Addresses and paths inside the containers, with their local replacements.
     addresses: Vec<(String, String)>,
     ports: BTreeMap<String, u16>,
     folder: PathBuf,
@@ -144,7 +144,7 @@ impl Deployment {
         command
     }
 
-    /// Each container has its ports for itself; here they share the machine's. It knows no other's port but by its URL.
+    /// Returns a container's environment with a unique port, because here all containers share the machine's ports.
     fn environment(&self, name: &str) -> BTreeMap<String, String> {
         let variables = &self.containers[name].environment;
         let mut environment: BTreeMap<String, String> =
@@ -161,7 +161,7 @@ impl Deployment {
 
     /// Runs the container's own health check until it succeeds.
     pub async fn until_healthy(&self, name: &str) {
-        let is_waited_for = matches!(name, "postgres" | "rabbitmq"); // private servers, by their start
+        let is_waited_for = matches!(name, "postgres" | "rabbitmq"); // ready once started
         if is_waited_for || self.containers[name].health_check.is_empty() {
             return;
         }

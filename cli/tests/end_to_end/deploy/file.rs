@@ -16,9 +16,9 @@ fn every_service_has_an_unprivileged_container_with_limits() {
         assert_eq!(container["cap_drop"][0], "ALL", "{service}");
         assert_eq!(container["security_opt"][0], "no-new-privileges:true", "{service}");
         assert!(container["deploy"]["resources"]["limits"]["memory"].is_string(), "{service} has no memory limit");
-        assert!(container["deploy"]["resources"]["limits"]["pids"].is_number(), "{service} may fork without end");
+        assert!(container["deploy"]["resources"]["limits"]["pids"].is_number(), "{service} has no process limit");
         assert!(container["healthcheck"]["test"].is_array(), "{service} has no health check");
-        assert!(container.get("volumes").is_none(), "{service} keeps nothing");
+        assert!(container.get("volumes").is_none(), "{service} has a volume");
     }
     let postgres = &file["services"]["postgres"];
     assert_eq!(postgres["container_name"], "prost-postgres");
@@ -108,7 +108,7 @@ fn documented() -> BTreeSet<String> {
         .collect()
 }
 
-/// Where everything is, and who logs in how: the compose file's own business. A process in a container has no folder.
+/// Whether the compose file sets this variable itself, or it has no meaning in a container.
 fn is_set_by_compose(name: &str) -> bool {
     let whole = ["HOST", "PORT", "LOG_FORMAT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "NO_COLOR", "PROST_DATA_DIR"];
     whole.contains(&name) || name == "DATABASE_ROLE_PREFIX" || name.ends_with("_URL") || name.ends_with("_PORT")
@@ -174,7 +174,7 @@ fn every_variable_is_in_the_example_and_no_secret_is() {
     let settings = documented();
     for (name, value) in &example {
         assert!(used.contains_key(name) || settings.contains(name), "nobody reads {name} of the example");
-        assert!(value.is_empty() || name == "PUBLISH", "{name} has a value for everybody to read");
+        assert!(value.is_empty() || name == "PUBLISH", "{name} has a value in the example");
     }
     let fresh = fresh_env();
     for (name, required) in &used {
@@ -187,8 +187,7 @@ fn every_variable_is_in_the_example_and_no_secret_is() {
     assert_eq!(secrets.len(), used.values().filter(|required| **required).count(), "no secret is used twice");
 }
 
-/// Of what the image is built, nothing is missing: cargo finds the whole workspace in what is copied, and all of that is
-/// sent to the engine.
+/// Cargo finds the whole workspace in the copied files, and `.dockerignore` excludes none of them.
 #[test]
 fn the_build_context_contains_the_whole_workspace() {
     let root = compose::folder().join("..").canonicalize().expect("the repository");

@@ -31,11 +31,11 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins() {
     let public =
         "mutation { loginUser(input: {email: \"admin@prost.example\", password: \"admin-password\"}) { token } }";
     let nobody = client.graphql(public, json!({})).await;
-    assert!(nobody["loginUser"]["token"].is_null(), "`seed` makes no login that everybody knows");
+    assert!(nobody["loginUser"]["token"].is_null(), "`seed` creates no demo admin");
     brokers_logins_are_confined(&deployment).await;
     databases_logins_are_confined(&deployment).await;
 
-    // Applied again, as at the next deploy, it changes nothing.
+    // Migrating again, as the next deployment does, changes nothing.
     deployment.up(&["migrate"]).await;
     let cart = shopper.cart_with(&product, 1).await;
     let order = shopper.checkout(&cart, "pm_card_visa").await;
@@ -47,7 +47,7 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins() {
     }
 }
 
-/// What the handbook runs in the container that migrates, and what needs more than the databases' logins.
+/// Runs the runbook's commands in the `migrate` container.
 fn runbook_commands_work(deployment: &Deployment) {
     const RUN: &str = "docker compose -f deploy/compose.yaml run --rm migrate ";
     let runbook = include_str!("../../../../docs/operations.md");
@@ -58,7 +58,7 @@ fn runbook_commands_work(deployment: &Deployment) {
             line.split_whitespace().map(|word| if word == "EMAIL" { "ada@example.com" } else { word }).collect();
         let output = deployment.run("migrate", &arguments);
         assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
-        assert!(!output.stdout.is_empty(), "{line} says nothing");
+        assert!(!output.stdout.is_empty(), "{line} prints nothing");
     }
 }
 
@@ -96,7 +96,7 @@ async fn databases_logins_are_confined(deployment: &Deployment) {
     connect(&analytics).await.query("SELECT 1 FROM reports LIMIT 1", &[]).await.expect("its own table");
 }
 
-/// As `docs/operations.md` says it.
+/// Follows the steps in `docs/operations.md`.
 #[tokio::test]
 async fn secrets_are_rotated_without_logging_anybody_out() {
     const RESTART_ORDER: [&str; 7] = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
@@ -111,7 +111,7 @@ async fn secrets_are_rotated_without_logging_anybody_out() {
         shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     };
 
-    // Each service connects when it first needs to, and what is connected stays so.
+    // Services connect lazily, and open connections survive a password change.
     sells().await;
 
     let passwords = [("CART_DB_PASSWORD", "cart"), ("ORDERS_MQ_PASSWORD", "orders")];

@@ -16,10 +16,10 @@ use crate::surface::state::State;
 use crate::surface::{Response, World};
 
 const TIMES: usize = 200;
-/// Far longer than the five seconds that one of them waits for another.
+/// Far longer than the five seconds that a request waits for another with the same key.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Sends it until it is answered, as a client does that is told to try again.
+/// Sends the request, and retries as a client would while the response asks for that.
 async fn response_to(world: &World, request: &Request) -> Response {
     eventually(TIMEOUT, || async {
         let response = request.send(world).await?;
@@ -31,10 +31,10 @@ async fn response_to(world: &World, request: &Request) -> Response {
     .await
 }
 
-/// All of them are answered alike, with this status; the answer.
+/// Asserts that all requests get the same response with this status, and returns it.
 async fn send_concurrently(world: &World, request: &Request, status: u16) -> Response {
     let mut responses = join_all((0..TIMES).map(|_| response_to(world, request))).await;
-    let first = responses.pop().expect("an answer");
+    let first = responses.pop().expect("a response");
     assert_eq!(first.status, status, "{}: {}", request.name(), first.text);
     let other = responses.iter().find_map(|response| difference(&first, response));
     assert!(other.is_none(), "{}: {}", request.name(), other.unwrap_or_default());

@@ -17,7 +17,7 @@ fn anonymous(service: &'static str, uri: &str, body: Value, key: &str) -> Reques
     Request { service, method, uri, body: Body::Json(body), headers: &[], token: None, key }
 }
 
-/// What an anonymous caller may post that is about no cart.
+/// Returns the anonymous requests that name no cart, each with its status on success.
 async fn posts(world: &World, key: &str) -> Vec<(Request, u16)> {
     let owner = world.person(Role::User).await;
     let mut fixtures = Fixtures::of(world, "users", &owner);
@@ -40,31 +40,31 @@ async fn anonymous_callers_need_a_random_key() {
     for key in GUESSABLE {
         for (request, _) in posts(&world, key).await {
             let before = State::when_idle(&world).await;
-            let refused = request.send(&world).await.expect("an answer");
+            let refused = request.send(&world).await.expect("a response");
             assert_eq!(refused.violation(), None, "{}", request.name());
             let actual = (refused.status, refused.json["error"].as_str(), refused.json["fields"][0]["field"].as_str());
             let expected = (400, Some("invalid_idempotency_key"), Some("idempotency_key"));
             assert_eq!(actual, expected, "{} {}", request.name(), refused.text);
-            assert!(refused.text.contains("random UUID"), "it says what to send: {}", refused.text);
+            assert!(refused.text.contains("random UUID"), "the message has advice: {}", refused.text);
             assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
         }
     }
     for (request, status) in posts(&world, &Uuid::new_v4().to_string()).await {
-        let first = request.send(&world).await.expect("an answer");
+        let first = request.send(&world).await.expect("a response");
         assert_eq!(first.status, status, "{} {}", request.name(), first.text);
         let before = State::when_idle(&world).await;
-        let again = request.send(&world).await.expect("an answer");
+        let again = request.send(&world).await.expect("a response");
         assert_eq!(difference(&first, &again), None, "{}", request.name());
         assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
     }
-    // Whoever holds a cart's id has it to themselves, and any key will do.
+    // A cart's id scopes the key, so any key is accepted.
     let cart = world.succeed(world.request("cart", Method::POST, "/cart")).await.json;
     let owner = world.person(Role::User).await;
     let product = Fixtures::of(&world, "cart", &owner).fill("$product").await;
     let add = anonymous("cart", "/cart/items", json!({"cart_id": cart["id"], "product_id": product}), "1");
-    let first = add.send(&world).await.expect("an answer");
+    let first = add.send(&world).await.expect("a response");
     assert_eq!((first.status, first.json["item_count"].as_u64()), (201, Some(1)), "{}", first.text);
-    assert_eq!(difference(&first, &add.send(&world).await.expect("an answer")), None);
+    assert_eq!(difference(&first, &add.send(&world).await.expect("a response")), None);
 }
 
 #[tokio::test]
@@ -91,7 +91,7 @@ async fn a_guessable_key_is_a_user_error_in_graphql() {
             input["idempotencyKey"] = json!(key);
             let request = world.query(&document, &json!({"input": input}), None);
             let response = world.send(request.header("cookie", format!("prost_refresh={refresh}"))).await;
-            let response = response.expect("an answer").json;
+            let response = response.expect("a response").json;
             let expected = json!([{"code": "INVALID_IDEMPOTENCY_KEY", "field": ["idempotencyKey"]}]);
             assert_eq!(response["data"][field]["userErrors"], expected, "{field} {key}: {response}");
         }

@@ -11,10 +11,9 @@ use crate::surface::operations::{Rule, rules};
 use crate::surface::state::State;
 use crate::surface::{Response, World};
 
-/// What changes something and is done anew each time: whoever asks for a token gets a new one; a refresh token is its
-/// own key; there is nothing to be stopped twice; and a word of Stripe only makes payments ask Stripe. Viewing an
-/// order by its link, a page or refund preview or a tax comparison changes nothing.
-/// Removing the demo and sending a test email can simply be repeated.
+/// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
+/// rebuild cannot be stopped twice, and a Stripe webhook only triggers a read. Viewing an order by its link, previews
+/// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: [(&str, Method, &str); 16] = [
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
@@ -35,10 +34,10 @@ const WITHOUT_KEY: [(&str, Method, &str); 16] = [
     ("users", Method::POST, "/invitation/preview"),
 ];
 
-/// Their callers are nobody yet, so a key is told apart by nothing else.
+/// These callers have no account yet, so the key is not scoped to a user.
 const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 
-/// Refused here: this shop sends no letters, and there is nothing to remove. The tests of users and cart repeat them.
+/// This shop refuses these, for example because it sends no email. The tests of users and cart repeat them.
 const REFUSED: [(Method, &str); 5] = [
     (Method::POST, "/withdrawals"),
     (Method::POST, "/setup/admin"),
@@ -47,7 +46,7 @@ const REFUSED: [(Method, &str); 5] = [
     (Method::DELETE, "/destinations/{country_code}"),
 ];
 
-/// Of accounts one has one: another's is hidden before its key is looked at.
+/// Another user's account returns 404 before the key is checked.
 const OWN_ACCOUNT: &str = "/profile/{id}";
 
 /// Operations that revoke the token that they are sent with. A repeat gets the first response or, soon, a 401.
@@ -58,7 +57,7 @@ fn is_revoked(request: &Request, response: &Response) -> bool {
     revokes && response.status == 401 && response.text.contains("revoked")
 }
 
-/// A request, and what it was answered first.
+/// A request and its first response.
 struct Exchange {
     request: Request,
     response: Response,
@@ -98,7 +97,7 @@ impl Trial<'_> {
         self.send(request).await.filter(|response| !is_revoked(request, response))
     }
 
-    /// Once.
+    /// Sends the request for the first time.
     async fn first<'b>(&mut self, operation: &'b Operation, rule: &'b Rule) -> Option<Done<'b>> {
         let (key, owner) = (Uuid::now_v7().to_string(), self.world.person(Role::User).await);
         let request = Request::good(self.world, operation, rule, &owner, &key).await;
@@ -109,7 +108,7 @@ impl Trial<'_> {
         Some(Done { operation, rule, key, sent: Exchange { request, response } })
     }
 
-    /// Again, and with another body.
+    /// Repeats the request, then reuses its key with other input.
     async fn again(&mut self, done: &Done<'_>) {
         let Done { rule, sent: Exchange { request, response }, .. } = done;
         if let Some(again) = self.repeat(request).await {
@@ -121,26 +120,26 @@ impl Trial<'_> {
             let is_refused = (refusal.status, refusal.json["error"].as_str()) == (422, Some("idempotency_key_reused"));
             let is_hidden = rule.path.starts_with(OWN_ACCOUNT) && refusal.status == 404;
             let violation =
-                (!is_refused && !is_hidden).then(|| format!("for something else: {} {}", refusal.status, refusal.text));
+                (!is_refused && !is_hidden).then(|| format!("with other input: {} {}", refusal.status, refusal.text));
             self.note(&other, violation);
         }
     }
 
-    /// The same key of somebody else is another key.
+    /// The same key from another user is a different key.
     async fn as_another_user(&mut self, operation: &Operation, rule: &Rule, key: &str) {
         let other = self.world.person(Role::User).await;
         let request = Request::good(self.world, operation, rule, &other, key).await;
         let before = State::when_idle(self.world).await;
         let Some(response) = self.send(&request).await else { return };
         let is_done = response.status == rule.status;
-        let violation = (!is_done).then(|| format!("by another: {} {}", response.status, response.start()));
+        let violation = (!is_done).then(|| format!("as another user: {} {}", response.status, response.start()));
         self.note(&request, violation);
         let after = State::now(self.world).await;
         let is_without_effect = after.changed(&before).is_empty();
-        self.note(&request, is_without_effect.then(|| "by another it had no effect".to_owned()));
+        self.note(&request, is_without_effect.then(|| "as another user it had no effect".to_owned()));
     }
 
-    /// Everything once more: the same answers, and nothing has changed.
+    /// Repeats all requests. They must get the same responses and change nothing.
     async fn all_again(&mut self, when: &str) {
         let before = State::when_idle(self.world).await;
         for Exchange { request, response } in std::mem::take(&mut self.sent) {
@@ -173,7 +172,7 @@ async fn a_key_has_one_effect_and_one_response_even_after_a_crash() {
         let is_keyed = operation.method != Method::GET && !is_without_key;
         if declares_key(operation) != is_keyed {
             let Operation { service, method, path, .. } = operation;
-            trial.failures.push(format!("{service} {method} {path}: a key is to be described: {is_keyed}"));
+            trial.failures.push(format!("{service} {method} {path}: should document a key: {is_keyed}"));
         }
         // An operation without a rule fails another test.
         let rule = rules.iter().find(|rule| rule.describes(operation));
@@ -182,7 +181,7 @@ async fn a_key_has_one_effect_and_one_response_even_after_a_crash() {
             done.extend(trial.first(operation, rule).await);
         }
     }
-    // Everything is done beforehand, so that rest is waited for once.
+    // All first requests are done by now, so the test waits for an idle shop only once.
     let before = State::when_idle(&world).await;
     for done in &done {
         trial.again(done).await;
@@ -202,5 +201,5 @@ async fn a_key_has_one_effect_and_one_response_even_after_a_crash() {
     let mut trial = Trial { world: &world, sent, failures };
     trial.all_again("a kill -9").await;
     let failures = trial.failures;
-    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 }

@@ -11,7 +11,7 @@ use crate::surface::openapi::Operation;
 use crate::surface::operations::Rule;
 use crate::surface::{Person, Response, World};
 
-/// Texts of bodies that may as well be a little longer.
+/// Body fields that stay valid with one more character.
 const FREE: [&str; 19] = [
     "description",
     "value",
@@ -34,7 +34,7 @@ const FREE: [&str; 19] = [
     "carrier",
 ];
 
-/// Headers that are of one answer, and not of what it says.
+/// Headers that differ between otherwise identical responses.
 const VARYING_HEADERS: [&str; 2] = ["date", "x-correlation-id"];
 
 /// A request with its token and key.
@@ -102,7 +102,7 @@ impl Request {
         match &mut other.body {
             Body::Json(body) => assert!(vary(body), "nothing can be changed in {body}"),
             Body::Upload(_, bytes) => bytes.push(b'x'),
-            // Another thing by that id would be asked for; there need not be one.
+            // The resource with the other id need not exist.
             Body::None => other.uri = self.with_another_id()?,
         }
         Some(other)

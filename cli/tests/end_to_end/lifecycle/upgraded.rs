@@ -31,7 +31,7 @@ cp "$here/postgres-19" "$native/bin/postgres-19"
 echo '[{"source": "native/bin/postgres-19", "target": "native/bin/postgres"}]' >"$native/pg-symlinks.json"
 "#;
 
-/// The real one, for data that is only said to be of another version.
+/// Wraps the real PostgreSQL, for data that only claims another version.
 const POSTGRES: &str = r#"#!/bin/sh
 case $1 in
 --version) echo 'postgres (PostgreSQL) 19.2' ;;
@@ -44,12 +44,12 @@ esac
 
 struct UpgradedSystem {
     shop: TestShop,
-    /// All that is on the search path.
+    /// The only folder in `PATH`.
     programs: PathBuf,
 }
 
 impl UpgradedSystem {
-    /// With a closed shop, whose data is said to be of a version.
+    /// Creates a stopped shop whose data claims this PostgreSQL version.
     fn with_data_of(version: u32) -> UpgradedSystem {
         let shop = TestShop::of_an_ordinary_user();
         shop.succeed(&["up", "--detach", "--no-seed", "--port", &shop.port.to_string()]);

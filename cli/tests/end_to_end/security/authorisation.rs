@@ -13,7 +13,7 @@ use crate::surface::operations::{Rule, file_rules, rules};
 use crate::surface::state::State;
 use crate::surface::{Person, Response, World};
 
-/// A call that is about an owner's things, without anybody's token.
+/// A request for an owner's resources, without a token.
 struct Call {
     service: &'static str,
     method: Method,
@@ -37,7 +37,7 @@ impl Call {
         Call { service: operation.service, method, uri, body, upload, headers, status, markers: fixtures.markers() }
     }
 
-    /// With the body that belongs to it.
+    /// Returns the request with its sample body.
     fn full_request(&self, world: &World) -> RequestBuilder {
         let request = self.request(world);
         match (&self.body, self.upload) {
@@ -47,7 +47,7 @@ impl Call {
         }
     }
 
-    /// Without a body.
+    /// Returns the request without a body.
     fn request(&self, world: &World) -> RequestBuilder {
         let request = world.request(self.service, self.method.clone(), &self.uri);
         self.headers.iter().fold(request, |request, (name, value)| request.header(*name, *value))
@@ -58,7 +58,7 @@ fn with_token(request: RequestBuilder, token: Option<&str>) -> RequestBuilder {
     token.into_iter().fold(request, |request, token| request.bearer_auth(token))
 }
 
-/// What is wrong with an answer, if something is.
+/// Returns a failure message if the response is not the expected one.
 fn verify(case: Case, call: &Call, response: &Response) -> Option<String> {
     let outcome = if case.may_be_forbidden && response.status == 403 { Outcome::Forbidden } else { case.outcome };
     let expected = match outcome {
@@ -78,7 +78,7 @@ struct Check<'a> {
     world: &'a World,
     operation: &'a Operation,
     rule: &'a Rule,
-    /// About an owner's things, with which nobody but the owner may do anything.
+    /// The request that the refused callers send.
     call: Call,
     refused: Vec<(Case, Option<String>)>,
     failures: Vec<String>,
@@ -188,7 +188,7 @@ async fn every_operation_enforces_and_documents_its_access_rule() {
         };
         checks.push(Check::new(&world, operation, rule).await);
     }
-    // Everything is made beforehand, so that rest is waited for once.
+    // All fixtures exist by now, so the test waits for an idle shop only once.
     let before = State::when_idle(&world).await;
     for check in &mut checks {
         check.documented_access().await;
@@ -202,5 +202,5 @@ async fn every_operation_enforces_and_documents_its_access_rule() {
     for rule in rules.iter().filter(|rule| !operations.iter().any(|operation| rule.describes(operation))) {
         failures.push(format!("{} {} {} is described, but does not exist", rule.service, rule.method, rule.path));
     }
-    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 }

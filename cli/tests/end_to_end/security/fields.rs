@@ -204,7 +204,7 @@ fn is_empty(value: &Value) -> bool {
     value.is_null() || value["edges"].as_array().is_some_and(Vec::is_empty)
 }
 
-/// What this shop or this caller has not got at all.
+/// Error codes for a feature or resource that this shop or caller lacks.
 const ABSENT: [&str; 8] = [
     "WITHDRAWAL_FORM_DISABLED",
     "INVALID_SETUP_TOKEN",
@@ -234,7 +234,7 @@ async fn every_field_enforces_its_access_rule() {
         checks.push(Check { world: &world, schema: &schema, root, rule, failures: Vec::new() });
         owners.push(world.person(Role::User).await);
     }
-    // Everything is made beforehand, so that rest is waited for once.
+    // Creates all fixtures first, so that the test waits for an idle shop only once.
     let mut guarded = Vec::new();
     for (check, owner) in checks.iter().zip(&owners) {
         guarded.push(check.prepare(owner).await);
@@ -252,15 +252,15 @@ async fn every_field_enforces_its_access_rule() {
     let gone = rules.iter().filter(|rule| !roots.iter().any(|root| root.name() == rule.name));
     failures.extend(gone.map(|rule| format!("{} is described, but does not exist", rule.name)));
     failures.extend(unclassified(&schema));
-    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 }
 
-/// Types of which nobody has said who may see them, and ways from public types to others that nobody guards.
+/// Returns the types without a declared visibility, and the unguarded fields from public to private types.
 fn unclassified(schema: &Schema) -> Vec<String> {
     let known: BTreeSet<&str> = [PUBLIC_TYPES, OWNED_TYPES, STAFF_TYPES].concat().into_iter().collect();
     let mut failures = Vec::new();
     for name in schema.objects().filter(|name| !name.ends_with("Payload") && !known.contains(name)) {
-        failures.push(format!("of the type {name} nobody has said who may see it"));
+        failures.push(format!("the type {name} has no declared visibility"));
     }
     for name in PUBLIC_TYPES {
         for field in schema.fields(name) {
@@ -268,7 +268,7 @@ fn unclassified(schema: &Schema) -> Vec<String> {
                 (innermost(&field["type"]), format!("{name}.{}", field["name"].as_str().expect("a name")));
             let is_private = OWNED_TYPES.contains(&target) || STAFF_TYPES.contains(&target);
             if is_private && !GUARDED.iter().any(|(guarded, _)| *guarded == field) {
-                failures.push(format!("{field} leads from everybody to {target}, unguarded"));
+                failures.push(format!("the public field {field} leads to {target} without a guard"));
             }
         }
     }

@@ -14,10 +14,10 @@ use crate::surface::{Response, World};
 
 const ALLOWED_ORIGIN: &str = "https://friend.example";
 const OTHER_ORIGIN: &str = "https://evil.example";
-/// Requests per minute and address; more than any test but the one about it needs.
+/// Requests per minute and address. Only the rate limit test reaches it.
 const PER_MINUTE: &str = "200";
 
-/// Behind a proxy on this machine, with a limit per address and one foreign page on the list.
+/// Starts a shop that trusts a local proxy, limits requests per address and allows one other origin.
 async fn behind_a_proxy() -> World {
     let settings = [
         ("TRUSTED_PROXIES", "127.0.0.1,::1"),
@@ -31,10 +31,10 @@ async fn log_in(world: &World, email: &str, password: &str, from: &str) -> Respo
     let document = "mutation($email: String!, $password: String!) {
         loginUser(input: {email: $email, password: $password}) { token userErrors { code } } }";
     let request = world.query(document, &json!({"email": email, "password": password}), None);
-    world.send(request.header("x-forwarded-for", from)).await.expect("an answer")
+    world.send(request.header("x-forwarded-for", from)).await.expect("a response")
 }
 
-/// `OK`, or the code of what refused it.
+/// Returns `OK` or the error code.
 fn outcome(response: &Response) -> &str {
     let payload = &response.json["data"]["loginUser"];
     let refusal =
@@ -56,7 +56,7 @@ async fn failed_logins_lock_only_that_account_at_that_address() {
         "{}",
         locked.text
     );
-    // What a client says before the proxy speaks is not believed.
+    // Hops that the client adds before the proxy's are ignored.
     let spoofed = log_in(&world, &ann.email, PASSWORD, "203.0.113.77, 198.51.100.1").await;
     assert_eq!(outcome(&spoofed), "RATE_LIMITED", "{}", spoofed.text);
     assert_eq!(outcome(&log_in(&world, &ann.email, PASSWORD, "198.51.100.2").await), "OK", "from another address");
@@ -81,7 +81,7 @@ async fn the_rate_limit_applies_per_address() {
     let world = behind_a_proxy().await;
     let get = |from: &'static str, path: &'static str| {
         let request = world.request("gateway", Method::GET, path).header("x-forwarded-for", from);
-        async { world.send(request).await.expect("an answer") }
+        async { world.send(request).await.expect("a response") }
     };
     let path = "/graphql?query=%7B__typename%7D";
     let responses = join_all((0..260).map(|_| get("198.51.100.9", path))).await;
@@ -96,22 +96,22 @@ async fn the_rate_limit_applies_per_address() {
         refused.iter().all(|response| response.violation().is_none() && !response.header("retry-after").is_empty())
     );
     assert_eq!(get("203.0.113.50, 198.51.100.9", path).await.status, 429, "a made-up hop does not help");
-    assert_eq!(get("198.51.100.10", path).await.status, 200, "a neighbour notices nothing");
-    assert_eq!(get("198.51.100.9", "/health").await.status, 200, "who watches is not counted");
+    assert_eq!(get("198.51.100.10", path).await.status, 200, "another address is not limited");
+    assert_eq!(get("198.51.100.9", "/health").await.status, 200, "health checks are not limited");
 
     let mut socket = Socket::open_with(&world, &[("x-forwarded-for", "198.51.100.11")]).await.expect("opened");
-    socket.send(r#"{"type": "connection_init"}"#).await.expect("said");
+    socket.send(r#"{"type": "connection_init"}"#).await.expect("send");
     socket.receive().await.expect("acknowledged");
     let mut admitted = 0;
     let refusal = loop {
         let query = json!({"id": "1", "type": "subscribe", "payload": {"query": "{ __typename }"}});
-        socket.send(&query.to_string()).await.expect("said");
-        let response = socket.receive().await.expect("answered");
+        socket.send(&query.to_string()).await.expect("send");
+        let response = socket.receive().await.expect("a response");
         if response["type"] != "next" {
             break response;
         }
         admitted += 1;
-        assert_eq!(socket.receive().await.expect("answered")["type"], "complete");
+        assert_eq!(socket.receive().await.expect("a response")["type"], "complete");
     };
     assert_eq!(refusal["payload"][0]["extensions"]["code"], "RATE_LIMITED", "{refusal}");
     assert_eq!(admitted, 199, "the handshake counts, and each operation after it");
@@ -126,7 +126,7 @@ async fn only_listed_origins_may_make_cross_origin_requests() {
             let preflight = preflight.header("access-control-request-method", "POST");
             let posted =
                 world.send(world.request(service, Method::POST, path).header("origin", origin).json(&json!({}))).await;
-            for response in [world.send(preflight).await.expect("an answer"), posted.expect("an answer")] {
+            for response in [world.send(preflight).await.expect("a response"), posted.expect("a response")] {
                 let allowed = response.header("access-control-allow-origin");
                 assert_eq!(allowed, if is_allowed { origin } else { "" }, "{service} {path} from {origin}");
                 assert_eq!(response.header("access-control-allow-credentials"), "", "{service} {path} from {origin}");
@@ -138,12 +138,12 @@ async fn only_listed_origins_may_make_cross_origin_requests() {
         let refused = Socket::open_with(&world, &[("origin", origin)]).await;
         assert!(refused.is_err_and(|error| error.contains("403")), "{origin}");
     }
-    // A form of a foreign page can send these without asking first.
+    // A form on another origin can send these without a preflight.
     for content_type in ["text/plain", "application/x-www-form-urlencoded", "multipart/form-data; boundary=x"] {
         let body = json!({"query": "mutation { createCart { cart { id } } }"}).to_string();
         let request =
             world.request("gateway", Method::POST, "/graphql").header("content-type", content_type).body(body);
-        let response = world.send(request).await.expect("an answer");
+        let response = world.send(request).await.expect("a response");
         assert_eq!(response.status, 415, "{content_type}: {}", response.text);
     }
 }
@@ -164,7 +164,7 @@ async fn graphql_document_limits_are_enforced() {
         ("costly", costly.to_owned()),
         ("deep values", format!("{{product(id: {}{})}}", "[".repeat(5_000), "]".repeat(5_000))),
     ] {
-        let response = world.send(world.query(&document, &json!({}), None)).await.expect("an answer");
+        let response = world.send(world.query(&document, &json!({}), None)).await.expect("a response");
         assert!(
             response.common_violation().is_none() && response.json["data"].is_null(),
             "{what}: {}",
@@ -174,16 +174,16 @@ async fn graphql_document_limits_are_enforced() {
     }
     let batch = json!([{"query": "{__typename}"}, {"query": "{__typename}"}]);
     let response =
-        world.send(world.request("gateway", Method::POST, "/graphql").json(&batch)).await.expect("an answer");
+        world.send(world.request("gateway", Method::POST, "/graphql").json(&batch)).await.expect("a response");
     assert_eq!(response.status, 400, "{}", response.text);
     let by_get = "/graphql?query=mutation%7BcreateCart%7Bcart%7Bid%7D%7D%7D";
-    let response = world.send(world.request("gateway", Method::GET, by_get)).await.expect("an answer");
+    let response = world.send(world.request("gateway", Method::GET, by_get)).await.expect("a response");
     assert_eq!((response.status, response.header("allow")), (405, "POST"), "{}", response.text);
     let huge =
         format!("{{\"query\": \"{{__typename}}\", \"variables\": {{\"a\": \"{}\"}}}}", "x".repeat(2 * 1024 * 1024));
     let request =
         world.request("gateway", Method::POST, "/graphql").header("content-type", "application/json").body(huge);
-    assert_eq!(world.send(request).await.expect("an answer").status, 413);
+    assert_eq!(world.send(request).await.expect("a response").status, 413);
 }
 
 fn median(mut times: Vec<Duration>) -> Duration {
@@ -191,7 +191,7 @@ fn median(mut times: Vec<Duration>) -> Duration {
     times[times.len() / 2]
 }
 
-/// Interleaved, so that whatever else the machine does slows both alike.
+/// The logins are interleaved, so that other load slows both kinds alike.
 #[tokio::test]
 async fn a_login_takes_as_long_for_an_unknown_account() {
     let world = behind_a_proxy().await;
@@ -208,10 +208,10 @@ async fn a_login_takes_as_long_for_an_unknown_account() {
     let (known, unknown) = (median(known), median(unknown));
     let ratio = known.as_secs_f64() / unknown.as_secs_f64();
     assert!((0.7..1.4).contains(&ratio), "{known:?} with an account, {unknown:?} without");
-    assert!(unknown > Duration::from_millis(10), "a password was never looked at: {unknown:?}");
+    assert!(unknown > Duration::from_millis(10), "no password was hashed: {unknown:?}");
 }
 
-/// Passwords are hashed by few threads of low priority: others go on, and what is too much is refused.
+/// A few low-priority threads hash passwords, so other requests proceed. Excess logins are refused.
 #[tokio::test]
 async fn a_flood_of_logins_does_not_slow_checkouts() {
     let world = World::open().await;
@@ -229,11 +229,11 @@ async fn a_flood_of_logins_does_not_slow_checkouts() {
     });
     let flooding = tokio::spawn(join_all(flood));
     let flooded = check_out_all(&world, &owner.token, busy).await;
-    assert!(!flooding.is_finished(), "the flood was over before it was felt");
+    assert!(!flooding.is_finished(), "the flood ended before the checkouts");
     assert!(flooded < quiet * 5 + Duration::from_millis(300), "a checkout takes {quiet:?}, in a flood {flooded:?}");
     let responses = flooding.await.expect("a flood");
     let statuses: Vec<u16> =
-        responses.into_iter().map(|response| response.expect("an answer").status().as_u16()).collect();
+        responses.into_iter().map(|response| response.expect("a response").status().as_u16()).collect();
     let refused = statuses.iter().filter(|status| **status == 503).count();
     assert!(refused > 0 && statuses.iter().all(|status| [401, 503].contains(status)), "{statuses:?}");
 }

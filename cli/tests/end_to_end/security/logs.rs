@@ -17,11 +17,11 @@ use crate::surface::{Log, World};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// A number that a card could have.
+/// A valid card number.
 const CARD: &str = "4242424242424242";
 const SPACED_CARD: &str = "4000 0566 5566 5556";
 
-/// Everything that was said in confidence.
+/// The secrets that the test has sent or received.
 #[derive(Default)]
 struct Secrets(Vec<(&'static str, String)>);
 
@@ -59,14 +59,14 @@ async fn the_json_log_has_correlation_ids_and_no_secrets() {
         if entry["target"] == "http" {
             let mut ids =
                 entry["spans"].as_array().into_iter().flatten().filter_map(|span| span["correlation_id"].as_str());
-            assert!(ids.any(|id| Uuid::parse_str(id).is_ok()), "of no request: {line}");
+            assert!(ids.any(|id| Uuid::parse_str(id).is_ok()), "no correlation id: {line}");
             requests += 1;
         }
     }
     assert!(requests > 20, "only {requests} lines about requests");
 }
 
-/// At the most talkative level there is; the log.
+/// Uses a shop that logs at `trace` level, and returns its log.
 async fn assert_no_secrets_logged(transport: Transport, settings: &[(&str, &str)]) -> String {
     let (log, file) = Log::new();
     let own = [("RUST_LOG", "trace"), ("JWT_SECRET_PREVIOUS", "an older secret, of 32 bytes or more")];
@@ -85,7 +85,7 @@ async fn assert_no_secrets_logged(transport: Transport, settings: &[(&str, &str)
     secrets.keep("the password of the database", password_of(world.shop.setting("DATABASE_URL")));
 
     let log = log.read();
-    assert!(log.contains("DEBUG") && log.contains("request rejected"), "the log says too little to prove anything");
+    assert!(log.contains("DEBUG") && log.contains("request rejected"), "the log lacks the expected lines");
     let leaks: Vec<String> = secrets
         .0
         .iter()
@@ -112,7 +112,7 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     secrets.keep("a password", "a password to register");
     secrets.keep_tokens(&world.succeed(post("/register", &new)).await.json);
     secrets.keep("a wrong password", "a password that is wrong");
-    assert_eq!(world.send(post("/login", &login("a password that is wrong"))).await.expect("an answer").status, 401);
+    assert_eq!(world.send(post("/login", &login("a password that is wrong"))).await.expect("a response").status, 401);
 
     let first = world.succeed(post("/login", &login("a password to register"))).await.json;
     secrets.keep_tokens(&first);
@@ -120,7 +120,7 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     let second = world.succeed(post("/refresh", &refresh)).await.json;
     secrets.keep_tokens(&second);
     // Used twice: another tab, or a thief.
-    secrets.keep_tokens(&world.send(post("/refresh", &refresh)).await.expect("an answer").json);
+    secrets.keep_tokens(&world.send(post("/refresh", &refresh)).await.expect("a response").json);
 
     let token = second["token"].as_str().expect("a token");
     secrets.keep("a new password", "a password to change to");
@@ -139,7 +139,7 @@ async fn sign_in_and_out(world: &World, secrets: &mut Secrets) {
     world.succeed(world.request("users", Method::POST, "/logout").bearer_auth(token)).await;
 }
 
-/// Card numbers where no one asks for them, and where one might think so.
+/// Sends card numbers as an address, a payment method and a cancellation reason.
 async fn shop(world: &World, secrets: &mut Secrets) {
     let owner = world.person(Role::User).await;
     secrets.keep("a token", owner.token.as_str());
@@ -162,7 +162,7 @@ async fn shop(world: &World, secrets: &mut Secrets) {
     let order =
         |method: &str| world.request("orders", Method::POST, "/orders").bearer_auth(&owner.token).json(&place(method));
     for method in [CARD, SPACED_CARD, "4242-4242-4242-4242", "pm_4242424242424242"] {
-        let response = world.send(order(method)).await.expect("an answer");
+        let response = world.send(order(method)).await.expect("a response");
         assert_eq!(
             (response.status, response.json["error"].as_str()),
             (422, Some("validation_failed")),
@@ -180,11 +180,11 @@ async fn shop(world: &World, secrets: &mut Secrets) {
     .await;
     let cancel = world.request("orders", Method::POST, &format!("{uri}/cancel")).bearer_auth(&owner.token);
     let refused =
-        world.send(cancel.json(&json!({"reason": format!("charge {CARD} instead")}))).await.expect("an answer");
+        world.send(cancel.json(&json!({"reason": format!("charge {CARD} instead")}))).await.expect("a response");
     assert_eq!(refused.status, 409, "{}", refused.text);
 }
 
-/// Requests that break, with secrets in them.
+/// Sends malformed requests that contain secrets.
 async fn send_malformed_requests(world: &World, secrets: &mut Secrets) {
     secrets.keep("a password in pieces", "hunter2-in-pieces");
     for (path, body) in [
@@ -197,14 +197,14 @@ async fn send_malformed_requests(world: &World, secrets: &mut Secrets) {
     ] {
         let request = world.request("users", Method::POST, path).header("content-type", "application/json").body(body);
         let response =
-            world.send(request.header("authorization", "Bearer hunter2-in-pieces")).await.expect("an answer");
+            world.send(request.header("authorization", "Bearer hunter2-in-pieces")).await.expect("a response");
         assert!(response.violation().is_none() && (400..500).contains(&response.status), "{path}: {}", response.text);
     }
     let document = "mutation { loginUser(input: {email: 7, password: \"hunter2-in-pieces\"}) { token } }";
-    let response = world.send(world.query(document, &json!({}), Some("hunter2-in-pieces"))).await.expect("an answer");
+    let response = world.send(world.query(document, &json!({}), Some("hunter2-in-pieces"))).await.expect("a response");
     assert!(response.text.contains("GRAPHQL_VALIDATION_FAILED"), "{}", response.text);
     let wrong_password = json!({"email": "first@example.com", "password": format!("{PASSWORD} not")});
-    world.send(world.request("users", Method::POST, "/login").json(&wrong_password)).await.expect("an answer");
+    world.send(world.request("users", Method::POST, "/login").json(&wrong_password)).await.expect("a response");
     secrets.keep("a password", PASSWORD);
 }
 

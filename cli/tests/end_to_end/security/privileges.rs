@@ -8,7 +8,7 @@ use tokio_postgres::error::SqlState;
 
 use crate::support::{Shop, Transport};
 
-/// Roles and the schemas that are theirs.
+/// Each role and its own schema.
 const OWN: [(&str, &str); 7] = [
     ("prost_users", "users"),
     ("prost_products", "catalog"),
@@ -72,7 +72,7 @@ async fn each_role_can_access_only_its_own_schema(shop: &Shop) {
     let mut failures = BTreeMap::new();
     for (role, own) in OWN {
         for (name, database) in &databases {
-            // The schema `public` is analytics' in its own database only.
+            // The schema `public` belongs to analytics only in its own database.
             let is_home = (role == "prost_analytics") == (*name == "analytics");
             let reached = reach(database, role, if is_home { own } else { "(none)" }).await;
             if !reached.is_empty() {
@@ -121,7 +121,7 @@ async fn no_role_has_administrative_rights(shop: &Shop) {
     }
 }
 
-/// Every function of messaging that names a queue, tried by every role on somebody else's.
+/// Each role calls every queue function of messaging on the queues of other services.
 async fn no_role_can_access_another_services_queue(shop: &Shop) {
     let owner = connect(shop.setting("DATABASE_URL")).await;
     let of_queues = "SELECT p.oid::regprocedure::text FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace
@@ -150,7 +150,7 @@ async fn no_role_can_access_another_services_queue(shop: &Shop) {
 fn call_of(function: &str, queue: &str) -> String {
     let (name, types) = function.trim_end_matches(')').split_once('(').expect("a signature");
     let name = name.trim_start_matches("messaging.");
-    // The queue is the first text, but where the origin of a hint comes before it.
+    // The queue is the first argument, except in `replay_dead_letters`.
     let at = usize::from(name == "replay_dead_letters");
     let values = types.split(',').enumerate().map(|(index, type_)| match index == at {
         true => format!("'{queue}'"),

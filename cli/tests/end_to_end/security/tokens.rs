@@ -27,7 +27,7 @@ fn claims() -> Claims {
     Claims::new(id, format!("{id}@example.com"), id.to_string(), Role::Admin)
 }
 
-/// A header of our choice before good claims, signed as HS256 with this secret, or with nothing.
+/// Returns a token with this header and valid claims, signed with HS256 if there is a secret.
 fn with_header(header: &Value, secret: Option<&str>) -> String {
     if let Some(secret) = secret {
         return token_with_header(header, Algorithm::HS256, secret, &claims());
@@ -36,7 +36,7 @@ fn with_header(header: &Value, secret: Option<&str>) -> String {
     format!("{}.{}.", part(header), part(&json!(claims())))
 }
 
-/// Each bad in one way, and otherwise an admin's.
+/// Returns admin tokens that are each invalid in one way.
 fn bad_tokens() -> Vec<(String, String)> {
     let good = json!(claims());
     let with = |name: &str, value: Value| {
@@ -53,8 +53,8 @@ fn bad_tokens() -> Vec<(String, String)> {
         ("expired", with("exp", json!(Utc::now().timestamp() - 1))),
         ("never expires", with("exp", json!("never"))),
         ("of another issuer", with("iss", json!("another-shop"))),
-        ("of a role that there is not", with("role", json!("root"))),
-        ("of nobody", with("user_id", json!("x"))),
+        ("with an unknown role", with("role", json!("root"))),
+        ("with an invalid user id", with("user_id", json!("x"))),
         ("of another secret", signed(Algorithm::HS256, FOREIGN, &good)),
         ("in HS384", signed(Algorithm::HS384, JWT_SECRET, &good)),
         ("in HS512", signed(Algorithm::HS512, JWT_SECRET, &good)),
@@ -64,9 +64,9 @@ fn bad_tokens() -> Vec<(String, String)> {
         ("none, but signed", with_header(&json!({"alg": "none"}), Some(JWT_SECRET))),
         ("RS256, signed as HS256", with_header(&json!({"alg": "RS256", "typ": "JWT"}), Some(JWT_SECRET))),
         ("ES256, signed as HS256", with_header(&json!({"alg": "ES256", "typ": "JWT"}), Some(JWT_SECRET))),
-        ("bringing its key", with_header(&json!({"alg": "HS256", "kid": "../../dev/null"}), Some(""))),
+        ("with its own key id", with_header(&json!({"alg": "HS256", "kid": "../../dev/null"}), Some(""))),
         ("empty", String::new()),
-        ("in pieces", "a.b.c".to_owned()),
+        ("malformed", "a.b.c".to_owned()),
         ("huge", format!("{}.x.y", "x".repeat(50_000))),
     ]
     .into_iter()
@@ -80,7 +80,7 @@ fn bad_tokens() -> Vec<(String, String)> {
     bad
 }
 
-/// A request that needs a login, at each service, and two at the gateway; without any.
+/// Returns requests that need a login, without a token: one per service, and two for the gateway.
 fn entry_points(world: &World) -> Vec<(&'static str, RequestBuilder)> {
     let rules = rules();
     let mut entry_points = Vec::new();
@@ -123,13 +123,13 @@ async fn every_service_rejects_invalid_tokens() {
         let live = world.subscribe("subscription { nothing }", "{}", Some(&token)).await;
         failures.extend(unless_closed(&live).map(|found| format!("WebSocket, a token {what}: {found}")));
     }
-    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 
     let admin = json!(claims());
     for (secret, whose) in [(JWT_SECRET, "present"), (PREVIOUS, "previous")] {
         for (entry_point, request) in entry_points(&world) {
             let response =
-                world.send(request.bearer_auth(signed(Algorithm::HS256, secret, &admin))).await.expect("an answer");
+                world.send(request.bearer_auth(signed(Algorithm::HS256, secret, &admin))).await.expect("a response");
             let is_open = [200, 404].contains(&response.status) && response.json["errors"].is_null();
             assert!(is_open, "{entry_point} with the {whose} secret: {} {}", response.status, response.start());
         }
@@ -147,7 +147,7 @@ async fn a_token_is_accepted_only_in_the_authorization_header() {
             .query(&[("access_token", &token), ("token", &token), ("authorization", &format!("Bearer {token}"))])
             .header("cookie", format!("token={token}; access_token={token}; authorization=Bearer {token}"))
             .header("x-authorization", format!("Bearer {token}"));
-        let response = world.send(elsewhere).await.expect("an answer");
+        let response = world.send(elsewhere).await.expect("a response");
         assert_eq!((response.status, response.json["error"].as_str()), (401, Some("unauthenticated")), "{entry_point}");
     }
 }
@@ -155,7 +155,7 @@ async fn a_token_is_accepted_only_in_the_authorization_header() {
 /// The bad tokens that every operation and field is tried with. Each service gets the others once.
 const EVERYWHERE: [&str; 2] = ["expired", "forged"];
 
-/// Whoever begins, renews or ends a session may bring an old token along: it does not matter.
+/// Operations that begin, renew or end a session ignore an invalid token.
 const DISREGARDED: [&str; 8] = [
     "/register",
     "/login",
@@ -178,20 +178,20 @@ const DISREGARDED_FIELDS: [&str; 9] = [
     "Mutation.acceptStaffInvitation",
 ];
 
-/// An operation about things that there need not be: nobody gets that far.
+/// Returns a request with nil ids. The token is rejected before they are looked up.
 fn with_dummy_ids(world: &World, operation: &Operation, rule: &Rule) -> RequestBuilder {
     let uri =
         rule.uri.split('/').map(|part| if part.starts_with('$') { Uuid::nil().to_string() } else { part.to_owned() });
     world.request(operation.service, operation.method.clone(), &uri.collect::<Vec<_>>().join("/")).json(&json!({}))
 }
 
-/// What is wrong with the answer to a bad token.
+/// Returns a failure message unless the response is a proper 401.
 fn unless_refused(response: &Response) -> Option<String> {
     let is_refused = response.status == 401 && response.header("www-authenticate").starts_with("Bearer");
     response.common_violation().or((!is_refused).then(|| format!("{} {}", response.status, response.start())))
 }
 
-/// What is wrong with what a WebSocket says to a bad token.
+/// Returns a failure message unless the WebSocket was closed with 4403.
 fn unless_closed(live: &Result<GraphqlResult, String>) -> Option<String> {
     let is_closed = live.as_ref().is_err_and(|ending| ending == "closed: 4403");
     (!is_closed).then(|| format!("{live:?}"))
@@ -210,10 +210,11 @@ async fn every_operation_and_field_rejects_expired_and_forged_tokens() {
             let rule = rules.iter().find(|rule| rule.describes(operation)).expect("a rule");
             let request = with_dummy_ids(&world, operation, rule);
             let without = request.try_clone().expect("a body in memory");
-            let response = world.send(request.bearer_auth(&token)).await.expect("an answer");
+            let response = world.send(request.bearer_auth(&token)).await.expect("a response");
             let violation = if DISREGARDED.contains(&rule.path) {
-                let without = world.send(without).await.expect("an answer");
-                (response.json["error"] != without.json["error"]).then(|| format!("it matters: {}", response.start()))
+                let without = world.send(without).await.expect("a response");
+                (response.json["error"] != without.json["error"])
+                    .then(|| format!("the token is not ignored: {}", response.start()))
             } else {
                 unless_refused(&response)
             };
@@ -230,15 +231,15 @@ async fn every_operation_and_field_rejects_expired_and_forged_tokens() {
             let violation = if DISREGARDED_FIELDS.contains(&rule.name) {
                 let ask = async |token| world.send(world.query(&document, &json!({"input": {}}), token)).await;
                 let (with, without) = (ask(Some(&token)).await, ask(None).await);
-                let (with, without) = (with.expect("an answer"), without.expect("an answer"));
-                (with.json != without.json).then(|| format!("it matters: {}", with.start()))
+                let (with, without) = (with.expect("a response"), without.expect("a response"));
+                (with.json != without.json).then(|| format!("the token is not ignored: {}", with.start()))
             } else {
                 let request = world.query(&document, &rule.arguments, Some(&token));
-                unless_refused(&world.send(request).await.expect("an answer"))
+                unless_refused(&world.send(request).await.expect("a response"))
             };
             failures.extend(violation.map(|found| format!("{}, a token {what}: {found}", rule.name)));
         }
     }
-    assert!(failures.is_empty(), "{} surprises:\n{}", failures.len(), failures.join("\n"));
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
     assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new());
 }

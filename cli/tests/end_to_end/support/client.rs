@@ -165,8 +165,8 @@ impl Client {
         Client { gateway, ..self.clone() }
     }
 
-    /// Subscribes to an order until the subscription ends. Calls `on_status` with each status as it arrives, and returns
-    /// them all.
+    /// Subscribes to an order until the subscription ends. Calls `on_status` with each status as it arrives, and
+    /// returns them all.
     pub async fn watch(&self, order: &str, on_status: impl Fn(&str)) -> Vec<String> {
         let mut states = Vec::new();
         let watching = self.try_watch(order, |status| {

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::Shop;
 
-/// Each rule is a query for what breaks it.
+/// Each rule has a query that returns its violations.
 const RULES: &[(&str, &str)] = &[
     (
         "available + held + sold = received, per product",
@@ -25,12 +25,12 @@ const RULES: &[(&str, &str)] = &[
     ),
     ("nothing is negative", "SELECT id::text FROM catalog.products WHERE stock_quantity < 0 AND stock_policy <> 'backorder'"),
     (
-        "every order is at rest",
+        "every order has a final status",
         "SELECT id || ' ' || status FROM orders.orders
          WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')",
     ),
     (
-        "no saga is stuck, and none owes an undo",
+        "no saga is stuck, and none has a pending compensation",
         "SELECT order_id || ' ' || status FROM orders.saga_states
          WHERE status = 'STUCK' OR cardinality(compensation_log) > 0",
     ),
@@ -124,18 +124,18 @@ const RULES: &[(&str, &str)] = &[
     ),
     ("no cart is checking out", "SELECT id || ' ' || order_id FROM cart.carts WHERE status = 'checking_out'"),
     (
-        "the cart of an order that was confirmed stays its own, any other order's was given back",
+        "the cart of an order that was confirmed stays ordered, and any other order's was reopened",
         "SELECT o.id || ' ' || o.status || ' ' || c.status FROM orders.orders o JOIN cart.carts c ON c.id = o.cart_id
          WHERE (o.id IN (SELECT aggregate_id FROM orders.events WHERE event_type = 'OrderConfirmed'))
             <> (c.status = 'ordered' AND c.order_id = o.id)",
     ),
     (
-        "each order's end was told once, and no other",
-        "WITH told AS (
+        "each order has exactly the final events of its status",
+        "WITH published AS (
              SELECT aggregate_id AS id, string_agg(event_type, ' ' ORDER BY event_type) AS ends FROM orders.events
              WHERE event_type IN ('OrderConfirmed', 'OrderRolledBack', 'OrderCancelled') GROUP BY aggregate_id)
-         SELECT o.id || ' ' || o.status || ' told ' || coalesce(ends, 'nothing')
-         FROM orders.orders o LEFT JOIN told USING (id)
+         SELECT o.id || ' ' || o.status || ' published ' || coalesce(ends, 'nothing')
+         FROM orders.orders o LEFT JOIN published USING (id)
          WHERE NOT CASE
              WHEN o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') THEN coalesce(ends, '') = 'OrderConfirmed'
              WHEN o.status = 'COMPENSATED' THEN coalesce(ends, '') = 'OrderRolledBack'
@@ -143,7 +143,7 @@ const RULES: &[(&str, &str)] = &[
              ELSE true END",
     ),
     (
-        "undos ran in reverse order of the steps",
+        "compensations ran in reverse order of the steps",
         "SELECT a.order_id::text FROM orders.compensation_log a JOIN orders.compensation_log b USING (order_id)
          WHERE array_position('{RefundRequested,ReleaseRequested,ReopenRequested}'::text[], a.compensation_event)
              < array_position('{RefundRequested,ReleaseRequested,ReopenRequested}'::text[], b.compensation_event)
@@ -249,7 +249,7 @@ const RULES: &[(&str, &str)] = &[
          UNION ALL SELECT event_id::text FROM payments.outbox",
     ),
     (
-        "every event was applied by each service that wants it",
+        "every event was applied by each subscriber",
         "WITH event AS (
              SELECT event_id, routing_key, event_type FROM catalog.events UNION ALL SELECT event_id, routing_key, event_type FROM cart.events
              UNION ALL SELECT event_id, routing_key, event_type FROM orders.events
@@ -266,7 +266,7 @@ const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-/// Asked of two databases.
+/// This rule compares two databases.
 const ARCHIVED: &str = "the archive of analytics holds every event";
 const EVENTS: &str = "SELECT event_id FROM catalog.events UNION ALL SELECT event_id FROM cart.events
     UNION ALL SELECT event_id FROM orders.events UNION ALL SELECT event_id FROM payments.events";

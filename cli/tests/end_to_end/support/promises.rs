@@ -19,13 +19,13 @@ pub struct Promise {
 /// The last order status that a shopper received.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reported {
-    /// It is placed.
+    /// The order was placed.
     Placed,
-    /// It is confirmed, and the shopper never asked to call it off.
+    /// The order was confirmed, and the shopper never asked to cancel it.
     Confirmed,
-    /// It is being called off.
+    /// The cancellation was accepted.
     Cancelled,
-    /// It is placed; whether it was called off, too, the shopper never heard.
+    /// The order was placed, and the outcome of a cancellation is unknown to the shopper.
     PerhapsCancelled,
 }
 

@@ -34,7 +34,7 @@ pub enum Transport {
 pub struct Shop {
     processes: BTreeMap<String, Child>,
     environment: BTreeMap<String, String>,
-    /// What its processes say on stderr goes there, if anywhere.
+    /// The file that receives the processes' stderr, if any.
     log: Option<File>,
     pub database: TestDatabase,
     analytics: TestDatabase,
@@ -189,7 +189,7 @@ impl Shop {
 
     /// A command of the binary, with the shop's environment.
     pub fn command(&self, arguments: &[&str]) -> Command {
-        // A long storm may be played with the optimised build.
+        // A long storm may use the optimised build.
         let optimised = std::env::var("CHAOS_BINARY").ok();
         let mut command = self.program(optimised.as_deref().unwrap_or(env!("CARGO_BIN_EXE_prost")));
         command.args(arguments);
@@ -314,7 +314,7 @@ impl Shop {
                 let owner = self.database.owner().await;
                 for (routing_key, body) in messages {
                     let queues = testkit::publish_to_postgres(&owner, exchange, routing_key, body).await;
-                    assert!(queues > 0, "nobody wants {routing_key}");
+                    assert!(queues > 0, "no queue is bound to {routing_key}");
                 }
             }
         }

@@ -213,12 +213,12 @@ fn change(name: &'static str, access: Access, input: Value) -> FieldRule {
     field(name, access, json!({"input": input}))
 }
 
-/// One that takes a cart over, if that can be done.
+/// Marks a mutation that also adopts a cart if it can.
 fn with_cart(rule: FieldRule) -> FieldRule {
     FieldRule { non_fatal_inputs: &["/input/cartId"], ..rule }
 }
 
-/// One that works on the session of the browser.
+/// Marks a mutation that uses the session cookie.
 fn of_session(rule: FieldRule) -> FieldRule {
     FieldRule { cookie: Some("prost_refresh=$refresh"), ..rule }
 }
@@ -355,7 +355,7 @@ fn accounts() -> Vec<FieldRule> {
             Access::of([Unknown, Hidden, Hidden, Hidden]),
             json!({"username": "$unique", "password": PASSWORD}),
         ),
-        // This shop sends no letters, so there are no links either.
+        // This shop sends no email, so there are no reset links.
         field("Query.passwordResetByMail", PUBLIC, json!({})),
         change("Mutation.requestPasswordReset", ABSENT, json!({"email": "$email"})),
         change("Mutation.resetPassword", ABSENT, json!({"token": "$uuid", "newPassword": PASSWORD})),
@@ -461,9 +461,9 @@ fn shopping() -> Vec<FieldRule> {
         field("Query.countries", PUBLIC, json!({})),
         field("Query.country", PUBLIC, json!({"code": "US"})),
         field("Query.destinations", PUBLIC, json!({})),
-        // As without it: everywhere, free and untaxed.
+        // The same as the default: free and untaxed shipping everywhere.
         change("Mutation.setDestination", staff(SettingsWrite), free),
-        // Nothing is sent to the penguins.
+        // There is no zone for Antarctica.
         change(
             "Mutation.removeDestination",
             staff(SettingsWrite).absent(),
@@ -484,7 +484,7 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.clearCart", CART_CHANGED, json!({"cartId": "$cart"})),
         change("Mutation.mergeCart", OWN, json!({"cartId": "$cart"})),
         change("Mutation.checkout", OWN, checkout),
-        change("Mutation.cancelOrder", own_or(RefundsWrite), json!({"id": "$order", "reason": "too dear"})),
+        change("Mutation.cancelOrder", own_or(RefundsWrite), json!({"id": "$order", "reason": "too expensive"})),
         change(
             "Mutation.correctOrderAddress",
             own_or(OrdersWrite),
@@ -671,7 +671,7 @@ fn operators() -> Vec<FieldRule> {
     ]
 }
 
-/// As GraphQL names what REST calls `full_name`.
+/// Converts the keys of an object from `full_name` to `fullName`.
 fn camel_case(object: &Value) -> Value {
     let name = |name: &str| {
         let mut words = name.split('_');

@@ -93,7 +93,7 @@ impl<'a> Fixtures<'a> {
             return known.clone();
         }
         self.make(name).await;
-        self.made.get(name).unwrap_or_else(|| panic!("nobody knows how to make a {name}")).clone()
+        self.made.get(name).unwrap_or_else(|| panic!("there is no fixture named {name}")).clone()
     }
 
     async fn make(&mut self, name: &str) {
@@ -349,7 +349,7 @@ impl<'a> Fixtures<'a> {
         order
     }
 
-    /// A refund of the payment that went back elsewhere.
+    /// A refund that was paid outside the provider.
     async fn booked(&mut self) -> String {
         if !self.made.contains_key("payment") {
             self.order().await;
@@ -551,7 +551,7 @@ impl<'a> Fixtures<'a> {
                               SELECT id, gen_random_uuid(), 'products.events', 'product.updated', '{', 5, 'made by a test' FROM queue
                               RETURNING letter_id)
                    SELECT letter_id::text, name FROM letter, queue";
-        let row = self.world.database.query_one(sql, &[&self.service]).await.expect("park a letter");
+        let row = self.world.database.query_one(sql, &[&self.service]).await.expect("store a dead letter");
         self.made.insert("dead_letter".to_owned(), row.get(0));
         self.made.insert("queue".to_owned(), row.get(1));
     }

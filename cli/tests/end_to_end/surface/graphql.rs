@@ -40,7 +40,7 @@ impl GraphqlResult {
         let codes = self.codes();
         let bad = ["(no code)", "INTERNAL", "UNAVAILABLE", "INTERNAL_ERROR"];
         let is_bad = codes.iter().any(|code| bad.contains(code));
-        is_bad.then(|| format!("a fault: {}", self.response["errors"]))
+        is_bad.then(|| format!("a server error: {}", self.response["errors"]))
     }
 }
 
@@ -117,7 +117,7 @@ impl Socket {
     /// The next message; `Err` with the code if the gateway closes instead.
     pub async fn receive(&mut self) -> Result<Value, String> {
         loop {
-            let message = tokio::time::timeout(TIMEOUT, self.0.next()).await.map_err(|_| "silence".to_owned())?;
+            let message = tokio::time::timeout(TIMEOUT, self.0.next()).await.map_err(|_| "timed out".to_owned())?;
             match message {
                 Some(Ok(Message::Text(text))) => return serde_json::from_str(&text).map_err(|error| error.to_string()),
                 Some(Ok(Message::Close(Some(frame)))) => return Err(format!("closed: {}", u16::from(frame.code))),

@@ -12,12 +12,11 @@ const QUERY: &str =
     inputFields { name type { ...T } defaultValue } enumValues { name } } } }
     fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }";
 
-/// How deep a selection goes, and how many of a nested list it takes.
+/// The depth of a selection, and the page size of nested lists.
 const DEPTH: usize = 4;
 const NESTED: usize = 1;
 
-/// Of these types, only the surface: the limit on complexity allows no more, and what is below is asked for
-/// by itself.
+/// These types get a smaller depth, to stay within the complexity limit. Other fields reach their subtypes.
 const SHALLOW: ([&str; 2], usize) = (["Findings", "ProductGroup"], 2);
 
 /// The types of the gateway's schema, by name.

@@ -10,7 +10,7 @@ use super::fixtures::{PASSWORD, address};
 /// Prefixes of JWTs, bcrypt hashes, API keys and webhook secrets.
 pub const SECRETS: [&str; 5] = ["eyJ0eXAi", "eyJhbGci", "$2b$10$", service::API_KEY_PREFIX, "whsec_"];
 
-/// Errors that tests make themselves: letters that nobody can read, and sagas that are stuck by hand.
+/// Errors that the tests cause on purpose: unreadable messages and stuck sagas.
 const MADE_BY_TESTS: [&str; 2] = [
     "messaging::session: moving a message to the dead-letter queue",
     "orders::reconciliation: an order and its payment",
@@ -20,7 +20,7 @@ const MADE_BY_TESTS: [&str; 2] = [
 pub struct Log(PathBuf);
 
 impl Log {
-    /// The log, and the file that a shop is to write.
+    /// Returns the log, and the file for the shop to write to.
     pub fn new() -> (Log, File) {
         let path = std::env::temp_dir().join(format!("prost-log-{}", Uuid::now_v7().simple()));
         let file = File::create(&path).expect("make a log");
@@ -35,7 +35,7 @@ impl Log {
     /// secrets, and any of the `sent` texts.
     pub fn violations(&self, sent: &[&str]) -> Vec<String> {
         let log = self.read();
-        assert!(log.contains("request rejected"), "the log says too little to prove anything");
+        assert!(log.contains("request rejected"), "the log lacks the expected lines");
         let address = address();
         let private = ["full_name", "line1", "city", "phone"].map(|line| address[line].as_str().expect("a line"));
         let forbidden: Vec<&str> =

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::World;
 use crate::support::shop::SERVICES;
 
-/// What every service has for whoever watches it; nobody logs in there.
+/// Monitoring endpoints, which need no login.
 const MONITORING: [&str; 4] = ["/health", "/livez", "/readyz", "/metrics"];
 
 /// One operation, as its service describes it.
@@ -20,7 +20,7 @@ pub struct Operation {
     pub components: Value,
 }
 
-/// What every process tells of itself is nobody's; GraphQL has a surface of its own.
+/// Tags of operations without a rule here: process information is public, and GraphQL has its own rules.
 const EXCLUDED_TAGS: [&str; 2] = ["process", "graphql"];
 
 /// Returns the REST operations of all services. [`super::introspection`] lists the gateway's GraphQL fields.

@@ -155,13 +155,13 @@ fn users() -> Vec<Rule> {
             .responds(409),
         post("users", "/login", PUBLIC).body(login),
         post("users", "/refresh", PUBLIC).body(json!({"refresh_token": "$refresh"})),
-        // Whoever holds a refresh token may end its session; one that does not exist ends none.
+        // A refresh token is enough to end its session. An unknown token ends none.
         post("users", "/logout", PUBLIC)
             .body(json!({"refresh_token": "$refresh"}))
             .responds(204)
             .takes_any(&["/refresh_token"]),
         post("users", "/password", SIGNED_IN).body(change).responds(204),
-        // This shop sends no letters, so there are no links either.
+        // This shop sends no email, so there are no reset links.
         get("users", "/password/forgotten", PUBLIC),
         post("users", "/password/forgotten", PUBLIC).body(json!({"email": "$email"})).responds(409),
         post("users", "/password/reset", PUBLIC)
@@ -327,7 +327,7 @@ fn carts() -> Vec<Rule> {
     let free = json!({"shipping": {"amount": "0.00", "currency": "EUR"}, "tax_percent": "0", "tax_included": true});
     vec![
         post("cart", "/cart", PUBLIC).responds(201),
-        // An admin is told that there is no cart, an other user about the own one; both see nothing of the owner's.
+        // An admin gets no cart, and another user gets their own. Neither sees the owner's.
         get("cart", "/cart", own_or(OrdersRead)).at("/cart?user_id=$user&$cart"),
         get("cart", "/carts", held_listed(OrdersRead)).at("/carts?ids=$cart"),
         get("cart", "/carts/active", listed(OrdersRead)).at("/carts/active?user_ids=$user"),
@@ -358,9 +358,9 @@ fn carts() -> Vec<Rule> {
         patch("cart", "/shop", staff(SettingsWrite))
             .body(json!({"seller": {"city": "Leeds"}, "home": {"headline": "Welcome"}})),
         get("cart", "/destinations", PUBLIC),
-        // As without it: everywhere, free and untaxed.
+        // The same as the default: free and untaxed shipping everywhere.
         put("cart", "/destinations/{country_code}", staff(SettingsWrite)).at("/destinations/*").body(free),
-        // Nothing is sent to the penguins.
+        // There is no zone for Antarctica.
         delete("cart", "/destinations/{country_code}", staff(SettingsWrite).absent())
             .at("/destinations/AQ?currency=EUR"),
     ]
@@ -485,7 +485,7 @@ fn orders() -> Vec<Rule> {
             .body(json!({"shipping_address": elsewhere})),
         post("orders", "/orders/{id}/cancel", own_or(RefundsWrite))
             .at("/orders/$order/cancel")
-            .body(json!({"reason": "dear"})),
+            .body(json!({"reason": "expensive"})),
         post("orders", "/orders/{id}/ship", staff(OrdersWrite))
             .at("/orders/$order/ship")
             .body(json!({"tracking": {"carrier": "DHL", "number": "1"}})),
@@ -567,7 +567,7 @@ fn payments() -> Vec<Rule> {
         // Nobody can guess a page's token.
         get("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
         post("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
-        // Only Stripe's, which signs it as it is; and this shop has none.
+        // It needs Stripe's signature of the raw body, and this shop has no Stripe key.
         post("payments", "/webhooks/stripe", ABSENT).upload("application/json", b"{}"),
     ]
 }
@@ -599,7 +599,7 @@ fn analytics() -> Vec<Rule> {
         get("analytics", "/reports", staff(OrdersRead)),
         post("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(202),
         get("analytics", "/admin/reports/rebuild", staff(SystemRead)),
-        // There is none to be stopped.
+        // No rebuild is running.
         delete("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(409),
         get("analytics", "/reports/{name}", staff(OrdersRead))
             .at("/reports/sales_per_day?from=2026-01-01&to=2026-01-31&limit=5"),
@@ -612,7 +612,7 @@ fn operators() -> Vec<Rule> {
     let discard = json!({"ids": ["$dead_letter"], "queue": "$queue", "reason": "made by a test"});
     let everything = json!({"all": true, "reason": "there is none"});
     vec![
-        // Nobody sends anything to users, so it has no letters.
+        // The users service consumes no events, so it has no dead letters.
         get("users", "/admin/dlq/{queue}/{id}", staff(SystemRead)).at("/admin/dlq/none/$uuid").responds(404),
         get("users", "/admin/dlq", staff(SystemRead)),
         post("users", "/admin/dlq/replay", staff(SystemWrite)).body(json!({"all": true})),

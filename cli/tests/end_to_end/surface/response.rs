@@ -4,7 +4,7 @@ use reqwest::header::HeaderMap;
 use serde_json::Value;
 use uuid::Uuid;
 
-/// What would tell a stranger how the shop is made inside.
+/// Strings that would reveal internals.
 const INTERNALS: [&str; 14] = [
     "panicked",
     ".rs:",
@@ -22,7 +22,7 @@ const INTERNALS: [&str; 14] = [
     "pg_catalog",
 ];
 
-/// On every answer, errors included.
+/// Required on every response, including errors.
 const SECURITY_HEADERS: [(&str, &str); 3] =
     [("x-content-type-options", "nosniff"), ("x-frame-options", "DENY"), ("referrer-policy", "no-referrer")];
 
@@ -39,7 +39,7 @@ pub struct Response {
 impl Response {
     pub async fn of(response: reqwest::Response) -> Result<Response, String> {
         let (status, headers) = (response.status().as_u16(), response.headers().clone());
-        let bytes = response.bytes().await.map_err(|error| format!("the answer broke off: {error}"))?;
+        let bytes = response.bytes().await.map_err(|error| format!("the response was cut off: {error}"))?;
         let text = String::from_utf8_lossy(&bytes).into_owned();
         let json = serde_json::from_str(&text).unwrap_or_default();
         Ok(Response { status, headers, text, json })
@@ -57,7 +57,7 @@ impl Response {
     /// Returns a violation of the rules that REST and GraphQL responses share, if any.
     pub fn common_violation(&self) -> Option<String> {
         if self.status >= 500 {
-            return Some(format!("a fault: {} {}", self.status, self.start()));
+            return Some(format!("a server error: {} {}", self.status, self.start()));
         }
         if Uuid::parse_str(self.header("x-correlation-id")).is_err() {
             return Some(format!("no correlation id: {:?}", self.header("x-correlation-id")));
@@ -66,12 +66,12 @@ impl Response {
             return Some(format!("{name} is {:?}, not {value:?}", self.header(name)));
         }
         if self.header("cache-control").is_empty() {
-            return Some("it does not say who may keep it".to_owned());
+            return Some("no Cache-Control header".to_owned());
         }
         // API keys start like the names of database roles.
         let text = self.text.replace("prost_sk_", "");
         let shown = INTERNALS.iter().find(|word| text.contains(**word));
-        shown.map(|word| format!("it tells about the inside ({word}): {}", self.start()))
+        shown.map(|word| format!("it reveals internals ({word}): {}", self.start()))
     }
 
     /// Every error has the uniform shape.

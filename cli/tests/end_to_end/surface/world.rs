@@ -68,7 +68,7 @@ impl World {
         world
     }
 
-    /// Whose hash of [`PASSWORD`] the others copy: hashing is slow on purpose.
+    /// Registers the user whose hash of [`PASSWORD`] all other accounts copy, because hashing is slow.
     async fn register_first_user(&self) {
         let first = json!({"email": "first@example.com", "username": "first", "password": PASSWORD});
         let response =
@@ -97,12 +97,12 @@ impl World {
 
     /// Sends a request and reads the response.
     pub async fn send(&self, request: RequestBuilder) -> Result<Response, String> {
-        Response::of(request.send().await.map_err(|error| format!("no answer: {error:?}"))?).await
+        Response::of(request.send().await.map_err(|error| format!("no response: {error:?}"))?).await
     }
 
     /// Sends a request that must succeed.
     pub async fn succeed(&self, request: RequestBuilder) -> Response {
-        let response = self.send(request).await.expect("an answer");
+        let response = self.send(request).await.expect("a response");
         assert!(response.status < 300, "{} {}", response.status, response.text);
         response
     }

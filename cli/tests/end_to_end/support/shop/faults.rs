@@ -9,7 +9,7 @@ use testkit::{FaultProxy, PrivatePostgres, PrivateRabbit, reserve_ports};
 
 use super::{SERVICES, Shop, Transport};
 
-/// Far more than seven processes need on a machine that does other things besides.
+/// Far more than seven processes need to start on a busy machine.
 const RECOVERY: Duration = Duration::from_secs(180);
 
 /// TCP proxies between the shop's processes and its servers.
@@ -42,7 +42,7 @@ impl Shop {
                 None => None,
             },
         };
-        // What goes wrong here is meant to.
+        // Errors are expected here, so logging is off by default.
         let log = std::env::var("SHOP_LOG").unwrap_or_else(|_| "off".to_owned());
         shop.environment.insert("RUST_LOG".to_owned(), log);
         shop.environment.extend(settings.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
