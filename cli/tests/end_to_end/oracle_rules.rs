@@ -12,7 +12,8 @@ use crate::support::{Shop, Transport, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
-/// A rule, and what breaks it after [`place_sample_orders`]. `session_replication_role` turns off the trigger that protects invoices.
+/// A rule, and what breaks it after [`place_sample_orders`]. `session_replication_role` turns off the trigger that
+/// protects invoices.
 const CORRUPTIONS: &[(&str, &str)] = &[
     (
         "available + held + sold = received, per product",

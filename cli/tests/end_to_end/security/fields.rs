@@ -14,8 +14,8 @@ use crate::surface::introspection::{Root, Schema, innermost};
 use crate::surface::state::State;
 use crate::surface::{Person, World};
 
-/// Queries that between them reach every field of [`GUARDED`] and [`CROSSINGS`]. Those fields check permissions in their
-/// own resolvers, so these queries are tried with each permission.
+/// Queries that between them reach every field of [`GUARDED`] and [`CROSSINGS`]. Those fields check permissions in
+/// their own resolvers, so these queries are tried with each permission.
 const WITH_EACH_PERMISSION: [&str; 6] =
     ["Query.shop", "Query.product", "Query.cart", "Query.order", "Query.user", "Query.saga"];
 

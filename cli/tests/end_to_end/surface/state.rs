@@ -69,8 +69,8 @@ impl State {
         State(tables)
     }
 
-    /// Reads the state again, and returns a failure message if `requests` changed it. Reading is slow, so call this once
-    /// after a whole series of requests.
+    /// Reads the state again, and returns a failure message if `requests` changed it. Reading is slow, so call this
+    /// once after a whole series of requests.
     pub async fn unexpected_changes(&self, world: &World, requests: &str) -> Option<String> {
         let now = State::now(world).await;
         let changed = now.changed(self);
