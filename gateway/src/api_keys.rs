@@ -3,7 +3,8 @@
 pub mod exchange;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use service::Error;
+use users_client::UsersClient;
+use users_client::api_keys::ApiKeysApi;
 use users_client::api_keys::{self, CreateApiKey};
 
 use crate::connections::{Connection, PageArguments, cost};
@@ -56,7 +57,7 @@ impl ApiKey {
     pub async fn of_actor(ctx: &Context<'_>, actor: &str) -> Option<ApiKey> {
         let id = actor.strip_prefix("key:")?.parse().ok()?;
         let scope = Scope::of(ctx);
-        or_null(ctx, scope.loaders.api_key(&scope.caller, id).await).flatten()
+        or_null(ctx, scope.loaders.api_key(&scope.caller, id).await).flatten().map(ApiKey::from)
     }
 }
 
@@ -75,9 +76,9 @@ impl ApiKeyQueries {
         #[graphql(desc = "The `endCursor` of the previous page.")] after: Option<String>,
     ) -> Result<Connection<ApiKey>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(service::Permission::SystemRead).map_err(fault)?;
+        UsersClient::API_KEYS.authorise(&scope.caller).map_err(fault)?;
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let keys = scope.clients.api_keys.api_keys(&scope.caller, page.query()).await.map_err(fault)?;
+        let keys = scope.clients.users.api_keys(&scope.caller, page.query()).await.map_err(fault)?;
         Ok(page.connection(keys, ApiKey::from))
     }
 }
@@ -123,12 +124,6 @@ payload! {
     }
 }
 
-/// Returns the caller of a mutation, who must be a user with SYSTEM_WRITE.
-fn manager(scope: &Scope, idempotency_key: Option<&str>) -> std::result::Result<service::Caller, Error> {
-    scope.caller.user()?;
-    scope.permitted_with_key(service::Permission::SystemWrite, idempotency_key)
-}
-
 /// API key mutations.
 #[derive(Default)]
 pub struct ApiKeyMutations;
@@ -144,13 +139,14 @@ impl ApiKeyMutations {
     ) -> Result<CreateApiKeyPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = manager(scope, input.idempotency_key.as_deref())?;
+            scope.caller.user()?;
+            let caller = scope.caller_for(UsersClient::CREATE_API_KEY, input.idempotency_key.as_deref())?;
             let request = CreateApiKey {
                 name: input.name,
                 permissions: input.permissions.into_iter().map(Into::into).collect(),
                 expires_at: input.expires_at.map(|at| at.0),
             };
-            scope.clients.api_keys.create_api_key(&caller, request).await
+            scope.clients.users.create_api_key(&caller, request).await
         };
         let (created, user_errors) = settle(create.await)?;
         let Some(created) = created else {
@@ -169,8 +165,9 @@ impl ApiKeyMutations {
     ) -> Result<RevokeApiKeyPayload> {
         let scope = Scope::of_mutation(ctx);
         let revoke = async {
-            let caller = manager(scope, input.idempotency_key.as_deref())?;
-            scope.clients.api_keys.revoke_api_key(&caller, id_of(&input.id, "id")?).await
+            scope.caller.user()?;
+            let caller = scope.caller_for(UsersClient::REVOKE_API_KEY, input.idempotency_key.as_deref())?;
+            scope.clients.users.revoke_api_key(&caller, id_of(&input.id, "id")?).await
         };
         RevokeApiKeyPayload::new(revoke.await.map(ApiKey::from))
     }

@@ -4,9 +4,10 @@ mod archive;
 pub mod downloads;
 
 use async_graphql::{Context, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
 use orders_client::books;
+use orders_client::books::BooksApi;
 use orders_client::tax_report::TaxPeriod;
-use service::Permission;
 
 use crate::errors::fault;
 use crate::scalars::{Date, Money};
@@ -28,9 +29,9 @@ impl BookQueries {
         #[graphql(desc = "The last day, inclusive. The period can have up to 366 days.")] to: Date,
     ) -> Result<Vec<SalesSummary>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::SALES_SUMMARY.authorise(&scope.caller).map_err(fault)?;
         let period = TaxPeriod { from: from.0, to: to.0 };
-        let summaries = scope.clients.books.sales_summary(&scope.caller, period).await.map_err(fault)?;
+        let summaries = scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)?;
         Ok(summaries.into_iter().map(Into::into).collect())
     }
 }

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use cart_client::CartApi;
+use cart_client::metadata::CartMetadataApi;
 use cart_client::metadata::CreateCart;
 use cart_client::quotes::CartPrice;
 use cart_client::{AddItem, Region, SendTo, UpdateItem};
@@ -355,7 +357,7 @@ impl CartMutations {
             if metadata.is_empty() {
                 return scope.clients.cart.create(&caller).await;
             }
-            scope.clients.cart_metadata.create_with_metadata(&caller, CreateCart { metadata }).await
+            scope.clients.cart.create_with_metadata(&caller, CreateCart { metadata }).await
         };
         CreateCartPayload::new(create.await.map(Cart))
     }

@@ -1,37 +1,15 @@
 //! Relay connections built on the services' keyset pagination.
 
-use async_graphql::{Context, OutputType, SimpleObject};
+use std::borrow::Cow;
+
+use async_graphql::{Context, OutputType, SimpleObject, TypeName};
 use service::pagination::{DEFAULT_LIMIT, MAX_LIMIT};
 use service::{Error, Page, PageQuery};
 
-use crate::api_keys::ApiKey;
-use crate::discounts::{Discount, DiscountCode};
-use crate::invoices::Invoice;
-use crate::orders::Order;
-use crate::products::{Product, StockChange};
-use crate::returns::Return;
-use crate::taxes::TaxRate;
-use crate::users::User;
-use crate::webhooks::WebhookDelivery;
-use crate::withdrawals::Withdrawal;
-
 /// One page of a list.
 #[derive(Debug, Clone, SimpleObject)]
-#[graphql(concrete(name = "StockChangeConnection", params(StockChange)))]
-#[graphql(concrete(name = "ApiKeyConnection", params(ApiKey)))]
-#[graphql(concrete(name = "DiscountConnection", params(Discount)))]
-#[graphql(concrete(name = "DiscountCodeConnection", params(DiscountCode)))]
-#[graphql(concrete(name = "InvoiceConnection", params(Invoice)))]
-#[graphql(concrete(name = "OrderConnection", params(Order)))]
-#[graphql(concrete(name = "ReturnConnection", params(Return)))]
-#[graphql(concrete(name = "UserConnection", params(User)))]
-#[graphql(concrete(name = "TaxRateConnection", params(TaxRate)))]
-#[graphql(concrete(name = "WebhookDeliveryConnection", params(WebhookDelivery)))]
-#[graphql(concrete(name = "WithdrawalConnection", params(Withdrawal)))]
-pub struct Connection<T: OutputType>
-where
-    Edge<T>: OutputType,
-{
+#[graphql(name_type)]
+pub struct Connection<T: OutputType> {
     /// The items on this page, in list order.
     pub edges: Vec<Edge<T>>,
     /// Pagination details for this page.
@@ -40,23 +18,24 @@ where
 
 /// An item of a list, with its cursor.
 #[derive(Debug, Clone, SimpleObject)]
-#[graphql(concrete(name = "ProductEdge", params(Product)))]
-#[graphql(concrete(name = "StockChangeEdge", params(StockChange)))]
-#[graphql(concrete(name = "ApiKeyEdge", params(ApiKey)))]
-#[graphql(concrete(name = "DiscountEdge", params(Discount)))]
-#[graphql(concrete(name = "DiscountCodeEdge", params(DiscountCode)))]
-#[graphql(concrete(name = "InvoiceEdge", params(Invoice)))]
-#[graphql(concrete(name = "OrderEdge", params(Order)))]
-#[graphql(concrete(name = "ReturnEdge", params(Return)))]
-#[graphql(concrete(name = "UserEdge", params(User)))]
-#[graphql(concrete(name = "TaxRateEdge", params(TaxRate)))]
-#[graphql(concrete(name = "WebhookDeliveryEdge", params(WebhookDelivery)))]
-#[graphql(concrete(name = "WithdrawalEdge", params(Withdrawal)))]
+#[graphql(name_type)]
 pub struct Edge<T: OutputType> {
     /// The item.
     pub node: T,
     /// The item's cursor. Pass it as `after` to get the items that follow.
     pub cursor: String,
+}
+
+impl<T: OutputType> TypeName for Connection<T> {
+    fn type_name() -> Cow<'static, str> {
+        format!("{}Connection", T::type_name()).into()
+    }
+}
+
+impl<T: OutputType> TypeName for Edge<T> {
+    fn type_name() -> Cow<'static, str> {
+        format!("{}Edge", T::type_name()).into()
+    }
 }
 
 /// Pagination details for one page of a list.
@@ -107,19 +86,13 @@ impl PageArguments {
     }
 
     /// Returns an empty connection.
-    pub fn nothing<T: OutputType>(&self) -> Connection<T>
-    where
-        Edge<T>: OutputType,
-    {
+    pub fn nothing<T: OutputType>(&self) -> Connection<T> {
         let page_info = PageInfo { has_previous_page: self.after.is_some(), ..Default::default() };
         Connection { edges: Vec::new(), page_info }
     }
 
     /// Converts a service's page to a connection. `first: 0` reports only whether any item exists.
-    pub fn connection<S, T: OutputType>(&self, page: Page<S>, node: impl Fn(S) -> T) -> Connection<T>
-    where
-        Edge<T>: OutputType,
-    {
+    pub fn connection<S, T: OutputType>(&self, page: Page<S>, node: impl Fn(S) -> T) -> Connection<T> {
         let has_previous_page = self.after.is_some();
         if self.first == 0 {
             let page_info = PageInfo { has_next_page: !page.items.is_empty(), has_previous_page, ..Default::default() };

@@ -2,8 +2,10 @@
 //! country.
 
 use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use cart_client::CartApi;
+use cart_client::CartClient;
 use cart_client::{Percent, Rate, Region};
-use service::{Error, Permission};
+use service::Error;
 
 use crate::errors::{UserError, fault, payload, settle};
 use crate::scalars::{DateTime, Decimal, Money, MoneyInput};
@@ -145,7 +147,7 @@ impl DestinationMutations {
     ) -> Result<SetDestinationPayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::SET_DESTINATION, input.idempotency_key.as_deref())?;
             let invalid = |error: String| Error::invalid("tax_percent", "invalid", error);
             let rate = Rate {
                 shipping: input.shipping.money("shipping")?,
@@ -168,7 +170,7 @@ impl DestinationMutations {
     ) -> Result<RemoveDestinationPayload> {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::REMOVE_DESTINATION, input.idempotency_key.as_deref())?;
             let invalid = |error: events::MoneyError| Error::invalid("currency_code", "invalid", error.to_string());
             let currency = input.currency_code.parse().map_err(invalid)?;
             scope.clients.cart.remove_destination(&caller, region(input.country_code.as_deref())?, currency).await

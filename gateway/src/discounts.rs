@@ -4,9 +4,11 @@ mod inputs;
 mod mutations;
 
 use async_graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::discounts::DiscountsApi;
 use cart_client::discounts::{self, CodePageQuery, DiscountFilter, MAX_CODES_PER_PAGE};
 use events::DiscountId;
-use service::{Error, Permission, pagination};
+use service::{Error, pagination};
 
 pub use mutations::DiscountMutations;
 
@@ -153,7 +155,7 @@ impl Discount {
         }
         let scope = Scope::of(ctx);
         let query = CodePageQuery { limit: first.map(i64::from), cursor: after };
-        let page = scope.clients.discounts.list_codes(&scope.caller, self.discount_id, &query).await.map_err(fault)?;
+        let page = scope.clients.cart.list_codes(&scope.caller, self.discount_id, &query).await.map_err(fault)?;
         let mut edges = Vec::with_capacity(page.items.len());
         for item in page.items {
             let cursor = pagination::encode(&item.code).map_err(fault)?;
@@ -185,10 +187,10 @@ impl DiscountQueries {
         #[graphql(desc = "Part of a name, or a whole code, in any letter case.")] search: Option<String>,
     ) -> Result<Connection<Discount>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::DiscountsRead).map_err(fault)?;
+        CartClient::LIST_DISCOUNTS.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let (filter, query) = (DiscountFilter { search }, arguments.query());
-        let page = scope.clients.discounts.list_discounts(&scope.caller, &filter, &query).await.map_err(fault)?;
+        let page = scope.clients.cart.list_discounts(&scope.caller, &filter, &query).await.map_err(fault)?;
         Ok(arguments.connection(page, Discount::from))
     }
 
@@ -199,8 +201,8 @@ impl DiscountQueries {
         #[graphql(desc = "The discount's id.")] id: ID,
     ) -> Result<Option<Discount>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::DiscountsRead).map_err(fault)?;
+        CartClient::GET_DISCOUNT.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
-        Ok(found(ctx, scope.clients.discounts.get_discount(&scope.caller, id).await).map(Discount::from))
+        Ok(found(ctx, scope.clients.cart.get_discount(&scope.caller, id).await).map(Discount::from))
     }
 }

@@ -1,8 +1,10 @@
 //! GraphQL types and mutations for fulfilments.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::fulfillments::{self, CreateFulfillment, OrderToShip, ShipOrders, ShipResult, UpdateFulfillment};
-use service::{Error, Permission};
+use service::Error;
 
 use crate::after_sale::{OrderItemQuantityInput, item_quantities};
 use crate::errors::{UserError, payload, settle};
@@ -199,13 +201,13 @@ impl FulfillmentMutations {
     ) -> Result<CreateFulfillmentPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::CREATE_FULFILLMENT, input.idempotency_key.as_deref())?;
             let parcel = CreateFulfillment {
                 items: input.items.map(|items| item_quantities(items, "items")).transpose()?,
                 tracking: input.tracking.map(Into::into),
                 expected_address_stamp: input.expected_address_stamp,
             };
-            scope.clients.fulfillments.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
+            scope.clients.orders.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
         };
         let (created, user_errors) = settle(create.await)?;
         let (order, fulfillment) =
@@ -222,8 +224,8 @@ impl FulfillmentMutations {
     ) -> Result<CancelFulfillmentPayload> {
         let scope = Scope::of_mutation(ctx);
         let cancel = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
-            scope.clients.fulfillments.cancel_fulfillment(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(OrdersClient::CANCEL_FULFILLMENT, input.idempotency_key.as_deref())?;
+            scope.clients.orders.cancel_fulfillment(&caller, id_of(&input.id, "id")?).await
         };
         CancelFulfillmentPayload::new(cancel.await.map(|order| Order::new(order, scope.caller.clone())))
     }
@@ -236,9 +238,9 @@ impl FulfillmentMutations {
     ) -> Result<UpdateFulfillmentTrackingPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::UPDATE_FULFILLMENT, input.idempotency_key.as_deref())?;
             let change = UpdateFulfillment { tracking: input.tracking.into() };
-            scope.clients.fulfillments.update_fulfillment(&caller, id_of(&input.id, "id")?, change).await
+            scope.clients.orders.update_fulfillment(&caller, id_of(&input.id, "id")?, change).await
         };
         UpdateFulfillmentTrackingPayload::new(update.await.map(|order| Order::new(order, scope.caller.clone())))
     }
@@ -252,9 +254,9 @@ impl FulfillmentMutations {
     ) -> Result<ShipOrdersPayload> {
         let scope = Scope::of_mutation(ctx);
         let ship = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::SHIP_ORDERS, input.idempotency_key.as_deref())?;
             let orders = input.orders.into_iter().enumerate().map(order_to_ship).collect::<Result<Vec<_>, Error>>()?;
-            scope.clients.fulfillments.ship_orders(&caller, ShipOrders { orders }).await
+            scope.clients.orders.ship_orders(&caller, ShipOrders { orders }).await
         };
         let (shipped, user_errors) = settle(ship.await)?;
         let result = |result: ShipResult| ShipOrderResult {

@@ -5,6 +5,9 @@ use std::time::Duration;
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::OrderId;
 use moka::future::Cache;
+use orders_client::OrdersApi;
+use payments_client::PaymentsClient;
+use payments_client::hosted::HostedPaymentsApi;
 use payments_client::hosted::{MarkPaid, ProviderStatus};
 use service::Permission;
 use shop_settings::Shop;
@@ -95,7 +98,7 @@ impl HostedPaymentQueries {
     async fn payment_options(&self, ctx: &Context<'_>) -> Option<PaymentOptions> {
         let scope = Scope::of(ctx);
         let load = async {
-            let status = scope.clients.hosted_payments.provider_status(&scope.caller).await;
+            let status = scope.clients.payments.provider_status(&scope.caller).await;
             status.inspect_err(|error| tracing::debug!(?error, "the payment provider's status is unavailable")).ok()
         };
         let provider = self.provider.get_with((), load).await?;
@@ -107,8 +110,7 @@ impl HostedPaymentQueries {
     #[graphql(complexity = "5 + 20 * child_complexity")]
     async fn refunds_due(&self, ctx: &Context<'_>) -> Result<Vec<Payment>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::RefundsRead).map_err(fault)?;
-        let payments = scope.clients.hosted_payments.refunds_due(&scope.caller).await.map_err(fault)?;
+        let payments = scope.clients.payments.refunds_due(&scope.caller).await.map_err(fault)?;
         Ok(payments.into_iter().map(Payment).collect())
     }
 }
@@ -131,7 +133,7 @@ impl HostedPaymentMutations {
             scope.caller.owner_filter(Permission::OrdersWrite)?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let id: OrderId = id_of(&input.order_id, "order_id")?;
-            scope.clients.hosted_payments.check_payment(&caller, id).await?;
+            scope.clients.payments.check_payment(&caller, id).await?;
             scope.clients.orders.order(&scope.caller, id).await
         };
         CheckPaymentPayload::new(check.await.map(|order| Order::new(order, scope.caller.clone())))
@@ -147,9 +149,9 @@ impl HostedPaymentMutations {
     ) -> Result<MarkOrderPaidPayload> {
         let scope = Scope::of_mutation(ctx);
         let mark = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(PaymentsClient::MARK_PAID, input.idempotency_key.as_deref())?;
             let id: OrderId = id_of(&input.order_id, "order_id")?;
-            scope.clients.hosted_payments.mark_paid(&caller, id, MarkPaid { note: input.note }).await?;
+            scope.clients.payments.mark_paid(&caller, id, MarkPaid { note: input.note }).await?;
             scope.clients.orders.order(&scope.caller, id).await
         };
         MarkOrderPaidPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))

@@ -18,6 +18,7 @@ use axum::http::header::{
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Redirect};
+use products_client::ProductsApi;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use service::{Caller, Error, HoldsToken};

@@ -8,8 +8,10 @@ use std::sync::Arc;
 use async_graphql::{Context, ID, Object, Result};
 use axum::extract::State;
 use axum::http::StatusCode;
+use products_client::ProductsClient;
+use products_client::imports::ImportsApi;
 use products_client::imports::{ExportQuery, ImportId};
-use service::{Binary, Error, PageQuery, Path, Permission};
+use service::{Binary, Error, PageQuery, Path};
 
 pub use mutations::ImportMutations;
 use types::{DecimalSeparator, ProductExport, ProductImport, ProductImportLineKind, ProductImportLineList};
@@ -26,7 +28,7 @@ pub async fn upload_chunk(
     Path((id, number)): Path<(ImportId, u32)>,
     Binary(bytes): Binary,
 ) -> Result<StatusCode, Error> {
-    gateway.clients.imports.upload_chunk(&caller, id, number, bytes).await.map(|()| StatusCode::NO_CONTENT)
+    gateway.clients.products.upload_chunk(&caller, id, number, bytes).await.map(|()| StatusCode::NO_CONTENT)
 }
 
 /// Queries about imports and the export.
@@ -42,16 +44,15 @@ impl ImportQueries {
         #[graphql(desc = "The import's id.")] id: ID,
     ) -> Result<Option<ProductImport>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::CatalogueRead).map_err(fault)?;
+        ProductsClient::IMPORT.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
-        Ok(found(ctx, scope.clients.imports.import(&scope.caller, id).await).map(ProductImport::from))
+        Ok(found(ctx, scope.clients.products.import(&scope.caller, id).await).map(ProductImport::from))
     }
 
     /// The 20 latest product imports, newest first (CATALOGUE_READ). Imports are kept for 7 days.
     async fn product_imports(&self, ctx: &Context<'_>) -> Result<Vec<ProductImport>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::CatalogueRead).map_err(fault)?;
-        let page = scope.clients.imports.imports(&scope.caller, &PageQuery::first(20)).await.map_err(fault)?;
+        let page = scope.clients.products.imports(&scope.caller, &PageQuery::first(20)).await.map_err(fault)?;
         Ok(page.items.into_iter().map(ProductImport::from).collect())
     }
 
@@ -65,10 +66,10 @@ impl ImportQueries {
         #[graphql(desc = "nextCursor of the previous page.")] after: Option<String>,
     ) -> Result<Option<ProductImportLineList>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::CatalogueRead).map_err(fault)?;
+        ProductsClient::IMPORT_LINES.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         let page = PageQuery { limit: first.map(i64::from), cursor: after, with_cursors: None };
-        let lines = scope.clients.imports.import_lines(&scope.caller, id, kind.into(), &page).await;
+        let lines = scope.clients.products.import_lines(&scope.caller, id, kind.into(), &page).await;
         Ok(found(ctx, lines).map(ProductImportLineList::from))
     }
 
@@ -83,9 +84,9 @@ impl ImportQueries {
         >,
     ) -> Result<ProductExport> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::CatalogueRead).map_err(fault)?;
+        ProductsClient::EXPORT.authorise(&scope.caller).map_err(fault)?;
         let query = ExportQuery { cursor: after, decimal_separator: decimal_separator.map(Into::into) };
-        let part = scope.clients.imports.export(&scope.caller, &query).await.map_err(fault)?;
+        let part = scope.clients.products.export(&scope.caller, &query).await.map_err(fault)?;
         Ok(ProductExport { csv: part.csv, variant_count: part.variants, next_cursor: part.next_cursor })
     }
 }

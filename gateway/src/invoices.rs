@@ -5,8 +5,10 @@ use std::sync::Arc;
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use axum::extract::State;
 use axum::http::HeaderMap;
+use orders_client::OrdersClient;
+use orders_client::invoices::InvoicesApi;
 use orders_client::invoices::{self, InvoiceFile, InvoiceFilter, InvoiceFormat, order_token};
-use service::{Caller, Error, Path, Permission};
+use service::{Caller, Error, Path};
 
 use crate::Gateway;
 use crate::connections::{Connection, PageArguments, cost};
@@ -25,7 +27,7 @@ pub async fn download(
     let (id, extension) = file.split_once('.').ok_or_else(not_found)?;
     let id: events::InvoiceId = id.parse().map_err(|_| not_found())?;
     let format = [InvoiceFormat::Pdf, InvoiceFormat::Xml].into_iter().find(|format| format.extension() == extension);
-    gateway.clients.invoices.invoice_file(&caller, id, format.ok_or_else(not_found)?, order_token(&headers)).await
+    gateway.clients.orders.invoice_file(&caller, id, format.ok_or_else(not_found)?, order_token(&headers)).await
 }
 
 /// The type of an issued document.
@@ -112,10 +114,10 @@ impl InvoiceQueries {
         #[graphql(desc = "A whole invoice, credit note or order number. Case is ignored.")] search: Option<String>,
     ) -> Result<Connection<Invoice>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::INVOICES.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = InvoiceFilter { from: from.map(|day| day.0), to: to.map(|day| day.0), search };
-        let page = scope.clients.invoices.invoices(&scope.caller, filter, arguments.query()).await;
+        let page = scope.clients.orders.invoices(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Invoice::from))
     }
 }
@@ -152,8 +154,8 @@ impl InvoiceMutations {
     ) -> Result<IssueInvoicePayload> {
         let scope = Scope::of_mutation(ctx);
         let issue = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
-            scope.clients.invoices.issue_invoice(&caller, id_of(&input.order_id, "order_id")?).await
+            let caller = scope.caller_for(OrdersClient::ISSUE_INVOICE, input.idempotency_key.as_deref())?;
+            scope.clients.orders.issue_invoice(&caller, id_of(&input.order_id, "order_id")?).await
         };
         let (_, user_errors) = settle(issue.await)?;
         Ok(IssueInvoicePayload { user_errors })

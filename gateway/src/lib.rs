@@ -1,4 +1,4 @@
-//! The gateway: one GraphQL API for all services, which it calls only through their client traits.
+//! The gateway: one GraphQL API for all services, which it calls only through their clients.
 //!
 //! Each domain has a module with its types, queries and mutations. [`router`] returns the HTTP routes. The gateway
 //! makes no business decisions, and each service verifies the forwarded caller itself.
@@ -9,6 +9,7 @@ mod api_keys;
 mod assets;
 mod books;
 mod cart;
+mod clients;
 mod connections;
 mod demo;
 mod destinations;
@@ -68,52 +69,20 @@ mod withdrawals;
 use std::sync::Arc;
 use std::time::Duration;
 
-use analytics_client::AnalyticsApi;
-use analytics_client::webhooks::WebhooksApi;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post, put};
-use cart_client::CartApi;
-use cart_client::discounts::DiscountsApi;
-use cart_client::metadata::CartMetadataApi;
-use cart_client::pages::PagesApi;
-use cart_client::quotes::QuotesApi;
-use cart_client::shipping::ShippingApi;
-use cart_client::taxes::TaxesApi;
-use orders_client::books::BooksApi;
-use orders_client::changes::OrderChangesApi;
-use orders_client::fulfillments::FulfillmentsApi;
-use orders_client::invoices::InvoicesApi;
-use orders_client::metadata::OrderMetadataApi;
-use orders_client::notes::OrderNotesApi;
-use orders_client::refunds::RefundsApi;
-use orders_client::returns::ReturnsApi;
-use orders_client::tax_report::TaxReportApi;
-use orders_client::withdrawals::WithdrawalsApi;
-use orders_client::{OrderLinksApi, OrdersApi};
-use payments_client::hosted::HostedPaymentsApi;
-use payments_client::{PaymentsApi, StalledRefundsApi};
-use products_client::demo_data::DemoDataApi;
-use products_client::imports::ImportsApi;
-use products_client::sync::ProductSyncApi;
-use products_client::{GroupsApi, ProductsApi};
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
-use shop_settings::{CurrentShop, SettingsApi};
+use shop_settings::CurrentShop;
 use tokio::sync::Semaphore;
-use users_client::UsersApi;
-use users_client::api_keys::ApiKeysApi;
-use users_client::metadata::CustomerMetadataApi;
-use users_client::setup::SetupApi;
-use users_client::staff::StaffApi;
-use users_client::totp::TotpApi;
 
+pub use clients::{Clients, Operated};
 pub use demo::{Demo, DemoLogin, SendPoison, poison_over};
 pub use document::{DocumentLimits, Documents};
 pub use execution::ResponseLimits;
 pub use live::{TapSource, tap_source};
 pub use openapi::openapi;
-pub use operations::Operated;
 pub use schema::sdl;
 pub use websocket::WebSocketLimits;
 
@@ -128,85 +97,6 @@ pub const SERVICE: &str = "gateway";
 
 /// The default complexity limit of an operation.
 pub const MAX_COMPLEXITY: usize = 20_000;
-
-/// Clients of the services that the gateway calls, in process or over HTTP.
-#[derive(Clone)]
-pub struct Clients {
-    /// Accounts.
-    pub users: Arc<dyn UsersApi>,
-    /// API keys.
-    pub api_keys: Arc<dyn ApiKeysApi>,
-    /// The first admin, the demo logins and the test email.
-    pub setup: Arc<dyn SetupApi>,
-    /// Staff roles, members and invitations, in the users service.
-    pub staff: Arc<dyn StaffApi>,
-    /// Two-factor authentication, in the users service.
-    pub totp: Arc<dyn TotpApi>,
-    /// Catalogue.
-    pub products: Arc<dyn ProductsApi>,
-    /// Product groups and their variants.
-    pub groups: Arc<dyn GroupsApi>,
-    /// Lookups and updates by SKU, the product change feed and private product metadata.
-    pub product_sync: Arc<dyn ProductSyncApi>,
-    /// Product imports and the export.
-    pub imports: Arc<dyn ImportsApi>,
-    /// The demo catalogue.
-    pub demo_data: Arc<dyn DemoDataApi>,
-    /// Carts.
-    pub cart: Arc<dyn CartApi>,
-    /// The discounts and shipping options of carts.
-    pub quotes: Arc<dyn QuotesApi>,
-    /// Shipping methods.
-    pub shipping: Arc<dyn ShippingApi>,
-    /// The shop settings, which the cart service stores.
-    pub settings: Arc<dyn SettingsApi>,
-    /// Content pages.
-    pub pages: Arc<dyn PagesApi>,
-    /// Discounts and their codes.
-    pub discounts: Arc<dyn DiscountsApi>,
-    /// Tax rates.
-    pub taxes: Arc<dyn TaxesApi>,
-    /// Orders.
-    pub orders: Arc<dyn OrdersApi>,
-    /// The links in order emails.
-    pub order_links: Arc<dyn OrderLinksApi>,
-    /// Refunds by line item.
-    pub refunds: Arc<dyn RefundsApi>,
-    /// Returns.
-    pub returns: Arc<dyn ReturnsApi>,
-    /// The sales summary and the CSV files for accounting.
-    pub books: Arc<dyn BooksApi>,
-    /// The order change feed.
-    pub order_changes: Arc<dyn OrderChangesApi>,
-    /// The parcels of orders.
-    pub fulfillments: Arc<dyn FulfillmentsApi>,
-    /// Staff notes on orders.
-    pub order_notes: Arc<dyn OrderNotesApi>,
-    /// Metadata of carts.
-    pub cart_metadata: Arc<dyn CartMetadataApi>,
-    /// Metadata of orders.
-    pub order_metadata: Arc<dyn OrderMetadataApi>,
-    /// Metadata of customers.
-    pub customer_metadata: Arc<dyn CustomerMetadataApi>,
-    /// The tax report.
-    pub tax_report: Arc<dyn TaxReportApi>,
-    /// Withdrawals.
-    pub withdrawals: Arc<dyn WithdrawalsApi>,
-    /// Invoices and credit notes.
-    pub invoices: Arc<dyn InvoicesApi>,
-    /// Payments.
-    pub payments: Arc<dyn PaymentsApi>,
-    /// Resolution of stalled refunds.
-    pub stalled_refunds: Arc<dyn StalledRefundsApi>,
-    /// Hosted payment pages, bank transfers and the provider's status.
-    pub hosted_payments: Arc<dyn HostedPaymentsApi>,
-    /// Reports.
-    pub analytics: Arc<dyn AnalyticsApi>,
-    /// Webhooks and their delivery log.
-    pub webhooks: Arc<dyn WebhooksApi>,
-    /// The admin operations API of each service that has a database.
-    pub operations: Vec<Operated>,
-}
 
 /// The gateway's configuration.
 #[derive(Clone)]
@@ -276,7 +166,7 @@ impl Gateway {
     /// `shutdown`.
     pub fn new(clients: Clients, tap: TapSource, config: GatewayConfig, shutdown: Shutdown) -> Arc<Gateway> {
         Arc::new(Gateway {
-            key_exchange: KeyExchange::new(clients.api_keys.clone(), config.keys.clone()),
+            key_exchange: KeyExchange::new(clients.users.clone(), config.keys.clone()),
             clients: Arc::new(clients),
             executor: Executor::new(&config),
             persisted: PersistedQueries::default(),

@@ -11,24 +11,41 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{self, Poll, Wake, Waker};
 
+use cart_client::CartApi;
+use cart_client::metadata::CartMetadataApi;
+use cart_client::quotes::QuotesApi;
 use cart_client::quotes::{CartPrice, ShippingOption};
 use cart_client::{Quote, Region, SendTo};
 use events::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
+use orders_client::OrdersApi;
 use orders_client::TimelineEntry;
 use orders_client::fulfillments::Fulfillment;
+use orders_client::fulfillments::FulfillmentsApi;
+use orders_client::invoices::InvoicesApi;
+use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::OrderNote;
+use orders_client::notes::OrderNotesApi;
 use orders_client::refunds::OrderRefund;
+use orders_client::refunds::RefundsApi;
 use orders_client::returns::OrderReturns;
+use orders_client::returns::ReturnsApi;
 use payments_client::Payment;
+use payments_client::PaymentsApi;
+use products_client::GroupsApi;
+use products_client::ProductsApi;
+use products_client::sync::ProductSyncApi;
 use products_client::sync::SkuLookup;
 use products_client::{AttributeFacets, PastPrice, ProductFacets, ProductFilter, RelatedQuery};
 use service::{Caller, Error, Permission};
+use users_client::UsersApi;
+use users_client::api_keys::ApiKey;
+use users_client::api_keys::ApiKeysApi;
 use users_client::metadata::CustomerMetadata;
+use users_client::metadata::CustomerMetadataApi;
 
 use crate::Clients;
-use crate::api_keys::ApiKey;
 use crate::connections::{Connection, PageArguments};
 use crate::execution::Meter;
 use crate::invoices::Invoice;
@@ -227,7 +244,7 @@ impl Loaders {
 
     /// Returns the product for each SKU, in one call; `None` if the SKU is unknown.
     pub async fn products_by_sku(&self, caller: &Caller, skus: Vec<String>) -> Result<Vec<Option<Product>>, Error> {
-        let found = self.clients.product_sync.products_by_sku(caller, SkuLookup { skus: skus.clone() }).await?;
+        let found = self.clients.products.products_by_sku(caller, SkuLookup { skus: skus.clone() }).await?;
         let counted = self.counted();
         let found: HashMap<String, Product> =
             found.into_iter().map(|product| (product.sku.clone(), counted(product))).collect();
@@ -236,7 +253,7 @@ impl Loaders {
 
     /// Loads the private metadata of a product.
     pub async fn private_product_metadata(&self, caller: &Caller, id: ProductId) -> Result<events::Metadata, Error> {
-        let (client, caller) = (self.clients.product_sync.clone(), caller.clone());
+        let (client, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
             let found = client.private_metadata(&caller, &ids).await?;
             Ok(found.into_iter().map(|one| (one.product_id, one.private_metadata)).collect())
@@ -246,7 +263,7 @@ impl Loaders {
 
     /// Loads a product group; `None` if it has no variant that the caller can see.
     pub async fn group(&self, caller: &Caller, id: ProductGroupId) -> Result<Option<ProductGroup>, Error> {
-        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let (groups, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductGroupId>| {
             let found = groups.groups_by_ids(&caller, &ids).await?;
             Ok(found.into_iter().map(|group| (group.id, ProductGroup::from(group))).collect())
@@ -256,7 +273,7 @@ impl Loaders {
 
     /// Loads the variants of a group. Groups are read one after another, since each may be large.
     pub async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
-        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let (groups, caller) = (self.clients.products.clone(), caller.clone());
         let (counted, meter) = (self.counted(), self.meter.clone());
         let fetch = async move |ids: Vec<ProductGroupId>| {
             let mut found = HashMap::new();
@@ -273,7 +290,7 @@ impl Loaders {
 
     /// Loads the past prices of a product, newest first.
     pub async fn past_prices(&self, caller: &Caller, id: ProductId) -> Result<Vec<PastPrice>, Error> {
-        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let (groups, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
             let mut of_products: HashMap<ProductId, Vec<PastPrice>> = HashMap::new();
             for past in groups.past_prices(&caller, &ids).await? {
@@ -290,7 +307,7 @@ impl Loaders {
         caller: &Caller,
         filter: &ProductFilter,
     ) -> Result<Arc<AttributeFacets>, Error> {
-        let (groups, caller) = (self.clients.groups.clone(), caller.clone());
+        let (groups, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |filters: Vec<ProductFilter>| {
             let mut found = HashMap::new();
             for filter in filters {
@@ -406,7 +423,7 @@ impl Loaders {
 
     /// Loads the invoices and credit notes of an order, oldest first.
     pub async fn invoices(&self, caller: &Caller, id: OrderId) -> Result<Vec<Invoice>, Error> {
-        let (invoices, caller) = (self.clients.invoices.clone(), caller.clone());
+        let (invoices, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let mut of_orders: HashMap<OrderId, Vec<Invoice>> = HashMap::new();
             for invoice in invoices.invoices_of_orders(&caller, &ids).await?.items {
@@ -419,7 +436,7 @@ impl Loaders {
 
     /// Loads the fulfilments of an order, oldest first.
     pub async fn fulfillments(&self, caller: &Caller, id: OrderId) -> Result<Vec<Fulfillment>, Error> {
-        let (client, caller) = (self.clients.fulfillments.clone(), caller.clone());
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let mut of_orders: HashMap<OrderId, Vec<Fulfillment>> = HashMap::new();
             for parcel in client.fulfillments(&caller, &ids).await? {
@@ -432,7 +449,7 @@ impl Loaders {
 
     /// Loads the staff notes of an order, oldest first.
     pub async fn notes(&self, caller: &Caller, id: OrderId) -> Result<Vec<OrderNote>, Error> {
-        let (client, caller) = (self.clients.order_notes.clone(), caller.clone());
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let mut of_orders: HashMap<OrderId, Vec<OrderNote>> = HashMap::new();
             for note in client.notes(&caller, &ids).await? {
@@ -458,7 +475,7 @@ impl Loaders {
 
     /// Loads the refunds of an order, oldest first.
     pub async fn refunds(&self, caller: &Caller, id: OrderId) -> Result<Vec<OrderRefund>, Error> {
-        let (refunds, caller) = (self.clients.refunds.clone(), caller.clone());
+        let (refunds, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let mut of_orders: HashMap<OrderId, Vec<OrderRefund>> = HashMap::new();
             for refund in refunds.refunds_of_orders(&caller, &ids).await? {
@@ -471,7 +488,7 @@ impl Loaders {
 
     /// Loads the returns and the return period of an order; `None` if it no longer exists.
     pub async fn returns(&self, caller: &Caller, id: OrderId) -> Result<Option<OrderReturns>, Error> {
-        let (returns, caller) = (self.clients.returns.clone(), caller.clone());
+        let (returns, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let found = returns.returns_of_orders(&caller, &ids).await?;
             Ok(found.into_iter().map(|of_order| (of_order.order_id, of_order)).collect())
@@ -491,10 +508,10 @@ impl Loaders {
 
     /// Loads an API key; `None` if there is none with this id.
     pub async fn api_key(&self, caller: &Caller, id: ApiKeyId) -> Result<Option<ApiKey>, Error> {
-        let (api_keys, caller) = (self.clients.api_keys.clone(), caller.clone());
+        let (api_keys, caller) = (self.clients.users.clone(), caller.clone());
         let fetch = async move |ids: Vec<ApiKeyId>| {
             let found = api_keys.api_keys_by_ids(&caller, &ids).await?;
-            Ok(found.into_iter().map(|key| (key.id, ApiKey::from(key))).collect())
+            Ok(found.into_iter().map(|key| (key.id, key)).collect())
         };
         self.batches().api_keys.load(id, fetch).await
     }
@@ -525,7 +542,7 @@ impl Loaders {
     /// Loads the private metadata of a cart and its lines. Errors: the caller lacks ORDERS_READ.
     pub async fn private_cart_metadata(&self, caller: &Caller, id: CartId) -> Result<Arc<MetadataWithLines>, Error> {
         caller.require(Permission::OrdersRead)?;
-        let (client, caller) = (self.clients.cart_metadata.clone(), caller.clone());
+        let (client, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |ids: Vec<CartId>| {
             let found = client.private_metadata(&caller, &ids).await?;
             Ok(found.into_iter().map(|one| (one.cart_id, Arc::new(one.private_metadata))).collect())
@@ -536,7 +553,7 @@ impl Loaders {
     /// Loads the private metadata of an order and its lines. Errors: the caller lacks ORDERS_READ.
     pub async fn private_order_metadata(&self, caller: &Caller, id: OrderId) -> Result<Arc<MetadataWithLines>, Error> {
         caller.require(Permission::OrdersRead)?;
-        let (client, caller) = (self.clients.order_metadata.clone(), caller.clone());
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             let found = client.private_metadata(&caller, &ids).await?;
             Ok(found.into_iter().map(|one| (one.order_id, Arc::new(one.private_metadata))).collect())
@@ -546,7 +563,7 @@ impl Loaders {
 
     /// Loads the metadata of an account that the caller may see; `None` if it no longer exists.
     pub async fn customer_metadata(&self, caller: &Caller, id: UserId) -> Result<Option<CustomerMetadata>, Error> {
-        let (client, caller) = (self.clients.customer_metadata.clone(), caller.clone());
+        let (client, caller) = (self.clients.users.clone(), caller.clone());
         let fetch = async move |ids: Vec<UserId>| {
             let found = client.metadata(&caller, &ids).await?;
             Ok(found.into_iter().map(|one| (one.user_id, one)).collect())
@@ -556,7 +573,7 @@ impl Loaders {
 
     /// Loads the price of a cart's goods; `None` if the cart no longer exists.
     pub async fn cart_price(&self, caller: &Caller, id: CartId) -> Result<Option<Arc<CartPrice>>, Error> {
-        let (quotes, caller) = (self.clients.quotes.clone(), caller.clone());
+        let (quotes, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |ids: Vec<CartId>| {
             let found = quotes.cart_prices(&caller, &ids).await?;
             Ok(found.into_iter().map(|price| (price.cart_id, Arc::new(price))).collect())
@@ -571,7 +588,7 @@ impl Loaders {
         id: CartId,
         region: Region,
     ) -> Result<Vec<ShippingOption>, Error> {
-        let (quotes, caller) = (self.clients.quotes.clone(), caller.clone());
+        let (quotes, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |keys| {
             let ask = async |region: Region, ids: Vec<CartId>| {
                 let found = quotes.shipping_options(&caller, region, &ids).await?;

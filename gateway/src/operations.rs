@@ -10,13 +10,16 @@ mod trace;
 mod types;
 
 use std::future::Future;
-use std::sync::Arc;
 
+use crate::Operated;
 use async_graphql::{Context, ID, Object, Result};
 use futures_util::future::join_all;
+use operations::OperationsClient;
 use operations::{ActFilter, DeadLetterFilter, OperationsApi, OutboxFilter};
+use orders_client::OrdersApi;
+use orders_client::OrdersClient;
 use orders_client::SagaFilter;
-use service::{Error, PageQuery, Permission};
+use service::{Error, PageQuery};
 
 use crate::connections::cost;
 use crate::errors::{fault, found};
@@ -27,15 +30,6 @@ pub use mutations::OperationMutations;
 use search::Findings;
 use trace::{Saga, SagaList};
 use types::{DeadLetter, DeadLetterList, OperatorAct, Outbox, Queue, UnsentEvent, UnsentEventList, UnsentStatus};
-
-/// A service's name and its operations API.
-#[derive(Clone)]
-pub struct Operated {
-    /// The service's name.
-    pub service: &'static str,
-    /// The service's operations API.
-    pub api: Arc<dyn OperationsApi>,
-}
 
 /// Admin queries.
 #[derive(Default)]
@@ -71,7 +65,7 @@ impl OperationQueries {
         #[graphql(desc = "The dead letter's id.")] id: ID,
     ) -> Result<Option<DeadLetter>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OperationsClient::DEAD_LETTER.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         let Ok(api) = operated(scope, &service) else { return Ok(None) };
         let detail = found(ctx, api.dead_letter(&scope.caller, &queue, id).await);
@@ -82,7 +76,7 @@ impl OperationQueries {
     #[graphql(complexity = "6 + 6 * child_complexity")]
     async fn outboxes(&self, ctx: &Context<'_>) -> Result<Vec<Outbox>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OperationsClient::OUTBOX.authorise(&scope.caller).map_err(fault)?;
         let answers = call_all(scope, |api| async move {
             api.outbox(&scope.caller, OutboxFilter::default(), PageQuery::first(1)).await
         });
@@ -126,7 +120,7 @@ impl OperationQueries {
         #[graphql(desc = "The event's id.")] event_id: ID,
     ) -> Result<Option<UnsentEvent>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OperationsClient::UNSENT_EVENT.authorise(&scope.caller).map_err(fault)?;
         let Ok(event_id) = event_id.parse() else { return Ok(None) };
         let Ok(api) = operated(scope, &service) else { return Ok(None) };
         Ok(found(ctx, api.unsent_event(&scope.caller, event_id).await).map(UnsentEvent::from))
@@ -142,7 +136,7 @@ impl OperationQueries {
         #[graphql(desc = "Only sagas with this status: an OrderStatus value, or STUCK.")] status: Option<String>,
     ) -> Result<SagaList> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OrdersClient::SAGAS.authorise(&scope.caller).map_err(fault)?;
         let page = PageQuery { limit: first.map(Into::into), cursor: after, with_cursors: None };
         let filter = SagaFilter { status, user_id: None };
         let page = scope.clients.orders.sagas(&scope.caller, filter, page).await.map_err(fault)?;
@@ -156,7 +150,7 @@ impl OperationQueries {
         #[graphql(desc = "The order id, saga id or correlation id.")] id: ID,
     ) -> Result<Option<Saga>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OrdersClient::SAGA.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         Ok(found(ctx, scope.clients.orders.saga(&scope.caller, id).await).map(Saga::from))
     }
@@ -165,7 +159,7 @@ impl OperationQueries {
     #[graphql(complexity = "6 + 11 * child_complexity")]
     async fn queues(&self, ctx: &Context<'_>) -> Result<Vec<Queue>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OperationsClient::QUEUES.authorise(&scope.caller).map_err(fault)?;
         let answers = call_all(scope, |api| async move { api.queues(&scope.caller).await }).await;
         let (queues, _) = partition_unavailable(answers).map_err(fault)?;
         Ok(queues.into_iter().flatten().map(Queue::from).collect())
@@ -184,7 +178,7 @@ impl OperationQueries {
         about: Option<ID>,
     ) -> Result<Vec<OperatorAct>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        OperationsClient::ACTS.authorise(&scope.caller).map_err(fault)?;
         let about = match about.map(|id| id.parse()).transpose() {
             Ok(about) => about,
             Err(_) => return Ok(Vec::new()),
@@ -215,13 +209,13 @@ impl OperationQueries {
 /// Calls all services concurrently.
 async fn call_all<'a, T, F>(
     scope: &'a Scope,
-    ask: impl Fn(&'a dyn OperationsApi) -> F,
+    ask: impl Fn(&'a OperationsClient) -> F,
 ) -> Vec<(&'static str, Result<T, Error>)>
 where
     F: Future<Output = Result<T, Error>>,
 {
     join_all(scope.clients.operations.iter().map(|operated| {
-        let asked = ask(&*operated.api);
+        let asked = ask(&operated.api);
         async move { (operated.service, asked.await) }
     }))
     .await
@@ -247,7 +241,7 @@ fn partition_unavailable<T>(
     Ok((found, away))
 }
 
-fn operated<'a>(scope: &'a Scope, service: &str) -> Result<&'a dyn OperationsApi, Error> {
+fn operated<'a>(scope: &'a Scope, service: &str) -> Result<&'a OperationsClient, Error> {
     let found = scope.clients.operations.iter().find(|operated| operated.service == service);
-    found.map(|operated| &*operated.api).ok_or_else(|| Error::not_found("service_not_found", "service not found"))
+    found.map(|operated| &operated.api).ok_or_else(|| Error::not_found("service_not_found", "service not found"))
 }

@@ -1,8 +1,9 @@
 //! GraphQL types and mutations for staff notes on orders.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::notes::OrderNotesApi;
 use orders_client::notes::{self, AddOrderNote};
-use service::Permission;
 
 use crate::errors::{UserError, payload, settle};
 use crate::scalars::{DateTime, id_of};
@@ -77,9 +78,9 @@ impl OrderNoteMutations {
     ) -> Result<AddOrderNotePayload> {
         let scope = Scope::of_mutation(ctx);
         let add = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::ADD_NOTE, input.idempotency_key.as_deref())?;
             let order = id_of(&input.order_id, "order_id")?;
-            scope.clients.order_notes.add_note(&caller, order, AddOrderNote { text: input.text }).await
+            scope.clients.orders.add_note(&caller, order, AddOrderNote { text: input.text }).await
         };
         AddOrderNotePayload::new(add.await.map(OrderNote::from))
     }
@@ -92,8 +93,8 @@ impl OrderNoteMutations {
     ) -> Result<DeleteOrderNotePayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
-            scope.clients.order_notes.delete_note(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(OrdersClient::DELETE_NOTE, input.idempotency_key.as_deref())?;
+            scope.clients.orders.delete_note(&caller, id_of(&input.id, "id")?).await
         };
         let (_, user_errors) = settle(delete.await)?;
         Ok(DeleteOrderNotePayload { user_errors })

@@ -1,8 +1,9 @@
 //! GraphQL types, queries and mutations for content pages.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::pages::PagesApi;
 use cart_client::pages::{self, PreviewPage, SavePage};
-use service::Permission;
 
 use crate::errors::{UserError, fault, found, payload, settle};
 use crate::scalars::{DateTime, id_of};
@@ -100,7 +101,7 @@ impl PageQueries {
     #[graphql(complexity = "100 + 10 * child_complexity")]
     async fn pages(&self, ctx: &Context<'_>) -> Result<Vec<PageSummary>> {
         let scope = Scope::of(ctx);
-        let list = scope.clients.pages.list_pages(&scope.caller).await.map_err(fault)?;
+        let list = scope.clients.cart.list_pages(&scope.caller).await.map_err(fault)?;
         Ok(list.items.into_iter().map(PageSummary::from).collect())
     }
 
@@ -109,7 +110,7 @@ impl PageQueries {
     #[graphql(complexity = "1000 + child_complexity")]
     async fn page(&self, ctx: &Context<'_>, #[graphql(desc = "The page's slug.")] slug: String) -> Option<Page> {
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.pages.get_page(&scope.caller, &slug).await).map(Page::from)
+        found(ctx, scope.clients.cart.get_page(&scope.caller, &slug).await).map(Page::from)
     }
 
     /// A version of the terms that was once published, even if the page has since been changed or deleted.
@@ -121,7 +122,7 @@ impl PageQueries {
     ) -> Option<Page> {
         let scope = Scope::of(ctx);
         let version = id_of(&version, "version").ok()?;
-        found(ctx, scope.clients.pages.get_terms(&scope.caller, version).await).map(Page::from)
+        found(ctx, scope.clients.cart.get_terms(&scope.caller, version).await).map(Page::from)
     }
 
     /// Markdown as sanitised HTML, exactly as `savePage` would render it (SETTINGS_READ).
@@ -132,8 +133,8 @@ impl PageQueries {
         #[graphql(desc = "The content, up to 100,000 characters.")] markdown: String,
     ) -> Result<String> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SettingsRead).map_err(fault)?;
-        let preview = scope.clients.pages.preview_page(&scope.caller, PreviewPage { markdown }).await;
+        CartClient::PREVIEW_PAGE.authorise(&scope.caller).map_err(fault)?;
+        let preview = scope.clients.cart.preview_page(&scope.caller, PreviewPage { markdown }).await;
         Ok(preview.map_err(fault)?.html)
     }
 }
@@ -196,7 +197,7 @@ impl PageMutations {
     ) -> Result<SavePagePayload> {
         let scope = Scope::of_mutation(ctx);
         let save = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::SAVE_PAGE, input.idempotency_key.as_deref())?;
             let page = SavePage {
                 title: input.title,
                 kind: input.kind.into(),
@@ -204,7 +205,7 @@ impl PageMutations {
                 published: input.published,
                 expected_version: input.expected_version.map(|id| id_of(&id, "expected_version")).transpose()?,
             };
-            scope.clients.pages.save_page(&caller, &input.slug, page).await
+            scope.clients.cart.save_page(&caller, &input.slug, page).await
         };
         SavePagePayload::new(save.await.map(Page::from))
     }
@@ -217,8 +218,8 @@ impl PageMutations {
     ) -> Result<DeletePagePayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
-            scope.clients.pages.delete_page(&caller, &input.slug).await
+            let caller = scope.caller_for(CartClient::DELETE_PAGE, input.idempotency_key.as_deref())?;
+            scope.clients.cart.delete_page(&caller, &input.slug).await
         };
         let (_, user_errors) = settle(delete.await)?;
         Ok(DeletePagePayload { user_errors })

@@ -48,10 +48,10 @@ pub fn is_own_or(caller: &Caller, user: UserId, permission: service::Permission)
     caller.user_id() == Some(user) || caller.can(permission)
 }
 
-/// Defines an extractor for a caller with one of the permissions; 401 or 403 otherwise. Put it before the body in a
+/// Defines an extractor for a caller who may call an operation; 401 or 403 otherwise. Put it before the body in a
 /// handler's arguments, so that a refused upload is not read.
 macro_rules! extractor {
-    ($(#[$doc:meta])* $name:ident: $($permission:ident)|+) => {
+    ($(#[$doc:meta])* $name:ident: $endpoint:expr) => {
         $(#[$doc])*
         pub struct $name(pub Caller);
 
@@ -60,7 +60,7 @@ macro_rules! extractor {
 
             async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Error> {
                 let caller = Caller::from_request_parts(parts, state).await?;
-                caller.require_any(&[$(service::Permission::$permission),+])?;
+                $endpoint.authorise(&caller)?;
                 Ok(Self(caller))
             }
         }
@@ -69,17 +69,17 @@ macro_rules! extractor {
 
 extractor! {
     /// A caller who may download the books.
-    OrdersReader: OrdersRead
+    OrdersReader: orders_client::OrdersClient::EXPORT_ORDERS
 }
 extractor! {
     /// A caller who may upload a product import.
-    CatalogueWriter: CatalogueWrite
+    CatalogueWriter: products_client::ProductsClient::UPLOAD_CHUNK
 }
 extractor! {
     /// A caller who may upload tax rates.
-    SettingsWriter: SettingsWrite
+    SettingsWriter: cart_client::CartClient::IMPORT_TAX_RATES
 }
 extractor! {
     /// A caller who may upload an image, for a product or for the shop's logo and home page.
-    ImageUploader: CatalogueWrite | SettingsWrite
+    ImageUploader: products_client::ProductsClient::UPLOAD_PICTURE
 }

@@ -6,6 +6,7 @@ use axum::extract::State;
 use axum::http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, ETAG, LOCATION};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
+use products_client::ProductsApi;
 use products_client::{Picture, PictureFile, PictureQuery, is_upload_name};
 use service::{Caller, Error, Json, Path, Query};
 

@@ -1,8 +1,10 @@
 //! GraphQL types, queries and mutations for refunds by line item.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::refunds::RefundsApi;
 use orders_client::refunds::{self, CancelOrderItems, PreviewRefund, RefundOrderItems, RefundedOrder};
-use service::{Caller, Permission};
+use service::Caller;
 
 use crate::after_sale::{OrderItemQuantityInput, item_quantities};
 use crate::errors::{UserError, payload, settle};
@@ -169,7 +171,7 @@ impl RefundQueries {
     ) -> Result<RefundPreviewPayload> {
         let scope = Scope::of(ctx);
         let preview = async {
-            let caller = scope.permitted_with_key(Permission::RefundsRead, None)?;
+            let caller = scope.caller_for(OrdersClient::PREVIEW_REFUND, None)?;
             let id = id_of(&input.order_id, "order_id")?;
             let request = PreviewRefund {
                 items: item_quantities(input.items, "items")?,
@@ -179,7 +181,7 @@ impl RefundQueries {
                 cancel: input.cancel.unwrap_or_default(),
                 restock: input.restock,
             };
-            scope.clients.refunds.preview_refund(&caller, id, request).await
+            scope.clients.orders.preview_refund(&caller, id, request).await
         };
         RefundPreviewPayload::new(preview.await.map(Into::into))
     }
@@ -268,7 +270,7 @@ impl RefundMutations {
     ) -> Result<RefundOrderItemsPayload> {
         let scope = Scope::of_mutation(ctx);
         let refund = async {
-            let caller = scope.permitted_with_key(Permission::RefundsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::REFUND_ITEMS, input.idempotency_key.as_deref())?;
             let id = id_of(&input.order_id, "order_id")?;
             let request = RefundOrderItems {
                 items: item_quantities(input.items, "items")?,
@@ -278,7 +280,7 @@ impl RefundMutations {
                 reason: input.reason,
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
-            scope.clients.refunds.refund_items(&caller, id, request).await
+            scope.clients.orders.refund_items(&caller, id, request).await
         };
         let (done, user_errors) = settle(refund.await)?;
         let (order, refund) = split(done, &scope.caller);
@@ -294,7 +296,7 @@ impl RefundMutations {
     ) -> Result<CancelOrderItemsPayload> {
         let scope = Scope::of_mutation(ctx);
         let cancel = async {
-            let caller = scope.permitted_with_key(Permission::RefundsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::CANCEL_ITEMS, input.idempotency_key.as_deref())?;
             let id = id_of(&input.order_id, "order_id")?;
             let request = CancelOrderItems {
                 items: input.items.map(|items| item_quantities(items, "items")).transpose()?,
@@ -303,7 +305,7 @@ impl RefundMutations {
                 reason: input.reason,
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
-            scope.clients.refunds.cancel_items(&caller, id, request).await
+            scope.clients.orders.cancel_items(&caller, id, request).await
         };
         let (done, user_errors) = settle(cancel.await)?;
         let (order, refund) = split(done, &scope.caller);

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use analytics_client::AnalyticsApi;
+use analytics_client::AnalyticsClient;
 use analytics_client::{Report, ReportName, ReportQuery, Rows};
 use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use chrono::{Days, Utc};
-use service::{Error, Permission};
+use service::Error;
 
 use crate::errors::fault;
 use crate::products::Product;
@@ -20,7 +22,7 @@ pub struct ReportQueries;
 impl ReportQueries {
     /// Reports on carts, orders and revenue (ORDERS_READ). The figures are exact, but updated with a short delay.
     async fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
-        Scope::of(ctx).caller.require(Permission::OrdersRead).map_err(fault)?;
+        AnalyticsClient::REPORT.authorise(&Scope::of(ctx).caller).map_err(fault)?;
         Ok(Reports)
     }
 }

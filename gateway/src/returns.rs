@@ -3,8 +3,9 @@
 mod mutations;
 
 use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::returns::ReturnsApi;
 use orders_client::returns::{self, ReturnFilter};
-use service::Permission;
 
 use crate::connections::{Connection, PageArguments, cost};
 use crate::errors::fault;
@@ -141,17 +142,16 @@ impl ReturnQueries {
         #[graphql(desc = "The `endCursor` of the previous page.")] after: Option<String>,
     ) -> Result<Connection<Return>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::RETURNS.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = ReturnFilter { status: status.map(Into::into) };
-        let page = scope.clients.returns.returns(&scope.caller, filter, arguments.query()).await;
+        let page = scope.clients.orders.returns(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Return::from))
     }
 
     /// The number of returns that are REQUESTED, APPROVED or RECEIVED (ORDERS_READ).
     async fn open_return_count(&self, ctx: &Context<'_>) -> Result<i32> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
-        Ok(scope.clients.returns.open_returns(&scope.caller).await.map_err(fault)?.count)
+        Ok(scope.clients.orders.open_returns(&scope.caller).await.map_err(fault)?.count)
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use async_graphql::Context;
 use events::Language;
-use service::{Caller, Error, IdempotencyKey, Permission, TokenKeys};
+use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
 
 use crate::Clients;
@@ -64,15 +64,10 @@ impl Scope {
         Ok(named.map_err(|error| Error::invalid("language", "too_long", error))?.or(self.session.language()))
     }
 
-    /// Like [`Scope::caller_with_key`], but fails unless the caller has the permission.
-    pub fn permitted_with_key(&self, permission: Permission, key: Option<&str>) -> Result<Caller, Error> {
-        self.caller.require(permission)?;
-        self.caller_with_key(key)
-    }
-
-    /// Like [`Scope::caller_with_key`], but fails unless the caller is an admin.
-    pub fn admin_with_key(&self, key: Option<&str>) -> Result<Caller, Error> {
-        self.caller.admin()?;
+    /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns
+    /// nothing about the input.
+    pub fn caller_for(&self, endpoint: &Endpoint, key: Option<&str>) -> Result<Caller, Error> {
+        endpoint.authorise(&self.caller)?;
         self.caller_with_key(key)
     }
 }

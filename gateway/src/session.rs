@@ -17,6 +17,7 @@ use axum::http::{HeaderMap, StatusCode};
 use chrono::{DateTime, Utc};
 use events::Language;
 use service::FORWARDED_HOST;
+use users_client::UsersApi;
 use users_client::{Logout, Refresh, Secret};
 
 use crate::errors::{fault, payload};

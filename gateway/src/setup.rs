@@ -3,10 +3,16 @@
 mod checklist;
 
 use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
-use service::{Error, Permission};
+use payments_client::PaymentsClient;
+use payments_client::hosted::HostedPaymentsApi;
+use products_client::demo_data::DemoDataApi;
+use service::Error;
+use shop_settings::SettingsApi;
 use shop_settings::ShopChanges;
 use users_client::Secret;
+use users_client::UsersClient;
 use users_client::setup::FirstAdmin;
+use users_client::setup::SetupApi;
 
 pub use checklist::Facts;
 use checklist::Setup;
@@ -25,7 +31,7 @@ impl SetupQueries {
     #[graphql(complexity = "100 + child_complexity")]
     async fn setup(&self, ctx: &Context<'_>) -> Result<Setup> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SettingsRead).map_err(fault)?;
+        UsersClient::SETUP_STATUS.authorise(&scope.caller).map_err(fault)?;
         Ok(Box::pin(Facts::gather(scope)).await.setup(&scope.shop()))
     }
 }
@@ -115,7 +121,7 @@ impl SetupMutations {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let (token, password) = (input.token.map(Secret::new), Secret::new(input.password));
             let admin = FirstAdmin { token, email: input.email, username: input.username, password };
-            scope.clients.setup.create_first_admin(&caller, admin).await
+            scope.clients.users.create_first_admin(&caller, admin).await
         };
         let answer = match settle(create.await)? {
             (Some(answer), _) => answer,
@@ -133,16 +139,14 @@ impl SetupMutations {
     ) -> Result<TestConnectionPayload> {
         let scope = Scope::of_mutation(ctx);
         let test = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, None)?;
+            let caller = scope.caller_for(PaymentsClient::TEST_PROVIDER_CONNECTION, None)?;
             let failure = match input.service {
-                ExternalService::Smtp => scope.clients.setup.send_test_email(&caller).await?.failure,
-                ExternalService::Stripe => {
-                    match scope.clients.hosted_payments.test_provider_connection(&caller).await {
-                        Ok(()) => None,
-                        Err(error) if error.is_domain() => Some(error.message.to_string()),
-                        Err(error) => return Err(error),
-                    }
-                }
+                ExternalService::Smtp => scope.clients.users.send_test_email(&caller).await?.failure,
+                ExternalService::Stripe => match scope.clients.payments.test_provider_connection(&caller).await {
+                    Ok(()) => None,
+                    Err(error) if error.is_domain() => Some(error.message.to_string()),
+                    Err(error) => return Err(error),
+                },
             };
             Ok::<_, Error>(ConnectionTest { failure })
         };
@@ -161,10 +165,11 @@ impl SetupMutations {
         let scope = Scope::of_mutation(ctx);
         let key = input.and_then(|input| input.idempotency_key);
         let remove = async {
-            let (caller, clients) = (scope.admin_with_key(key.as_deref())?, &scope.clients);
+            let (caller, clients) =
+                (scope.caller_for(UsersClient::REMOVE_DEMO_LOGINS, key.as_deref())?, &scope.clients);
             // First, because it refuses a caller who would be locked out.
-            clients.setup.remove_demo_logins(&caller).await?;
-            let removed = clients.demo_data.remove_demo_data(&caller).await?;
+            clients.users.remove_demo_logins(&caller).await?;
+            let removed = clients.products.remove_demo_data(&caller).await?;
             let changes = ShopChanges { demo_removed: Some(true), ..ShopChanges::default() };
             scope.current_shop.set(clients.settings.update_shop(&caller, changes).await?);
             Ok::<_, Error>(removed.variants)

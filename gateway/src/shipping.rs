@@ -1,9 +1,10 @@
 //! GraphQL types, queries and mutations for shipping methods.
 
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
+use cart_client::CartClient;
 use cart_client::Region;
+use cart_client::shipping::ShippingApi;
 use cart_client::shipping::{self, CreateShippingMethod, UpdateShippingMethod};
-use service::Permission;
 
 use crate::destinations::region;
 use crate::errors::{UserError, fault, payload, settle};
@@ -74,7 +75,7 @@ impl ShippingQueries {
     #[graphql(complexity = "100 + 20 * child_complexity")]
     async fn shipping_methods(&self, ctx: &Context<'_>) -> Result<Vec<ShippingMethod>> {
         let scope = Scope::of(ctx);
-        let found = scope.clients.shipping.shipping_methods(&scope.caller).await.map_err(fault)?;
+        let found = scope.clients.cart.shipping_methods(&scope.caller).await.map_err(fault)?;
         Ok(found.into_iter().map(ShippingMethod::from).collect())
     }
 }
@@ -187,7 +188,7 @@ impl ShippingMutations {
     ) -> Result<CreateShippingMethodPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::CREATE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
             let method = CreateShippingMethod {
                 country_code: region(input.country_code.as_deref())?,
                 name: input.name,
@@ -202,7 +203,7 @@ impl ShippingMutations {
                 min_days: input.min_days,
                 max_days: input.max_days,
             };
-            scope.clients.shipping.create_shipping_method(&caller, method).await
+            scope.clients.cart.create_shipping_method(&caller, method).await
         };
         CreateShippingMethodPayload::new(create.await.map(ShippingMethod::from))
     }
@@ -215,7 +216,7 @@ impl ShippingMutations {
     ) -> Result<UpdateShippingMethodPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::UPDATE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
             let id = id_of(&input.id, "id")?;
             let changes = UpdateShippingMethod {
                 name: input.name.into(),
@@ -230,7 +231,7 @@ impl ShippingMutations {
                 min_days: input.min_days.into(),
                 max_days: input.max_days.into(),
             };
-            scope.clients.shipping.update_shipping_method(&caller, id, changes).await
+            scope.clients.cart.update_shipping_method(&caller, id, changes).await
         };
         UpdateShippingMethodPayload::new(update.await.map(ShippingMethod::from))
     }
@@ -243,8 +244,8 @@ impl ShippingMutations {
     ) -> Result<DeleteShippingMethodPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
-            scope.clients.shipping.delete_shipping_method(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(CartClient::DELETE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
+            scope.clients.cart.delete_shipping_method(&caller, id_of(&input.id, "id")?).await
         };
         let (_, user_errors) = settle(delete.await)?;
         Ok(DeleteShippingMethodPayload { user_errors })

@@ -6,8 +6,11 @@ mod types;
 use std::sync::Arc;
 
 use async_graphql::{Context, Object, Result, SimpleObject};
+use products_client::ProductsApi;
 use products_client::{PictureQuery, UPLOADS, is_upload_name};
-use service::{Error, Found, Permission};
+use service::{Error, Found};
+use shop_settings::SettingsApi;
+use shop_settings::SettingsClient;
 use shop_settings::ShopChanges;
 
 use crate::errors::{UserError, settle};
@@ -53,7 +56,7 @@ impl ShopMutations {
     ) -> Result<UpdateShopPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
             let changes = input.changes()?;
             check_uploads(scope, &changes).await?;
             // Before the change, which revokes a demo admin's token.

@@ -1,8 +1,9 @@
 //! GraphQL fields of staff roles, members and invitations.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use service::Permission::{SystemRead, SystemWrite};
 use users_client::Secret;
+use users_client::UsersClient;
+use users_client::staff::StaffApi;
 use users_client::staff::{
     self as client, AcceptInvitation, CreateStaffRole, InvitationToken, InviteStaff, SetStaffRole, UpdateStaffRole,
 };
@@ -115,8 +116,7 @@ impl StaffQueries {
     #[graphql(complexity = "100 + 10 * child_complexity")]
     async fn staff_roles(&self, ctx: &Context<'_>) -> Result<Vec<StaffRole>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(SystemRead).map_err(fault)?;
-        let roles = scope.clients.staff.staff_roles(&scope.caller).await.map_err(fault)?;
+        let roles = scope.clients.users.staff_roles(&scope.caller).await.map_err(fault)?;
         Ok(roles.into_iter().map(Into::into).collect())
     }
 
@@ -124,8 +124,7 @@ impl StaffQueries {
     #[graphql(complexity = "100 + 100 * child_complexity")]
     async fn staff_members(&self, ctx: &Context<'_>) -> Result<Vec<StaffMember>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(SystemRead).map_err(fault)?;
-        let members = scope.clients.staff.staff_members(&scope.caller).await.map_err(fault)?;
+        let members = scope.clients.users.staff_members(&scope.caller).await.map_err(fault)?;
         Ok(members.into_iter().map(Into::into).collect())
     }
 
@@ -133,8 +132,7 @@ impl StaffQueries {
     #[graphql(complexity = "100 + 100 * child_complexity")]
     async fn staff_invitations(&self, ctx: &Context<'_>) -> Result<Vec<StaffInvitation>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(SystemRead).map_err(fault)?;
-        let invitations = scope.clients.staff.staff_invitations(&scope.caller).await.map_err(fault)?;
+        let invitations = scope.clients.users.staff_invitations(&scope.caller).await.map_err(fault)?;
         Ok(invitations.into_iter().map(Into::into).collect())
     }
 
@@ -147,7 +145,7 @@ impl StaffQueries {
     ) -> Result<Option<InvitationPreview>> {
         let scope = Scope::of(ctx);
         let (caller, link) = (scope.caller.with_idempotency_key(None), InvitationToken { token: Secret::new(token) });
-        match scope.clients.staff.preview_invitation(&caller, link).await {
+        match scope.clients.users.preview_invitation(&caller, link).await {
             Ok(client::InvitationPreview { email, role_name, has_account }) => {
                 Ok(Some(InvitationPreview { email, role_name, has_account }))
             }
@@ -349,9 +347,9 @@ impl StaffMutations {
     ) -> Result<CreateStaffRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(UsersClient::CREATE_STAFF_ROLE, input.idempotency_key.as_deref())?;
             let role = CreateStaffRole { name: input.name, permissions: granted(input.permissions) };
-            scope.clients.staff.create_staff_role(&caller, role).await
+            scope.clients.users.create_staff_role(&caller, role).await
         };
         CreateStaffRolePayload::new(create.await.map(Into::into))
     }
@@ -365,9 +363,9 @@ impl StaffMutations {
     ) -> Result<UpdateStaffRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(UsersClient::UPDATE_STAFF_ROLE, input.idempotency_key.as_deref())?;
             let change = UpdateStaffRole { name: input.name, permissions: input.permissions.map(granted) };
-            scope.clients.staff.update_staff_role(&caller, id_of(&input.id, "id")?, change).await
+            scope.clients.users.update_staff_role(&caller, id_of(&input.id, "id")?, change).await
         };
         UpdateStaffRolePayload::new(update.await.map(Into::into))
     }
@@ -380,8 +378,8 @@ impl StaffMutations {
     ) -> Result<DeleteStaffRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
-            scope.clients.staff.delete_staff_role(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(UsersClient::DELETE_STAFF_ROLE, input.idempotency_key.as_deref())?;
+            scope.clients.users.delete_staff_role(&caller, id_of(&input.id, "id")?).await
         };
         DeleteStaffRolePayload::new(delete.await.map(|()| true))
     }
@@ -395,10 +393,10 @@ impl StaffMutations {
     ) -> Result<InviteStaffPayload> {
         let scope = Scope::of_mutation(ctx);
         let invite = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(UsersClient::INVITE_STAFF, input.idempotency_key.as_deref())?;
             let language = scope.shop().language(scope.language(input.language)?);
             let invite = InviteStaff { email: input.email, role_id: id_of(&input.role_id, "role_id")?, language };
-            scope.clients.staff.invite_staff(&caller, invite).await
+            scope.clients.users.invite_staff(&caller, invite).await
         };
         let (invited, user_errors) = settle(invite.await)?;
         let Some(invited) = invited else { return Ok(InviteStaffPayload { invitation: None, url: None, user_errors }) };
@@ -415,8 +413,8 @@ impl StaffMutations {
     ) -> Result<RevokeStaffInvitationPayload> {
         let scope = Scope::of_mutation(ctx);
         let revoke = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
-            scope.clients.staff.revoke_staff_invitation(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(UsersClient::REVOKE_STAFF_INVITATION, input.idempotency_key.as_deref())?;
+            scope.clients.users.revoke_staff_invitation(&caller, id_of(&input.id, "id")?).await
         };
         RevokeStaffInvitationPayload::new(revoke.await.map(|()| true))
     }
@@ -437,7 +435,7 @@ impl StaffMutations {
                 username: input.username,
                 totp_code: input.totp_code.map(Secret::new),
             };
-            scope.clients.staff.accept_invitation(&caller, accept).await
+            scope.clients.users.accept_invitation(&caller, accept).await
         };
         let answer = match settle(accept.await)? {
             (Some(answer), _) => answer,
@@ -456,10 +454,10 @@ impl StaffMutations {
     ) -> Result<SetStaffRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(UsersClient::SET_STAFF_ROLE, input.idempotency_key.as_deref())?;
             let id = id_of(&input.user_id, "user_id")?;
             let role = SetStaffRole { role_id: id_of(&input.role_id, "role_id")? };
-            scope.clients.staff.set_staff_role(&caller, id, role).await
+            scope.clients.users.set_staff_role(&caller, id, role).await
         };
         SetStaffRolePayload::new(set.await.map(Into::into))
     }
@@ -473,8 +471,8 @@ impl StaffMutations {
     ) -> Result<RemoveStaffMemberPayload> {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
-            scope.clients.staff.remove_staff_member(&caller, id_of(&input.user_id, "user_id")?).await
+            let caller = scope.caller_for(UsersClient::REMOVE_STAFF_MEMBER, input.idempotency_key.as_deref())?;
+            scope.clients.users.remove_staff_member(&caller, id_of(&input.user_id, "user_id")?).await
         };
         RemoveStaffMemberPayload::new(remove.await.map(|()| true))
     }
@@ -488,8 +486,8 @@ impl StaffMutations {
     ) -> Result<ResetStaffTotpPayload> {
         let scope = Scope::of_mutation(ctx);
         let reset = async {
-            let caller = scope.permitted_with_key(SystemWrite, input.idempotency_key.as_deref())?;
-            scope.clients.staff.reset_staff_totp(&caller, id_of(&input.user_id, "user_id")?).await
+            let caller = scope.caller_for(UsersClient::RESET_STAFF_TOTP, input.idempotency_key.as_deref())?;
+            scope.clients.users.reset_staff_totp(&caller, id_of(&input.user_id, "user_id")?).await
         };
         ResetStaffTotpPayload::new(reset.await.map(|()| true))
     }

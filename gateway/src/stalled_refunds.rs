@@ -1,8 +1,10 @@
 //! GraphQL mutation for refunds whose outcome stays unknown.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use payments_client::PaymentsApi;
+use payments_client::PaymentsClient;
 use payments_client::ResolveRefund;
-use service::Permission;
+use payments_client::StalledRefundsApi;
 
 use crate::errors::payload;
 use crate::orders::Payment;
@@ -58,10 +60,10 @@ impl StalledRefundMutations {
     ) -> Result<ResolveRefundPayload> {
         let scope = Scope::of_mutation(ctx);
         let resolve = async {
-            let caller = scope.permitted_with_key(Permission::RefundsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(PaymentsClient::RESOLVE_REFUND, input.idempotency_key.as_deref())?;
             let (id, refund) = (id_of(&input.payment_id, "payment_id")?, id_of(&input.refund_id, "refund_id")?);
             let request = ResolveRefund { resolution: input.resolution.into(), reason: input.reason };
-            scope.clients.stalled_refunds.resolve_refund(&caller, id, refund, request).await?;
+            scope.clients.payments.resolve_refund(&caller, id, refund, request).await?;
             scope.clients.payments.payment(&scope.caller, id).await
         };
         ResolveRefundPayload::new(resolve.await.map(Payment))

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use payments_client::PaymentsApi;
 use payments_client::STRIPE_SIGNATURE;
 use service::{Binary, Caller, Error};
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use async_graphql::{Context, ID, Result, Subscription};
 use events::{OrderId, OrderStatus};
 use futures_util::stream::{self, Stream};
+use orders_client::OrdersApi;
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{PaymentMethodKind, is_cancellable};
 use service::{Caller, Error};

@@ -1,10 +1,14 @@
 //! GraphQL fields that keep another system in step: lookup and bulk updates by SKU, and the change feeds.
 
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::changes::OrderChangesApi;
+use products_client::ProductsClient;
+use products_client::sync::ProductSyncApi;
 use products_client::sync::{MAX_SKUS, SkuResult, SkuUpdate, SkuUpdates};
+use service::Error;
 use service::changes::ChangeQuery;
 use service::pagination::MAX_LIMIT;
-use service::{Error, Permission};
 
 use crate::connections::cost;
 use crate::errors::{UserError, fault, settle};
@@ -77,9 +81,9 @@ impl SyncQueries {
         >,
     ) -> Result<ProductChangePage> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::CatalogueRead).map_err(fault)?;
+        ProductsClient::PRODUCT_CHANGES.authorise(&scope.caller).map_err(fault)?;
         let query = change_query(first, after).map_err(fault)?;
-        let page = scope.clients.product_sync.product_changes(&scope.caller, &query).await.map_err(fault)?;
+        let page = scope.clients.products.product_changes(&scope.caller, &query).await.map_err(fault)?;
         let changes = page.changes.into_iter().map(|change| ProductChange {
             id: change.id.to_string().into(),
             sku: change.sku,
@@ -99,9 +103,9 @@ impl SyncQueries {
         #[graphql(desc = "The cursor of the previous page. Without it, all orders are listed.")] after: Option<String>,
     ) -> Result<OrderChangePage> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::ORDER_CHANGES.authorise(&scope.caller).map_err(fault)?;
         let query = change_query(first, after).map_err(fault)?;
-        let page = scope.clients.order_changes.order_changes(&scope.caller, &query).await.map_err(fault)?;
+        let page = scope.clients.orders.order_changes(&scope.caller, &query).await.map_err(fault)?;
         let orders = page.orders.into_iter().map(|order| Order::new(order, scope.caller.clone())).collect();
         Ok(OrderChangePage { orders, cursor: page.cursor, has_more: page.has_more })
     }
@@ -207,7 +211,7 @@ impl SyncMutations {
 }
 
 async fn update(scope: &Scope, input: UpdateProductsBySkuInput) -> Result<Vec<SkuUpdateResult>, Error> {
-    let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+    let caller = scope.caller_for(ProductsClient::UPDATE_BY_SKU, input.idempotency_key.as_deref())?;
     if input.items.len() > MAX_SKUS {
         return Err(Error::invalid("items", "too_many", "must have at most 1,000 items"));
     }
@@ -218,7 +222,7 @@ async fn update(scope: &Scope, input: UpdateProductsBySkuInput) -> Result<Vec<Sk
         Err(_) => SkuUpdate { sku: item.sku, ..SkuUpdate::default() },
     };
     let updates = SkuUpdates { items: input.items.into_iter().zip(&parsed).map(sent).collect(), reason: input.reason };
-    let results = scope.clients.product_sync.update_by_sku(&caller, updates).await?;
+    let results = scope.clients.products.update_by_sku(&caller, updates).await?;
     let results = results.into_iter().zip(parsed).map(|(result, parsed)| {
         let error = parsed.err().map(|error| error.body()).or(result.error);
         SkuUpdateResult::from(SkuResult { error, ..result })

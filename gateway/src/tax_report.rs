@@ -1,8 +1,9 @@
 //! GraphQL types and query of the tax report.
 
 use async_graphql::{Context, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::tax_report::TaxReportApi;
 use orders_client::tax_report::{self, TaxPeriod};
-use service::Permission;
 
 use crate::errors::fault;
 use crate::prices::TaxCategory;
@@ -25,9 +26,9 @@ impl TaxReportQueries {
         #[graphql(desc = "The last day, inclusive. The period can have up to 366 days.")] to: Date,
     ) -> Result<TaxReport> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::TAX_REPORT.authorise(&scope.caller).map_err(fault)?;
         let period = TaxPeriod { from: from.0, to: to.0 };
-        let report = scope.clients.tax_report.tax_report(&scope.caller, period).await.map_err(fault)?;
+        let report = scope.clients.orders.tax_report(&scope.caller, period).await.map_err(fault)?;
         Ok(TaxReport { rows: report.rows.into_iter().map(Into::into).collect(), csv: report.csv })
     }
 }

@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use axum::extract::State;
+use cart_client::CartClient;
 use cart_client::Region;
+use cart_client::taxes::TaxesApi;
 use cart_client::taxes::{self, SetTaxRate, TaxImport, TaxImportOptions, TaxRateFilter};
-use service::{Binary, Error, Json, Permission, Query};
+use service::{Binary, Error, Json, Query};
 
 use crate::Gateway;
 use crate::connections::{Connection, PageArguments, cost};
@@ -23,7 +25,7 @@ pub async fn import_file(
     Query(options): Query<TaxImportOptions>,
     Binary(file): Binary,
 ) -> std::result::Result<Json<TaxImport>, Error> {
-    gateway.clients.taxes.import_tax_rates(&caller, file, options).await.map(Json)
+    gateway.clients.cart.import_tax_rates(&caller, file, options).await.map(Json)
 }
 
 /// A tax rate. For each priority the most specific matching rate applies, and the priorities add up.
@@ -90,12 +92,12 @@ impl TaxQueries {
         #[graphql(desc = "Only the rates of this country; * for those that name none.")] country_code: Option<String>,
     ) -> Result<Connection<TaxRate>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SettingsRead).map_err(fault)?;
+        CartClient::TAX_RATES.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let country_code = country_code.map(|code| code.parse::<Region>()).transpose();
         let country_code = country_code.map_err(|error| fault(Error::invalid("country_code", "invalid", error)))?;
         let (filter, query) = (TaxRateFilter { country_code }, arguments.query());
-        let page = scope.clients.taxes.tax_rates(&scope.caller, &filter, &query).await;
+        let page = scope.clients.cart.tax_rates(&scope.caller, &filter, &query).await;
         Ok(arguments.connection(page.map_err(fault)?, TaxRate::from))
     }
 
@@ -103,8 +105,7 @@ impl TaxQueries {
     #[graphql(complexity = 100)]
     async fn tax_classes(&self, ctx: &Context<'_>) -> Result<Vec<String>> {
         let scope = Scope::of(ctx);
-        scope.caller.require_any(&[Permission::SettingsRead, Permission::CatalogueRead]).map_err(fault)?;
-        Ok(scope.clients.taxes.tax_classes(&scope.caller).await.map_err(fault)?.items)
+        Ok(scope.clients.cart.tax_classes(&scope.caller).await.map_err(fault)?.items)
     }
 }
 
@@ -203,7 +204,7 @@ impl TaxMutations {
     ) -> Result<SetTaxRatePayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::SET_TAX_RATE, input.idempotency_key.as_deref())?;
             let rate = SetTaxRate {
                 id: input.id.map(|id| id_of(&id, "id")).transpose()?,
                 country_code: input.country_code,
@@ -222,7 +223,7 @@ impl TaxMutations {
                 exemption_reason: input.exemption_reason,
                 taxes_shipping: input.taxes_shipping,
             };
-            scope.clients.taxes.set_tax_rate(&caller, rate).await
+            scope.clients.cart.set_tax_rate(&caller, rate).await
         };
         let (saved, user_errors) = settle(set.await)?;
         let (tax_rate, warnings) = saved.map(|saved| (TaxRate::from(saved.tax_rate), saved.warnings)).unzip();
@@ -237,8 +238,8 @@ impl TaxMutations {
     ) -> Result<RemoveTaxRatePayload> {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
-            scope.clients.taxes.remove_tax_rate(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(CartClient::REMOVE_TAX_RATE, input.idempotency_key.as_deref())?;
+            scope.clients.cart.remove_tax_rate(&caller, id_of(&input.id, "id")?).await
         };
         let (_, user_errors) = settle(remove.await)?;
         Ok(RemoveTaxRatePayload { user_errors })
@@ -253,9 +254,9 @@ impl TaxMutations {
     ) -> Result<ImportTaxRatesPayload> {
         let scope = Scope::of_mutation(ctx);
         let import = async {
-            let caller = scope.permitted_with_key(Permission::SettingsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::IMPORT_TAX_RATES, input.idempotency_key.as_deref())?;
             let options = TaxImportOptions { replace: input.replace.unwrap_or(false) };
-            scope.clients.taxes.import_tax_rates(&caller, input.file.into(), options).await
+            scope.clients.cart.import_tax_rates(&caller, input.file.into(), options).await
         };
         let (result, user_errors) = settle(import.await)?;
         let (imported, warnings) = result.map(|result| (result.imported, result.warnings)).unzip();

@@ -10,6 +10,7 @@ use axum::http::header::CONTENT_SECURITY_POLICY;
 use axum::http::{StatusCode, Uri};
 use axum::response::{Html, IntoResponse, Redirect, Response};
 use events::Language;
+use payments_client::hosted::HostedPaymentsApi;
 use payments_client::hosted::{TestPage, TestPageStatus, back_path, return_path, test_page_path};
 use serde::Deserialize;
 use service::{Caller, Error, Path};
@@ -100,7 +101,7 @@ pub async fn show(
     uri: Uri,
 ) -> Response {
     let shop = gateway.config.shop.get();
-    let page = match gateway.clients.hosted_payments.test_page(&caller, &token).await {
+    let page = match gateway.clients.payments.test_page(&caller, &token).await {
         Ok(page) => page,
         Err(error) => return failure(&shop, &error),
     };
@@ -120,7 +121,7 @@ pub async fn submit(
     let Ok(Form(Choice { outcome })) = form else {
         return Error::invalid("outcome", "invalid", "send a form whose outcome is pay or decline").into_response();
     };
-    let payments = &gateway.clients.hosted_payments;
+    let payments = &gateway.clients.payments;
     let page = match outcome {
         Outcome::Pay => payments.pay_test_page(&caller, &token).await,
         Outcome::Decline => payments.test_page(&caller, &token).await,

@@ -1,8 +1,9 @@
 //! GraphQL fields of two-factor authentication.
 
 use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
-use service::Permission;
 use users_client::Secret;
+use users_client::UsersClient;
+use users_client::totp::TotpApi;
 use users_client::totp::{BeginTotpSetup, BothFactors, ConfirmTotpSetup};
 
 use crate::errors::{UserError, payload, settle};
@@ -116,9 +117,13 @@ impl TotpMutations {
     ) -> Result<BeginTotpSetupPayload> {
         let scope = Scope::of_mutation(ctx);
         let begin = async {
-            scope.caller.require_any(&Permission::ALL)?;
+            UsersClient::BEGIN_TOTP_SETUP.authorise(&scope.caller)?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.totp.begin_totp_setup(&caller, BeginTotpSetup { password: Secret::new(input.password) }).await
+            scope
+                .clients
+                .users
+                .begin_totp_setup(&caller, BeginTotpSetup { password: Secret::new(input.password) })
+                .await
         };
         let (setup, user_errors) = settle(begin.await)?;
         let (secret, otpauth_url) =
@@ -135,9 +140,9 @@ impl TotpMutations {
     ) -> Result<ConfirmTotpSetupPayload> {
         let scope = Scope::of_mutation(ctx);
         let confirm = async {
-            scope.caller.require_any(&Permission::ALL)?;
+            UsersClient::CONFIRM_TOTP_SETUP.authorise(&scope.caller)?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.totp.confirm_totp_setup(&caller, ConfirmTotpSetup { code: Secret::new(input.code) }).await
+            scope.clients.users.confirm_totp_setup(&caller, ConfirmTotpSetup { code: Secret::new(input.code) }).await
         };
         let (enabled, user_errors) = settle(confirm.await)?;
         let Some(enabled) = enabled else {
@@ -159,7 +164,7 @@ impl TotpMutations {
             scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let factors = BothFactors { password: Secret::new(input.password), code: Secret::new(input.code) };
-            scope.clients.totp.regenerate_recovery_codes(&caller, factors).await
+            scope.clients.users.regenerate_recovery_codes(&caller, factors).await
         };
         let codes = regenerate.await.map(|codes| codes.iter().map(|code| shown(scope, code)).collect());
         RegenerateRecoveryCodesPayload::new(codes)
@@ -176,7 +181,7 @@ impl TotpMutations {
             scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let factors = BothFactors { password: Secret::new(input.password), code: Secret::new(input.code) };
-            scope.clients.totp.disable_totp(&caller, factors).await
+            scope.clients.users.disable_totp(&caller, factors).await
         };
         DisableTotpPayload::new(disable.await.map(|()| true))
     }

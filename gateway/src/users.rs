@@ -7,6 +7,9 @@ use async_graphql::{Context, Enum, ID, Object, Result};
 use events::UserId;
 use service::Caller;
 use users_client::UserFilter;
+use users_client::UsersApi;
+use users_client::UsersClient;
+use users_client::totp::TotpApi;
 
 use crate::MAX_COMPLEXITY;
 use crate::cart::Cart;
@@ -89,7 +92,7 @@ impl User {
         if !self.user.two_factor_enabled {
             return Some(TwoFactorStatus::default());
         }
-        let status = or_null(ctx, Scope::of(ctx).clients.totp.two_factor_status(&self.caller).await)?;
+        let status = or_null(ctx, Scope::of(ctx).clients.users.two_factor_status(&self.caller).await)?;
         Some(TwoFactorStatus { enabled: status.enabled, recovery_codes_left: status.recovery_codes_left })
     }
 
@@ -180,7 +183,7 @@ impl UserQueries {
         #[graphql(desc = "Only accounts with this role.")] role: Option<Role>,
     ) -> Result<Connection<User>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(service::Permission::CustomersRead).map_err(fault)?;
+        UsersClient::USERS.authorise(&scope.caller).map_err(fault)?;
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = UserFilter { q, role: role.map(Into::into) };
         let users = scope.clients.users.users(&scope.caller, filter, page.query()).await.map_err(fault)?;

@@ -3,9 +3,10 @@
 mod mutations;
 mod types;
 
-use analytics_client::webhooks::DeliveryFilter;
 use async_graphql::{Context, ID, Object, Result};
-use service::Permission;
+use webhooks_client::DeliveryFilter;
+use webhooks_client::WebhooksApi;
+use webhooks_client::WebhooksClient;
 
 pub use mutations::WebhookMutations;
 pub use types::WebhookDelivery;
@@ -24,7 +25,6 @@ impl WebhookQueries {
     /// All webhooks, oldest first (SYSTEM_READ). A shop can have 20 by default.
     async fn webhooks(&self, ctx: &Context<'_>) -> Result<Vec<Webhook>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
         let webhooks = scope.clients.webhooks.webhooks(&scope.caller).await.map_err(fault)?;
         Ok(webhooks.into_iter().map(Webhook::from).collect())
     }
@@ -36,7 +36,7 @@ impl WebhookQueries {
         #[graphql(desc = "The webhook's id.")] id: ID,
     ) -> Result<Option<Webhook>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        WebhooksClient::WEBHOOK.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         Ok(found(ctx, scope.clients.webhooks.webhook(&scope.caller, id).await).map(Webhook::from))
     }
@@ -44,7 +44,6 @@ impl WebhookQueries {
     /// The event types that a webhook can subscribe to (SYSTEM_READ).
     async fn webhook_event_types(&self, ctx: &Context<'_>) -> Result<Vec<WebhookEventType>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
         let types = scope.clients.webhooks.event_types(&scope.caller).await.map_err(fault)?;
         Ok(types.into_iter().map(WebhookEventType::from).collect())
     }
@@ -56,7 +55,7 @@ impl WebhookQueries {
         #[graphql(desc = "The delivery's id.")] id: ID,
     ) -> Result<Option<WebhookDelivery>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        WebhooksClient::DELIVERY.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         Ok(found(ctx, scope.clients.webhooks.delivery(&scope.caller, id).await).map(WebhookDelivery::from))
     }
@@ -72,7 +71,7 @@ impl WebhookQueries {
         #[graphql(desc = "endCursor of the previous page.")] after: Option<String>,
     ) -> Result<Connection<WebhookDelivery>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::SystemRead).map_err(fault)?;
+        WebhooksClient::DELIVERIES.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let Ok(id) = webhook_id.parse() else { return Ok(arguments.nothing()) };
         let filter = DeliveryFilter { status: status.map(Into::into) };

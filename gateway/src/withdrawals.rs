@@ -1,8 +1,9 @@
 //! GraphQL types, queries and mutations for withdrawals.
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::withdrawals::{self, SubmitWithdrawal, WithdrawalFilter};
-use service::Permission;
 
 use crate::connections::{Connection, PageArguments, cost};
 use crate::errors::{UserError, fault, payload, settle};
@@ -83,18 +84,17 @@ impl WithdrawalQueries {
         #[graphql(desc = "The `endCursor` of the previous page.")] after: Option<String>,
     ) -> Result<Connection<Withdrawal>> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
+        OrdersClient::WITHDRAWALS.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = WithdrawalFilter { status: status.map(Into::into) };
-        let page = scope.clients.withdrawals.withdrawals(&scope.caller, filter, arguments.query()).await;
+        let page = scope.clients.orders.withdrawals(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Withdrawal::from))
     }
 
     /// The number of withdrawals that are not marked as done (ORDERS_READ).
     async fn open_withdrawal_count(&self, ctx: &Context<'_>) -> Result<i32> {
         let scope = Scope::of(ctx);
-        scope.caller.require(Permission::OrdersRead).map_err(fault)?;
-        Ok(scope.clients.withdrawals.open_withdrawals(&scope.caller).await.map_err(fault)?.count)
+        Ok(scope.clients.orders.open_withdrawals(&scope.caller).await.map_err(fault)?.count)
     }
 }
 
@@ -160,7 +160,7 @@ impl WithdrawalMutations {
                 email: input.email,
                 language: scope.language(input.language)?,
             };
-            scope.clients.withdrawals.submit_withdrawal(&caller, statement).await
+            scope.clients.orders.submit_withdrawal(&caller, statement).await
         };
         SubmitWithdrawalPayload::new(
             submit
@@ -177,8 +177,8 @@ impl WithdrawalMutations {
     ) -> Result<CompleteWithdrawalPayload> {
         let scope = Scope::of_mutation(ctx);
         let complete = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
-            scope.clients.withdrawals.complete_withdrawal(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(OrdersClient::COMPLETE_WITHDRAWAL, input.idempotency_key.as_deref())?;
+            scope.clients.orders.complete_withdrawal(&caller, id_of(&input.id, "id")?).await
         };
         let (_, user_errors) = settle(complete.await)?;
         Ok(CompleteWithdrawalPayload { user_errors })

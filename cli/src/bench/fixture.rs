@@ -143,7 +143,7 @@ async fn make_products(shop: &Shop) -> Result<Vec<Product>> {
 /// Creates products through the products service's REST API, as an admin.
 #[derive(Clone)]
 struct Supplier {
-    products: Arc<products_client::Http>,
+    products: Arc<products_client::ProductsClient>,
     admin: Caller,
 }
 
@@ -151,7 +151,7 @@ impl Supplier {
     fn new(shop: &Shop) -> Result<Supplier> {
         let keys = shop.settings.keys()?;
         let admin = Caller::anonymous(events::CorrelationId::new()).with_token(&keys, &admin_token(shop)?)?;
-        let products = Arc::new(products_client::Http::new(&shop.products_url).map_err(wire::Error::from)?);
+        let products = Arc::new(products_client::ProductsClient::http(&shop.products_url).map_err(wire::Error::from)?);
         Ok(Supplier { products, admin })
     }
 

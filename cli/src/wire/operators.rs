@@ -43,7 +43,7 @@ pub async fn mail_databases(settings: &Settings, only: Option<ServiceName>) -> R
 pub async fn sagas(settings: &Settings) -> Result<Arc<dyn OrdersApi>, Error> {
     let database = open(settings, ServiceName::Orders).await?;
     // Required by the constructor, but never called here.
-    let cart = Arc::new(cart_client::Http::new(&settings.url_or_default(ServiceName::Cart)?)?);
+    let cart = Arc::new(cart_client::CartClient::http(&settings.url_or_default(ServiceName::Cart)?)?);
     Ok(orders::Orders::new(database, cart.clone(), cart, settings.tunables.orders.clone()))
 }
 

@@ -104,7 +104,8 @@ pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdo
 /// Returns the users service and, if this process has a login for it, that service's database. The pool connects only
 /// when it is used.
 fn remote_sources(settings: &Settings) -> Result<Vec<Source>, Error> {
-    let mut sources = vec![Source::new(users_client::Http::new(&settings.url_or_default(ServiceName::Users)?)?)];
+    let mut sources =
+        vec![Source::new(users_client::UsersClient::http(&settings.url_or_default(ServiceName::Users)?)?)];
     if let Ok(url) = settings.database_url(ServiceName::Users) {
         let login = database::Login::of_service(&url, users::SERVICE, users::SCHEMA);
         let limits = PoolLimits { max: 1, warm: 0, ..settings.pool_limits(ServiceName::Users)? };

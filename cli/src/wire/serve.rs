@@ -3,53 +3,33 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use analytics_client::AnalyticsApi;
-use analytics_client::webhooks::WebhooksApi;
 use axum::Router;
-use cart_client::CartApi;
-use cart_client::discounts::DiscountsApi;
-use cart_client::metadata::CartMetadataApi;
-use cart_client::pages::PagesApi;
-use cart_client::quotes::QuotesApi;
-use cart_client::shipping::ShippingApi;
-use cart_client::taxes::TaxesApi;
+use cart_client::CartClient;
 use database::maintenance::{self, Retention};
 use database::{Database, PoolLimits};
 use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
-use orders_client::batch::OrderBatchApi;
-use orders_client::books::BooksApi;
-use orders_client::changes::OrderChangesApi;
-use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::invoices::InvoicesApi;
-use orders_client::metadata::OrderMetadataApi;
-use orders_client::notes::OrderNotesApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::returns::ReturnsApi;
-use orders_client::tax_report::TaxReportApi;
 use orders_client::withdrawals::WithdrawalsApi;
-use orders_client::{OrderLinksApi, OrdersApi};
+use orders_client::{OrderLinksApi, OrdersClient};
 use payments::Providers;
-use payments_client::hosted::HostedPaymentsApi;
-use payments_client::{PaymentsApi, StalledRefundsApi};
-use products_client::demo_data::DemoDataApi;
+use payments_client::PaymentsClient;
+use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
-use products_client::sync::ProductSyncApi;
-use products_client::{GroupsApi, ProductsApi};
 use service::health::{Check, Standard, standard_routes};
-use service::{ConfigError, Shutdown, server, telemetry};
-use shop_settings::SettingsApi;
+use service::{Api, Client, ConfigError, HttpClient, Shutdown, server, telemetry};
+use shop_settings::{SettingsApi, SettingsClient};
+use std::collections::HashMap;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use traces::Exporter;
-use users_client::UsersApi;
+use users_client::UsersClient;
 use users_client::api_keys::ApiKeysApi;
-use users_client::metadata::CustomerMetadataApi;
 use users_client::setup::SetupApi;
-use users_client::staff::StaffApi;
-use users_client::totp::TotpApi;
-use utoipa_axum::router::OpenApiRouter;
+use webhooks_client::WebhooksApi;
 
 use super::settings::{Messages, QUEUE_POOL};
 use super::{Error, Settings, demo, revocations, schemas, shop, switch};
@@ -72,8 +52,8 @@ pub async fn serve(settings: Settings, services: &[ServiceName], shutdown: Cance
     let listeners = listen(&settings, services).await?;
     let exporter = export_traces(&settings, services)?;
     let mut process = Process::new(&settings, services, shutdown.clone())?;
-    if let Some(remote) = process.clients.settings.clone() {
-        shop::follow(&settings, remote, &process.tasks).await?;
+    if process.clients.0.contains_key(&ServiceName::Cart) {
+        shop::follow(&settings, process.clients.of::<SettingsClient>(ServiceName::Cart), &process.tasks).await?;
     }
     let mut servers = tokio::task::JoinSet::new();
     for (service, listener) in listeners {
@@ -191,165 +171,46 @@ pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<pr
     })
 }
 
-/// Service clients: direct calls for services in this process, HTTP for the others. A local client is set when its
-/// service is mounted, which happens before its callers are.
-#[derive(Default)]
-struct Clients {
-    users: Option<Arc<dyn UsersApi>>,
-    api_keys: Option<Arc<dyn ApiKeysApi>>,
-    setup: Option<Arc<dyn SetupApi>>,
-    staff: Option<Arc<dyn StaffApi>>,
-    totp: Option<Arc<dyn TotpApi>>,
-    products: Option<Arc<dyn ProductsApi>>,
-    groups: Option<Arc<dyn GroupsApi>>,
-    product_sync: Option<Arc<dyn ProductSyncApi>>,
-    imports: Option<Arc<dyn ImportsApi>>,
-    demo_data: Option<Arc<dyn DemoDataApi>>,
-    cart: Option<Arc<dyn CartApi>>,
-    settings: Option<Arc<dyn SettingsApi>>,
-    pages: Option<Arc<dyn PagesApi>>,
-    discounts: Option<Arc<dyn DiscountsApi>>,
-    quotes: Option<Arc<dyn QuotesApi>>,
-    shipping: Option<Arc<dyn ShippingApi>>,
-    taxes: Option<Arc<dyn TaxesApi>>,
-    orders: Option<Arc<dyn OrdersApi>>,
-    order_batches: Option<Arc<dyn OrderBatchApi>>,
-    order_links: Option<Arc<dyn OrderLinksApi>>,
-    refunds: Option<Arc<dyn RefundsApi>>,
-    books: Option<Arc<dyn BooksApi>>,
-    order_changes: Option<Arc<dyn OrderChangesApi>>,
-    fulfillments: Option<Arc<dyn FulfillmentsApi>>,
-    order_notes: Option<Arc<dyn OrderNotesApi>>,
-    cart_metadata: Option<Arc<dyn CartMetadataApi>>,
-    order_metadata: Option<Arc<dyn OrderMetadataApi>>,
-    customer_metadata: Option<Arc<dyn CustomerMetadataApi>>,
-    returns: Option<Arc<dyn ReturnsApi>>,
-    tax_report: Option<Arc<dyn TaxReportApi>>,
-    withdrawals: Option<Arc<dyn WithdrawalsApi>>,
-    invoices: Option<Arc<dyn InvoicesApi>>,
-    payments: Option<Arc<dyn PaymentsApi>>,
-    stalled_refunds: Option<Arc<dyn StalledRefundsApi>>,
-    hosted_payments: Option<Arc<dyn HostedPaymentsApi>>,
-    analytics: Option<Arc<dyn AnalyticsApi>>,
-    webhooks: Option<Arc<dyn WebhooksApi>>,
-    /// Operations API of every service that has a database.
-    operations: Vec<gateway::Operated>,
-}
+/// A client for each service: direct calls for those in this process, HTTP for the others. A local client is added when
+/// its service is mounted, which happens before its callers are.
+struct Clients(HashMap<ServiceName, Client>);
 
 impl Clients {
-    /// Clients of the services that run elsewhere.
+    /// Returns the clients of the services that run elsewhere.
     fn over_http(settings: &Settings, services: &[ServiceName]) -> Result<Clients, Error> {
-        let elsewhere = |service: ServiceName| -> Result<Option<String>, Error> {
-            let local = services.contains(&service) && settings.url(service).is_none();
-            if local { Ok(None) } else { settings.url_or_default(service).map(Some) }
-        };
-        let mut clients = Clients::default();
-        if let Some(url) = elsewhere(ServiceName::Users)? {
-            clients.users = Some(Arc::new(users_client::Http::new(&url)?));
-            clients.customer_metadata = Some(Arc::new(users_client::Http::new(&url)?));
-            clients.api_keys = Some(Arc::new(users_client::Http::new(&url)?));
-            clients.setup = Some(Arc::new(users_client::Http::new(&url)?));
-            clients.staff = Some(Arc::new(users_client::Http::new(&url)?));
-            clients.totp = Some(Arc::new(users_client::Http::new(&url)?));
-        }
-        if let Some(url) = elsewhere(ServiceName::Products)? {
-            clients.imports = Some(Arc::new(products_client::Http::new(&url)?));
-            clients.demo_data = Some(Arc::new(products_client::Http::new(&url)?));
-            clients.groups = Some(Arc::new(products_client::Http::new(&url)?));
-            clients.product_sync = Some(Arc::new(products_client::Http::new(&url)?));
-            clients.products = Some(Arc::new(products_client::Http::new(&url)?));
-        }
-        if let Some(url) = elsewhere(ServiceName::Cart)? {
-            clients.settings = Some(Arc::new(shop_settings::Http::new(&url)?));
-            clients.cart = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.quotes = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.shipping = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.cart_metadata = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.pages = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.discounts = Some(Arc::new(cart_client::Http::new(&url)?));
-            clients.taxes = Some(Arc::new(cart_client::Http::new(&url)?));
-        }
-        if let Some(url) = elsewhere(ServiceName::Orders)? {
-            clients.order_links = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.order_batches = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.refunds = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.books = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.order_changes = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.fulfillments = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.order_notes = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.order_metadata = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.returns = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.tax_report = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.withdrawals = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.invoices = Some(Arc::new(orders_client::Http::new(&url)?));
-            clients.orders = Some(Arc::new(orders_client::Http::new(&url)?));
-        }
-        if let Some(url) = elsewhere(ServiceName::Payments)? {
-            clients.payments = Some(Arc::new(payments_client::Http::new(&url)?));
-            clients.stalled_refunds = Some(Arc::new(payments_client::Http::new(&url)?));
-            clients.hosted_payments = Some(Arc::new(payments_client::Http::new(&url)?));
-        }
-        if let Some(url) = elsewhere(ServiceName::Analytics)? {
-            clients.analytics = Some(Arc::new(analytics_client::Http::new(&url)?));
-            clients.webhooks = Some(Arc::new(analytics_client::Http::new(&url)?));
-        }
+        let mut clients = HashMap::new();
         for service in Settings::with_database() {
-            if let Some(url) = elsewhere(service)? {
-                clients.operate(service, Arc::new(operations::Http::new(service.as_str(), &url)?));
+            if !services.contains(&service) || settings.url(service).is_some() {
+                let http = HttpClient::new(service.as_str(), &settings.url_or_default(service)?)?;
+                clients.insert(service, Client::Http(http));
             }
         }
-        Ok(clients)
+        Ok(Clients(clients))
     }
 
-    fn operate(&mut self, service: ServiceName, api: Arc<dyn OperationsApi>) {
-        self.operations.push(gateway::Operated { service: service.as_str(), api });
+    fn get(&self, service: ServiceName) -> Client {
+        self.0.get(&service).cloned().expect("services are mounted after their dependencies")
     }
 
-    fn all(&self) -> gateway::Clients {
+    fn of<C: From<Client>>(&self, service: ServiceName) -> Arc<C> {
+        Arc::new(self.get(service).into())
+    }
+
+    fn of_gateway(&self) -> gateway::Clients {
+        let operated =
+            |service: ServiceName| gateway::Operated { service: service.as_str(), api: self.get(service).into() };
         gateway::Clients {
-            users: mounted(&self.users),
-            api_keys: mounted(&self.api_keys),
-            setup: mounted(&self.setup),
-            staff: mounted(&self.staff),
-            totp: mounted(&self.totp),
-            products: mounted(&self.products),
-            groups: mounted(&self.groups),
-            product_sync: mounted(&self.product_sync),
-            imports: mounted(&self.imports),
-            demo_data: mounted(&self.demo_data),
-            cart: mounted(&self.cart),
-            settings: mounted(&self.settings),
-            quotes: mounted(&self.quotes),
-            shipping: mounted(&self.shipping),
-            pages: mounted(&self.pages),
-            discounts: mounted(&self.discounts),
-            taxes: mounted(&self.taxes),
-            orders: mounted(&self.orders),
-            order_links: mounted(&self.order_links),
-            refunds: mounted(&self.refunds),
-            books: mounted(&self.books),
-            order_changes: mounted(&self.order_changes),
-            fulfillments: mounted(&self.fulfillments),
-            order_notes: mounted(&self.order_notes),
-            cart_metadata: mounted(&self.cart_metadata),
-            order_metadata: mounted(&self.order_metadata),
-            customer_metadata: mounted(&self.customer_metadata),
-            returns: mounted(&self.returns),
-            tax_report: mounted(&self.tax_report),
-            withdrawals: mounted(&self.withdrawals),
-            invoices: mounted(&self.invoices),
-            payments: mounted(&self.payments),
-            stalled_refunds: mounted(&self.stalled_refunds),
-            hosted_payments: mounted(&self.hosted_payments),
-            analytics: mounted(&self.analytics),
-            webhooks: mounted(&self.webhooks),
-            operations: self.operations.clone(),
+            users: self.get(ServiceName::Users).into(),
+            products: self.get(ServiceName::Products).into(),
+            cart: self.get(ServiceName::Cart).into(),
+            settings: self.get(ServiceName::Cart).into(),
+            orders: self.get(ServiceName::Orders).into(),
+            payments: self.get(ServiceName::Payments).into(),
+            analytics: self.get(ServiceName::Analytics).into(),
+            webhooks: self.get(ServiceName::Analytics).into(),
+            operations: Settings::with_database().map(operated).collect(),
         }
     }
-}
-
-fn mounted<T: ?Sized>(client: &Option<Arc<T>>) -> Arc<T> {
-    client.clone().expect("services are mounted after their dependencies")
 }
 
 /// State shared by the services of this process.
@@ -408,13 +269,11 @@ impl<'a> Process<'a> {
             self.tasks.spawn("forwarding to RabbitMQ", forwarder.run(self.tasks.token()));
         }
         transport.enable_direct_enqueue(&database);
-        let (routes, consumers) = self.build(service, database.clone(), &transport).await?;
+        let (api, consumers) = self.build(service, database.clone(), &transport).await?;
         let operations = Operations::new(service.as_str(), database.clone(), transport.clone());
-        if self.settings.url(service).is_none() {
-            self.clients.operate(service, operations.clone());
-        }
         self.tasks.spawn("sampling", operations::sample(operations.clone(), self.tasks.token()));
-        let routes = routes.merge(operations::router(operations));
+        let api = api.with::<dyn OperationsApi>(operations);
+        self.clients.0.entry(service).or_insert_with(|| api.client());
         for consumer in consumers {
             let name = format!("consumer of {}", consumer.queue.name());
             self.tasks.spawn(name, consumer.run(transport.clone(), self.tasks.token()));
@@ -428,16 +287,17 @@ impl<'a> Process<'a> {
             maintain(database.clone(), self.settings.tunables.retention.clone(), self.tasks.token()),
         );
         let checks = vec![database_check(database), self.messages_check(service, transport)];
-        Ok(self.with_standard_routes(service, routes, checks))
+        let (router, openapi) = api.into_parts();
+        Ok(router.merge(standard_routes(self.standard(service, checks), openapi)))
     }
 
-    /// Builds the service, and registers it as the local client for services mounted later.
+    /// Builds the service, and starts its own tasks.
     async fn build(
         &mut self,
         service: ServiceName,
         database: Database,
         transport: &Transport,
-    ) -> Result<(OpenApiRouter, Vec<Consumer>), Error> {
+    ) -> Result<(Api, Vec<Consumer>), Error> {
         let tunables = &self.settings.tunables;
         let token = self.tasks.token();
         Ok(match service {
@@ -445,14 +305,8 @@ impl<'a> Process<'a> {
                 let config = users::UsersConfig { demo_admin: self.settings.demo_admin()?, ..tunables.users.clone() };
                 let users = users::Users::new(database.clone(), self.settings.keys()?, config);
                 users.log_out_demo_admins().await?;
-                self.clients.users.get_or_insert_with(|| users.clone());
-                self.clients.staff.get_or_insert_with(|| users.clone());
-                self.clients.totp.get_or_insert_with(|| users.clone());
-                self.clients.customer_metadata.get_or_insert_with(|| users.clone());
                 let api_keys = users::api_keys::ApiKeys::new(database.clone(), self.settings.keys()?);
-                self.clients.api_keys.get_or_insert_with(|| api_keys.clone());
                 let setup = users::setup::Setup::new(users.clone(), self.mailer.clone());
-                self.clients.setup.get_or_insert_with(|| setup.clone());
                 self.tasks.spawn("live mode", users::setup::follow_mode(users.clone(), token.clone()));
                 self.users_database = Some(database.clone());
                 if let Some(mailer) = self.mailer.clone() {
@@ -460,79 +314,44 @@ impl<'a> Process<'a> {
                     self.tasks.spawn("email delivery of users", letters);
                 }
                 self.tasks.spawn("users", users::background(users.clone(), token));
-                (
-                    users::router(users.clone())
-                        .merge(users::metadata::router(users.clone()))
-                        .merge(users::setup::router(setup))
-                        .merge(users::api_keys::router(api_keys)),
-                    users::consumers(&users),
-                )
+                let api = users::api(users.clone()).with::<dyn SetupApi>(setup).with::<dyn ApiKeysApi>(api_keys);
+                (api, users::consumers(&users))
             }
             ServiceName::Products => {
                 let products = catalogue(self.settings, database).await?;
                 products.join().await?;
-                self.clients.products.get_or_insert_with(|| products.clone());
-                self.clients.groups.get_or_insert_with(|| products.clone());
-                self.clients.product_sync.get_or_insert_with(|| products.clone());
-                self.clients.demo_data.get_or_insert_with(|| products.clone());
                 let imports = products::imports::Imports::new(&products);
-                self.clients.imports.get_or_insert_with(|| imports.clone());
                 self.tasks.spawn("imports", products::imports::work(imports.clone(), token.clone()));
                 self.tasks.spawn("products", products::background(products.clone(), token));
-                (
-                    products::router(products.clone()).merge(products::imports::router(imports)),
-                    products::consumers(&products),
-                )
+                (products::api(products.clone()).with::<dyn ImportsApi>(imports), products::consumers(&products))
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
                 let settings = cart::settings::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
-                if self.clients.settings.is_none() {
-                    self.clients.settings = Some(settings.clone());
+                if !self.clients.0.contains_key(&ServiceName::Cart) {
                     shop::follow(self.settings, settings.clone(), &self.tasks).await?;
                 }
-                let asked = mounted(&self.clients.products);
-                let cart = cart::Carts::new(database, asked, tunables.cart.clone());
-                self.clients.cart.get_or_insert_with(|| cart.clone());
-                self.clients.cart_metadata.get_or_insert_with(|| cart.clone());
-                self.clients.quotes.get_or_insert_with(|| cart.clone());
-                self.clients.shipping.get_or_insert_with(|| cart.clone());
-                self.clients.pages.get_or_insert_with(|| cart.clone());
-                self.clients.discounts.get_or_insert_with(|| cart.clone());
-                self.clients.taxes.get_or_insert_with(|| cart.clone());
+                let products = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let cart = cart::Carts::new(database, products, tunables.cart.clone());
                 self.tasks.spawn("cart", cart::background(cart.clone(), token));
-                (cart::router(cart.clone()).merge(cart::settings::router(settings)), cart::consumers(&cart))
+                (cart::api(cart.clone()).with::<dyn SettingsApi>(settings), cart::consumers(&cart))
             }
             ServiceName::Orders => {
-                let (cart, hosted) = (mounted(&self.clients.cart), mounted(&self.clients.hosted_payments));
-                let taxes = mounted(&self.clients.taxes);
+                let cart = self.clients.of::<CartClient>(ServiceName::Cart);
+                let payments = self.clients.of::<PaymentsClient>(ServiceName::Payments);
+                let (users, keys) = (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?);
+                let config = tunables.orders.clone();
                 let orders =
-                    orders::Orders::with_payments(database, cart, taxes, Some(hosted), tunables.orders.clone());
-                self.clients.orders.get_or_insert_with(|| orders.clone());
-                self.clients.order_batches.get_or_insert_with(|| orders.clone());
-                self.clients.order_metadata.get_or_insert_with(|| orders.clone());
-                let (payments, keys) = (mounted(&self.clients.payments), self.settings.keys()?);
-                let links = orders::links::Links::new(orders.clone(), mounted(&self.clients.users), keys.clone());
-                self.clients.order_links.get_or_insert_with(|| links.clone());
-                let refunds =
-                    orders::refunds::Refunds::new(orders.clone(), mounted(&self.clients.payments), keys.clone());
-                self.clients.refunds.get_or_insert_with(|| refunds.clone());
-                self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds.clone(), token.clone()));
-                let books = orders::books::Books::new(orders.clone());
-                self.clients.books.get_or_insert_with(|| books.clone());
-                self.clients.order_changes.get_or_insert_with(|| orders.clone());
-                let fulfillments = orders::fulfillments::Fulfillments::new(orders.clone());
-                self.clients.fulfillments.get_or_insert_with(|| fulfillments.clone());
-                let notes = orders::notes::Notes::new(orders.clone());
-                self.clients.order_notes.get_or_insert_with(|| notes.clone());
-                let returns = orders::returns::Returns::new(links.clone(), mounted(&self.clients.payments));
-                self.clients.returns.get_or_insert_with(|| returns.clone());
-                let tax_report = orders::tax_report::TaxReports::new(orders.clone());
-                self.clients.tax_report.get_or_insert_with(|| tax_report.clone());
-                let withdrawals = orders::withdrawals::Withdrawals::new(links.clone());
-                self.clients.withdrawals.get_or_insert_with(|| withdrawals.clone());
-                let invoices = orders::invoices::Invoices::new(links.clone());
-                self.clients.invoices.get_or_insert_with(|| invoices.clone());
+                    orders::Orders::with_payments(database, cart.clone(), cart, Some(payments.clone()), config);
+                let links = orders::links::Links::new(orders.clone(), users, keys.clone());
+                let refunds = orders::refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
+                let api = orders::api(orders.clone())
+                    .with::<dyn OrderLinksApi>(links.clone())
+                    .with::<dyn InvoicesApi>(orders::invoices::Invoices::new(links.clone()))
+                    .with::<dyn RefundsApi>(refunds.clone())
+                    .with::<dyn ReturnsApi>(orders::returns::Returns::new(links.clone(), payments.clone()))
+                    .with::<dyn WithdrawalsApi>(orders::withdrawals::Withdrawals::new(links.clone()));
+                self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
                 self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), token.clone()));
                 if let Some(mailer) = self.mailer.clone() {
                     let letters = orders::deliver_emails(links.clone(), mailer, token.clone());
@@ -540,51 +359,29 @@ impl<'a> Process<'a> {
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));
                 self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, token));
-                (
-                    orders::router(orders.clone())
-                        .merge(orders::links::router(links))
-                        .merge(orders::invoices::router(invoices))
-                        .merge(orders::refunds::router(refunds))
-                        .merge(orders::books::router(books))
-                        .merge(orders::batch::router(orders.clone()))
-                        .merge(orders::changes::router(orders.clone()))
-                        .merge(orders::fulfillments::router(fulfillments))
-                        .merge(orders::metadata::router(orders.clone()))
-                        .merge(orders::notes::router(notes))
-                        .merge(orders::returns::router(returns))
-                        .merge(orders::tax_report::router(tax_report))
-                        .merge(orders::withdrawals::router(withdrawals)),
-                    orders::consumers(&orders),
-                )
+                (api, orders::consumers(&orders))
             }
             ServiceName::Payments => {
                 let providers = self.providers(&database)?;
                 let gateway_port = self.settings.port(ServiceName::Gateway)?;
                 let config = payments::PaymentsConfig { gateway_port, ..tunables.payments.clone() };
                 let payments = payments::Payments::new(database, providers, config);
-                self.clients.payments.get_or_insert_with(|| payments.clone());
-                self.clients.stalled_refunds.get_or_insert_with(|| payments.clone());
-                self.clients.hosted_payments.get_or_insert_with(|| payments.clone());
                 self.tasks.spawn("payments", payments::background(payments.clone(), token));
-                (payments::router(payments.clone()), payments::consumers(&payments))
+                (payments::api(payments.clone()), payments::consumers(&payments))
             }
             ServiceName::Analytics => {
-                let analytics = analytics::Analytics::new(database, tunables.analytics.clone());
-                self.clients.analytics.get_or_insert_with(|| analytics.clone());
-                let sources = analytics::webhooks::Sources {
-                    orders: mounted(&self.clients.order_batches),
-                    products: mounted(&self.clients.products),
-                    users: mounted(&self.clients.users),
+                let analytics = analytics::Analytics::new(database.clone(), tunables.analytics.clone());
+                let sources = webhooks::Sources {
+                    orders: self.clients.of::<OrdersClient>(ServiceName::Orders),
+                    products: self.clients.of::<ProductsClient>(ServiceName::Products),
+                    users: self.clients.of::<UsersClient>(ServiceName::Users),
                     keys: self.settings.keys()?,
                 };
-                let webhooks = analytics::webhooks::Webhooks::new(&analytics, sources);
-                self.clients.webhooks.get_or_insert_with(|| webhooks.clone());
-                self.tasks.spawn("webhooks", analytics::webhooks::work(webhooks.clone(), token.clone()));
+                let webhooks = webhooks::Webhooks::new(database, tunables.webhooks, sources);
+                self.tasks.spawn("webhooks", webhooks::work(webhooks.clone(), token.clone()));
                 self.tasks.spawn("time zone of reports", analytics::follow_time_zone(analytics.clone(), token));
-                (
-                    analytics::router(analytics.clone()).merge(analytics::webhooks::router(webhooks)),
-                    analytics::consumers(&analytics),
-                )
+                let api = analytics::api(analytics.clone()).with::<dyn WebhooksApi>(webhooks.clone());
+                (api, analytics::consumers(&analytics, vec![webhooks]))
             }
             ServiceName::Gateway => unreachable!("the gateway is mounted by mount_gateway"),
         })
@@ -616,7 +413,7 @@ impl Process<'_> {
         let tap = gateway::tap_source(transport.clone());
         let demo = self.settings.is_demo()?.then(|| demo::of_gateway(self.settings, transport.clone())).transpose()?;
         let config = gateway::GatewayConfig { demo, ..self.settings.gateway()? };
-        let gateway = gateway::Gateway::new(self.clients.all(), tap, config, self.sockets.clone());
+        let gateway = gateway::Gateway::new(self.clients.of_gateway(), tap, config, self.sockets.clone());
         let router = gateway::router(gateway);
         let standard = self.standard(ServiceName::Gateway, vec![self.messages_check(ServiceName::Gateway, transport)]);
         Ok(router.merge(standard_routes(standard, gateway::openapi())))
@@ -632,11 +429,6 @@ impl Process<'_> {
             Messages::Rabbit(_) => check.dispensable(),
             Messages::Postgres => check,
         }
-    }
-
-    fn with_standard_routes(&self, service: ServiceName, routes: OpenApiRouter, checks: Vec<Check>) -> Router {
-        let (router, openapi) = routes.split_for_parts();
-        router.merge(standard_routes(self.standard(service, checks), openapi))
     }
 
     fn standard(&self, service: ServiceName, checks: Vec<Check>) -> Standard {

@@ -141,7 +141,7 @@ fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
         with_operations(cart::SCHEMA, cart::statements()),
         with_operations(orders::SCHEMA, orders::statements()),
         with_operations(payments::SCHEMA, payments::statements()),
-        with_operations(analytics::SCHEMA, analytics::statements()),
+        with_operations(analytics::SCHEMA, [analytics::statements(), webhooks::statements()].concat()),
     ]
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use analytics::{Analytics, AnalyticsConfig};
-use analytics_client::{AnalyticsApi, Http, Report, ReportName, ReportQuery, Rows};
+use analytics_client::{AnalyticsApi, AnalyticsClient, Report, ReportName, ReportQuery, Rows};
 use chrono::{DateTime, Days, NaiveDate, Utc};
 use events::{CorrelationId, Envelope, UserId, topology};
 use serde_json::{Value, json};
@@ -250,7 +250,7 @@ async fn reports_match_the_service_tables_after_a_replay_and_a_rebuild() {
     let keys = TokenKeys::new(shop.setting("JWT_SECRET"), None).expect("a secret");
     let token = keys.sign(&Claims::new(UserId::new(), "a@example.com", "a", Role::Admin)).expect("sign");
     let admin = Caller::anonymous(CorrelationId::new()).with_token(&keys, token.reveal()).expect("a valid token");
-    let service = Http::new(&shop.url("analytics")).expect("a URL");
+    let service = AnalyticsClient::http(&shop.url("analytics")).expect("a URL");
     let before = all_reports(&service, &admin).await;
     let (archive, connection) =
         tokio_postgres::connect(shop.setting("ANALYTICS_DATABASE_URL"), NoTls).await.expect("the archive");

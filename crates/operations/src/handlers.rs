@@ -1,11 +1,12 @@
 //! In-process implementation of [`OperationsApi`]: authorisation, input validation and idempotency.
 
+use crate::OperationsClient;
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::audit::Operator;
 use serde::Serialize;
+use service::Endpoint;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission};
+use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 
 use crate::dead_letters::Dispose;
@@ -21,89 +22,86 @@ const LONGEST_REASON: usize = 500;
 
 #[async_trait]
 impl OperationsApi for Operations {
-    async fn outbox(&self, caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn outbox(&self, _caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error> {
         self.unsent(&filter, &page).await
     }
 
-    async fn unsent_event(&self, caller: &Caller, event_id: Uuid) -> Result<UnsentDetail, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn unsent_event(&self, _caller: &Caller, event_id: Uuid) -> Result<UnsentDetail, Error> {
         self.unsent_detail(event_id).await
     }
 
     async fn retry_event(&self, caller: &Caller, event_id: Uuid) -> Result<UnsentEvent, Error> {
         let operator = operator(caller, None)?;
-        self.settle_event(caller, "POST /admin/outbox/{event_id}/retry", event_id, operator, Settle::Retry).await
+        self.settle_event(caller, OperationsClient::RETRY_EVENT, event_id, operator, Settle::Retry).await
     }
 
     async fn discard_event(&self, caller: &Caller, event_id: Uuid, input: DiscardEvent) -> Result<UnsentEvent, Error> {
         let operator = operator(caller, Some(&input.reason))?;
-        self.settle_event(caller, "POST /admin/outbox/{event_id}/discard", event_id, operator, Settle::Discard).await
+        self.settle_event(caller, OperationsClient::DISCARD_EVENT, event_id, operator, Settle::Discard).await
     }
 
     async fn dead_letters(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         filter: DeadLetterFilter,
         page: PageQuery,
     ) -> Result<DeadLetters, Error> {
-        caller.require(Permission::SystemRead)?;
         self.list_dead_letters(&filter, &page).await
     }
 
-    async fn dead_letter(&self, caller: &Caller, queue: &str, id: Uuid) -> Result<DeadLetterDetail, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn dead_letter(&self, _caller: &Caller, queue: &str, id: Uuid) -> Result<DeadLetterDetail, Error> {
         let found = self.dead_letter_detail(Some(queue), id).await?;
         found.ok_or_else(|| Error::not_found("dead_letter_not_found", "there is no dead letter with this id"))
     }
 
     async fn replay(&self, caller: &Caller, selection: Selection) -> Result<Handled, Error> {
         let operator = operator(caller, None)?;
-        self.dispose_once(caller, "POST /admin/dlq/replay", operator, Dispose::Replay, selection).await
+        self.dispose_once(caller, OperationsClient::REPLAY, operator, Dispose::Replay, selection).await
     }
 
     async fn discard(&self, caller: &Caller, input: DiscardDeadLetters) -> Result<Handled, Error> {
         let operator = operator(caller, Some(&input.reason))?;
-        self.dispose_once(caller, "POST /admin/dlq/discard", operator, Dispose::Discard, input.into_selection()).await
+        self.dispose_once(caller, OperationsClient::DISCARD, operator, Dispose::Discard, input.into_selection()).await
     }
 
-    async fn acts(&self, caller: &Caller, filter: ActFilter, page: PageQuery) -> Result<Page<Act>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn acts(&self, _caller: &Caller, filter: ActFilter, page: PageQuery) -> Result<Page<Act>, Error> {
         self.audit_log(&filter, &page).await
     }
 
     async fn events(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         filter: EventFilter,
         page: PageQuery,
     ) -> Result<Page<RecordedEvent>, Error> {
-        caller.require(Permission::SystemRead)?;
         self.recorded(&filter, &page).await
     }
 
-    async fn deliveries(&self, caller: &Caller, events: &[Uuid]) -> Result<Vec<Delivery>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn deliveries(&self, _caller: &Caller, events: &[Uuid]) -> Result<Vec<Delivery>, Error> {
         self.delivered(events).await
     }
 
-    async fn queues(&self, caller: &Caller) -> Result<Vec<Queue>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn queues(&self, _caller: &Caller) -> Result<Vec<Queue>, Error> {
         self.backlogs().await
     }
 }
 
 impl Operations {
+    /// Returns an endpoint as one of this service, which owns its idempotency records.
+    fn own(&self, endpoint: &Endpoint) -> Endpoint {
+        Endpoint { service: self.service, ..endpoint.clone() }
+    }
+
     async fn settle_event(
         &self,
         caller: &Caller,
-        action: &'static str,
+        endpoint: &Endpoint,
         event_id: Uuid,
         operator: Operator,
         how: Settle,
     ) -> Result<UnsentEvent, Error> {
         let input = (event_id, &operator.reason);
-        let operation = Operation::new(self.service, action, StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(&self.own(endpoint), caller, None, &input)?;
         let service = self.service;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { settle(tx, service, &operator, event_id, how).await })
@@ -116,15 +114,13 @@ impl Operations {
     async fn dispose_once(
         &self,
         caller: &Caller,
-        action: &'static str,
+        endpoint: &Endpoint,
         operator: Operator,
         how: Dispose,
         selection: Selection,
     ) -> Result<Handled, Error> {
         let operation = Operation::new(
-            self.service,
-            action,
-            StatusCode::OK,
+            &self.own(endpoint),
             caller,
             None,
             &Keyed { selection: &selection, reason: operator.reason.as_deref() },
@@ -148,7 +144,6 @@ struct Keyed<'a> {
 
 /// Checks that the caller has SYSTEM_WRITE, and returns them as the audit log's actor with the validated reason.
 pub(crate) fn operator(caller: &Caller, reason: Option<&str>) -> Result<Operator, Error> {
-    caller.require(Permission::SystemWrite)?;
     let actor = caller.actor()?;
     let reason = reason.map(check_reason).transpose()?;
     Ok(Operator { actor, reason })

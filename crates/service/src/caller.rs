@@ -1,4 +1,4 @@
-//! Caller identity: the token claims, client address and correlation id of a request, and their extractors.
+//! Caller identity: the token claims, client address and correlation id of a request.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -161,12 +161,26 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = Error;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Error> {
-        let origin = parts
-            .extensions
-            .get::<Origin>()
-            .ok_or_else(|| Error::internal("the router was not passed through service::server::app"))?;
+        Caller::of_request(parts).await
+    }
+}
+
+impl Caller {
+    /// Returns a request's caller as anonymous, whatever token it sent.
+    pub(crate) fn ignoring_token(parts: &Parts) -> Result<Self, Error> {
+        let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
+        Ok(Caller { idempotency_key, ..Caller::coming_from(origin(parts)?) })
+    }
+
+    fn coming_from(origin: &Origin) -> Self {
         let address_signer = Some(origin.keys.address_signer().clone());
-        let anonymous = Caller { address: origin.address, address_signer, ..Caller::anonymous(origin.correlation_id) };
+        Caller { address: origin.address, address_signer, ..Caller::anonymous(origin.correlation_id) }
+    }
+
+    /// Returns a request's caller; 401 if its token is invalid or revoked.
+    pub(crate) async fn of_request(parts: &Parts) -> Result<Self, Error> {
+        let origin = origin(parts)?;
+        let anonymous = Caller::coming_from(origin);
         let mut authorizations = parts.headers.get_all(AUTHORIZATION).iter();
         let caller = match (authorizations.next(), authorizations.next()) {
             (None, _) => anonymous,
@@ -189,6 +203,10 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     }
 }
 
+fn origin(parts: &Parts) -> Result<&Origin, Error> {
+    parts.extensions.get().ok_or_else(|| Error::internal("the router was not passed through service::server::app"))
+}
+
 /// Joins the names of alternative permissions with "or".
 pub(crate) fn either(permissions: &[Permission]) -> String {
     permissions.iter().map(|permission| permission.as_str()).collect::<Vec<_>>().join(" or ")
@@ -208,55 +226,4 @@ fn bearer(header: &[u8]) -> Result<&str, Error> {
         .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))
         .map(|(_, token)| token.trim())
         .ok_or_else(|| Error::unauthenticated("invalid_token", "Authorization must be `Bearer <token>`"))
-}
-
-/// Extractor for a user or an API key; 401 otherwise. Put it before the body in a handler's arguments, so that anonymous
-/// callers get no validation errors about the body.
-#[derive(Clone, Debug)]
-pub struct SignedIn(pub Caller);
-
-impl<S: Sync> FromRequestParts<S> for SignedIn {
-    type Rejection = Error;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Error> {
-        let caller = Caller::from_request_parts(parts, state).await?;
-        caller.authenticated()?;
-        Ok(Self(caller))
-    }
-}
-
-/// Extractor for an admin; 401 or 403 otherwise. Put it before the body, like [`SignedIn`].
-#[derive(Clone, Debug)]
-pub struct Admin(pub Caller);
-
-impl<S: Sync> FromRequestParts<S> for Admin {
-    type Rejection = Error;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Error> {
-        let caller = Caller::from_request_parts(parts, state).await?;
-        caller.admin()?;
-        Ok(Self(caller))
-    }
-}
-
-/// The permissions that a route accepts. [`crate::ApiRouter::staff`] adds it to the request.
-#[derive(Clone)]
-pub(crate) struct Accepted(pub(crate) Arc<[Permission]>);
-
-/// Extractor for a caller with the permission that [`crate::ApiRouter::staff`] declares for the route; 401 or 403
-/// otherwise. Put it before the body, like [`SignedIn`].
-#[derive(Clone, Debug)]
-pub struct Staff(pub Caller);
-
-impl<S: Sync> FromRequestParts<S> for Staff {
-    type Rejection = Error;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Error> {
-        let caller = Caller::from_request_parts(parts, state).await?;
-        let Some(Accepted(permissions)) = parts.extensions.get::<Accepted>() else {
-            return Err(Error::internal("the route declares no permission; add it with ApiRouter::staff"));
-        };
-        caller.require_any(permissions)?;
-        Ok(Self(caller))
-    }
 }

@@ -1,5 +1,7 @@
-//! HTTP client for service-to-service calls: forwards the caller, and turns error bodies back into [`Error`].
+//! Clients of services. A call goes directly to a service in this process. Otherwise it is an HTTP request that forwards
+//! the caller, and whose error body becomes an [`Error`] again.
 
+use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,6 +9,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use reqwest::Url;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -14,6 +17,7 @@ use traces::Span;
 
 use crate::caller::Caller;
 use crate::config::ConfigError;
+use crate::endpoint::Endpoint;
 use crate::error::{Error, ErrorBody};
 use crate::idempotency::IDEMPOTENCY_KEY;
 use crate::layers::{CORRELATION_ID, TRACEPARENT};
@@ -28,6 +32,70 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Shorter than the server's idle timeout, so that a request never races the server closing the connection.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Characters that are escaped in a path segment.
+const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'*');
+
+/// The way to one service. Each service wraps it in its own type, with [`macro@crate::client`]. Cheap to clone.
+#[derive(Clone)]
+pub enum Client {
+    /// The implementations of a service in this process, from [`crate::Api::client`].
+    Local(Arc<[Arc<dyn Any + Send + Sync>]>),
+    /// A service in another process.
+    Http(HttpClient),
+}
+
+/// The receiver of one call.
+pub enum Target<'a, T: ?Sized> {
+    /// A service in this process. The caller has access.
+    Local(&'a T),
+    /// A service that checks the caller's access itself.
+    Http(&'a HttpClient),
+}
+
+impl Client {
+    /// Returns the receiver of a call. Errors: 401 or 403 if the service is local and the caller has no access.
+    pub fn target<T: ?Sized + 'static>(&self, endpoint: &Endpoint, caller: &Caller) -> Result<Target<'_, T>, Error> {
+        if let Self::Http(http) = self {
+            return Ok(Target::Http(http));
+        }
+        endpoint.authorise(caller)?;
+        let local = self.local().ok_or_else(|| Error::internal(format!("nothing serves {}", endpoint.action)))?;
+        Ok(Target::Local(local))
+    }
+
+    /// Returns the implementation of a trait, if it is in this process.
+    pub fn local<T: ?Sized + 'static>(&self) -> Option<&T> {
+        let Self::Local(implementations) = self else { return None };
+        implementations.iter().find_map(|implementation| implementation.downcast_ref::<Arc<T>>()).map(Arc::as_ref)
+    }
+}
+
+/// Declares the client type of a service, which implements each trait that names it in [`macro@crate::api`].
+#[macro_export]
+macro_rules! client {
+    ($(#[$doc:meta])* $name:ident, $service:literal) => {
+        $(#[$doc])*
+        #[derive(Clone)]
+        pub struct $name(pub(crate) $crate::Client);
+
+        impl $name {
+            /// Name of the service that has these operations.
+            pub const SERVICE: &'static str = $service;
+
+            /// Creates a client for the service at `base_url`, e.g. `http://127.0.0.1:8083`.
+            pub fn http(base_url: &str) -> Result<Self, $crate::ConfigError> {
+                $crate::HttpClient::new(Self::SERVICE, base_url).map($crate::Client::Http).map(Self)
+            }
+        }
+
+        impl From<$crate::Client> for $name {
+            fn from(client: $crate::Client) -> Self {
+                Self(client)
+            }
+        }
+    };
+}
 
 /// HTTP client for one service. Cheap to clone; connections are pooled.
 #[derive(Clone)]
@@ -50,32 +118,29 @@ impl HttpClient {
         Ok(Self { service, base_url: url.as_str().trim_end_matches('/').into(), http })
     }
 
-    /// Starts a GET request for `path`, e.g. `/orders/…`.
-    pub fn get<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
-        self.request(Method::GET, caller, path)
+    /// Starts a request for an operation, with the values of its path parameters.
+    ///
+    /// Errors: 404 for a value that is empty or only dots, which would change the path.
+    pub fn call<'a>(
+        &'a self,
+        endpoint: &Endpoint,
+        caller: &'a Caller,
+        values: &[String],
+    ) -> Result<Request<'a>, Error> {
+        let (mut path, mut values) = (String::new(), values.iter());
+        for segment in endpoint.path.split('/').skip(1) {
+            let value = if segment.starts_with('{') { values.next().map_or("", String::as_str) } else { segment };
+            if value.bytes().all(|byte| byte == b'.') {
+                return Err(Error::not_found("not_found", "no endpoint matches this path"));
+            }
+            path.push('/');
+            path.extend(utf8_percent_encode(value, SEGMENT));
+        }
+        Ok(self.request(endpoint.method.clone(), caller, &path))
     }
 
-    /// Starts a POST request.
-    pub fn post<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
-        self.request(Method::POST, caller, path)
-    }
-
-    /// Starts a PUT request.
-    pub fn put<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
-        self.request(Method::PUT, caller, path)
-    }
-
-    /// Starts a PATCH request.
-    pub fn patch<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
-        self.request(Method::PATCH, caller, path)
-    }
-
-    /// Starts a DELETE request.
-    pub fn delete<'a>(&'a self, caller: &'a Caller, path: &str) -> Request<'a> {
-        self.request(Method::DELETE, caller, path)
-    }
-
-    fn request<'a>(&'a self, method: Method, caller: &'a Caller, path: &str) -> Request<'a> {
+    /// Starts a request for `path`, e.g. `/orders/…`.
+    pub fn request<'a>(&'a self, method: Method, caller: &'a Caller, path: &str) -> Request<'a> {
         let span = spans::of_call(self.service, &method);
         let mut builder = self
             .http

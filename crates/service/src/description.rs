@@ -9,9 +9,9 @@ use utoipa::openapi::{
 };
 use utoipa::{PartialSchema, ToSchema};
 
+use crate::api::openapi::{JSON, operations};
 use crate::error::ErrorBody;
 use crate::idempotency;
-use crate::router::{JSON, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
 exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
@@ -26,7 +26,6 @@ const PROCESS: &str = "process";
 
 /// Adds the common parts to a service's OpenAPI document.
 pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &str) -> OpenApi {
-    // By default utoipa fills in the info of the crate that created the router, which is utoipa-axum itself.
     let license = LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build();
     let info = InfoBuilder::new().title(format!("Prost: {service}")).version(version).license(Some(license));
     openapi.info = info.description(Some(OVERVIEW)).build();
@@ -43,7 +42,7 @@ pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &st
 }
 
 /// Returns the schema of [`ErrorBody`] and the schemas that it refers to, by name.
-pub(crate) fn error_schemas() -> Vec<(String, RefOr<Schema>)> {
+fn error_schemas() -> Vec<(String, RefOr<Schema>)> {
     let mut schemas = vec![(ErrorBody::name().into_owned(), ErrorBody::schema())];
     ErrorBody::schemas(&mut schemas);
     schemas

@@ -1,15 +1,14 @@
 //! Request extractors that reject with the standard error body: 400 for malformed JSON or an invalid path or query
 //! value, 413 for an oversized body, 415 for a wrong content type, 422 for wrong JSON types.
 //!
-//! They only deserialise. Values are validated with [`crate::validate`] in the function that authorises the caller,
-//! which the in-process client calls too. Put `Json` last among a handler's arguments, after [`crate::SignedIn`] or
-//! [`crate::Admin`], so that authentication and authorisation are checked before the body.
+//! They only deserialise. Values are validated with [`crate::validate`] in the service, which clients in the same
+//! process call too.
 
 use axum::body::Bytes;
-use axum::extract::{FromRequest, FromRequestParts, OptionalFromRequest, Request};
+use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -37,13 +36,7 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
     type Rejection = Error;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Error> {
-        if !is_json(request.headers()) {
-            return Err(Error::new(
-                StatusCode::UNSUPPORTED_MEDIA_TYPE,
-                "unsupported_media_type",
-                "the body must be JSON, with Content-Type: application/json",
-            ));
-        }
+        require_json(request.headers())?;
         from_json(&read(request, state).await?).map(Self)
     }
 }
@@ -53,19 +46,6 @@ impl<S: Send + Sync> FromRequest<S> for Binary {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Error> {
         read(request, state).await.map(Self)
-    }
-}
-
-impl<T: DeserializeOwned, S: Send + Sync> OptionalFromRequest<S> for Json<T> {
-    type Rejection = Error;
-
-    /// `None` if the request has neither content type nor body.
-    async fn from_request(request: Request, state: &S) -> Result<Option<Self>, Error> {
-        let is_empty = axum::body::HttpBody::is_end_stream(request.body());
-        if is_empty && !request.headers().contains_key(CONTENT_TYPE) {
-            return Ok(None);
-        }
-        <Self as FromRequest<S>>::from_request(request, state).await.map(Some)
     }
 }
 
@@ -82,7 +62,13 @@ impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Query<T
     type Rejection = Error;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Error> {
-        match axum::extract::Query::try_from_uri(&parts.uri) {
+        Self::of(&parts.uri)
+    }
+}
+
+impl<T: DeserializeOwned> Query<T> {
+    pub(crate) fn of(uri: &Uri) -> Result<Self, Error> {
+        match axum::extract::Query::try_from_uri(uri) {
             Ok(axum::extract::Query(query)) => Ok(Self(query)),
             Err(rejection) => Err(Error::bad_request("invalid_query", rejection.body_text())),
         }
@@ -101,6 +87,14 @@ impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Path<T>
             Err(rejection) => Err(Error::internal(rejection.body_text())),
         }
     }
+}
+
+pub(crate) fn require_json(headers: &HeaderMap) -> Result<(), Error> {
+    if is_json(headers) {
+        return Ok(());
+    }
+    let message = "the body must be JSON, with Content-Type: application/json";
+    Err(Error::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported_media_type", message))
 }
 
 fn is_json(headers: &HeaderMap) -> bool {
@@ -137,7 +131,7 @@ fn holds_nul(json: &[u8]) -> bool {
 }
 
 /// Reads JSON as the `Json` extractor does.
-fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
+pub(crate) fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
     if holds_nul(json) {
         return Err(Error::unprocessable("invalid_characters", "the text contains characters that cannot be stored"));
     }

@@ -35,6 +35,7 @@ use utoipa::openapi::{ObjectBuilder, RefOr, Required, Type};
 use uuid::Uuid;
 
 use crate::caller::Caller;
+use crate::endpoint::Endpoint;
 use crate::error::{Error, ErrorBody, FieldError};
 
 pub use batching::{Requests, batcher};
@@ -136,7 +137,7 @@ fn invalid_key(message: &'static str) -> Error {
 
 /// Documents the `Idempotency-Key` header on those operations of a path that accept it.
 pub(crate) fn declare(path: &mut PathItem) {
-    for (method, operation) in crate::router::operations(path) {
+    for (method, operation) in crate::api::openapi::operations(path) {
         if accepts_key(&method, operation) {
             operation.parameters.get_or_insert_default().push(RefOr::T(header()));
         }
@@ -194,20 +195,17 @@ struct Stored {
 impl Operation {
     /// Describes one mutating call.
     ///
-    /// - `action`: method and route, e.g. `POST /cart/items`.
-    /// - `success`: status of a successful response.
     /// - `held`: random id of the cart or cart line that the call refers to; the scope of an anonymous caller.
     /// - `input`: everything that determines the effect (body and path parameters), as one tuple.
     ///
     /// Errors: 400 `invalid_idempotency_key` if the caller has no scope and the key is not random.
     pub fn new(
-        service: &'static str,
-        action: &'static str,
-        success: StatusCode,
+        endpoint: &Endpoint,
         caller: &Caller,
         held: Option<Uuid>,
         input: &impl Serialize,
     ) -> Result<Self, Error> {
+        let Endpoint { service, action, success, .. } = *endpoint;
         let keyed = match &caller.idempotency_key {
             None => None,
             Some(key) => Some(Keyed::new(service, action, &scope(caller, held, key, action)?, key, input)?),

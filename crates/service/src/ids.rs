@@ -7,6 +7,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use utoipa::openapi::{ObjectBuilder, RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
+/// Ids that a client sends in one request: keeps the URL short enough for any proxy.
+pub const PER_REQUEST: usize = 100;
+
 /// Query string of a batch read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IdsQuery<T: Display + FromStr> {

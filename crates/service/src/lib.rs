@@ -1,10 +1,11 @@
 //! HTTP framework shared by all services: server and middleware, errors, caller identity ([`Caller`]), idempotency
 //! keys, pagination, health checks, logs, metrics, configuration and graceful shutdown.
 //!
-//! A service writes its handlers with [`extract`] and [`Error`] and registers them with an [`ApiRouter`]. The router is
-//! merged with [`health::standard_routes`], wrapped with [`server::app`] and run with [`server::serve`]. This crate
-//! contains no commerce logic.
+//! A service's client crate declares its operations as traits with [`macro@api`]. The service implements them, and
+//! adds them to an [`Api`]. Its routes are merged with [`health::standard_routes`], wrapped with [`server::app`] and
+//! run with [`server::serve`]. This crate contains no commerce logic.
 
+pub mod api;
 mod auth;
 mod caller;
 pub mod changes;
@@ -14,6 +15,7 @@ mod concurrency_limiter;
 pub mod config;
 mod description;
 pub mod email_address;
+mod endpoint;
 mod error;
 pub mod extract;
 pub mod health;
@@ -27,19 +29,23 @@ mod proxies;
 pub mod public_hosts;
 mod rate_limit;
 mod revocations;
-mod router;
 pub mod server;
 mod shutdown;
 mod signed_address;
 mod spans;
 pub mod telemetry;
 
+pub use api::Api;
+pub use api::openapi::add_gateway_errors;
+pub use async_trait::async_trait;
 pub use auth::{API_KEY_PREFIX, Claims, ISSUER, Role, TOKEN_LIFETIME, Token, TokenKeys};
-pub use caller::{Admin, Caller, SignedIn, Staff, bearer_api_key};
-pub use client::HttpClient;
+pub use axum::http::Method;
+pub use caller::{Caller, bearer_api_key};
+pub use client::{Client, HttpClient};
 pub use compression::HoldsToken;
 pub use concurrency_limiter::{ConcurrencyLimiter, Permit};
 pub use config::{ConfigError, Env};
+pub use endpoint::{Access, Endpoint};
 pub use error::{Error, ErrorBody, FieldError, Found, OnConstraint, validate};
 pub use extract::{Binary, Json, Path, Query};
 pub use idempotency::IdempotencyKey;
@@ -49,6 +55,6 @@ pub use permission::{Permission, Permissions};
 pub use proxies::{FORWARDED_HOST, TrustedProxies};
 pub use rate_limit::{AddressLimit, network_of};
 pub use revocations::{MAX_REVOCATIONS, REVOCATION_LIFETIME, Revocation, Revocations};
-pub use router::{ApiRouter, add_gateway_errors};
+pub use service_macros::api;
 pub use shutdown::Shutdown;
 pub use signed_address::AddressSigner;

@@ -1,39 +1,42 @@
 //! Conditional requests: a write whose precondition its operation cannot check is refused, never carried out blindly.
 
-use std::sync::Arc;
-
-use axum::extract::{Request, State};
 use axum::http::header::{HeaderName, IF_MATCH, IF_NONE_MATCH, IF_UNMODIFIED_SINCE};
 use axum::http::{HeaderMap, Method, StatusCode};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
 use utoipa::openapi::RefOr;
 use utoipa::openapi::path::Operation;
 
 use crate::error::Error;
 
-/// Returns whether the operation declares the `If-Match` header, and so checks it itself.
-pub(crate) fn checks_if_match(operation: &Operation) -> bool {
-    let mut parameters = operation.parameters.iter().flatten();
-    parameters.any(|parameter| matches!(parameter, RefOr::T(parameter) if parameter.name == "If-Match"))
+/// Whether an operation checks the `If-Match` header itself.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum IfMatch {
+    Checked,
+    Unchecked,
 }
 
-/// Middleware of one path. The state lists its methods that check `If-Match`.
-pub(crate) async fn refuse_unchecked(State(checking): State<Arc<[Method]>>, request: Request, next: Next) -> Response {
-    let Some(header) = unchecked(request.method(), request.headers(), &checking) else {
-        return next.run(request).await;
-    };
+impl IfMatch {
+    /// An operation that declares the header checks it.
+    pub(crate) fn of(operation: &Operation) -> Self {
+        let mut parameters = operation.parameters.iter().flatten();
+        let is_declared = parameters.any(|parameter| matches!(parameter, RefOr::T(it) if it.name == "If-Match"));
+        if is_declared { Self::Checked } else { Self::Unchecked }
+    }
+}
+
+/// Fails with 412 if the request has a precondition that its operation would ignore.
+pub(crate) fn check(method: &Method, headers: &HeaderMap, if_match: IfMatch) -> Result<(), Error> {
+    let Some(header) = unchecked(method, headers, if_match) else { return Ok(()) };
     let message = format!("this operation cannot check the {header} header, so nothing was changed");
-    Error::new(StatusCode::PRECONDITION_FAILED, "precondition_unsupported", message).into_response()
+    Err(Error::new(StatusCode::PRECONDITION_FAILED, "precondition_unsupported", message))
 }
 
-fn unchecked(method: &Method, headers: &HeaderMap, checking: &[Method]) -> Option<HeaderName> {
+fn unchecked(method: &Method, headers: &HeaderMap, if_match: IfMatch) -> Option<HeaderName> {
     if method.is_safe() {
         return None;
     }
     // `If-Match: *` requires an existing resource, as every write does except a PUT.
     let is_implied = || method != Method::PUT && headers.get_all(IF_MATCH).iter().all(|value| value == "*");
-    if headers.contains_key(IF_MATCH) && !checking.contains(method) && !is_implied() {
+    if headers.contains_key(IF_MATCH) && if_match == IfMatch::Unchecked && !is_implied() {
         return Some(IF_MATCH);
     }
     [IF_NONE_MATCH, IF_UNMODIFIED_SINCE].into_iter().find(|name| headers.contains_key(name))
@@ -57,7 +60,8 @@ mod tests {
             (Method::GET, IF_NONE_MATCH, "\"1\"", false),
         ] {
             let headers = HeaderMap::from_iter([(name.clone(), HeaderValue::from_static(value))]);
-            assert_eq!(unchecked(&method, &headers, &[Method::PATCH]), is_refused.then_some(name), "{method} {value}");
+            let if_match = if method == Method::PATCH { IfMatch::Checked } else { IfMatch::Unchecked };
+            assert_eq!(unchecked(&method, &headers, if_match), is_refused.then_some(name), "{method} {value}");
         }
     }
 }

@@ -8,7 +8,7 @@ use events::UserId;
 use futures_util::{StreamExt, stream};
 use gateway::{Clients, Gateway, GatewayConfig};
 use service::server::{AppConfig, app};
-use service::{Claims, Role, Shutdown, TokenKeys};
+use service::{Claims, Client, HttpClient, Role, Shutdown, TokenKeys};
 use tokio::runtime::{Builder, Runtime};
 
 pub struct Shop {
@@ -25,44 +25,16 @@ pub static SHOP: LazyLock<Shop> = LazyLock::new(|| {
     let _entered = runtime.enter();
     let services = TcpListener::bind("127.0.0.1:0").expect("a free port");
     let url = format!("http://{}", services.local_addr().expect("an address"));
-    let products = Arc::new(products_client::Http::new(&url).expect("a URL"));
+    let client = Client::Http(HttpClient::new("every", &url).expect("a URL"));
     let clients = Clients {
-        users: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        api_keys: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        setup: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        staff: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        totp: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        products: products.clone(),
-        groups: products.clone(),
-        product_sync: products.clone(),
-        demo_data: products.clone(),
-        imports: products,
-        cart: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        pages: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        discounts: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        taxes: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        quotes: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        shipping: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        settings: Arc::new(shop_settings::Http::new(&url).expect("a URL")),
-        orders: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        order_links: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        refunds: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        books: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        order_changes: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        fulfillments: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        order_notes: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        cart_metadata: Arc::new(cart_client::Http::new(&url).expect("a URL")),
-        order_metadata: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        customer_metadata: Arc::new(users_client::Http::new(&url).expect("a URL")),
-        tax_report: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        returns: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        withdrawals: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        invoices: Arc::new(orders_client::Http::new(&url).expect("a URL")),
-        hosted_payments: Arc::new(payments_client::Http::new(&url).expect("a URL")),
-        stalled_refunds: Arc::new(payments_client::Http::new(&url).expect("a URL")),
-        payments: Arc::new(payments_client::Http::new(&url).expect("a URL")),
-        analytics: Arc::new(analytics_client::Http::new(&url).expect("a URL")),
-        webhooks: Arc::new(analytics_client::Http::new(&url).expect("a URL")),
+        users: client.clone().into(),
+        products: client.clone().into(),
+        cart: client.clone().into(),
+        settings: client.clone().into(),
+        orders: client.clone().into(),
+        payments: client.clone().into(),
+        analytics: client.clone().into(),
+        webhooks: client.into(),
         operations: Vec::new(),
     };
     let keys = TokenKeys::new("a secret for fuzzing, 32 bytes or more", None).expect("long enough");

@@ -16,6 +16,7 @@ use moka::future::Cache;
 use service::{Caller, Claims, Error, TOKEN_LIFETIME, Token, TokenKeys};
 use sha2::{Digest, Sha256};
 use users_client::Secret;
+use users_client::UsersClient;
 use users_client::api_keys::{ApiKeysApi, token_expiry};
 
 use crate::{Gateway, http};
@@ -27,14 +28,14 @@ const MAX_AGE: Duration = Duration::from_secs(30);
 
 /// Exchanges API keys for tokens, and caches those by the key's hash.
 pub struct KeyExchange {
-    api: Arc<dyn ApiKeysApi>,
+    api: UsersClient,
     keys: TokenKeys,
     tokens: Cache<[u8; 32], Token>,
 }
 
 impl KeyExchange {
     /// Creates an exchange with an empty cache.
-    pub fn new(api: Arc<dyn ApiKeysApi>, keys: TokenKeys) -> Self {
+    pub fn new(api: UsersClient, keys: TokenKeys) -> Self {
         Self { api, keys, tokens: Cache::builder().max_capacity(MAX_TOKENS).time_to_live(MAX_AGE).build() }
     }
 

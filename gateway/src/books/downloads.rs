@@ -10,6 +10,7 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::NaiveDate;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
+use orders_client::OrdersClient;
 use orders_client::books::{Book, BookQuery, BooksApi, DecimalSeparator};
 use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceFormat, InvoicesApi};
 use orders_client::tax_report::TaxPeriod;
@@ -56,9 +57,9 @@ pub async fn file(
     let (content_type, chunks) = match book {
         Some(book) => {
             let query = BookQuery { from, to, decimal, after: None };
-            ("text/csv; charset=utf-8", csv(gateway.clients.books.clone(), caller, book, query).boxed())
+            ("text/csv; charset=utf-8", csv(gateway.clients.orders.clone(), caller, book, query).boxed())
         }
-        None => ("application/zip", pdfs(gateway.clients.invoices.clone(), caller, period).boxed()),
+        None => ("application/zip", pdfs(gateway.clients.orders.clone(), caller, period).boxed()),
     };
     let name = file.replace('.', &format!("-{from}-{to}."));
     let disposition = [(CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))];
@@ -85,7 +86,7 @@ async fn body(
 }
 
 fn csv(
-    books: Arc<dyn BooksApi>,
+    books: OrdersClient,
     caller: Caller,
     book: Book,
     first: BookQuery,
@@ -99,7 +100,7 @@ fn csv(
 }
 
 fn pdfs(
-    invoices: Arc<dyn InvoicesApi>,
+    invoices: OrdersClient,
     caller: Caller,
     period: TaxPeriod,
 ) -> impl Stream<Item = Result<Vec<u8>, Error>> + Send {
@@ -118,7 +119,7 @@ fn pdfs(
 }
 
 struct PdfDownload {
-    invoices: Arc<dyn InvoicesApi>,
+    invoices: OrdersClient,
     caller: Caller,
     filter: InvoiceFilter,
     next_page: Option<PageQuery>,

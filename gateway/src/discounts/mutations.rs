@@ -1,9 +1,10 @@
 //! GraphQL mutations for discounts, and for the codes on a cart.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::discounts::DiscountsApi;
 use cart_client::discounts::{EnteredCode, GenerateCodes, UpdateDiscount};
 use cart_client::quotes::CodeStatus;
-use service::Permission;
 
 use super::Discount;
 use super::inputs::{CreateDiscountInput, UpdateDiscountInput};
@@ -125,8 +126,8 @@ impl DiscountMutations {
     ) -> Result<CreateDiscountPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::DiscountsWrite, input.idempotency_key.as_deref())?;
-            scope.clients.discounts.create_discount(&caller, input.terms()?).await
+            let caller = scope.caller_for(CartClient::CREATE_DISCOUNT, input.idempotency_key.as_deref())?;
+            scope.clients.cart.create_discount(&caller, input.terms()?).await
         };
         CreateDiscountPayload::new(change.await.map(Discount::from))
     }
@@ -140,9 +141,9 @@ impl DiscountMutations {
     ) -> Result<UpdateDiscountPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::DiscountsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::UPDATE_DISCOUNT, input.idempotency_key.as_deref())?;
             let id = id_of(&input.id, "id")?;
-            scope.clients.discounts.update_discount(&caller, id, input.changes()?).await
+            scope.clients.cart.update_discount(&caller, id, input.changes()?).await
         };
         UpdateDiscountPayload::new(change.await.map(Discount::from))
     }
@@ -155,9 +156,9 @@ impl DiscountMutations {
     ) -> Result<DisableDiscountPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::DiscountsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::UPDATE_DISCOUNT, input.idempotency_key.as_deref())?;
             let changes = UpdateDiscount { disabled: Some(true), ..UpdateDiscount::default() };
-            scope.clients.discounts.update_discount(&caller, id_of(&input.id, "id")?, changes).await
+            scope.clients.cart.update_discount(&caller, id_of(&input.id, "id")?, changes).await
         };
         DisableDiscountPayload::new(change.await.map(Discount::from))
     }
@@ -170,9 +171,9 @@ impl DiscountMutations {
     ) -> Result<GenerateDiscountCodesPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::DiscountsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(CartClient::GENERATE_CODES, input.idempotency_key.as_deref())?;
             let wanted = GenerateCodes { count: input.count, prefix: input.prefix.clone() };
-            scope.clients.discounts.generate_codes(&caller, id_of(&input.discount_id, "discount_id")?, wanted).await
+            scope.clients.cart.generate_codes(&caller, id_of(&input.discount_id, "discount_id")?, wanted).await
         };
         let (generated, user_errors) = settle(change.await)?;
         let (discount, codes) = generated.map(|new| (Discount::from(new.discount), new.codes)).unzip();
@@ -190,7 +191,7 @@ impl DiscountMutations {
         let change = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let entered = EnteredCode { code: input.code.clone() };
-            scope.clients.discounts.apply_code(&caller, id_of(&input.cart_id, "cart_id")?, entered).await
+            scope.clients.cart.apply_code(&caller, id_of(&input.cart_id, "cart_id")?, entered).await
         };
         let result = change.await;
         let refusal = result.as_ref().err().and_then(|error| CodeStatus::refused(input.code.trim(), error));
@@ -208,7 +209,7 @@ impl DiscountMutations {
         let change = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let entered = EnteredCode { code: input.code.clone() };
-            scope.clients.discounts.remove_code(&caller, id_of(&input.cart_id, "cart_id")?, entered).await
+            scope.clients.cart.remove_code(&caller, id_of(&input.cart_id, "cart_id")?, entered).await
         };
         RemoveDiscountCodePayload::new(change.await.map(Cart))
     }

@@ -2,8 +2,10 @@
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::MoneyError;
+use products_client::ProductsClient;
+use products_client::imports::ImportsApi;
 use products_client::imports::{CreateImport, HeadingMapping, ImportOptions};
-use service::{Error, Permission};
+use service::Error;
 
 use super::types::{DecimalSeparator, ProductImport};
 use crate::errors::payload;
@@ -117,9 +119,9 @@ impl ImportMutations {
     ) -> Result<CreateProductImportPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::CREATE_IMPORT, input.idempotency_key.as_deref())?;
             let new = CreateImport { file_name: input.file_name, size_bytes: input.size_bytes };
-            scope.clients.imports.create_import(&caller, new).await
+            scope.clients.products.create_import(&caller, new).await
         };
         CreateProductImportPayload::new(create.await.map(ProductImport::from))
     }
@@ -133,7 +135,7 @@ impl ImportMutations {
     ) -> Result<PreviewProductImportPayload> {
         let scope = Scope::of_mutation(ctx);
         let preview = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::PREVIEW_IMPORT, input.idempotency_key.as_deref())?;
             let invalid = |error: MoneyError| Error::invalid("currency_code", "invalid", error.to_string());
             let mapping = |HeadingMappingInput { from, to }| HeadingMapping { from, to };
             let options = ImportOptions {
@@ -144,7 +146,7 @@ impl ImportMutations {
                 reset_stock: input.reset_stock.unwrap_or_default(),
                 download_images: input.download_images.unwrap_or_default(),
             };
-            scope.clients.imports.preview_import(&caller, id_of(&input.id, "id")?, options).await
+            scope.clients.products.preview_import(&caller, id_of(&input.id, "id")?, options).await
         };
         PreviewProductImportPayload::new(preview.await.map(ProductImport::from))
     }
@@ -158,8 +160,8 @@ impl ImportMutations {
     ) -> Result<StartProductImportPayload> {
         let scope = Scope::of_mutation(ctx);
         let start = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
-            scope.clients.imports.start_import(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(ProductsClient::START_IMPORT, input.idempotency_key.as_deref())?;
+            scope.clients.products.start_import(&caller, id_of(&input.id, "id")?).await
         };
         StartProductImportPayload::new(start.await.map(ProductImport::from))
     }
@@ -173,8 +175,8 @@ impl ImportMutations {
     ) -> Result<CancelProductImportPayload> {
         let scope = Scope::of_mutation(ctx);
         let cancel = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
-            scope.clients.imports.cancel_import(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(ProductsClient::CANCEL_IMPORT, input.idempotency_key.as_deref())?;
+            scope.clients.products.cancel_import(&caller, id_of(&input.id, "id")?).await
         };
         CancelProductImportPayload::new(cancel.await.map(ProductImport::from))
     }

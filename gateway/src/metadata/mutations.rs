@@ -1,10 +1,14 @@
 //! GraphQL mutations for the metadata of carts, orders and customers.
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
+use cart_client::metadata::CartMetadataApi;
 use cart_client::metadata::UpdateCartMetadata;
 use events::UserId;
+use orders_client::OrdersClient;
+use orders_client::metadata::OrderMetadataApi;
 use orders_client::metadata::UpdateOrderMetadata;
-use service::Permission;
+use users_client::UsersApi;
+use users_client::metadata::CustomerMetadataApi;
 
 use super::{MetadataInput, changes, update};
 use crate::cart::Cart;
@@ -103,7 +107,7 @@ impl MetadataMutations {
                 metadata: changes(input.metadata),
                 private_metadata: changes(input.private_metadata),
             };
-            scope.clients.cart_metadata.update_metadata(&caller, id, wanted).await
+            scope.clients.cart.update_metadata(&caller, id, wanted).await
         };
         UpdateCartMetadataPayload::new(change.await.map(Cart))
     }
@@ -116,14 +120,14 @@ impl MetadataMutations {
     ) -> Result<UpdateOrderMetadataPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::UPDATE_METADATA, input.idempotency_key.as_deref())?;
             let id = id_of(&input.order_id, "order_id")?;
             let wanted = UpdateOrderMetadata {
                 item_id: input.item_id.map(|id| id_of(&id, "item_id")).transpose()?,
                 metadata: changes(input.metadata),
                 private_metadata: changes(input.private_metadata),
             };
-            scope.clients.order_metadata.update_metadata(&caller, id, wanted).await
+            scope.clients.orders.update_metadata(&caller, id, wanted).await
         };
         UpdateOrderMetadataPayload::new(change.await.map(|order| Order::new(order, scope.caller.clone())))
     }
@@ -140,7 +144,7 @@ impl MetadataMutations {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let id: UserId = id_of(&input.id, "id")?;
             let wanted = update(input.metadata, input.private_metadata);
-            scope.clients.customer_metadata.update_metadata(&caller, id, wanted).await?;
+            scope.clients.users.update_metadata(&caller, id, wanted).await?;
             scope.clients.users.profile(&scope.caller, id).await
         };
         UpdateCustomerMetadataPayload::new(change.await.map(|user| User::new(user, scope.caller.clone())))

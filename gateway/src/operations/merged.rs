@@ -4,9 +4,11 @@
 use async_graphql::ID;
 use events::topology::QUEUES;
 use futures_util::future::join_all;
+use operations::OperationsApi;
+use operations::OperationsClient;
 use operations::{Act, ActFilter, DeadLetterFilter, OutboxFilter};
 use serde::Serialize;
-use service::{Error, PageQuery, Permission, pagination};
+use service::{Error, PageQuery, pagination};
 use uuid::Uuid;
 
 use super::types::{DeadLetter, DeadLetterList, OperatorAct, UnsentEvent, UnsentEventList};
@@ -54,7 +56,7 @@ pub(super) async fn list_dead_letters(
     filter: DeadLetterFilter,
     page: PageQuery,
 ) -> Result<DeadLetterList, Error> {
-    scope.caller.require(Permission::SystemRead)?;
+    OperationsClient::DEAD_LETTERS.authorise(&scope.caller)?;
     let owner = filter.queue.as_deref().map(owner_of);
     let wanted = named(scope, service).filter(|one| owner.is_none_or(|owner| owner == Some(one.service)));
     let answers = join_all(wanted.map(|one| {
@@ -80,7 +82,7 @@ pub(super) async fn list_unsent_events(
     filter: OutboxFilter,
     page: PageQuery,
 ) -> Result<UnsentEventList, Error> {
-    scope.caller.require(Permission::SystemRead)?;
+    OperationsClient::OUTBOX.authorise(&scope.caller)?;
     let answers = join_all(named(scope, service).map(|one| {
         let page = page.clone();
         async move { (one.service, one.api.outbox(&scope.caller, filter, page).await) }

@@ -1,8 +1,12 @@
 //! Admin mutations: replay or discard dead letters, retry or discard outbox events, and retry sagas.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use operations::OperationsApi;
+use operations::OperationsClient;
 use operations::{DiscardDeadLetters, DiscardEvent, Selection};
-use service::{Error, Permission};
+use orders_client::OrdersApi;
+use orders_client::OrdersClient;
+use service::Error;
 
 use super::operated;
 use super::trace::Saga;
@@ -170,7 +174,7 @@ impl OperationMutations {
         let letters = input.letters;
         let scope = Scope::of_mutation(ctx);
         let replay = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, letters.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OperationsClient::REPLAY, letters.idempotency_key.as_deref())?;
             operated(scope, &letters.service)?.replay(&caller, letters.selection()?).await
         };
         ReplayDeadLettersPayload::new(replay.await.map(HandledDeadLetters::from))
@@ -185,7 +189,7 @@ impl OperationMutations {
         let DiscardDeadLettersInput { letters, reason } = input;
         let scope = Scope::of_mutation(ctx);
         let discard = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, letters.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OperationsClient::DISCARD, letters.idempotency_key.as_deref())?;
             let Selection { queue, ids, all, until, dry_run } = letters.selection()?;
             let discard = DiscardDeadLetters { queue, ids, all, until, dry_run, reason };
             operated(scope, &letters.service)?.discard(&caller, discard).await
@@ -201,7 +205,7 @@ impl OperationMutations {
     ) -> Result<RetryOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let retry = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OperationsClient::RETRY_EVENT, input.idempotency_key.as_deref())?;
             operated(scope, &input.service)?.retry_event(&caller, id_of(&input.event_id, "event_id")?).await
         };
         RetryOutboxEventPayload::new(retry.await.map(UnsentEvent::from))
@@ -216,7 +220,7 @@ impl OperationMutations {
     ) -> Result<DiscardOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let discard = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OperationsClient::DISCARD_EVENT, input.idempotency_key.as_deref())?;
             let event_id = id_of(&input.event_id, "event_id")?;
             let why = DiscardEvent { reason: input.reason };
             operated(scope, &input.service)?.discard_event(&caller, event_id, why).await
@@ -232,7 +236,7 @@ impl OperationMutations {
     ) -> Result<RetrySagaPayload> {
         let scope = Scope::of_mutation(ctx);
         let retry = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::RETRY_SAGA, input.idempotency_key.as_deref())?;
             scope.clients.orders.retry_saga(&caller, id_of(&input.id, "id")?).await
         };
         RetrySagaPayload::new(retry.await.map(Saga::from))

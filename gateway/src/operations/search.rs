@@ -5,10 +5,13 @@ use std::cmp::Reverse;
 use async_graphql::{Context, SimpleObject};
 use events::UserId;
 use futures_util::future::try_join_all;
+use operations::OperationsApi;
 use operations::{ActFilter, DeadLetterFilter, EventFilter, OutboxFilter};
 use orders_client::OrderFilter;
+use orders_client::OrdersApi;
 use service::{Error, Found, Page, PageQuery, Permission};
 use users_client::UserFilter;
+use users_client::UsersApi;
 use uuid::Uuid;
 
 use super::trace::Saga;

@@ -2,6 +2,7 @@
 
 use async_graphql::{ComplexObject, Context, ID, Result, SimpleObject};
 use events::UserId;
+use operations::OperationsApi;
 use operations::{ActFilter, TracedEvent};
 use service::{Error, Permission};
 use uuid::Uuid;
@@ -58,7 +59,8 @@ impl Saga {
             return Ok(None);
         }
         let scope = Scope::of(ctx);
-        let services: Vec<_> = scope.clients.operations.iter().map(|one| (one.service, &*one.api)).collect();
+        let services: Vec<_> =
+            scope.clients.operations.iter().map(|one| (one.service, &one.api as &dyn OperationsApi)).collect();
         let trace = operations::trace(&services, &scope.caller, self.correlation).await.map_err(fault)?;
         let events: Result<Vec<SagaEvent>, Error> = trace.events.into_iter().map(SagaEvent::new).collect();
         Ok(Some(events.map_err(fault)?))

@@ -4,10 +4,12 @@
 use std::cmp::Reverse;
 
 use futures_util::future::try_join_all;
+use orders_client::OrdersApi;
 use orders_client::{Order, OrderFilter};
 use service::pagination::MAX_LIMIT;
 use service::{Error, Page, PageQuery};
 use users_client::UserFilter;
+use users_client::UsersApi;
 
 use crate::scope::Scope;
 

@@ -3,6 +3,7 @@
 use async_graphql::{Context, ID, Object};
 use events::OrderId;
 use orders_client::OpenLink;
+use orders_client::OrderLinksApi;
 
 use super::{Address, BankTransferInstructions, OrderItem, OrderStatus, Tracking, or_zero};
 use crate::errors::found;
@@ -33,7 +34,7 @@ impl OrderLinkQueries {
     ) -> Option<LinkedOrder> {
         let Ok(id) = id.parse::<OrderId>() else { return None };
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.order_links.open(&scope.caller, id, OpenLink { token }).await).map(LinkedOrder)
+        found(ctx, scope.clients.orders.open(&scope.caller, id, OpenLink { token }).await).map(LinkedOrder)
     }
 }
 

@@ -2,7 +2,11 @@
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::OrderId;
+use orders_client::OrdersApi;
+use orders_client::OrdersClient;
 use orders_client::{CancelOrder, CorrectAddress, PlaceOrder, ShipOrder};
+use payments_client::PaymentsApi;
+use payments_client::PaymentsClient;
 use payments_client::{CreateRefund, TakeBackRefund};
 use service::Permission;
 
@@ -256,7 +260,7 @@ impl OrderMutations {
     ) -> Result<ShipOrderPayload> {
         let scope = Scope::of_mutation(ctx);
         let ship = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::SHIP, input.idempotency_key.as_deref())?;
             let ship = ShipOrder {
                 tracking: input.tracking.map(Into::into),
                 expected_address_stamp: input.expected_address_stamp,
@@ -274,7 +278,7 @@ impl OrderMutations {
     ) -> Result<DeliverOrderPayload> {
         let scope = Scope::of_mutation(ctx);
         let deliver = async {
-            let caller = scope.permitted_with_key(Permission::OrdersWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(OrdersClient::DELIVER, input.idempotency_key.as_deref())?;
             scope.clients.orders.deliver(&caller, id_of(&input.id, "id")?).await
         };
         DeliverOrderPayload::new(deliver.await.map(|order| Order::new(order, scope.caller.clone())))
@@ -289,7 +293,7 @@ impl OrderMutations {
     ) -> Result<RefundPaymentPayload> {
         let scope = Scope::of_mutation(ctx);
         let refund = async {
-            let caller = scope.permitted_with_key(Permission::RefundsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(PaymentsClient::REFUND, input.idempotency_key.as_deref())?;
             let id = id_of(&input.payment_id, "payment_id")?;
             let amount = input.amount.map(|amount| amount.money("amount")).transpose()?;
             let returned_elsewhere = input.returned_elsewhere.unwrap_or_default();
@@ -311,7 +315,7 @@ impl OrderMutations {
     ) -> Result<TakeBackRefundPayload> {
         let scope = Scope::of_mutation(ctx);
         let take_back = async {
-            let caller = scope.permitted_with_key(Permission::RefundsWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(PaymentsClient::TAKE_BACK_REFUND, input.idempotency_key.as_deref())?;
             let (id, refund) = (id_of(&input.payment_id, "payment_id")?, id_of(&input.refund_id, "refund_id")?);
             let request = TakeBackRefund { reason: input.reason };
             scope.clients.payments.take_back_refund(&caller, id, refund, request).await?;

@@ -5,6 +5,7 @@ mod mutations;
 use std::sync::Arc;
 
 use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use products_client::GroupsApi;
 use service::Error;
 
 pub use mutations::GroupMutations;
@@ -138,7 +139,7 @@ impl GroupQueries {
         match (id, slug) {
             (Some(id), None) => or_null(ctx, scope.loaders.group(&scope.caller, id.parse().ok()?).await).flatten(),
             (None, Some(slug)) => {
-                found(ctx, scope.clients.groups.group_by_slug(&scope.caller, &slug).await).map(ProductGroup::from)
+                found(ctx, scope.clients.products.group_by_slug(&scope.caller, &slug).await).map(ProductGroup::from)
             }
             (Some(_), Some(_)) | (None, None) => {
                 or_null(ctx, Err(Error::unprocessable("validation_failed", "give either id or slug")))

@@ -2,8 +2,10 @@
 
 use async_graphql::{Context, Object, Result};
 use events::ProductId;
+use products_client::ProductsApi;
+use products_client::ProductsClient;
 use products_client::{Precondition, UpdateProduct};
-use service::{Error, Permission};
+use service::Error;
 
 use super::inputs::{
     AdjustStockInput, CreateCategoryInput, CreateProductInput, DeleteCategoryInput, DeleteProductInput,
@@ -100,7 +102,7 @@ impl ProductMutations {
     ) -> Result<CreateProductPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::CREATE_PRODUCT, input.idempotency_key.as_deref())?;
             scope.clients.products.create_product(&caller, input.product()?).await
         };
         CreateProductPayload::new(create.await.map(Product::from))
@@ -124,7 +126,7 @@ impl ProductMutations {
     ) -> Result<UpdateProductMetadataPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::UPDATE_PRODUCT, input.idempotency_key.as_deref())?;
             let id: ProductId = id_of(&input.id, "id")?;
             scope.clients.products.update_product(&caller, id, Precondition::Exists, input.change()).await
         };
@@ -139,7 +141,7 @@ impl ProductMutations {
     ) -> Result<DeleteProductPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::DELETE_PRODUCT_IF, input.idempotency_key.as_deref())?;
             scope.clients.products.delete_product(&caller, id_of(&input.id, "id")?).await
         };
         DeleteProductPayload::new(delete.await.map(Product::from))
@@ -153,7 +155,7 @@ impl ProductMutations {
     ) -> Result<AdjustStockPayload> {
         let scope = Scope::of_mutation(ctx);
         let adjust = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::ADJUST_STOCK_IF, input.idempotency_key.as_deref())?;
             let id: ProductId = id_of(&input.product_id, "product_id")?;
             let adjusted = scope.clients.products.adjust_stock(&caller, id, input.adjustment()).await;
             adjusted.map_err(with_input_field_names)?;
@@ -170,7 +172,7 @@ impl ProductMutations {
     ) -> Result<CreateCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::CREATE_CATEGORY, input.idempotency_key.as_deref())?;
             scope.clients.products.create_category(&caller, input.category()?).await
         };
         CreateCategoryPayload::new(create.await.map(Category::from))
@@ -184,7 +186,7 @@ impl ProductMutations {
     ) -> Result<UpdateCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::UPDATE_CATEGORY, input.idempotency_key.as_deref())?;
             scope.clients.products.update_category(&caller, id_of(&input.id, "id")?, input.change()?).await
         };
         UpdateCategoryPayload::new(update.await.map(Category::from))
@@ -198,7 +200,7 @@ impl ProductMutations {
     ) -> Result<DeleteCategoryPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(ProductsClient::DELETE_CATEGORY, input.idempotency_key.as_deref())?;
             scope.clients.products.delete_category(&caller, id_of(&input.id, "id")?).await
         };
         DeleteCategoryPayload::new(delete.await.map(Category::from))
@@ -213,7 +215,7 @@ impl ProductMutations {
     ) -> Result<UploadPicturePayload> {
         let scope = Scope::of_mutation(ctx);
         let upload = async {
-            scope.caller.require_any(&[Permission::CatalogueWrite, Permission::SettingsWrite])?;
+            ProductsClient::UPLOAD_PICTURE.authorise(&scope.caller)?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let uploaded = scope.clients.products.upload_picture(&caller, input.picture()?).await;
             uploaded.map_err(with_input_field_names)
@@ -224,7 +226,7 @@ impl ProductMutations {
 
 async fn update(scope: &Scope, input: UpdateProductInput) -> Result<products_client::Product, Error> {
     let products = &scope.clients.products;
-    let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
+    let caller = scope.caller_for(ProductsClient::UPDATE_PRODUCT, input.idempotency_key.as_deref())?;
     let id: ProductId = id_of(&input.id, "id")?;
     let change = input.change()?;
     if change == UpdateProduct::default() && input.seen() == Precondition::Exists {

@@ -2,6 +2,7 @@
 
 use async_graphql::{Context, ID, Object, Result};
 use events::{CategoryId, Currency, ProductId};
+use products_client::ProductsApi;
 use products_client::SuggestionQuery;
 
 use super::list::{ListSource, ProductConnection, ProductFilter, ProductSort};

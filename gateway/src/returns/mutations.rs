@@ -1,8 +1,11 @@
 //! GraphQL mutations for returns.
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
+use orders_client::OrdersClient;
+use orders_client::returns::ReturnsApi;
 use orders_client::returns::{DeclineReturn, ReceiveReturn, RefundReturn, RequestReturn, ReturnMessage, ReturnStep};
-use service::{Error, Permission};
+use service::Endpoint;
+use service::Error;
 
 use super::{Return, ReturnReason};
 use crate::after_sale::{OrderItemQuantityInput, item_quantities};
@@ -160,7 +163,7 @@ impl ReturnMutations {
                 comment: input.comment,
                 token: input.token,
             };
-            scope.clients.returns.request_return(&caller, order, request).await
+            scope.clients.orders.request_return(&caller, order, request).await
         };
         RequestReturnPayload::new(request.await.map(Return::from))
     }
@@ -174,7 +177,7 @@ impl ReturnMutations {
     ) -> Result<ApproveReturnPayload> {
         let step = || Ok(ReturnStep::Approve(ReturnMessage { message: input.message }));
         ApproveReturnPayload::new(
-            advance(ctx, Permission::OrdersWrite, &input.id, input.idempotency_key.as_deref(), step).await,
+            advance(ctx, OrdersClient::APPROVE_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
     }
 
@@ -186,7 +189,7 @@ impl ReturnMutations {
     ) -> Result<DeclineReturnPayload> {
         let step = || Ok(ReturnStep::Decline(DeclineReturn { message: input.message }));
         DeclineReturnPayload::new(
-            advance(ctx, Permission::OrdersWrite, &input.id, input.idempotency_key.as_deref(), step).await,
+            advance(ctx, OrdersClient::DECLINE_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
     }
 
@@ -204,7 +207,7 @@ impl ReturnMutations {
             }))
         };
         ReceiveReturnPayload::new(
-            advance(ctx, Permission::OrdersWrite, &input.id, input.idempotency_key.as_deref(), step).await,
+            advance(ctx, OrdersClient::RECEIVE_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
     }
 
@@ -221,7 +224,7 @@ impl ReturnMutations {
             }))
         };
         RefundReturnPayload::new(
-            advance(ctx, Permission::RefundsWrite, &input.id, input.idempotency_key.as_deref(), step).await,
+            advance(ctx, OrdersClient::REFUND_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
     }
 
@@ -233,20 +236,20 @@ impl ReturnMutations {
     ) -> Result<CloseReturnPayload> {
         let step = || Ok(ReturnStep::Close(ReturnMessage { message: input.message }));
         CloseReturnPayload::new(
-            advance(ctx, Permission::OrdersWrite, &input.id, input.idempotency_key.as_deref(), step).await,
+            advance(ctx, OrdersClient::CLOSE_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
     }
 }
 
-/// Takes a step that needs this permission. `step` converts the input, once the caller is authorised.
+/// Takes a step. `step` converts the input, once the caller is authorised.
 async fn advance(
     ctx: &Context<'_>,
-    permission: Permission,
+    endpoint: &Endpoint,
     id: &ID,
     key: Option<&str>,
     step: impl FnOnce() -> Result<ReturnStep, Error> + Send,
 ) -> Result<Return, Error> {
     let scope = Scope::of_mutation(ctx);
-    let caller = scope.permitted_with_key(permission, key)?;
-    scope.clients.returns.advance_return(&caller, id_of(id, "id")?, step()?).await.map(Return::from)
+    let caller = scope.caller_for(endpoint, key)?;
+    scope.clients.orders.advance_return(&caller, id_of(id, "id")?, step()?).await.map(Return::from)
 }

@@ -1,11 +1,17 @@
 //! The setup checklist, computed from the shop settings and one read at each service.
 
 use async_graphql::{Enum, SimpleObject};
+use cart_client::CartApi;
 use cart_client::pages::PageKind;
+use cart_client::pages::PagesApi;
+use payments_client::hosted::HostedPaymentsApi;
 use payments_client::hosted::ProviderStatus;
 use products_client::ProductFilter;
+use products_client::ProductsApi;
+use products_client::demo_data::DemoDataApi;
 use service::Error;
 use shop_settings::Shop;
+use users_client::setup::SetupApi;
 use users_client::setup::SetupStatus;
 
 use crate::scope::Scope;
@@ -96,12 +102,12 @@ impl Facts {
         let (clients, caller, all) =
             (&scope.clients, scope.caller.with_idempotency_key(None), ProductFilter::default());
         let (accounts, facets, demo, zones, provider, pages) = tokio::join!(
-            clients.setup.setup_status(&caller),
+            clients.users.setup_status(&caller),
             clients.products.facets(&caller, &all),
-            clients.demo_data.demo_data(&caller),
+            clients.products.demo_data(&caller),
             clients.cart.destinations(&caller),
-            clients.hosted_payments.provider_status(&caller),
-            clients.pages.list_pages(&caller),
+            clients.payments.provider_status(&caller),
+            clients.cart.list_pages(&caller),
         );
         Facts {
             accounts: known(accounts),

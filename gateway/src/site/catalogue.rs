@@ -4,6 +4,8 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use events::CorrelationId;
+use products_client::GroupsApi;
+use products_client::ProductsApi;
 use products_client::{Product, ProductFilter, ProductGroup, StockPolicy};
 use service::{Caller, Error, Page, PageQuery};
 
@@ -29,7 +31,7 @@ pub async fn listed(clients: &Clients, filter: &ProductFilter, query: &PageQuery
     let mut ids: Vec<_> = page.items.iter().map(|variant| variant.group_id).collect();
     ids.sort_unstable_by_key(|id| id.0);
     ids.dedup();
-    let groups = if ids.is_empty() { Vec::new() } else { clients.groups.groups_by_ids(&caller, &ids).await? };
+    let groups = if ids.is_empty() { Vec::new() } else { clients.products.groups_by_ids(&caller, &ids).await? };
     let groups: HashMap<_, _> = groups.into_iter().map(|group| (group.id, Arc::new(group))).collect();
     // A product may have been deleted between the two reads.
     let with_group = |variant: Product| Some(Listed { group: groups.get(&variant.group_id)?.clone(), variant });

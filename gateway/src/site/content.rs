@@ -1,6 +1,9 @@
 //! Page content for clients without JavaScript: reads what a route shows, and describes it.
 
+use cart_client::pages::PagesApi;
 use events::{Language, Money, ProductId};
+use products_client::GroupsApi;
+use products_client::ProductsApi;
 use products_client::{Category, Product, ProductFilter, ProductGroup};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -84,11 +87,11 @@ impl Describer<'_> {
             }
             Route::Product(slug, chosen) => {
                 let (group, named) = find_product(clients, slug).await?;
-                let variants = clients.groups.variants(&visitor(), group.id).await?;
+                let variants = clients.products.variants(&visitor(), group.id).await?;
                 self.product(&group, &variants, named.or(*chosen)).ok_or_else(missing)
             }
             Route::Page(slug) => {
-                let page = clients.pages.get_page(&visitor(), slug).await?;
+                let page = clients.cart.get_page(&visitor(), slug).await?;
                 let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
                 Ok(Content { html: Some(page.html), ..content })
             }
@@ -245,7 +248,7 @@ impl Describer<'_> {
 }
 
 async fn page_links(clients: &Clients) -> Result<Vec<Link>, Error> {
-    let pages = clients.pages.list_pages(&visitor()).await?;
+    let pages = clients.cart.list_pages(&visitor()).await?;
     Ok(pages.items.into_iter().map(|page| Link { path: page_path(&page.slug), name: page.title, note: None }).collect())
 }
 
@@ -255,14 +258,14 @@ async fn find_product(clients: &Clients, slug: &str) -> Result<(ProductGroup, Op
     if let Ok(id) = slug.parse::<ProductId>() {
         match clients.products.product(&caller, id).await {
             Ok(variant) => {
-                let mut groups = clients.groups.groups_by_ids(&caller, &[variant.group_id]).await?;
+                let mut groups = clients.products.groups_by_ids(&caller, &[variant.group_id]).await?;
                 return Ok((groups.pop().ok_or_else(missing)?, Some(id)));
             }
             Err(error) if error.is_not_found() => {}
             Err(error) => return Err(error),
         }
     }
-    Ok((clients.groups.group_by_slug(&caller, slug).await?, None))
+    Ok((clients.products.group_by_slug(&caller, slug).await?, None))
 }
 
 fn missing() -> Error {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use moka::future::Cache;
+use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::Error;
 use sha2::{Digest, Sha256};

@@ -7,7 +7,9 @@ use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
+use cart_client::pages::PagesApi;
 use products_client::ProductFilter;
+use products_client::ProductsApi;
 use serde::Deserialize;
 use serde_json::json;
 use service::pagination::MAX_LIMIT;
@@ -58,7 +60,7 @@ impl SitemapCache {
 async fn read_paths(clients: &Clients) -> Result<Vec<String>, Error> {
     let caller = visitor();
     let mut paths = vec!["/".to_owned(), "/products".to_owned()];
-    let pages = clients.pages.list_pages(&caller).await?;
+    let pages = clients.cart.list_pages(&caller).await?;
     paths.extend(pages.items.iter().map(|page| page_path(&page.slug)));
     let categories = clients.products.all_categories(&caller).await?;
     paths.extend(categories.iter().map(|category| category_path(category.id)));

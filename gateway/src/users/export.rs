@@ -1,14 +1,22 @@
 //! Personal data export: collects a user's own data from all services.
 
+use cart_client::CartApi;
 use events::OrderId;
+use orders_client::OrdersApi;
+use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::fulfillments::{self, Fulfillment};
+use orders_client::invoices::InvoicesApi;
 use orders_client::invoices::{self, Invoice};
+use orders_client::returns::ReturnsApi;
 use orders_client::returns::{self, Return};
 use orders_client::withdrawals::Withdrawal;
+use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{Order, OrderFilter};
 use payments_client::Payment;
+use payments_client::PaymentsApi;
 use serde::Serialize;
 use service::{Error, PageQuery, pagination};
+use users_client::UsersApi;
 
 use crate::scope::Scope;
 
@@ -40,7 +48,7 @@ pub async fn own_data(scope: &Scope) -> Result<String, Error> {
         fulfillments: parcels(scope, &orders).await?,
         invoices: invoices_of(scope, &orders).await?,
         orders,
-        withdrawals: scope.clients.withdrawals.own_withdrawals(&scope.caller).await?.items,
+        withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
         cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
     };
     serde_json::to_string_pretty(&data).map_err(Error::internal)
@@ -52,7 +60,7 @@ async fn parcels(scope: &Scope, orders: &[Order]) -> Result<Vec<Fulfillment>, Er
         orders.iter().filter(|order| order.fulfillment_status.is_some()).map(|order| order.id).collect();
     let mut parcels = Vec::new();
     for some in ids.chunks(fulfillments::MAX_ORDERS) {
-        parcels.extend(scope.clients.fulfillments.fulfillments(&scope.caller, some).await?);
+        parcels.extend(scope.clients.orders.fulfillments(&scope.caller, some).await?);
     }
     Ok(parcels)
 }
@@ -70,7 +78,7 @@ async fn invoices_of(scope: &Scope, orders: &[Order]) -> Result<Vec<Invoice>, Er
     let mut all = Vec::new();
     for some in orders.chunks(invoices::MAX_ORDERS) {
         let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
-        all.extend(scope.clients.invoices.invoices_of_orders(&scope.caller, &ids).await?.items);
+        all.extend(scope.clients.orders.invoices_of_orders(&scope.caller, &ids).await?.items);
     }
     Ok(all)
 }
@@ -79,7 +87,7 @@ async fn returns_of(scope: &Scope, orders: &[Order]) -> Result<Vec<Return>, Erro
     let mut all = Vec::new();
     for some in orders.chunks(returns::MAX_ORDERS) {
         let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
-        let found = scope.clients.returns.returns_of_orders(&scope.caller, &ids).await?;
+        let found = scope.clients.orders.returns_of_orders(&scope.caller, &ids).await?;
         all.extend(found.into_iter().flat_map(|of_order| of_order.returns));
     }
     Ok(all)

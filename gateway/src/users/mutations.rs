@@ -1,8 +1,12 @@
 //! Mutations for registration, login, profiles, passwords and roles.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use cart_client::CartApi;
 use events::CartId;
 use service::{Caller, Error};
+use users_client::UsersApi;
+use users_client::UsersClient;
+use users_client::totp::TotpApi;
 use users_client::{
     ChangePassword, CloseAccount, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Register, Registered,
     ResetPassword, Secret, SetRole, UpdateProfile,
@@ -355,7 +359,7 @@ impl UserMutations {
             let without_key = caller.with_idempotency_key(None);
             let account = scope.clients.users.profile(&without_key, own).await?;
             if account.two_factor_enabled {
-                return scope.clients.totp.change_password_and_log_in(&caller, change).await;
+                return scope.clients.users.change_password_and_log_in(&caller, change).await;
             }
             scope.clients.users.change_password(&caller, change).await?;
             scope
@@ -442,7 +446,7 @@ impl UserMutations {
     ) -> Result<SetUserRolePayload> {
         let scope = Scope::of_mutation(ctx);
         let set = async {
-            let caller = scope.admin_with_key(input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(UsersClient::SET_ROLE, input.idempotency_key.as_deref())?;
             let id = id_of(&input.user_id, "user_id")?;
             scope.clients.users.set_role(&caller, id, SetRole { role: input.role.into() }).await
         };

@@ -1,8 +1,9 @@
 //! GraphQL mutations of webhooks.
 
-use analytics_client::webhooks::{CreateWebhook, UpdateWebhook, WebhookWithSecret};
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
-use service::Permission;
+use webhooks_client::WebhooksApi;
+use webhooks_client::WebhooksClient;
+use webhooks_client::{CreateWebhook, UpdateWebhook, WebhookWithSecret};
 
 use super::types::{Webhook, WebhookDelivery, int};
 use crate::errors::{UserError, payload, settle};
@@ -166,7 +167,7 @@ impl WebhookMutations {
     ) -> Result<CreateWebhookPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::CREATE, input.idempotency_key.as_deref())?;
             let CreateWebhookInput { url, events, description, enabled, .. } = input;
             scope.clients.webhooks.create(&caller, CreateWebhook { url, events, description, enabled }).await
         };
@@ -184,7 +185,7 @@ impl WebhookMutations {
     ) -> Result<UpdateWebhookPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::UPDATE, input.idempotency_key.as_deref())?;
             let id = id_of(&input.id, "id")?;
             let UpdateWebhookInput { url, events, description, enabled, .. } = input;
             let description = if description.is_null() { Some(String::new()) } else { description.take() };
@@ -201,7 +202,7 @@ impl WebhookMutations {
     ) -> Result<DeleteWebhookPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::DELETE, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.delete(&caller, id_of(&input.id, "id")?).await
         };
         let (_, user_errors) = settle(change.await)?;
@@ -217,7 +218,7 @@ impl WebhookMutations {
     ) -> Result<RotateWebhookSecretPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::ROTATE_SECRET, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.rotate_secret(&caller, id_of(&input.id, "id")?).await
         };
         let (issued, user_errors) = settle(change.await)?;
@@ -235,7 +236,7 @@ impl WebhookMutations {
     ) -> Result<TestWebhookPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::SEND_TEST, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.send_test(&caller, id_of(&input.id, "id")?).await
         };
         TestWebhookPayload::new(change.await.map(WebhookDelivery::from))
@@ -250,7 +251,7 @@ impl WebhookMutations {
     ) -> Result<ReplayWebhookDeliveryPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::REPLAY, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.replay(&caller, id_of(&input.id, "id")?).await
         };
         ReplayWebhookDeliveryPayload::new(change.await.map(WebhookDelivery::from))
@@ -264,7 +265,7 @@ impl WebhookMutations {
     ) -> Result<ReplayFailedWebhookDeliveriesPayload> {
         let scope = Scope::of_mutation(ctx);
         let change = async {
-            let caller = scope.permitted_with_key(Permission::SystemWrite, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(WebhooksClient::REPLAY_FAILED, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.replay_failed(&caller, id_of(&input.webhook_id, "webhook_id")?).await
         };
         ReplayFailedWebhookDeliveriesPayload::new(change.await.map(|replayed| int(replayed.count)))

@@ -1,7 +1,7 @@
 //! GraphQL types of webhooks.
 
-use analytics_client::webhooks as api;
 use async_graphql::{Enum, ID, SimpleObject};
+use webhooks_client as api;
 
 use crate::permissions::Permission;
 use crate::scalars::DateTime;

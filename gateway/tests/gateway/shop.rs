@@ -308,9 +308,11 @@ impl CartApi for Shop {
     async fn carts_by_ids(&self, _: &Caller, _: &[CartId]) -> Result<Vec<Cart>, Error> {
         outside()
     }
-    async fn active_cart_of_user(&self, caller: &Caller, user_id: UserId) -> Result<Option<Cart>, Error> {
+    async fn active_cart(&self, caller: &Caller, whose: cart_client::WhoseCart) -> Result<Cart, Error> {
         self.called(caller, "active_cart_of_user")?;
-        Ok((caller.user_id() == Some(user_id)).then(|| self.cart()))
+        (caller.user_id() == whose.user_id)
+            .then(|| self.cart())
+            .ok_or_else(|| Error::not_found("cart_not_found", "none"))
     }
     async fn active_carts_of_users(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<Cart>, Error> {
         self.called(caller, "active_carts_of_users")?;

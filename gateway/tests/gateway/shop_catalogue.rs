@@ -129,7 +129,7 @@ impl ProductsApi for Shop {
         self.called(caller, "update_product")?;
         Ok(Product { description: change.description.unwrap_or_default(), ..self.products[0].clone() })
     }
-    async fn delete_product(&self, caller: &Caller, _: ProductId) -> Result<Product, Error> {
+    async fn delete_product_if(&self, caller: &Caller, _: ProductId, _: Precondition) -> Result<Product, Error> {
         self.called(caller, "delete_product")?;
         Ok(self.products[0].clone())
     }
@@ -158,7 +158,13 @@ impl ProductsApi for Shop {
         self.called(caller, "delete_category")?;
         Ok(self.categories[0].clone())
     }
-    async fn adjust_stock(&self, caller: &Caller, id: ProductId, change: StockAdjustment) -> Result<StockEntry, Error> {
+    async fn adjust_stock_if(
+        &self,
+        caller: &Caller,
+        id: ProductId,
+        _: Precondition,
+        change: StockAdjustment,
+    ) -> Result<StockEntry, Error> {
         self.called(caller, "adjust_stock")?;
         if change.expected_stock.is_some_and(|expected| expected != self.products[0].stock_quantity) {
             return Err(Error::conflict("stock_changed", "the stock is another now"));
@@ -192,7 +198,16 @@ impl ProductsApi for Shop {
         let size = i32::try_from(picture.bytes.len()).unwrap();
         Ok(UploadedPicture { url, content_type: picture.content_type, size, created_at: time() })
     }
-    async fn picture(&self, caller: &Caller, file: &str, _: products_client::PictureQuery) -> Result<Picture, Error> {
+    async fn demo_picture(&self, caller: &Caller, file: &str) -> Result<Picture, Error> {
+        self.uploaded_picture(caller, file, Default::default()).await
+    }
+
+    async fn uploaded_picture(
+        &self,
+        caller: &Caller,
+        file: &str,
+        _: products_client::PictureQuery,
+    ) -> Result<Picture, Error> {
         self.called(caller, "picture")?;
         if file != "a.svg" && !products_client::is_upload_name(file) {
             return Err(Error::not_found("picture_not_found", "there is no such picture"));

@@ -14,7 +14,7 @@ use http_body_util::BodyExt;
 use messaging::Tapped;
 use serde_json::{Value, json};
 use service::server::{AppConfig, app};
-use service::{Shutdown, TokenKeys};
+use service::{Api, Shutdown, TokenKeys};
 use tokio::sync::{Mutex as AsyncMutex, mpsc};
 use tower::ServiceExt;
 
@@ -45,58 +45,28 @@ impl Running {
     pub fn with(change: impl FnOnce(&mut GatewayConfig)) -> Running {
         let shop = Shop::new();
         let api_keys = Arc::new(FakeKeys::default());
+        // Operations without a fake are tested against the real services.
+        let fakes = Api::default()
+            .with::<dyn users_client::UsersApi>(shop.clone())
+            .with::<dyn users_client::totp::TotpApi>(shop.clone())
+            .with::<dyn users_client::api_keys::ApiKeysApi>(api_keys.clone())
+            .with::<dyn products_client::ProductsApi>(shop.clone())
+            .with::<dyn products_client::sync::ProductSyncApi>(Arc::new(crate::sync::EverySku))
+            .with::<dyn cart_client::CartApi>(shop.clone())
+            .with::<dyn orders_client::OrdersApi>(shop.clone())
+            .with::<dyn payments_client::PaymentsApi>(shop.clone())
+            .with::<dyn analytics_client::AnalyticsApi>(shop.clone())
+            .with::<dyn operations::OperationsApi>(shop.clone());
         let clients = Clients {
-            users: shop.clone(),
-            totp: shop.clone(),
-            api_keys: api_keys.clone(),
-            // Never called: the setup is tested against the real services.
-            setup: Arc::new(users_client::Http::new("http://127.0.0.1:0").unwrap()),
-            staff: Arc::new(users_client::Http::new("http://127.0.0.1:0").unwrap()),
-            demo_data: Arc::new(products_client::Http::new("http://127.0.0.1:0").unwrap()),
-            products: shop.clone(),
-            // Groups are tested against the real service.
-            groups: Arc::new(products_client::Http::new("http://127.0.0.1:1").unwrap()),
-            // Never called: imports are tested against the real service.
-            imports: Arc::new(products_client::Http::new("http://127.0.0.1:0").unwrap()),
-            product_sync: Arc::new(crate::sync::EverySku),
-            // Never called: the order feed is tested against the real service.
-            order_changes: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            cart: shop.clone(),
-            // Never called: settings are tested against the real service.
-            settings: Arc::new(shop_settings::Http::new("http://127.0.0.1:0").unwrap()),
-            // Never called: prices and shipping methods are tested against the real service.
-            quotes: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            shipping: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            // Pages are tested against the real service.
-            pages: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            discounts: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            taxes: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            orders: shop.clone(),
-            // Never called: links are tested against the real service.
-            order_links: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            // Never called: refunds by line item are tested against the real service.
-            refunds: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            // Never called: parcels and notes are tested against the real service.
-            fulfillments: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            order_notes: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            // Never called: metadata is tested against the real services.
-            cart_metadata: Arc::new(cart_client::Http::new("http://127.0.0.1:0").unwrap()),
-            order_metadata: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            customer_metadata: Arc::new(users_client::Http::new("http://127.0.0.1:0").unwrap()),
-            // Never called: the tax report is tested against the real service.
-            books: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            tax_report: Arc::new(orders_client::Http::new("http://127.0.0.1:0").unwrap()),
-            returns: Arc::new(crate::no_returns::NoReturns),
-            withdrawals: Arc::new(crate::no_withdrawals::NoWithdrawals),
-            invoices: Arc::new(crate::no_invoices::NoInvoices),
-            payments: shop.clone(),
-            // Never called: these two are tested against the real service.
-            hosted_payments: Arc::new(payments_client::Http::new("http://127.0.0.1:0").unwrap()),
-            stalled_refunds: Arc::new(payments_client::Http::new("http://127.0.0.1:0").unwrap()),
-            analytics: shop.clone(),
-            // Never called: webhooks are tested against the real service.
-            webhooks: Arc::new(analytics_client::Http::new("http://127.0.0.1:0").unwrap()),
-            operations: vec![Operated { service: "orders", api: shop.clone() }],
+            users: fakes.client(),
+            products: fakes.client(),
+            cart: fakes.client(),
+            settings: fakes.client(),
+            orders: fakes.client(),
+            payments: fakes.client(),
+            analytics: fakes.client(),
+            webhooks: fakes.client(),
+            operations: vec![Operated { service: "orders", api: fakes.client() }],
         };
         let mut config = GatewayConfig { tap_linger: Duration::from_millis(20), ..GatewayConfig::new(keys()) };
         change(&mut config);

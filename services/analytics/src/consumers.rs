@@ -1,4 +1,4 @@
-//! Event consumer: archives events, queues their webhooks, merges them into facts and updates the reports.
+//! Event consumer: archives events, merges them into facts and updates the reports.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,12 +8,10 @@ use chrono_tz::Tz;
 use database::Transaction;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
-use tokio::sync::Notify;
 
 use crate::changes::BatchChanges;
 use crate::facts::{self, CartFacts, OrderFacts, Tally};
 use crate::repository::{self, Known};
-use crate::webhooks;
 
 /// Pause between batches. Reports may lag by this much, so that a transaction per event does not take CPU from orders.
 const REST: Duration = Duration::from_millis(250);
@@ -21,7 +19,7 @@ const REST: Duration = Duration::from_millis(250);
 /// Event handler that archives events and updates the reports. Reports are exact: its idempotency record is in the same
 /// transaction, and an event repeated under a new id is merged.
 pub(crate) struct Recorder {
-    pub wake_webhooks: Arc<Notify>,
+    pub others: Vec<Arc<dyn Handler>>,
 }
 
 #[async_trait]
@@ -29,7 +27,9 @@ impl Handler for Recorder {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let decoded = BatchChanges::read(batch)?;
         repository::archive(tx, batch).await?;
-        webhooks::enqueue(tx, batch, &self.wake_webhooks).await?;
+        for other in &self.others {
+            other.handle(tx, batch).await?;
+        }
         Ok(record(tx, decoded).await?)
     }
 

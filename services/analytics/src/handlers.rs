@@ -1,20 +1,19 @@
 //! Implementation of [`AnalyticsApi`]: authorises the caller, then reads or rebuilds reports.
 
+use analytics_client::AnalyticsClient;
 use analytics_client::{AnalyticsApi, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use chrono::{DateTime, Days, Utc};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, Permission};
+use service::{Caller, Error, Page};
 
 use crate::facts::day_of;
 use crate::rebuild::{self, Next, Rebuilt};
-use crate::{Analytics, SERVICE, reports, repository};
+use crate::{Analytics, reports, repository};
 
 #[async_trait]
 impl AnalyticsApi for Analytics {
-    async fn reports(&self, caller: &Caller) -> Result<Page<ReportInfo>, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn reports(&self, _caller: &Caller) -> Result<Page<ReportInfo>, Error> {
         let db = self.database.read().await?;
         let updated = repository::updated(&db).await?;
         let info = |name: ReportName| ReportInfo {
@@ -25,8 +24,7 @@ impl AnalyticsApi for Analytics {
         Ok(Page { items: ReportName::ALL.map(info).to_vec(), next_cursor: None, cursors: Vec::new() })
     }
 
-    async fn report(&self, caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn report(&self, _caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error> {
         let now = Utc::now();
         let range = reports::range(&query, day_of(now, self.config.shop.get().time_zone))?;
         let (from, to) = (range.from, range.to);
@@ -54,10 +52,8 @@ impl AnalyticsApi for Analytics {
     }
 
     async fn rebuild_reports(&self, caller: &Caller) -> Result<Rebuild, Error> {
-        caller.require(Permission::SystemWrite)?;
         let actor = caller.actor()?;
-        let action = "POST /admin/reports/rebuild";
-        let operation = Operation::new(SERVICE, action, StatusCode::ACCEPTED, caller, None, &())?;
+        let operation = Operation::new(AnalyticsClient::REBUILD_REPORTS, caller, None, &())?;
         let state = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { Ok(rebuild::shown(&rebuild::begin(tx, &actor, None).await?)) })
         })
@@ -66,14 +62,12 @@ impl AnalyticsApi for Analytics {
         Ok(state)
     }
 
-    async fn rebuild_status(&self, caller: &Caller) -> Result<Rebuild, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn rebuild_status(&self, _caller: &Caller) -> Result<Rebuild, Error> {
         let db = self.database.read().await?;
         Ok(rebuild::shown(&repository::generations(&db).await?))
     }
 
     async fn stop_rebuild(&self, caller: &Caller) -> Result<Rebuild, Error> {
-        caller.require(Permission::SystemWrite)?;
         if !rebuild::stop(&self.database, None).await? {
             return Err(Error::conflict("nothing_is_rebuilt", "no report rebuild is running"));
         }

@@ -1,7 +1,5 @@
 //! Analytics service: archives every event and derives reports that are exact despite duplicates and reordering.
-//! It also sends the [`webhooks`], because it receives every event.
 
-mod api;
 mod changes;
 mod consumers;
 mod facts;
@@ -10,8 +8,9 @@ mod rebuild;
 mod reports;
 mod repository;
 mod time_zone;
-pub mod webhooks;
 
+use analytics_client::AnalyticsApi;
+use service::Api;
 use shop_settings::CurrentShop;
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,14 +19,11 @@ use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use events::topology::QUEUES;
 use include_dir::{Dir, include_dir};
-use messaging::Consumer;
-use tokio::sync::Notify;
+use messaging::{Consumer, Handler};
 
-pub use api::router;
 use consumers::Recorder;
 pub use rebuild::{Next, RebuildError, Rebuilt};
 pub use time_zone::follow_time_zone;
-use webhooks::WebhookHosts;
 
 /// Service name, used in its database role and queue names.
 pub const SERVICE: &str = "analytics";
@@ -39,6 +35,11 @@ pub const TABLES: &[&str] =
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
+/// Returns the service's operations.
+pub fn api(analytics: Arc<Analytics>) -> Api {
+    Api::default().with::<dyn AnalyticsApi>(analytics)
+}
+
 /// Returns the migrations of the service's schema.
 pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
@@ -46,12 +47,12 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    [repository::ALL.to_vec(), webhooks::repository::statements()].concat()
+    repository::ALL.to_vec()
 }
 
-/// Returns one consumer per exchange, covering all events.
-pub fn consumers(service: &Arc<Analytics>) -> Vec<Consumer> {
-    let recorder = Arc::new(Recorder { wake_webhooks: service.wake_webhooks.clone() });
+/// Returns one consumer per exchange, covering all events. `others` handle each batch in the same transaction.
+pub fn consumers(service: &Arc<Analytics>, others: Vec<Arc<dyn Handler>>) -> Vec<Consumer> {
+    let recorder = Arc::new(Recorder { others });
     QUEUES
         .iter()
         .filter(|queue| queue.service == SERVICE)
@@ -66,33 +67,23 @@ pub struct AnalyticsConfig {
     pub shop: CurrentShop,
     /// How long a cart must be unchanged to count as abandoned.
     pub abandoned_after: Duration,
-    /// The addresses that webhooks may be sent to.
-    pub webhook_hosts: WebhookHosts,
-    /// Maximum number of webhooks.
-    pub max_webhooks: u16,
 }
 
 impl Default for AnalyticsConfig {
     fn default() -> Self {
-        AnalyticsConfig {
-            shop: CurrentShop::default(),
-            abandoned_after: Duration::from_secs(24 * 60 * 60),
-            webhook_hosts: WebhookHosts::Public,
-            max_webhooks: 20,
-        }
+        AnalyticsConfig { shop: CurrentShop::default(), abandoned_after: Duration::from_secs(24 * 60 * 60) }
     }
 }
 
-/// The analytics service. Implements [`analytics_client::AnalyticsApi`], including authorisation.
+/// The analytics service.
 pub struct Analytics {
     database: Database,
     config: AnalyticsConfig,
-    wake_webhooks: Arc<Notify>,
 }
 
 impl Analytics {
     /// Creates the service.
     pub fn new(database: Database, config: AnalyticsConfig) -> Arc<Analytics> {
-        Arc::new(Analytics { database, config, wake_webhooks: Arc::default() })
+        Arc::new(Analytics { database, config })
     }
 }

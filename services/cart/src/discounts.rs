@@ -1,6 +1,5 @@
 //! Discounts: their codes, their limits and the redemptions that count against them. See ADR 46 in `docs/adr`.
 
-pub(crate) mod api;
 pub(crate) mod cart_codes;
 mod categories;
 mod handlers;

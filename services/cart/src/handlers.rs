@@ -1,7 +1,8 @@
 //! Implementation of [`CartApi`]. Each operation authorises the caller, validates the input and runs one transaction.
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
+use cart_client::CartClient;
+use cart_client::WhoseCart;
 use cart_client::{
     AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate, Region,
     SendTo, UpdateItem,
@@ -32,7 +33,7 @@ const REMOVE_DESTINATION: Action = Action::named("destination.remove");
 impl CartApi for Carts {
     async fn create(&self, caller: &Caller) -> Result<Cart, Error> {
         let mut stored = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
-        let operation = Operation::new(SERVICE, "POST /cart", StatusCode::CREATED, caller, None, &())?;
+        let operation = Operation::new(CartClient::CREATE, caller, None, &())?;
         let effect = async move |tx: &Transaction| {
             carts::create(tx, &mut stored).await?;
             Ok(stored.cart)
@@ -59,12 +60,12 @@ impl CartApi for Carts {
         Ok(stored.into_iter().filter(|cart| cart.check_readable(caller).is_ok()).map(|cart| cart.cart).collect())
     }
 
-    async fn active_cart_of_user(&self, caller: &Caller, user_id: UserId) -> Result<Option<Cart>, Error> {
-        if caller.claims.is_none() || caller.owner_filter(Permission::OrdersRead)?.is_some_and(|own| own != user_id) {
-            return Ok(None);
-        }
-        let db = self.database.read().await?;
-        Ok(carts::read_latest_of_users(&db, &[user_id]).await?.pop().map(|stored| stored.cart))
+    async fn active_cart(&self, caller: &Caller, whose: WhoseCart) -> Result<Cart, Error> {
+        let user_id = match whose.user_id {
+            Some(user_id) => user_id,
+            None => caller.user()?.user_id,
+        };
+        self.active_carts_of_users(caller, &[user_id]).await?.pop().ok_or_else(cart_not_found)
     }
 
     async fn active_carts_of_users(&self, caller: &Caller, user_ids: &[UserId]) -> Result<Vec<Cart>, Error> {
@@ -79,9 +80,8 @@ impl CartApi for Carts {
 
     async fn add_item(&self, caller: &Caller, input: AddItem) -> Result<Cart, Error> {
         validate(&input)?;
-        let action = "POST /cart/items";
         let held = input.cart_id.map(CartId::uuid);
-        let operation = Operation::new(SERVICE, action, StatusCode::CREATED, caller, held, &input)?;
+        let operation = Operation::new(CartClient::ADD_ITEM, caller, held, &input)?;
         let product = self.catalogue.find(caller, input.product_id).await?;
         let Some(cart_id) = input.cart_id else {
             let cart = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
@@ -96,8 +96,8 @@ impl CartApi for Carts {
 
     async fn update_item(&self, caller: &Caller, item_id: CartItemId, input: UpdateItem) -> Result<Cart, Error> {
         validate(&input)?;
-        let (action, held) = ("PATCH /cart/items/{id}", Some(item_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(item_id, &input))?;
+        let held = Some(item_id.uuid());
+        let operation = Operation::new(CartClient::UPDATE_ITEM, caller, held, &(item_id, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -116,8 +116,8 @@ impl CartApi for Carts {
     }
 
     async fn remove_item(&self, caller: &Caller, item_id: CartItemId) -> Result<Cart, Error> {
-        let (action, held) = ("DELETE /cart/items/{id}", Some(item_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &item_id)?;
+        let held = Some(item_id.uuid());
+        let operation = Operation::new(CartClient::REMOVE_ITEM, caller, held, &item_id)?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -134,8 +134,8 @@ impl CartApi for Carts {
     }
 
     async fn clear(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error> {
-        let (action, held) = ("DELETE /cart/{id}/items", Some(cart_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &cart_id)?;
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::CLEAR, caller, held, &cart_id)?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -151,8 +151,8 @@ impl CartApi for Carts {
     }
 
     async fn delete(&self, caller: &Caller, cart_id: CartId) -> Result<(), Error> {
-        let (action, held) = ("DELETE /cart/{id}", Some(cart_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, held, &cart_id)?;
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::DELETE, caller, held, &cart_id)?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -168,8 +168,7 @@ impl CartApi for Carts {
 
     async fn adopt(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error> {
         let user = caller.user()?.user_id;
-        let action = "POST /cart/{id}/adopt";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, Some(cart_id.uuid()), &cart_id)?;
+        let operation = Operation::new(CartClient::ADOPT, caller, Some(cart_id.uuid()), &cart_id)?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { adopt(tx, &caller, user, cart_id).await })
@@ -186,11 +185,10 @@ impl CartApi for Carts {
         traces::step(SERVICE, "check out cart", async {
             let user = caller.user()?.user_id;
             validate(&input)?;
-            let action = "POST /cart/{id}/checkout";
             let held = Some(cart_id.uuid());
             // The language is not part of the idempotency fingerprint, because a retry may use a different one.
             let asked = CheckoutCart { language: None, ..input.clone() };
-            let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &asked))?;
+            let operation = Operation::new(CartClient::CHECKOUT, caller, held, &(cart_id, &asked))?;
             let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
             let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };
             let customer = Customer::new(user, &caller.user()?.email);
@@ -209,10 +207,8 @@ impl CartApi for Carts {
     }
 
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
-        caller.require(Permission::SettingsWrite)?;
         validate(&rate)?;
-        let action = "PUT /destinations/{country_code}";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(region, &rate))?;
+        let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
         let region = region.checked()?;
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
         let rules = {
@@ -230,9 +226,7 @@ impl CartApi for Carts {
     }
 
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let action = "DELETE /destinations/{country_code}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &(region, currency))?;
+        let operation = Operation::new(CartClient::REMOVE_DESTINATION, caller, None, &(region, currency))?;
         let operator = Operator { actor: caller.actor()?, reason: Some(format!("{region}, {currency}")) };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

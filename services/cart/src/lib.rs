@@ -9,7 +9,6 @@
 //! read model is fetched from the products service, outside any transaction.
 
 mod additions;
-mod api;
 mod catalogue;
 mod checkout;
 mod consumers;
@@ -34,14 +33,21 @@ mod taxes;
 use std::sync::Arc;
 use std::time::Duration;
 
+use cart_client::CartApi;
+use cart_client::discounts::DiscountsApi;
+use cart_client::metadata::CartMetadataApi;
+use cart_client::pages::PagesApi;
+use cart_client::quotes::QuotesApi;
+use cart_client::shipping::ShippingApi;
+use cart_client::taxes::TaxesApi;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, OldRows};
 use include_dir::{Dir, include_dir};
 use products_client::ProductsApi;
+use service::Api;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
-pub use api::router;
 pub use consumers::consumers;
 pub use repository::statements;
 
@@ -82,6 +88,18 @@ static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Number of idle carts marked as abandoned per statement.
 const ABANDON_BATCH: i64 = 500;
+
+/// Returns the service's operations, except those of the shop settings.
+pub fn api(carts: Arc<Carts>) -> Api {
+    Api::default()
+        .with::<dyn CartApi>(carts.clone())
+        .with::<dyn CartMetadataApi>(carts.clone())
+        .with::<dyn DiscountsApi>(carts.clone())
+        .with::<dyn PagesApi>(carts.clone())
+        .with::<dyn QuotesApi>(carts.clone())
+        .with::<dyn ShippingApi>(carts.clone())
+        .with::<dyn TaxesApi>(carts)
+}
 
 /// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {

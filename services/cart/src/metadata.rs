@@ -1,27 +1,26 @@
 //! Metadata of carts and their lines: the implementation of [`CartMetadataApi`].
 
-pub(crate) mod api;
 pub(crate) mod model;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
+use cart_client::CartClient;
 use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, UpdateCartMetadata};
 use cart_client::{Cart, MAX_CARTS};
 use events::{CartId, Metadata};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission};
 
+use crate::Carts;
 use crate::handlers::store;
 use crate::model::{StoredCart, cart_not_found};
 use crate::repository::carts;
-use crate::{Carts, SERVICE};
 
 #[async_trait]
 impl CartMetadataApi for Carts {
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
         let mut stored = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
         stored.cart.metadata = Metadata::default().apply("metadata", &input.metadata)?;
-        let operation = Operation::new(SERVICE, "POST /carts", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(CartClient::CREATE_WITH_METADATA, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 carts::create(tx, &mut stored).await?;
@@ -40,8 +39,8 @@ impl CartMetadataApi for Carts {
         if !input.private_metadata.is_empty() {
             caller.require(Permission::OrdersWrite)?;
         }
-        let (action, held) = ("PATCH /cart/{id}/metadata", Some(cart_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &input))?;
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::UPDATE_METADATA, caller, held, &(cart_id, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -67,8 +66,7 @@ impl CartMetadataApi for Carts {
         .await
     }
 
-    async fn private_metadata(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn private_metadata(&self, _caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error> {
         if cart_ids.len() > MAX_CARTS {
             return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }

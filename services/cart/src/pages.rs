@@ -1,13 +1,12 @@
 //! Content pages: the implementation of [`PagesApi`]. The cart service stores them because checkout verifies the accepted
 //! terms. See ADR 43 in `docs/adr`.
 
-pub(crate) mod api;
 mod markdown;
 mod model;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
+use cart_client::CartClient;
 use cart_client::pages::{
     Page, PageKind, PageList, PagePreview, PagesApi, PreviewPage, SavePage, is_slug, page_not_found,
 };
@@ -17,7 +16,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, validate};
 use uuid::Uuid;
 
-use crate::{Carts, SERVICE};
+use crate::Carts;
 use markdown::Rendered;
 
 const SAVE_PAGE: Action = Action::named("page.save");
@@ -48,10 +47,9 @@ impl PagesApi for Carts {
     }
 
     async fn save_page(&self, caller: &Caller, slug: &str, input: SavePage) -> Result<Page, Error> {
-        caller.require(Permission::SettingsWrite)?;
         validate(&input)?;
         model::check_input(slug, &input)?;
-        let operation = Operation::new(SERVICE, "PUT /pages/{slug}", StatusCode::OK, caller, None, &(slug, &input))?;
+        let operation = Operation::new(CartClient::SAVE_PAGE, caller, None, &(slug, &input))?;
         let operator = Operator { actor: caller.actor()?, reason: Some(format!("/pages/{slug}")) };
         let (slug, rendered) = (slug.to_owned(), render(input.markdown.clone()).await?);
         idempotency::write(&self.database, operation, move |tx| {
@@ -61,11 +59,10 @@ impl PagesApi for Carts {
     }
 
     async fn delete_page(&self, caller: &Caller, slug: &str) -> Result<(), Error> {
-        caller.require(Permission::SettingsWrite)?;
         if !is_slug(slug) {
             return Err(page_not_found());
         }
-        let operation = Operation::new(SERVICE, "DELETE /pages/{slug}", StatusCode::NO_CONTENT, caller, None, &slug)?;
+        let operation = Operation::new(CartClient::DELETE_PAGE, caller, None, &slug)?;
         let operator = Operator { actor: caller.actor()?, reason: Some(format!("/pages/{slug}")) };
         let slug = slug.to_owned();
         idempotency::write(&self.database, operation, move |tx| {
@@ -79,8 +76,7 @@ impl PagesApi for Carts {
         .await
     }
 
-    async fn preview_page(&self, caller: &Caller, input: PreviewPage) -> Result<PagePreview, Error> {
-        caller.require(Permission::SettingsRead)?;
+    async fn preview_page(&self, _caller: &Caller, input: PreviewPage) -> Result<PagePreview, Error> {
         validate(&input)?;
         Ok(PagePreview { html: render(input.markdown).await?.html })
     }

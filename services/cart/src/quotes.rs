@@ -1,6 +1,5 @@
 //! Quotes: the prices of carts before checkout.
 
-pub(crate) mod api;
 mod model;
 
 use std::future::Future;
@@ -21,6 +20,11 @@ use crate::rules::Rules;
 
 #[async_trait]
 impl QuotesApi for Carts {
+    async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error> {
+        let (_, quote) = self.quote_each(caller, to, &[id]).await?.pop().ok_or_else(crate::model::cart_not_found)?;
+        quote
+    }
+
     async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
         self.price_each(caller, cart_ids, |stored, _, offers| model::cart_price(stored, offers)).await
     }

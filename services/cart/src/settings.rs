@@ -1,23 +1,18 @@
 //! Storage of the shop settings. See ADR 39 in `docs/adr`.
 
-mod api;
 mod model;
 pub(crate) mod repository;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Database;
 use database::audit::{self, Action, Operator, Subject};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, validate};
+use shop_settings::SettingsClient;
 use shop_settings::{CurrentShop, SettingsApi, Shop, ShopChanges};
 use uuid::Uuid;
-
-pub use api::router;
-
-use crate::SERVICE;
 
 const UPDATE_SHOP: Action = Action::named("shop.update");
 
@@ -43,19 +38,17 @@ impl ShopSettings {
 
 #[async_trait]
 impl SettingsApi for ShopSettings {
-    async fn shop(&self, caller: &Caller) -> Result<Shop, Error> {
-        caller.require(Permission::SettingsRead)?;
+    async fn shop(&self, _caller: &Caller) -> Result<Shop, Error> {
         self.read().await
     }
 
     async fn update_shop(&self, caller: &Caller, changes: ShopChanges) -> Result<Shop, Error> {
-        caller.require(Permission::SettingsWrite)?;
         // Test mode lets the demo admin, whose password is public, log in again.
         if changes.demo_removed.is_some() || changes.live == Some(false) {
             caller.admin()?;
         }
         validate(&changes)?;
-        let operation = Operation::new(SERVICE, "PATCH /shop", StatusCode::OK, caller, None, &changes)?;
+        let operation = Operation::new(SettingsClient::UPDATE_SHOP, caller, None, &changes)?;
         let (actor, defaults) = (caller.actor()?, self.defaults.clone());
         let shop: Shop = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

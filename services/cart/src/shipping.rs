@@ -1,22 +1,21 @@
 //! Shipping methods: the implementation of [`ShippingApi`]. Each change first revises the pricing rules, which locks
 //! them, so changes to zones and methods run one at a time.
 
-pub(crate) mod api;
 mod model;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
+use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::ShippingMethodId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
 
 use crate::model::Zone;
 use crate::repository::destinations;
-use crate::{Carts, SERVICE, rules};
+use crate::{Carts, rules};
 
 const CREATE: Action = Action::named("shipping_method.create");
 const UPDATE: Action = Action::named("shipping_method.update");
@@ -34,8 +33,7 @@ impl ShippingApi for Carts {
         caller: &Caller,
         input: CreateShippingMethod,
     ) -> Result<ShippingMethod, Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let operation = Operation::new(SERVICE, "POST /shipping-methods", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(CartClient::CREATE_SHIPPING_METHOD, caller, None, &input)?;
         let mut method = model::new_method(input)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
@@ -57,9 +55,7 @@ impl ShippingApi for Carts {
         id: ShippingMethodId,
         changes: UpdateShippingMethod,
     ) -> Result<ShippingMethod, Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let action = "PATCH /shipping-methods/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &changes))?;
+        let operation = Operation::new(CartClient::UPDATE_SHIPPING_METHOD, caller, None, &(id, &changes))?;
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -75,9 +71,7 @@ impl ShippingApi for Carts {
     }
 
     async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let action = "DELETE /shipping-methods/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(CartClient::DELETE_SHIPPING_METHOD, caller, None, &id)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

@@ -1,6 +1,5 @@
 //! Tax rates by place and tax class: their storage, their import, and the table that quotes and checkouts use.
 
-pub(crate) mod api;
 mod file;
 mod handlers;
 mod model;

@@ -1,6 +1,5 @@
 //! The books: the implementation of [`BooksApi`]. They count the same sales and refunds as the tax report.
 
-mod api;
 mod model;
 pub(crate) mod repository;
 
@@ -9,12 +8,10 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use orders_client::books::{Book, BookPage, BookQuery, BooksApi, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
 
 use crate::Orders;
 use crate::tax_report::model::instants;
-
-pub use api::router;
 
 /// Builds the sales summary and the CSV files from orders, the refund ledger and invoices.
 pub struct Books {
@@ -26,20 +23,8 @@ impl Books {
     pub fn new(orders: Arc<Orders>) -> Arc<Books> {
         Arc::new(Books { orders })
     }
-}
 
-#[async_trait]
-impl BooksApi for Books {
-    async fn sales_summary(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
-        caller.require(Permission::OrdersRead)?;
-        let period = instants(period, &self.orders.config.shop.get().time_zone)?;
-        let db = self.orders.database.read().await?;
-        let sums = repository::sums(&db, period).await?;
-        sums.iter().map(|sums| sums.summary().map_err(Error::internal)).collect()
-    }
-
-    async fn book_page(&self, caller: &Caller, book: Book, query: BookQuery) -> Result<BookPage, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn page(&self, book: Book, query: BookQuery) -> Result<BookPage, Error> {
         let zone = self.orders.config.shop.get().time_zone;
         let days = TaxPeriod { from: query.from, to: query.to };
         let period = instants(days, &zone)?;
@@ -51,5 +36,27 @@ impl BooksApi for Books {
         };
         let heading = query.after.is_none().then_some(page.columns);
         Ok(BookPage { csv: model::to_csv(heading, &page.entries, query.decimal.unwrap_or_default())?, next: page.next })
+    }
+}
+
+#[async_trait]
+impl BooksApi for Books {
+    async fn sales_summary(&self, _caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
+        let period = instants(period, &self.orders.config.shop.get().time_zone)?;
+        let db = self.orders.database.read().await?;
+        let sums = repository::sums(&db, period).await?;
+        sums.iter().map(|sums| sums.summary().map_err(Error::internal)).collect()
+    }
+
+    async fn export_orders(&self, _caller: &Caller, query: BookQuery) -> Result<BookPage, Error> {
+        self.page(Book::Orders, query).await
+    }
+
+    async fn export_refunds(&self, _caller: &Caller, query: BookQuery) -> Result<BookPage, Error> {
+        self.page(Book::Refunds, query).await
+    }
+
+    async fn export_invoices(&self, _caller: &Caller, query: BookQuery) -> Result<BookPage, Error> {
+        self.page(Book::Invoices, query).await
     }
 }

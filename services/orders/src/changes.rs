@@ -1,22 +1,18 @@
 //! The change feed of orders: the implementation of [`OrderChangesApi`].
 
-mod api;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
 use events::OrderId;
 use orders_client::changes::{OrderChangePage, OrderChangesApi};
 use service::changes::ChangeQuery;
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
 
 use crate::Orders;
 
-pub use api::router;
-
 #[async_trait]
 impl OrderChangesApi for Orders {
-    async fn order_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<OrderChangePage, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn order_changes(&self, _caller: &Caller, query: &ChangeQuery) -> Result<OrderChangePage, Error> {
         let changed = repository::FEED.read(&self.database, query).await?;
         let ids: Vec<OrderId> = changed.ids.into_iter().map(OrderId).collect();
         let db = self.database.read().await?;

@@ -2,18 +2,17 @@
 //!
 //! [`Sale`] counts the units and moves the saga. This module stores the parcels, and queues their emails.
 
-mod api;
 pub(crate) mod model;
 pub(crate) mod repository;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
 use mail::Due;
+use orders_client::OrdersClient;
 use orders_client::fulfillments::{
     CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult,
     ShippedOrders, UpdateFulfillment,
@@ -26,9 +25,7 @@ use service::{Caller, Error, Permission, validate};
 use crate::after_sale::Sale;
 use crate::handlers::{not_found, record_audit_entry};
 use crate::model::check_label;
-use crate::{Orders, OrdersConfig, SERVICE};
-
-pub use api::router;
+use crate::{Orders, OrdersConfig};
 
 const SHIP_ORDER: Action = Action::named("order.ship");
 const CANCEL_FULFILLMENT: Action = Action::named("fulfillment.cancel");
@@ -61,10 +58,8 @@ impl FulfillmentsApi for Fulfillments {
         order: OrderId,
         input: CreateFulfillment,
     ) -> Result<CreatedFulfillment, Error> {
-        caller.require(Permission::OrdersWrite)?;
         validate(&input)?;
-        let action = "POST /orders/{id}/fulfillments";
-        let operation = Operation::new(SERVICE, action, StatusCode::CREATED, caller, None, &(order, &input))?;
+        let operation = Operation::new(OrdersClient::CREATE_FULFILLMENT, caller, None, &(order, &input))?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { create(tx, &config, &caller, Sale::lock(tx, order).await?, input).await })
@@ -73,8 +68,7 @@ impl FulfillmentsApi for Fulfillments {
     }
 
     async fn cancel_fulfillment(&self, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
-        caller.require(Permission::OrdersWrite)?;
-        let operation = Operation::new(SERVICE, "POST /fulfillments/{id}/cancel", StatusCode::OK, caller, None, &id)?;
+        let operation = Operation::new(OrdersClient::CANCEL_FULFILLMENT, caller, None, &id)?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { cancel(tx, &config, &caller, id).await })
@@ -88,10 +82,8 @@ impl FulfillmentsApi for Fulfillments {
         id: FulfillmentId,
         input: UpdateFulfillment,
     ) -> Result<Order, Error> {
-        caller.require(Permission::OrdersWrite)?;
         validate(&input)?;
-        let action = "PATCH /fulfillments/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(OrdersClient::UPDATE_FULFILLMENT, caller, None, &(id, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { update(tx, &caller, id, &input.tracking).await })
@@ -100,10 +92,9 @@ impl FulfillmentsApi for Fulfillments {
     }
 
     async fn ship_orders(&self, caller: &Caller, input: ShipOrders) -> Result<ShippedOrders, Error> {
-        caller.require(Permission::OrdersWrite)?;
         validate(&input)?;
         model::check_distinct(&input.orders)?;
-        let operation = Operation::new(SERVICE, "POST /fulfillments/bulk", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(OrdersClient::SHIP_ORDERS, caller, None, &input)?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { ship_each(tx, &config, &caller, input.orders).await })

@@ -3,15 +3,16 @@
 use std::slice;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{Address, OrderDeleted, OrderId, UserId};
+use orders_client::OrdersClient;
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersOfUser,
     PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
+use service::Endpoint;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 use uuid::Uuid;
@@ -37,7 +38,7 @@ impl OrdersApi for Orders {
             // The language is left out of the idempotency fingerprint: a retry in another language is the same order,
             // and the fingerprint must match the previous release's.
             let (language, input) = (input.language, PlaceOrder { language: None, ..input });
-            let operation = Operation::new(SERVICE, "POST /orders", StatusCode::ACCEPTED, caller, None, &input)?;
+            let operation = Operation::new(OrdersClient::PLACE, caller, None, &input)?;
             // Check the idempotency key before calling the cart: a checkout always creates an order, even if the key
             // was used for another request. Replaying a stored response also works without the cart.
             if let Some(answer) = self.earlier_answers.to(&operation).await? {
@@ -94,8 +95,7 @@ impl OrdersApi for Orders {
         })
     }
 
-    async fn count_awaiting_payment(&self, caller: &Caller) -> Result<OrderCount, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn count_awaiting_payment(&self, _caller: &Caller) -> Result<OrderCount, Error> {
         let db = self.database.read().await?;
         Ok(OrderCount { count: repository::count_awaiting_payment(&db).await? })
     }
@@ -132,13 +132,13 @@ impl OrdersApi for Orders {
         }
         let step = Step { note: input.reason.clone(), ..Step::of(id, Input::Cancel) };
         let refusal = Error::conflict("order_not_cancellable", "this order can no longer be cancelled");
-        self.step(caller, CANCEL_ORDER, "POST /orders/{id}/cancel", (id, input), step, refusal).await
+        self.step(caller, CANCEL_ORDER, OrdersClient::CANCEL, (id, input), step, refusal).await
     }
 
     async fn correct_address(&self, caller: &Caller, id: OrderId, input: CorrectAddress) -> Result<Order, Error> {
         caller.owner_filter(Permission::OrdersWrite)?;
         validate(&input)?;
-        let operation = Operation::new(SERVICE, "PATCH /orders/{id}", StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(OrdersClient::CORRECT_ADDRESS, caller, None, &(id, &input))?;
         let (caller, address) = (caller.clone(), input.shipping_address.tidy());
         let billing = input.billing_address.map(Address::tidy);
         let taxes = self.compare_taxes(&caller, id, &address).await?;
@@ -150,14 +150,12 @@ impl OrdersApi for Orders {
     }
 
     async fn ship(&self, caller: &Caller, id: OrderId, input: ShipOrder) -> Result<Order, Error> {
-        caller.require(Permission::OrdersWrite)?;
         validate(&input)?;
-        let action = "POST /orders/{id}/ship";
         let operation = match (&input.tracking, &input.expected_address_stamp) {
             // Same idempotency fingerprint as the previous release, so that a request sent to it can be retried here.
-            (None, None) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &id),
-            (Some(tracking), None) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, tracking)),
-            (_, Some(_)) => Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input)),
+            (None, None) => Operation::new(OrdersClient::SHIP, caller, None, &id),
+            (Some(tracking), None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
+            (_, Some(_)) => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
         }?;
         let (caller, config) = (caller.clone(), self.config.clone());
         idempotency::write(&self.database, operation, move |tx| {
@@ -167,9 +165,8 @@ impl OrdersApi for Orders {
     }
 
     async fn deliver(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
-        caller.require(Permission::OrdersWrite)?;
         let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be marked as delivered");
-        self.step(caller, DELIVER_ORDER, "POST /orders/{id}/deliver", id, Step::of(id, Input::Deliver), refusal).await
+        self.step(caller, DELIVER_ORDER, OrdersClient::DELIVER, id, Step::of(id, Input::Deliver), refusal).await
     }
 
     async fn timeline(&self, caller: &Caller, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
@@ -193,24 +190,20 @@ impl OrdersApi for Orders {
         Ok(repository::timelines(&db, ids, owner).await?)
     }
 
-    async fn sagas(&self, caller: &Caller, filter: SagaFilter, page: PageQuery) -> Result<Page<Saga>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn sagas(&self, _caller: &Caller, filter: SagaFilter, page: PageQuery) -> Result<Page<Saga>, Error> {
         let db = self.database.read().await?;
         let rows = repository::sagas::sagas(&db, &filter, page.after()?, page.rows()?).await?;
         Page::new(&page, rows, |saga| saga.id)
     }
 
-    async fn saga(&self, caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn saga(&self, _caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
         let db = self.database.read().await?;
         saga_detail(&db, id).await
     }
 
     async fn retry_saga(&self, caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
-        caller.require(Permission::SystemWrite)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
-        let action = "POST /admin/sagas/{id}/retry";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &id)?;
+        let operation = Operation::new(OrdersClient::RETRY_SAGA, caller, None, &id)?;
         let (caller, config) = (caller.clone(), self.config.clone());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -255,12 +248,12 @@ impl Orders {
         &self,
         caller: &Caller,
         act: Action,
-        route: &'static str,
+        endpoint: &Endpoint,
         input: impl serde::Serialize,
         step: Step,
         refusal: Error,
     ) -> Result<Order, Error> {
-        let operation = Operation::new(SERVICE, route, StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(endpoint, caller, None, &input)?;
         let (caller, config) = (caller.clone(), self.config.clone());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

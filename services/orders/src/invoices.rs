@@ -1,7 +1,6 @@
 //! Invoices and credit notes: the implementation of [`InvoicesApi`], and the worker that issues them. See ADR 48 in
 //! `docs/adr`.
 
-mod api;
 pub(crate) mod emails;
 mod model;
 mod printer;
@@ -11,11 +10,11 @@ mod worker;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use chrono::Utc;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Command, Transaction};
 use events::{InvoiceId, OrderId, OrderStatus};
+use orders_client::OrdersClient;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
 };
@@ -25,9 +24,8 @@ use service::{Caller, Error, Page, PageQuery, Permission};
 use shop_settings::Shop;
 
 use crate::links::Links;
-use crate::{OrdersConfig, SERVICE, handlers};
+use crate::{OrdersConfig, handlers};
 
-pub use api::router;
 pub(crate) use model::Reason;
 pub(crate) use printer::Printer;
 pub use worker::issue_invoices;
@@ -65,8 +63,7 @@ pub(crate) fn queue<'a>(config: &OrdersConfig, orders: &[OrderId], reason: Reaso
 
 #[async_trait]
 impl InvoicesApi for Invoices {
-    async fn invoices(&self, caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn invoices(&self, _caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
         let (selection, rows) = (model::selection(filter, page.after()?)?, page.rows()?);
         let db = self.links.orders.database.read().await?;
         Page::new(&page, repository::list(&db, &selection, rows).await?, |invoice| (invoice.issued_on, invoice.id))
@@ -81,7 +78,28 @@ impl InvoicesApi for Invoices {
         Ok(InvoiceList { items: repository::of_orders(&db, ids, owner).await? })
     }
 
-    async fn invoice_file(
+    async fn invoice_pdf(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error> {
+        self.render(caller, id, InvoiceFormat::Pdf, token).await
+    }
+
+    async fn invoice_xml(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error> {
+        self.render(caller, id, InvoiceFormat::Xml, token).await
+    }
+
+    async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
+        let operation = Operation::new(OrdersClient::ISSUE_INVOICE, caller, None, &order_id)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        let orders = &self.links.orders;
+        let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        idempotency::write(&orders.database, operation, move |tx| {
+            Box::pin(async move { request(tx, &shop, &operator, order_id).await })
+        })
+        .await
+    }
+}
+
+impl Invoices {
+    async fn render(
         &self,
         caller: &Caller,
         id: InvoiceId,
@@ -96,19 +114,6 @@ impl InvoicesApi for Invoices {
             return Err(not_found());
         }
         orders.printer.print(stored.document, format).await
-    }
-
-    async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
-        caller.require(Permission::OrdersWrite)?;
-        let action = "POST /orders/{id}/invoice";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &order_id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
-        let orders = &self.links.orders;
-        let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
-        idempotency::write(&orders.database, operation, move |tx| {
-            Box::pin(async move { request(tx, &shop, &operator, order_id).await })
-        })
-        .await
     }
 }
 

@@ -1,7 +1,6 @@
 //! Orders service: places orders and runs each one's saga until it is confirmed or compensated.
 
 pub mod after_sale;
-mod api;
 pub mod batch;
 pub mod books;
 mod cards;
@@ -41,12 +40,20 @@ use database::{Database, Lookup, OldRows};
 use events::OrderId;
 use include_dir::{Dir, include_dir};
 use orders_client::Order;
+use orders_client::OrdersApi;
+use orders_client::batch::OrderBatchApi;
+use orders_client::books::BooksApi;
+use orders_client::changes::OrderChangesApi;
+use orders_client::fulfillments::FulfillmentsApi;
+use orders_client::metadata::OrderMetadataApi;
+use orders_client::notes::OrderNotesApi;
+use orders_client::tax_report::TaxReportApi;
 use payments_client::hosted::HostedPaymentsApi;
 use placement::Placements;
+use service::Api;
 use service::idempotency::StoredResponses;
 use shop_settings::CurrentShop;
 
-pub use api::router;
 pub use consumers::consumers;
 pub use emails::deliver_emails;
 pub use reconciliation::reconcile;
@@ -86,6 +93,19 @@ static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Templates of the order emails.
 pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
+
+/// Returns the service's operations, except those that need the users or the payments service.
+pub fn api(orders: Arc<Orders>) -> Api {
+    Api::default()
+        .with::<dyn BooksApi>(books::Books::new(orders.clone()))
+        .with::<dyn FulfillmentsApi>(fulfillments::Fulfillments::new(orders.clone()))
+        .with::<dyn OrderNotesApi>(notes::Notes::new(orders.clone()))
+        .with::<dyn TaxReportApi>(tax_report::TaxReports::new(orders.clone()))
+        .with::<dyn OrderBatchApi>(orders.clone())
+        .with::<dyn OrderChangesApi>(orders.clone())
+        .with::<dyn OrderMetadataApi>(orders.clone())
+        .with::<dyn OrdersApi>(orders)
+}
 
 /// Returns the migrations of the service's schema.
 pub fn migrations() -> Result<Migrations, MigrateError> {

@@ -1,7 +1,6 @@
 //! Order links: the signed links in order emails, which show one order without a login. Emails get forwarded, so a
 //! link changes nothing except to request a return, which staff decide on.
 
-mod api;
 mod token;
 
 use std::sync::Arc;
@@ -16,7 +15,6 @@ use users_client::{User, UsersApi};
 use crate::handlers::not_found;
 use crate::{Orders, SERVICE};
 
-pub use api::router;
 pub use token::sign;
 
 /// Opens order links, and signs them for emails.

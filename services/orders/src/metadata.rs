@@ -3,33 +3,28 @@
 //! An order is stored with its cart's public lists. The private lists follow with the checkout event, before the saga
 //! takes its first step, because the cart service's response to a checkout is readable by shoppers.
 
-mod api;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::{CartCheckoutInitiated, Metadata, OrderId, UpdateMetadata};
 use orders_client::Order;
+use orders_client::OrdersClient;
 use orders_client::metadata::{OrderMetadataApi, PrivateOrderMetadata, UpdateOrderMetadata};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
 
 use crate::fulfillments::model::{check_address_kept, check_batch};
 use crate::handlers::{not_found, record_audit_entry};
-use crate::{Orders, SERVICE, model};
-
-pub use api::router;
+use crate::{Orders, model};
 
 const UPDATE_METADATA: Action = Action::named("order.update_metadata");
 
 #[async_trait]
 impl OrderMetadataApi for Orders {
     async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
-        caller.require(Permission::OrdersWrite)?;
-        let action = "PATCH /orders/{id}/metadata";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(OrdersClient::UPDATE_METADATA, caller, None, &(id, &input))?;
         let caller = caller.clone();
         let mut order: Order = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { update(tx, &caller, id, input).await })
@@ -39,8 +34,7 @@ impl OrderMetadataApi for Orders {
         Ok(order)
     }
 
-    async fn private_metadata(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<PrivateOrderMetadata>, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn private_metadata(&self, _caller: &Caller, ids: &[OrderId]) -> Result<Vec<PrivateOrderMetadata>, Error> {
         check_batch(ids)?;
         let db = self.database.read().await?;
         let found = repository::private(&db, ids).await?.into_iter();

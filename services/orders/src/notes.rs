@@ -1,26 +1,23 @@
 //! Order notes: the implementation of [`OrderNotesApi`].
 
-mod api;
 pub(crate) mod repository;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::OrderId;
 use orders_client::Order;
+use orders_client::OrdersClient;
 use orders_client::notes::{AddOrderNote, MAX_NOTES, OrderNote, OrderNotesApi};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, validate};
 use uuid::Uuid;
 
+use crate::Orders;
 use crate::fulfillments::model::{check_address_kept, check_batch};
 use crate::handlers::{not_found, record_audit_entry};
-use crate::{Orders, SERVICE};
-
-pub use api::router;
 
 const ADD_NOTE: Action = Action::named("order.add_note");
 const DELETE_NOTE: Action = Action::named("order.delete_note");
@@ -39,18 +36,15 @@ impl Notes {
 
 #[async_trait]
 impl OrderNotesApi for Notes {
-    async fn notes(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<OrderNote>, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn notes(&self, _caller: &Caller, orders: &[OrderId]) -> Result<Vec<OrderNote>, Error> {
         check_batch(orders)?;
         let db = self.orders.database.read().await?;
         Ok(repository::of_orders(&db, orders).await?)
     }
 
     async fn add_note(&self, caller: &Caller, order: OrderId, input: AddOrderNote) -> Result<OrderNote, Error> {
-        caller.require(Permission::OrdersWrite)?;
         validate(&input)?;
-        let action = "POST /orders/{id}/notes";
-        let operation = Operation::new(SERVICE, action, StatusCode::CREATED, caller, None, &(order, &input))?;
+        let operation = Operation::new(OrdersClient::ADD_NOTE, caller, None, &(order, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { add(tx, &caller, order, input.text.trim()).await })
@@ -59,8 +53,7 @@ impl OrderNotesApi for Notes {
     }
 
     async fn delete_note(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        caller.require(Permission::OrdersWrite)?;
-        let operation = Operation::new(SERVICE, "DELETE /order-notes/{id}", StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(OrdersClient::DELETE_NOTE, caller, None, &id)?;
         let caller = caller.clone();
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { delete(tx, &caller, id).await })

@@ -1,6 +1,5 @@
 //! Refunds by line item: the implementation of [`RefundsApi`], and the worker that keeps the refund ledger up to date.
 
-mod api;
 mod model;
 pub(crate) mod repository;
 mod worker;
@@ -8,12 +7,12 @@ mod worker;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::OrderId;
 use mail::Due;
 use orders_client::Order;
+use orders_client::OrdersClient;
 use orders_client::refunds::{
     CancelOrderItems, MAX_ORDERS, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundPreview,
     RefundedOrder, RefundsApi,
@@ -26,10 +25,9 @@ use service::{Caller, Error, Permission, TokenKeys};
 use crate::after_sale::repository::refunds_of;
 use crate::after_sale::{PaymentView, RefundOptions, RefundSource, Sale};
 use crate::handlers::not_found;
-use crate::{Orders, OrdersConfig, SERVICE};
+use crate::{Orders, OrdersConfig};
 use model::{Audience, Selection};
 
-pub use api::router;
 pub use worker::sync_with_payments;
 
 const REFUND_ITEMS: Action = Action::named("order.refund_items");
@@ -100,7 +98,7 @@ impl RefundsApi for Refunds {
     }
 
     async fn preview_refund(&self, caller: &Caller, id: OrderId, input: PreviewRefund) -> Result<RefundPreview, Error> {
-        let admin = caller.require(Permission::RefundsRead)?.user_id;
+        let admin = caller.authenticated()?.user_id;
         model::check_preview(&input)?;
         let view = self.view(caller, id).await?;
         let db = self.orders.database.read().await?;
@@ -123,10 +121,9 @@ impl RefundsApi for Refunds {
         id: OrderId,
         input: RefundOrderItems,
     ) -> Result<RefundedOrder, Error> {
-        let admin = caller.require(Permission::RefundsWrite)?.user_id;
+        let admin = caller.authenticated()?.user_id;
         model::check_reason(input.reason.as_deref())?;
-        let route = "POST /orders/{id}/refunds";
-        let operation = Operation::new(SERVICE, route, StatusCode::CREATED, caller, None, &(id, &input))?;
+        let operation = Operation::new(OrdersClient::REFUND_ITEMS, caller, None, &(id, &input))?;
         let options = RefundOptions {
             shipping: input.refund_shipping,
             restock: input.restock,
@@ -145,10 +142,9 @@ impl RefundsApi for Refunds {
         id: OrderId,
         input: CancelOrderItems,
     ) -> Result<RefundedOrder, Error> {
-        let admin = caller.require(Permission::RefundsWrite)?.user_id;
+        let admin = caller.authenticated()?.user_id;
         model::check_reason(input.reason.as_deref())?;
-        let route = "POST /orders/{id}/cancel-items";
-        let operation = Operation::new(SERVICE, route, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(OrdersClient::CANCEL_ITEMS, caller, None, &(id, &input))?;
         let options = RefundOptions {
             shipping: input.refund_shipping,
             restock: input.restock.unwrap_or(true),

@@ -1,6 +1,5 @@
 //! Returns: the implementation of [`ReturnsApi`]. See `docs/after-sale.md`.
 
-mod api;
 pub(crate) mod emails;
 mod model;
 pub(crate) mod repository;
@@ -8,16 +7,18 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{OrderId, ReturnId};
+use orders_client::OrdersClient;
+use orders_client::returns::{DeclineReturn, ReceiveReturn, ReturnMessage};
 use orders_client::returns::{
     MAX_ORDERS, OpenReturns, OrderReturns, RefundReturn, RequestReturn, Return, ReturnFilter, ReturnReason, ReturnStep,
     ReturnsApi,
 };
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi};
 use payments_client::PaymentsApi;
+use service::Endpoint;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 use uuid::Uuid;
@@ -27,10 +28,8 @@ use crate::handlers::not_found;
 use crate::links::Links;
 use crate::model::Step;
 use crate::saga::Input;
-use crate::{Orders, OrdersConfig, SERVICE, runner, withdrawals};
+use crate::{Orders, OrdersConfig, runner, withdrawals};
 use model::Effects;
-
-pub use api::router;
 
 /// Takes return requests, and the steps of staff.
 pub struct Returns {
@@ -65,33 +64,10 @@ impl Returns {
         let Some(order) = found.filter(may_refund).map(|it| it.order_id) else { return Ok(None) };
         Ok(PaymentView::fetch(&self.orders.database, self.payments.as_ref(), caller, &[order]).await?.remove(&order))
     }
-}
 
-#[async_trait]
-impl ReturnsApi for Returns {
-    async fn request_return(&self, caller: &Caller, order: OrderId, mut input: RequestReturn) -> Result<Return, Error> {
-        validate(&input)?;
-        self.authorise(caller, order, input.token.take()).await?;
-        let (route, held) = ("POST /orders/{id}/returns", Some(order.uuid()));
-        let operation = Operation::new(SERVICE, route, StatusCode::CREATED, caller, held, &(order, &input))?;
-        let (caller, config) = (caller.clone(), self.orders.config.clone());
-        idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { request(tx, &config, &caller, order, &input).await })
-        })
-        .await
-    }
-
-    async fn advance_return(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
-        let is_refund = matches!(step, ReturnStep::Refund(_));
-        caller.require(if is_refund { Permission::RefundsWrite } else { Permission::OrdersWrite })?;
-        match &step {
-            ReturnStep::Approve(input) | ReturnStep::Close(input) => validate(input)?,
-            ReturnStep::Decline(input) => validate(input)?,
-            ReturnStep::Receive(input) => validate(input)?,
-            ReturnStep::Refund(_) => {}
-        }
-        let (route, _, _) = names(&step);
-        let operation = Operation::new(SERVICE, route, StatusCode::OK, caller, None, &(id, &step))?;
+    async fn take_step(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
+        let (endpoint, _, _) = names(&step);
+        let operation = Operation::new(endpoint, caller, None, &(id, &step))?;
         let payment = self.payment(caller, id, &step).await?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
@@ -99,16 +75,53 @@ impl ReturnsApi for Returns {
         })
         .await
     }
+}
 
-    async fn returns(&self, caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error> {
-        caller.require(Permission::OrdersRead)?;
+#[async_trait]
+impl ReturnsApi for Returns {
+    async fn request_return(&self, caller: &Caller, order: OrderId, mut input: RequestReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.authorise(caller, order, input.token.take()).await?;
+        let held = Some(order.uuid());
+        let operation = Operation::new(OrdersClient::REQUEST_RETURN, caller, held, &(order, &input))?;
+        let (caller, config) = (caller.clone(), self.orders.config.clone());
+        idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move { request(tx, &config, &caller, order, &input).await })
+        })
+        .await
+    }
+
+    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Approve(input)).await
+    }
+
+    async fn decline_return(&self, caller: &Caller, id: ReturnId, input: DeclineReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Decline(input)).await
+    }
+
+    async fn receive_return(&self, caller: &Caller, id: ReturnId, input: ReceiveReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Receive(input)).await
+    }
+
+    async fn refund_return(&self, caller: &Caller, id: ReturnId, input: RefundReturn) -> Result<Return, Error> {
+        self.take_step(caller, id, ReturnStep::Refund(input)).await
+    }
+
+    async fn close_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Close(input)).await
+    }
+
+    async fn returns(&self, _caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error> {
         let db = self.orders.database.read().await?;
         let rows = repository::list(&db, filter.status, page.after()?, page.rows()?).await?;
         Page::new(&page, rows, |one| one.id)
     }
 
-    async fn open_returns(&self, caller: &Caller) -> Result<OpenReturns, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn open_returns(&self, _caller: &Caller) -> Result<OpenReturns, Error> {
         let db = self.orders.database.read().await?;
         Ok(OpenReturns { count: repository::count_open(&db).await? })
     }
@@ -137,13 +150,13 @@ pub(crate) async fn refundable_items(
 }
 
 /// Returns the route, audit action and email template of a step.
-fn names(step: &ReturnStep) -> (&'static str, &'static str, &'static str) {
+fn names(step: &ReturnStep) -> (&'static Endpoint, &'static str, &'static str) {
     match step {
-        ReturnStep::Approve(_) => ("POST /returns/{id}/approve", "return.approve", "return_approved"),
-        ReturnStep::Decline(_) => ("POST /returns/{id}/decline", "return.decline", "return_declined"),
-        ReturnStep::Receive(_) => ("POST /returns/{id}/receive", "return.receive", "return_received"),
-        ReturnStep::Refund(_) => ("POST /returns/{id}/refund", "return.refund", "return_refunded"),
-        ReturnStep::Close(_) => ("POST /returns/{id}/close", "return.close", "return_closed"),
+        ReturnStep::Approve(_) => (OrdersClient::APPROVE_RETURN, "return.approve", "return_approved"),
+        ReturnStep::Decline(_) => (OrdersClient::DECLINE_RETURN, "return.decline", "return_declined"),
+        ReturnStep::Receive(_) => (OrdersClient::RECEIVE_RETURN, "return.receive", "return_received"),
+        ReturnStep::Refund(_) => (OrdersClient::REFUND_RETURN, "return.refund", "return_refunded"),
+        ReturnStep::Close(_) => (OrdersClient::CLOSE_RETURN, "return.close", "return_closed"),
     }
 }
 

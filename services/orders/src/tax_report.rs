@@ -1,6 +1,5 @@
 //! The tax report: the implementation of [`TaxReportApi`].
 
-mod api;
 pub(crate) mod model;
 pub(crate) mod repository;
 
@@ -8,11 +7,9 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use orders_client::tax_report::{TaxPeriod, TaxReport, TaxReportApi};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
 
 use crate::Orders;
-
-pub use api::router;
 
 /// Maximum number of rows in a report.
 const MAX_ROWS: u16 = 10_000;
@@ -31,8 +28,7 @@ impl TaxReports {
 
 #[async_trait]
 impl TaxReportApi for TaxReports {
-    async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn tax_report(&self, _caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
         let placed = model::instants(period, &self.orders.config.shop.get().time_zone)?;
         let db = self.orders.database.read().await?;
         let rows = repository::rows(&db, placed, i64::from(MAX_ROWS) + 1).await?;

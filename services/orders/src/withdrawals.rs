@@ -1,29 +1,26 @@
 //! Withdrawals: the implementation of [`WithdrawalsApi`]. See ADR 43 in `docs/adr`.
 
-mod api;
 mod model;
 pub(crate) mod repository;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{OrderId, UserId};
 use orders_client::OrderNumber;
+use orders_client::OrdersClient;
 use orders_client::withdrawals::{
     OpenWithdrawals, OwnWithdrawals, SubmitWithdrawal, Withdrawal, WithdrawalFilter, WithdrawalReceipt, WithdrawalsApi,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, email_address, network_of, validate};
+use service::{Caller, Error, Page, PageQuery, email_address, network_of, validate};
 use uuid::Uuid;
 
 use crate::links::Links;
-use crate::{Orders, OrdersConfig, SERVICE, returns};
+use crate::{Orders, OrdersConfig, returns};
 use model::Receipt;
-
-pub use api::router;
 
 const COMPLETE_WITHDRAWAL: Action = Action::named("withdrawal.complete");
 
@@ -81,7 +78,7 @@ impl WithdrawalsApi for Withdrawals {
             return Err(Error::conflict("withdrawal_form_disabled", "this shop does not offer the withdrawal form"));
         }
         let statement = (&input.name, &input.order_number, &input.email);
-        let operation = Operation::new(SERVICE, "POST /withdrawals", StatusCode::CREATED, caller, None, &statement)?;
+        let operation = Operation::new(OrdersClient::SUBMIT_WITHDRAWAL, caller, None, &statement)?;
         let hash = |address| hex::encode(self.links.keys.derive(&format!("withdrawal from {}", network_of(address))));
         let (user_id, network) = (caller.user_id(), caller.address.map(hash));
         let sender = Sender { user_id, network, own_order: self.own_order(caller, &input).await? };
@@ -94,18 +91,16 @@ impl WithdrawalsApi for Withdrawals {
 
     async fn withdrawals(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         filter: WithdrawalFilter,
         page: PageQuery,
     ) -> Result<Page<Withdrawal>, Error> {
-        caller.require(Permission::OrdersRead)?;
         let db = self.orders.database.read().await?;
         let rows = repository::list(&db, filter.status, page.after()?, page.rows()?).await?;
         Page::new(&page, rows, |withdrawal| withdrawal.id)
     }
 
-    async fn open_withdrawals(&self, caller: &Caller) -> Result<OpenWithdrawals, Error> {
-        caller.require(Permission::OrdersRead)?;
+    async fn open_withdrawals(&self, _caller: &Caller) -> Result<OpenWithdrawals, Error> {
         let db = self.orders.database.read().await?;
         Ok(OpenWithdrawals { count: repository::count_open(&db).await? })
     }
@@ -121,9 +116,7 @@ impl WithdrawalsApi for Withdrawals {
     }
 
     async fn complete_withdrawal(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        caller.require(Permission::OrdersWrite)?;
-        let action = "POST /withdrawals/{id}/complete";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(OrdersClient::COMPLETE_WITHDRAWAL, caller, None, &id)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { complete(tx, &operator, id).await })

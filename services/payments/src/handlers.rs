@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use axum::body::Bytes;
-use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId, RefundId, UserId};
+use payments_client::PaymentsClient;
 use payments_client::hosted::MANUAL_PROVIDER;
 use payments_client::{CreateRefund, MAX_ORDERS, Payment, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
 use service::{Caller, Error, Page, Permission, idempotency};
@@ -18,7 +18,7 @@ use service::{Caller, Error, Page, Permission, idempotency};
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, SERVICE, announce, checks, hosted, stripe};
+use crate::{Payments, announce, checks, hosted, stripe};
 
 pub(crate) const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
@@ -47,17 +47,10 @@ impl PaymentsApi for Payments {
     }
 
     async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error> {
-        let admin = caller.require(Permission::RefundsWrite)?.user_id;
+        let admin = caller.authenticated()?.user_id;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
         check_reason(&request.reason)?;
-        let operation = idempotency::Operation::new(
-            SERVICE,
-            "POST /payments/{id}/refunds",
-            StatusCode::CREATED,
-            caller,
-            None,
-            &(payment_id, &request),
-        )?;
+        let operation = idempotency::Operation::new(PaymentsClient::REFUND, caller, None, &(payment_id, &request))?;
         let providers = self.worker.providers.clone();
         let refund = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -87,13 +80,10 @@ impl PaymentsApi for Payments {
         refund_id: RefundId,
         request: TakeBackRefund,
     ) -> Result<Refund, Error> {
-        caller.require(Permission::RefundsWrite)?;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
         check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
-            SERVICE,
-            "POST /payments/{id}/refunds/{refund_id}/take-back",
-            StatusCode::OK,
+            PaymentsClient::TAKE_BACK_REFUND,
             caller,
             None,
             &(payment_id, refund_id, &request),

@@ -3,7 +3,6 @@
 //! A hosted payment stays `pending`, and the worker reads its page at growing intervals. A webhook or the shopper's
 //! return only brings the next read forward, so their order and number do not matter.
 
-mod api;
 mod handlers;
 mod repository;
 
@@ -14,7 +13,6 @@ use database::{Transaction, outbox};
 use events::PaymentId;
 use payments_client::PaymentStatus;
 
-pub(crate) use api::router;
 pub(crate) use repository::{ALL, store_details, wait};
 
 use crate::checks::{self, Checked};

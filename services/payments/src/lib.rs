@@ -5,7 +5,6 @@
 //! same key until the outcome is known.
 
 mod announce;
-mod api;
 mod checks;
 mod consumers;
 mod gauges;
@@ -29,10 +28,13 @@ use std::sync::Arc;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
+use payments_client::PaymentsApi;
+use payments_client::StalledRefundsApi;
+use payments_client::hosted::HostedPaymentsApi;
+use service::Api;
 use tokio::sync::{Mutex, mpsc};
 use tokio_util::sync::CancellationToken;
 
-pub use api::router;
 pub use consumers::consumers;
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
@@ -64,6 +66,14 @@ pub const TABLES: &[&str] = &[
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
+
+/// Returns the service's operations.
+pub fn api(payments: Arc<Payments>) -> Api {
+    Api::default()
+        .with::<dyn PaymentsApi>(payments.clone())
+        .with::<dyn HostedPaymentsApi>(payments.clone())
+        .with::<dyn StalledRefundsApi>(payments)
+}
 
 /// Returns the migrations of the service's schema, including the shared foundation.
 pub fn migrations() -> Result<Migrations, MigrateError> {

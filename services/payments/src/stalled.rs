@@ -3,16 +3,16 @@
 use std::slice;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
 use events::{PaymentId, RefundId};
+use payments_client::PaymentsClient;
 use payments_client::{Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
-use service::{Caller, Error, Permission, idempotency};
+use service::{Caller, Error, idempotency};
 
 use crate::handlers::{check_reason, lock_refund};
 use crate::provider::ReversalOutcome;
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, SERVICE, checks, model};
+use crate::{Payments, checks, model};
 
 const RESEND: Action = Action::named("payment.resend_refund");
 const ABANDON: Action = Action::named("payment.abandon_refund");
@@ -26,13 +26,10 @@ impl StalledRefundsApi for Payments {
         refund_id: RefundId,
         request: ResolveRefund,
     ) -> Result<Refund, Error> {
-        caller.require(Permission::RefundsWrite)?;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
         check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
-            SERVICE,
-            "POST /payments/{id}/refunds/{refund_id}/resolve",
-            StatusCode::OK,
+            PaymentsClient::RESOLVE_REFUND,
             caller,
             None,
             &(payment_id, refund_id, &request),

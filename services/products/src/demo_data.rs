@@ -1,15 +1,12 @@
 //! Removal of the demo catalogue. Products and categories that an admin has edited are the merchant's, and stay.
 
-mod api;
 pub mod repository;
 
 use async_trait::async_trait;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
 use products_client::demo_data::{DemoData, DemoDataApi};
-use service::{Caller, Error, Permission};
-
-pub use api::router;
+use service::{Caller, Error};
 
 use crate::Products;
 use crate::cached::CATEGORIES;
@@ -18,14 +15,12 @@ use crate::repository::{categories, groups};
 
 #[async_trait]
 impl DemoDataApi for Products {
-    async fn demo_data(&self, caller: &Caller) -> Result<DemoData, Error> {
-        caller.require(Permission::SettingsRead)?;
+    async fn demo_data(&self, _caller: &Caller) -> Result<DemoData, Error> {
         let db = self.database.read().await?;
         count(&repository::unedited_groups(&db).await?)
     }
 
     async fn remove_demo_data(&self, caller: &Caller) -> Result<DemoData, Error> {
-        caller.admin()?;
         let (editor, cache) = (Editor::new(self, caller)?, self.cached.backend.clone());
         let removal = self.database.write(move |tx| {
             Box::pin(async move {

@@ -1,20 +1,17 @@
 //! Handlers for product groups: reading them, and editing all their variants together.
 
-mod api;
-
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
+use products_client::ProductsClient;
 use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, MAX_LISTS, PastPrice, Product, ProductFilter,
     ProductGroup, UpdateGroup,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, Permission, validate};
+use service::{Caller, Error, Page, validate};
 
-pub use api::router;
-
+use crate::Products;
 use crate::cached::{CATALOGUE, FacetsKey, GroupsKey, ListKey};
 use crate::editor::{Editor, replace_images, use_categories};
 use crate::handlers::{check_count, check_may_list, resolved};
@@ -22,7 +19,6 @@ use crate::model::entry::distinct;
 use crate::model::list::Search;
 use crate::model::variants::{self, Repricing, Visibility, no_group};
 use crate::repository::{attributes, groups};
-use crate::{Products, SERVICE};
 
 /// Maximum number of variants in one bulk edit. Orders for them wait until it commits.
 const MAX_BULK_VARIANTS: usize = 5000;
@@ -44,6 +40,10 @@ impl GroupsApi for Products {
         let find = || async { groups::find_by_slug(&self.database.read().await?, slug).await?.ok_or_else(no_group) };
         let id = self.cached.slugs.get_or_load(slug.to_owned(), &[CATALOGUE], find).await?;
         self.groups_by_ids(caller, &[*id]).await?.pop().ok_or_else(no_group)
+    }
+
+    async fn group(&self, caller: &Caller, id: ProductGroupId) -> Result<ProductGroup, Error> {
+        self.groups_by_ids(caller, &[id]).await?.pop().ok_or_else(no_group)
     }
 
     async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
@@ -69,8 +69,7 @@ impl GroupsApi for Products {
         Ok(AttributeFacets::clone(&found))
     }
 
-    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn past_prices(&self, _caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
         groups::past_prices(&self.database.read().await?, ids).await
     }
@@ -84,20 +83,20 @@ impl GroupsApi for Products {
         let editor = Editor::new(self, caller)?;
         validate(&change)?;
         let input = (id, &change);
-        let operation = Operation::new(SERVICE, "PATCH /product-groups/{id}", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(ProductsClient::UPDATE_GROUP, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| Box::pin(update(tx, editor, id, change))).await
     }
 
     async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error> {
         let editor = Editor::new(self, caller)?;
         validate(&change)?;
-        let operation = Operation::new(SERVICE, "PATCH /product-groups", StatusCode::OK, caller, None, &change)?;
+        let operation = Operation::new(ProductsClient::UPDATE_IN_BULK, caller, None, &change)?;
         idempotency::write(&self.database, operation, move |tx| Box::pin(update_in_bulk(tx, editor, change))).await
     }
 
     async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error> {
         let editor = Editor::new(self, caller)?;
-        let operation = Operation::new(SERVICE, "DELETE /product-groups/{id}", StatusCode::OK, caller, None, &id)?;
+        let operation = Operation::new(ProductsClient::DELETE_GROUP, caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 groups::lock(tx, &[id]).await?.pop().ok_or_else(no_group)?;

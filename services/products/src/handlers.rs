@@ -2,16 +2,17 @@
 //! validates the input and runs one transaction.
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::{Connection, Transaction, outbox};
 use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
+use products_client::ProductsClient;
 use products_client::{
     CatalogueVersion, Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, MAX_IDS, MAX_LISTS,
     NewPicture, Picture, PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi,
     RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory,
-    UpdateProduct, UploadedPicture, is_picture_name,
+    UpdateProduct, UploadedPicture,
 };
+use products_client::{check_picture_name, is_upload_name};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 
@@ -23,57 +24,10 @@ use crate::model::picture::{self, Upload, no_picture};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Words};
 use crate::repository::{catalogue, categories, facets, list, pictures, stock};
-use crate::{Products, SERVICE, images};
+use crate::{Products, images};
 
 /// Candidates fetched per requested related product, because some may be sold out.
 const NEIGHBOURS: i64 = 3;
-
-/// The writes for which the REST API accepts an optional `If-Match`.
-impl Products {
-    pub(crate) async fn delete_if(&self, caller: &Caller, id: ProductId, seen: Precondition) -> Result<Product, Error> {
-        let editor = Editor::new(self, caller)?;
-        let (action, status) = ("DELETE /products/{id}", StatusCode::NO_CONTENT);
-        // Without a precondition, the idempotency fingerprint is that of the previous release.
-        let operation = match seen {
-            Precondition::Exists => Operation::new(SERVICE, action, status, caller, None, &id),
-            _ => Operation::new(SERVICE, action, status, caller, None, &(id, seen.header())),
-        }?;
-        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id, seen))).await
-    }
-
-    pub(crate) async fn adjust_stock_if(
-        &self,
-        caller: &Caller,
-        id: ProductId,
-        seen: Precondition,
-        adjustment: StockAdjustment,
-    ) -> Result<StockEntry, Error> {
-        let actor = crate::editor::writing_actor(caller)?;
-        validate(&adjustment)?;
-        let change = StockChange::parse(&adjustment)?;
-        let (action, status) = ("POST /products/{id}/stock", StatusCode::OK);
-        let operation = match seen {
-            Precondition::Exists => Operation::new(SERVICE, action, status, caller, None, &(id, &adjustment)),
-            _ => Operation::new(SERVICE, action, status, caller, None, &(id, &adjustment, seen.header())),
-        }?;
-        let (cache, correlation_id) = (self.cached.backend.clone(), caller.correlation_id);
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
-                entry::check_tag(&product, &seen)?;
-                adjustment.expected_stock.map_or(Ok(()), |expected| entry::check_stock(&product, expected))?;
-                tx.keep_until_end(cache.changing(vec![STOCK, product_tag(&id)]).await);
-                let adjusted =
-                    stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)?;
-                if adjusted.change != 0 {
-                    outbox::record(tx, &entry::updated_events(&[], &[product], correlation_id)).await?;
-                }
-                Ok(adjusted)
-            })
-        })
-        .await
-    }
-}
 
 #[async_trait]
 impl ProductsApi for Products {
@@ -205,10 +159,9 @@ impl ProductsApi for Products {
     }
 
     async fn create_product(&self, caller: &Caller, new: CreateProduct) -> Result<Product, Error> {
-        caller.require(Permission::CatalogueWrite)?;
         validate(&new)?;
         entry::check_units(new.stock_quantity)?;
-        let operation = Operation::new(SERVICE, "POST /products", StatusCode::CREATED, caller, None, &new)?;
+        let operation = Operation::new(ProductsClient::CREATE_PRODUCT, caller, None, &new)?;
         let (editor, version) = (Editor::new(self, caller)?, self.config.event_version);
         idempotency::write(&self.database, operation, move |tx| Box::pin(editor.create(tx, new, version))).await
     }
@@ -220,17 +173,22 @@ impl ProductsApi for Products {
         seen: Precondition,
         change: UpdateProduct,
     ) -> Result<Product, Error> {
-        caller.require(Permission::CatalogueWrite)?;
         validate(&change)?;
         change.stock_quantity.map_or(Ok(()), entry::check_units)?;
         let input = (id, seen.header(), &change);
-        let operation = Operation::new(SERVICE, "PATCH /products/{id}", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(ProductsClient::UPDATE_PRODUCT, caller, None, &input)?;
         let editor = Editor::new(self, caller)?;
         idempotency::write(&self.database, operation, move |tx| Box::pin(editor.update(tx, id, seen, change))).await
     }
 
-    async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
-        self.delete_if(caller, id, Precondition::Exists).await
+    async fn delete_product_if(&self, caller: &Caller, id: ProductId, seen: Precondition) -> Result<Product, Error> {
+        let editor = Editor::new(self, caller)?;
+        // Without a precondition, the idempotency fingerprint is that of the previous release.
+        let operation = match seen {
+            Precondition::Exists => Operation::new(ProductsClient::DELETE_PRODUCT_IF, caller, None, &id),
+            _ => Operation::new(ProductsClient::DELETE_PRODUCT_IF, caller, None, &(id, seen.header())),
+        }?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id, seen))).await
     }
 
     async fn categories(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
@@ -260,9 +218,8 @@ impl ProductsApi for Products {
     }
 
     async fn create_category(&self, caller: &Caller, new: CreateCategory) -> Result<Category, Error> {
-        caller.require(Permission::CatalogueWrite)?;
         validate(&new)?;
-        let operation = Operation::new(SERVICE, "POST /categories", StatusCode::CREATED, caller, None, &new)?;
+        let operation = Operation::new(ProductsClient::CREATE_CATEGORY, caller, None, &new)?;
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -282,10 +239,9 @@ impl ProductsApi for Products {
         id: CategoryId,
         change: UpdateCategory,
     ) -> Result<Category, Error> {
-        caller.require(Permission::CatalogueWrite)?;
         validate(&change)?;
         let input = (id, &change);
-        let operation = Operation::new(SERVICE, "PATCH /categories/{id}", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(ProductsClient::UPDATE_CATEGORY, caller, None, &input)?;
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -308,8 +264,7 @@ impl ProductsApi for Products {
     }
 
     async fn delete_category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error> {
-        caller.require(Permission::CatalogueWrite)?;
-        let operation = Operation::new(SERVICE, "DELETE /categories/{id}", StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(ProductsClient::DELETE_CATEGORY, caller, None, &id)?;
         let cache = self.cached.backend.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -328,17 +283,44 @@ impl ProductsApi for Products {
         .await
     }
 
-    async fn adjust_stock(
+    async fn adjust_stock_if(
         &self,
         caller: &Caller,
         id: ProductId,
+        seen: Precondition,
         adjustment: StockAdjustment,
     ) -> Result<StockEntry, Error> {
-        self.adjust_stock_if(caller, id, Precondition::Exists, adjustment).await
+        let actor = crate::editor::writing_actor(caller)?;
+        validate(&adjustment)?;
+        let change = StockChange::parse(&adjustment)?;
+        let operation = match seen {
+            Precondition::Exists => Operation::new(ProductsClient::ADJUST_STOCK_IF, caller, None, &(id, &adjustment)),
+            _ => Operation::new(ProductsClient::ADJUST_STOCK_IF, caller, None, &(id, &adjustment, seen.header())),
+        }?;
+        let (cache, correlation_id) = (self.cached.backend.clone(), caller.correlation_id);
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
+                entry::check_tag(&product, &seen)?;
+                adjustment.expected_stock.map_or(Ok(()), |expected| entry::check_stock(&product, expected))?;
+                tx.keep_until_end(cache.changing(vec![STOCK, product_tag(&id)]).await);
+                let adjusted =
+                    stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)?;
+                if adjusted.change != 0 {
+                    outbox::record(tx, &entry::updated_events(&[], &[product], correlation_id)).await?;
+                }
+                Ok(adjusted)
+            })
+        })
+        .await
     }
 
-    async fn stock_history(&self, caller: &Caller, id: ProductId, page: &PageQuery) -> Result<Page<StockEntry>, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn stock_history(
+        &self,
+        _caller: &Caller,
+        id: ProductId,
+        page: &PageQuery,
+    ) -> Result<Page<StockEntry>, Error> {
         let db = self.database.read().await?;
         catalogue::find(&db, id).await?.ok_or_else(no_product)?;
         stock::history(&db, id, page).await
@@ -346,20 +328,19 @@ impl ProductsApi for Products {
 
     async fn stock_histories(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         ids: &[ProductId],
         page: &PageQuery,
     ) -> Result<Vec<StockHistory>, Error> {
-        caller.require(Permission::CatalogueRead)?;
         check_count(ids.len(), MAX_LISTS)?;
         let db = self.database.read().await?;
         stock::histories(&db, ids, page).await
     }
 
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error> {
-        let by = caller.require_any(&[Permission::CatalogueWrite, Permission::SettingsWrite])?.user_id;
+        let by = caller.authenticated()?.user_id;
         let upload = Upload::parse(picture)?;
-        let operation = Operation::new(SERVICE, "POST /pictures", StatusCode::CREATED, caller, None, &upload.file)?;
+        let operation = Operation::new(ProductsClient::UPLOAD_PICTURE, caller, None, &upload.file)?;
         let upload = self.incoming_images.run(move || upload.accepted()).await??;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { pictures::store(tx, &upload, by).await })
@@ -367,10 +348,18 @@ impl ProductsApi for Products {
         .await
     }
 
-    async fn picture(&self, _caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error> {
-        if !is_picture_name(file) {
-            return Err(no_picture());
-        }
+    async fn demo_picture(&self, _caller: &Caller, file: &str) -> Result<Picture, Error> {
+        self.find_picture(file, PictureQuery::default()).await
+    }
+
+    async fn uploaded_picture(&self, _caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error> {
+        if is_upload_name(file) { self.find_picture(file, query).await } else { Err(no_picture()) }
+    }
+}
+
+impl Products {
+    async fn find_picture(&self, file: &str, query: PictureQuery) -> Result<Picture, Error> {
+        check_picture_name(file)?;
         let size = picture::size(file, query);
         let key = (file.to_owned(), size);
         if let Some(picture) = self.cached.pictures.get(&key).await {
@@ -380,9 +369,7 @@ impl ProductsApi for Products {
         let picture = Box::pin(self.cached.pictures.try_get_with(key, read));
         picture.await.map_err(|error| Error::clone(&error))
     }
-}
 
-impl Products {
     pub(crate) async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {
         let db = self.database.read().await?;
         let found = catalogue::find_many(&db, &ids).await?;

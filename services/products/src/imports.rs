@@ -4,7 +4,6 @@
 //! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
 //! pure planner; only the second locks and writes. On request, a second worker then downloads the images.
 
-mod api;
 mod batch;
 mod downloads;
 mod handlers;
@@ -20,7 +19,6 @@ use database::Database;
 use shop_settings::CurrentShop;
 use tokio::sync::Notify;
 
-pub use api::router;
 pub use downloads::ImageHosts;
 pub use repository::statements;
 pub use worker::work;

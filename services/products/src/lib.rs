@@ -11,7 +11,6 @@
 //!
 //! An expired reservation is released by its saga, never by this service. See [`background`].
 
-pub mod api;
 mod cached;
 pub mod consumers;
 mod demo_data;
@@ -33,6 +32,11 @@ use cache::Backend;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
+use products_client::GroupsApi;
+use products_client::ProductsApi;
+use products_client::demo_data::DemoDataApi;
+use products_client::sync::ProductSyncApi;
+use service::Api;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
@@ -40,7 +44,6 @@ use cached::Cached;
 use images::ImageThread;
 use presence::Presence;
 
-pub use api::router;
 pub use consumers::consumers;
 pub use imports::ImageHosts;
 pub use model::entry::EventVersion;
@@ -75,6 +78,15 @@ pub const TABLES: &[&str] = &[
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
+
+/// Returns the service's operations, except those of [`imports`].
+pub fn api(products: Arc<Products>) -> Api {
+    Api::default()
+        .with::<dyn ProductsApi>(products.clone())
+        .with::<dyn GroupsApi>(products.clone())
+        .with::<dyn DemoDataApi>(products.clone())
+        .with::<dyn ProductSyncApi>(products)
+}
 
 /// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {

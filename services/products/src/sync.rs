@@ -1,28 +1,25 @@
 //! Synchronisation with other systems: the implementation of [`ProductSyncApi`].
 
-mod api;
 mod model;
 pub mod repository;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use events::ProductId;
+use products_client::ProductsClient;
 use products_client::sync::{
     ProductChangePage, ProductPrivateMetadata, ProductSyncApi, SkuLookup, SkuResult, SkuUpdates,
 };
 use products_client::{MAX_LISTS, Product};
 use service::changes::ChangeQuery;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, validate};
 
-pub use api::router;
-
+use crate::Products;
 use crate::editor::Editor;
 use crate::handlers::check_count;
 use crate::model::variants::Visibility;
 use crate::repository::metadata;
-use crate::{Products, SERVICE};
 
 const DEFAULT_REASON: &str = "set by SKU";
 
@@ -40,20 +37,22 @@ impl ProductSyncApi for Products {
     async fn update_by_sku(&self, caller: &Caller, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error> {
         let editor = Editor::new(self, caller)?;
         validate(&updates)?;
-        let operation = Operation::new(SERVICE, "POST /products/sku-updates", StatusCode::OK, caller, None, &updates)?;
+        let operation = Operation::new(ProductsClient::UPDATE_BY_SKU, caller, None, &updates)?;
         idempotency::write(&self.database, operation, move |tx| Box::pin(update(tx, editor, updates))).await
     }
 
-    async fn product_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<ProductChangePage, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn product_changes(&self, _caller: &Caller, query: &ChangeQuery) -> Result<ProductChangePage, Error> {
         let changed = repository::FEED.read(&self.database, query).await?;
         let db = self.database.read().await?;
         let changes = repository::changes(&db, &changed.ids).await?;
         Ok(ProductChangePage { changes, cursor: changed.cursor, has_more: changed.has_more })
     }
 
-    async fn private_metadata(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<ProductPrivateMetadata>, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn private_metadata(
+        &self,
+        _caller: &Caller,
+        ids: &[ProductId],
+    ) -> Result<Vec<ProductPrivateMetadata>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
         let db = self.database.read().await?;
         let found = metadata::private(&db, ids).await?.into_iter();

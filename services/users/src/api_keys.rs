@@ -2,7 +2,6 @@
 //!
 //! A key's token carries the key's id in place of a user's, so the feed of revocations (ADR 34) also revokes it.
 
-mod api;
 mod handlers;
 mod model;
 pub(crate) mod repository;
@@ -12,7 +11,6 @@ use std::sync::Arc;
 use database::Database;
 use service::TokenKeys;
 
-pub use api::router;
 pub(crate) use handlers::revoke_created_by;
 
 /// Implements [`users_client::api_keys::ApiKeysApi`].

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
@@ -11,17 +10,18 @@ use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, Role, email_address};
 use tokio::time::Instant;
+use users_client::UsersClient;
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, MAX_IDS,
     Refresh, Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter, UsersApi,
 };
 
+use crate::Users;
 use crate::model::{self, Attempt};
 use crate::repository::roles::{self, AccountRole};
 use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
 use crate::resets::{self, Link};
 use crate::sessions::{RefreshToken, SUCCESSORS, invalid_credentials, token_hash, too_many_failures};
-use crate::{SERVICE, Users};
 
 const SET_ROLE: Action = Action::named("user.set_role");
 pub(crate) const UPDATE: Action = Action::named("user.update");
@@ -138,7 +138,7 @@ impl Users {
 #[async_trait]
 impl UsersApi for Users {
     async fn register(&self, caller: &Caller, input: Register) -> Result<Registered, Error> {
-        let operation = Operation::new(SERVICE, "POST /register", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::REGISTER, caller, None, &input)?;
         let account = model::new_account(input)?;
         let hash = self.hasher.hash(caller.address, account.password.clone()).await?;
         let id = UserId::new();
@@ -151,7 +151,7 @@ impl UsersApi for Users {
     }
 
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error> {
-        let operation = Operation::new(SERVICE, "POST /guests", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CONTINUE_AS_GUEST, caller, None, &input)?;
         let email = model::address(&input.email)?;
         self.hasher.toll(caller.address).await?;
         let id = UserId::new();
@@ -165,7 +165,7 @@ impl UsersApi for Users {
 
     async fn keep_account(&self, caller: &Caller, input: KeepAccount) -> Result<LoginAnswer, Error> {
         let id = caller.user()?.user_id;
-        let operation = Operation::new(SERVICE, "POST /keep-account", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::KEEP_ACCOUNT, caller, None, &input)?;
         let (username, password) = model::kept_account(input)?;
         let hash = self.hasher.hash(caller.address, password).await?;
         let refresh = RefreshToken::derived(&self.keys, &format!("keeping {id}"));
@@ -255,7 +255,7 @@ impl UsersApi for Users {
 
     async fn logout(&self, caller: &Caller, input: Logout) -> Result<(), Error> {
         let all_of = if input.refresh_token.is_none() { Some(caller.user()?.user_id) } else { None };
-        let operation = Operation::new(SERVICE, "POST /logout", StatusCode::NO_CONTENT, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::LOGOUT, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 match (input.refresh_token, all_of) {
@@ -287,8 +287,7 @@ impl UsersApi for Users {
         repository::find_many(&db, &visible).await
     }
 
-    async fn users(&self, caller: &Caller, filter: UserFilter, page: PageQuery) -> Result<Page<User>, Error> {
-        caller.require(Permission::CustomersRead)?;
+    async fn users(&self, _caller: &Caller, filter: UserFilter, page: PageQuery) -> Result<Page<User>, Error> {
         let prefix = model::search_text(filter.q.as_deref())?;
         let db = self.database.read().await?;
         let rows = repository::list(&db, prefix, filter.role, page.after()?, page.rows()?).await?;
@@ -296,10 +295,9 @@ impl UsersApi for Users {
     }
 
     async fn set_role(&self, caller: &Caller, id: UserId, input: SetRole) -> Result<User, Error> {
-        let by = caller.admin()?.user_id;
+        let by = caller.authenticated()?.user_id;
         let actor = caller.actor()?;
-        let action = "POST /profile/{id}/role";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(UsersClient::SET_ROLE, caller, None, &(id, &input))?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let before = match input.role {
@@ -328,8 +326,7 @@ impl UsersApi for Users {
 
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error> {
         own_or(caller, id, Permission::CustomersWrite)?;
-        let action = "PATCH /profile/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(UsersClient::UPDATE_PROFILE, caller, None, &(id, &input))?;
         let (change, caller) = (model::changed_profile(&input)?, caller.clone());
         let (attempt, limit) = (Attempt::email_change(caller.authenticated()?.user_id), self.limit());
         let moving = change.email.is_some().then(|| attempt.clone());
@@ -362,8 +359,7 @@ impl UsersApi for Users {
 
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
         own_or(caller, id, Permission::CustomersWrite)?;
-        let action = "DELETE /profile/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(UsersClient::DELETE_PROFILE, caller, None, &id)?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| Box::pin(async move { close(tx, &caller, id).await }))
             .await
@@ -371,7 +367,7 @@ impl UsersApi for Users {
 
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error> {
         let id = caller.user()?.user_id;
-        let operation = Operation::new(SERVICE, "POST /close-account", StatusCode::NO_CONTENT, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CLOSE_ACCOUNT, caller, None, &input)?;
         // Look for a stored response first: a closed account has no password to check.
         if let Some(answer) = self.earlier_answers.to(&operation).await? {
             return answer;
@@ -392,7 +388,7 @@ impl UsersApi for Users {
     async fn change_password(&self, caller: &Caller, input: ChangePassword) -> Result<(), Error> {
         caller.user()?;
         let asked = crate::passwords::fingerprint(&input);
-        let operation = Operation::new(SERVICE, "POST /password", StatusCode::NO_CONTENT, caller, None, &asked)?;
+        let operation = Operation::new(UsersClient::CHANGE_PASSWORD, caller, None, &asked)?;
         let change = self.password_change(caller, input).await?;
         let tried = change.tried.clone();
         let changed =
@@ -407,8 +403,7 @@ impl UsersApi for Users {
 
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
         let answer_at = Instant::now() + resets::RESPONSE_DELAY;
-        let action = "POST /password/forgotten";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::REQUEST_PASSWORD_RESET, caller, None, &input)?;
         let email = model::address(&input.email)?;
         if !self.config.sends_email {
             return Err(resets::email_disabled());
@@ -424,7 +419,7 @@ impl UsersApi for Users {
 
     async fn reset_password(&self, caller: &Caller, input: ResetPassword) -> Result<LoginAnswer, Error> {
         crate::totp::check_code_length(input.totp_code.as_ref())?;
-        let operation = Operation::new(SERVICE, "POST /password/reset", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::RESET_PASSWORD, caller, None, &input)?;
         model::password("new_password", &input.new_password).map_err(|field| Error::validation(vec![field]))?;
         let refresh = RefreshToken::derived(&self.keys, &format!("reset by {}", input.token.reveal()));
         let link = Link::read(input.token, Utc::now()).ok_or_else(resets::invalid_link)?;

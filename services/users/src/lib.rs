@@ -3,7 +3,6 @@
 //! It publishes and consumes no events, because registration and login succeed or fail synchronously.
 
 mod accounts;
-mod api;
 pub mod api_keys;
 mod config;
 mod demo_admin;
@@ -25,12 +24,17 @@ use std::sync::Arc;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
+use service::Api;
 use service::TokenKeys;
 use service::idempotency::StoredResponses;
 use tokio_util::sync::CancellationToken;
+use users_client::UsersApi;
+use users_client::metadata::CustomerMetadataApi;
+use users_client::revocations::RevocationsApi;
+use users_client::staff::StaffApi;
+use users_client::totp::TotpApi;
 
 pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
-pub use api::router;
 pub use config::UsersConfig;
 pub use demo_admin::DemoAdmin;
 use hasher::Hasher;
@@ -63,6 +67,16 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
+/// Returns the service's operations, except those of [`api_keys`] and [`setup`].
+pub fn api(users: Arc<Users>) -> Api {
+    Api::default()
+        .with::<dyn RevocationsApi>(Arc::new(RevocationFeed(users.database.clone())))
+        .with::<dyn UsersApi>(users.clone())
+        .with::<dyn StaffApi>(users.clone())
+        .with::<dyn TotpApi>(users.clone())
+        .with::<dyn CustomerMetadataApi>(users)
+}
+
 /// Returns every SQL statement of the service with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
@@ -85,7 +99,7 @@ pub fn consumers(_service: &Arc<Users>) -> Vec<messaging::Consumer> {
     Vec::new()
 }
 
-/// The users service. Implements [`users_client::UsersApi`], `StaffApi` and `TotpApi`, including authorisation.
+/// The users service.
 pub struct Users {
     database: Database,
     earlier_answers: StoredResponses,

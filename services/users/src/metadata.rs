@@ -1,21 +1,18 @@
 //! Metadata of customers: the implementation of [`CustomerMetadataApi`].
 
-mod api;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use events::{Metadata, UpdateMetadata, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission};
 use users_client::MAX_IDS;
+use users_client::UsersClient;
 use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
 
+use crate::Users;
 use crate::handlers::{UPDATE, audit_admin_change, check_may_change, not_found, own_or};
-use crate::{SERVICE, Users};
-
-pub use api::router;
 
 #[async_trait]
 impl CustomerMetadataApi for Users {
@@ -44,8 +41,7 @@ impl CustomerMetadataApi for Users {
         if !input.private_metadata.is_empty() {
             caller.require(Permission::CustomersWrite)?;
         }
-        let action = "PATCH /profile/{id}/metadata";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(UsersClient::UPDATE_METADATA, caller, None, &(id, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { update(tx, &caller, id, &input).await })

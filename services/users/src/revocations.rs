@@ -19,8 +19,7 @@ pub struct RevocationFeed(pub Database);
 
 #[async_trait]
 impl RevocationsApi for RevocationFeed {
-    async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
-        caller.admin()?;
+    async fn revocations(&self, _caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
         let now = Utc::now();
         let since = query.since_us.and_then(DateTime::from_timestamp_micros).unwrap_or_default();
         let db = self.0.read().await?;

@@ -3,7 +3,6 @@
 //! A *demo login* is an account with a demo email address and its public password. With another password it is an
 //! ordinary account. See ADR 40 in `docs/adr`.
 
-mod api;
 mod handlers;
 pub(crate) mod repository;
 
@@ -17,8 +16,6 @@ use mail::Mailer;
 use service::Error;
 use tokio_util::sync::CancellationToken;
 use users_client::Secret;
-
-pub use api::router;
 
 use crate::demo_admin::revoke_grants;
 use crate::sessions::token_hash;

@@ -2,7 +2,6 @@
 //!
 //! Every change holds one advisory lock, so the permissions that it checks cannot change before it commits.
 
-mod api;
 mod handlers;
 pub(crate) mod invitations;
 mod model;
@@ -13,7 +12,6 @@ use database::audit::{self, Action, Operator, Outcome, Subject};
 use service::{Caller, Error};
 use uuid::Uuid;
 
-pub(crate) use api::router;
 pub(crate) use handlers::revoke_invitations_by;
 
 /// Writes the audit entry of a completed change.

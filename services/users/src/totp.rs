@@ -4,7 +4,6 @@
 //! guesses cannot exceed the limit. [`Code::check`] then uses it up in the transaction of the change that it allows,
 //! and clears the count.
 
-mod api;
 mod handlers;
 mod model;
 pub(crate) mod repository;
@@ -15,8 +14,6 @@ use database::{Database, Transaction};
 use events::UserId;
 use service::{Caller, Error, email_address};
 use users_client::{Secret, User};
-
-pub(crate) use api::router;
 
 use self::repository::Factor;
 use crate::accounts::no_account;

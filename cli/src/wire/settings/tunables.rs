@@ -5,7 +5,6 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use analytics::AnalyticsConfig;
-use analytics::webhooks::WebhookHosts;
 use cart::CartConfig;
 use database::maintenance::Retention;
 use events::OrderDeleted;
@@ -16,6 +15,7 @@ use products::{EventVersion, ImageHosts, ProductsConfig};
 use service::{ConfigError, Env};
 use shop_settings::{CurrentShop, Shop};
 use users::UsersConfig;
+use webhooks::{WebhookHosts, WebhooksConfig};
 
 /// Upper bound of ten years, in seconds. Larger values are mistakes and could overflow time arithmetic.
 const LONGEST_S: u64 = 315_360_000;
@@ -41,6 +41,8 @@ pub struct Tunables {
     pub payments: PaymentsConfig,
     /// Analytics.
     pub analytics: AnalyticsConfig,
+    /// Settings of webhooks.
+    pub webhooks: WebhooksConfig,
     /// Retention periods of the tables that every service has.
     pub retention: Retention,
     /// HTTP request limits of every service.
@@ -83,6 +85,7 @@ impl Tunables {
             orders: orders(env, &shop)?,
             payments: payments(env, &shop)?,
             analytics: analytics(env, &shop)?,
+            webhooks: webhooks(env)?,
             shop_defaults,
             shop,
             retention: retention(env)?,
@@ -200,11 +203,17 @@ fn payments(env: &Env, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError
 
 fn analytics(env: &Env, shop: &CurrentShop) -> Result<AnalyticsConfig, ConfigError> {
     let default = AnalyticsConfig::default();
-    let allows_private = env.parse_or("WEBHOOKS_ALLOW_PRIVATE", false, "true or false")?;
     Ok(AnalyticsConfig {
         shop: shop.clone(),
         abandoned_after: seconds(env, "ANALYTICS_ABANDONED_AFTER_S", default.abandoned_after)?,
-        webhook_hosts: if allows_private { WebhookHosts::Any } else { WebhookHosts::Public },
+    })
+}
+
+fn webhooks(env: &Env) -> Result<WebhooksConfig, ConfigError> {
+    let default = WebhooksConfig::default();
+    let allows_private = env.parse_or("WEBHOOKS_ALLOW_PRIVATE", false, "true or false")?;
+    Ok(WebhooksConfig {
+        hosts: if allows_private { WebhookHosts::Any } else { WebhookHosts::Public },
         max_webhooks: env.parse_or("WEBHOOKS_MAX", default.max_webhooks, "a number from 0 to 65535")?,
     })
 }

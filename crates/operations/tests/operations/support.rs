@@ -8,7 +8,7 @@ use database::{Database, Transaction};
 use events::topology::{QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, StockReleased, UserId};
 use messaging::{Consumer, Handler, HandlerError, Transport};
-use operations::{Act, ActFilter, DeadLetter, DeadLetterFilter, Http, Operations, OperationsApi};
+use operations::{Act, ActFilter, DeadLetter, DeadLetterFilter, Operations, OperationsApi, OperationsClient};
 use service::server::{self, AppConfig};
 use service::{Caller, Claims, PageQuery, Role, TokenKeys};
 use testkit::{TestBroker, TestDatabase, eventually, foundation_with};
@@ -31,7 +31,7 @@ pub struct Shop {
     pub transport: Transport,
     pub broker: Option<TestBroker>,
     /// HTTP client for the admin endpoints.
-    pub http: Http,
+    pub http: OperationsClient,
     /// Base URL of the admin endpoints.
     pub url: String,
     keys: TokenKeys,
@@ -73,13 +73,13 @@ impl Shop {
 
         let keys = TokenKeys::new(SECRET, None).expect("long enough");
         let operations = Operations::new("orders", database.clone(), transport.clone());
-        let (router, _) = operations::router(operations).split_for_parts();
+        let (router, _) = service::Api::default().with::<dyn OperationsApi>(operations).into_parts();
         let app = server::app(router, AppConfig::new("orders", keys.clone()));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("bound"));
         let end = CancellationToken::new();
         tokio::spawn(server::serve(listener, app, end.clone(), Duration::from_secs(1)));
-        let http = Http::new("orders", &url).expect("a URL");
+        let http = OperationsClient::http(&url).expect("a URL");
         Shop { db, database, transport, broker, http, url, keys, _server: end.drop_guard() }
     }
 

@@ -1,8 +1,10 @@
 //! Mutations that change all variants of one or several product groups.
 
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
+use products_client::GroupsApi;
+use products_client::ProductsClient;
 use products_client::{BulkUpdate, OptionChange, UpdateGroup};
-use service::{Error, Permission};
+use service::Error;
 
 use super::ProductGroup;
 use crate::errors::payload;
@@ -157,8 +159,8 @@ impl GroupMutations {
     ) -> Result<UpdateProductGroupPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
-            scope.clients.groups.update_group(&caller, id_of(&input.id, "id")?, input.change()?).await
+            let caller = scope.caller_for(ProductsClient::UPDATE_GROUP, input.idempotency_key.as_deref())?;
+            scope.clients.products.update_group(&caller, id_of(&input.id, "id")?, input.change()?).await
         };
         UpdateProductGroupPayload::new(update.await.map(ProductGroup::from))
     }
@@ -171,8 +173,8 @@ impl GroupMutations {
     ) -> Result<UpdateProductsPayload> {
         let scope = Scope::of_mutation(ctx);
         let update = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
-            scope.clients.groups.update_in_bulk(&caller, input.change()?).await
+            let caller = scope.caller_for(ProductsClient::UPDATE_IN_BULK, input.idempotency_key.as_deref())?;
+            scope.clients.products.update_in_bulk(&caller, input.change()?).await
         };
         UpdateProductsPayload::new(update.await.map(|affected| affected.count))
     }
@@ -186,8 +188,8 @@ impl GroupMutations {
     ) -> Result<DeleteProductGroupPayload> {
         let scope = Scope::of_mutation(ctx);
         let delete = async {
-            let caller = scope.permitted_with_key(Permission::CatalogueWrite, input.idempotency_key.as_deref())?;
-            scope.clients.groups.delete_group(&caller, id_of(&input.id, "id")?).await
+            let caller = scope.caller_for(ProductsClient::DELETE_GROUP, input.idempotency_key.as_deref())?;
+            scope.clients.products.delete_group(&caller, id_of(&input.id, "id")?).await
         };
         DeleteProductGroupPayload::new(delete.await.map(|affected| affected.count))
     }

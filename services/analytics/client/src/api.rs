@@ -1,27 +1,44 @@
 //! The [`AnalyticsApi`] trait: operations of the analytics service.
 
-use async_trait::async_trait;
+use crate::AnalyticsClient;
+use axum::response::{IntoResponse, Response};
+use service::Json;
+use service::api::Incoming;
 use service::{Caller, Error, Page};
 
 use crate::types::{Rebuild, Report, ReportInfo, ReportName, ReportQuery};
 
 /// Reports on carts, orders and revenue. Reports need ORDERS_READ, and rebuilds SYSTEM_READ or SYSTEM_WRITE.
-#[async_trait]
+#[service::api(client = AnalyticsClient, tag = "analytics")]
 pub trait AnalyticsApi: Send + Sync {
-    /// Lists the available reports.
+    /// List the available reports ({access}).
+    #[get("/reports", staff(OrdersRead))]
     async fn reports(&self, caller: &Caller) -> Result<Page<ReportInfo>, Error>;
 
-    /// Returns a report for a date range. Errors: 422 if the range ends before it starts or exceeds
-    /// [`crate::MAX_DAYS`].
+    /// Get a report for a date range ({access}).
+    // Errors: 422 if the range ends before it starts or exceeds `crate::MAX_DAYS`.
+    #[get("/reports/{name}", staff(OrdersRead), respond = report)]
     async fn report(&self, caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error>;
 
-    /// Starts rebuilding the reports from the event archive, replacing any rebuild in progress. The current reports are
-    /// served, and new events processed, until it completes. Honours the caller's idempotency key.
+    /// Start rebuilding all reports from the event archive ({access}). Runs in the background; poll for its progress.
+    // The current reports are served, and new events processed, until it completes. Honours the caller's idempotency
+    // key.
+    #[post("/admin/reports/rebuild", staff(SystemWrite), status = 202)]
     async fn rebuild_reports(&self, caller: &Caller) -> Result<Rebuild, Error>;
 
-    /// Returns the progress of the current or last rebuild.
+    /// Get the progress of the report rebuild ({access}).
+    #[get("/admin/reports/rebuild", staff(SystemRead))]
     async fn rebuild_status(&self, caller: &Caller) -> Result<Rebuild, Error>;
 
-    /// Cancels the rebuild and keeps the current reports. Errors: 409 `nothing_is_rebuilt` if none is running.
+    /// Cancel the report rebuild ({access}).
+    // Errors: 409 `nothing_is_rebuilt` if none is running.
+    #[delete("/admin/reports/rebuild", staff(SystemWrite), ignores_key, errors(409))]
     async fn stop_rebuild(&self, caller: &Caller) -> Result<Rebuild, Error>;
+}
+
+/// An unknown name is 404, where other invalid path parameters are 400.
+async fn report(analytics: &dyn AnalyticsApi, caller: Caller, mut request: Incoming) -> Result<Response, Error> {
+    let (name, query) = (request.path::<String>().await?, request.query()?);
+    let name = name.parse().map_err(|message: String| Error::not_found("report_not_found", message))?;
+    Ok(Json(analytics.report(&caller, name, query).await?).into_response())
 }

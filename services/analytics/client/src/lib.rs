@@ -1,12 +1,12 @@
-//! Client library of the analytics service: the [`AnalyticsApi`] trait, its types and an HTTP client.
-//!
-//! The service also implements [`AnalyticsApi`], with the same authorisation, for callers in its own process.
+//! Interface of the analytics service: its operations, their types, and [`AnalyticsClient`].
 
 mod api;
-mod http;
 mod types;
-pub mod webhooks;
 
 pub use api::AnalyticsApi;
-pub use http::Http;
 pub use types::*;
+
+service::client! {
+    /// Calls the analytics service, in this process or over HTTP.
+    AnalyticsClient, "analytics"
+}

@@ -5,4 +5,3 @@
 mod figures;
 mod rest;
 mod support;
-mod webhooks;

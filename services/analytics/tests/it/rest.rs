@@ -1,6 +1,6 @@
 //! REST API tests through the HTTP client.
 
-use analytics_client::{AnalyticsApi, Http, ReportName, ReportQuery, Rows};
+use analytics_client::{AnalyticsApi, AnalyticsClient, ReportName, ReportQuery, Rows};
 use events::{CorrelationId, ProductId};
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Error, IdempotencyKey, Role};
@@ -16,10 +16,10 @@ fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
 #[tokio::test]
 async fn reports_are_for_admins() {
     let world = World::new().await;
-    let (router, _openapi) = analytics::router(world.analytics.clone()).split_for_parts();
+    let (router, _openapi) = analytics::api(world.analytics.clone()).into_parts();
     let router = app(router, AppConfig::new(analytics::SERVICE, world.keys.clone()));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let client = Http::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+    let client = AnalyticsClient::http(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
     let shutdown = CancellationToken::new();
     let server = tokio::spawn(serve(listener, router, shutdown.clone(), DRAIN_TIMEOUT));
     world.start();

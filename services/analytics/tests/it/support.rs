@@ -50,7 +50,7 @@ impl World {
 
     pub fn start(&self) {
         self.consumers.spawn(analytics::follow_time_zone(self.analytics.clone(), self.shutdown.clone()));
-        for consumer in analytics::consumers(&self.analytics) {
+        for consumer in analytics::consumers(&self.analytics, Vec::new()) {
             self.consumers.spawn(consumer.run(self.transport.clone(), self.shutdown.clone()));
         }
     }

@@ -1,6 +1,5 @@
 //! Discounts, their codes, and the codes on a cart.
 
-use async_trait::async_trait;
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
 use garde::Validate;
@@ -8,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::{Cart, Http};
+use crate::{Cart, CartClient};
 
 /// Maximum length of a code, in characters.
 pub const MAX_CODE_CHARS: usize = 64;
@@ -304,9 +303,10 @@ pub struct EnteredCode {
 /// Manages discounts (DISCOUNTS_READ or DISCOUNTS_WRITE), and the codes on a cart (anyone who may change the cart).
 ///
 /// Operations on one discount fail with `discount_not_found` (404) if it does not exist.
-#[async_trait]
+#[service::api(client = CartClient, tag = "discounts")]
 pub trait DiscountsApi: Send + Sync {
-    /// Lists discounts, newest first.
+    /// Lists discounts with their usage, newest first ({access}).
+    #[get("/discounts", staff(DiscountsRead))]
     async fn list_discounts(
         &self,
         caller: &Caller,
@@ -314,16 +314,23 @@ pub trait DiscountsApi: Send + Sync {
         page: &PageQuery,
     ) -> Result<Page<Discount>, Error>;
 
-    /// Reads a discount.
+    /// Reads a discount with its usage ({access}).
+    #[get("/discounts/{id}", staff(DiscountsRead))]
     async fn get_discount(&self, caller: &Caller, id: DiscountId) -> Result<Discount, Error>;
 
-    /// Creates a discount. Errors (409): `discount_code_taken`, `too_many_automatic_discounts`.
+    /// Creates a discount ({access}).
+    #[post("/discounts", staff(DiscountsWrite), status = 201,
+        errors(409 = "`discount_code_taken`, `too_many_automatic_discounts`"))]
     async fn create_discount(&self, caller: &Caller, terms: DiscountTerms) -> Result<Discount, Error>;
 
-    /// Changes, disables or enables a discount. Existing orders keep their prices. Errors: as for creating one.
+    /// Changes, disables or enables a discount ({access}). Existing orders keep their prices.
+    // Errors: as for creating one.
+    #[patch("/discounts/{id}", staff(DiscountsWrite),
+        errors(409 = "`discount_code_taken`, `too_many_automatic_discounts`"))]
     async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error>;
 
-    /// Adds random single-use codes to a discount that is not automatic.
+    /// Generates random single-use codes for a discount that is not automatic ({access}).
+    #[post("/discounts/{id}/codes", staff(DiscountsWrite), status = 201, id = "generate_discount_codes")]
     async fn generate_codes(
         &self,
         caller: &Caller,
@@ -331,7 +338,9 @@ pub trait DiscountsApi: Send + Sync {
         input: GenerateCodes,
     ) -> Result<GeneratedCodes, Error>;
 
-    /// Lists the generated codes of a discount, sorted by code. The cursor of a code is the encoded code.
+    /// Lists the generated codes of a discount, sorted by code ({access}).
+    // The cursor of a code is the encoded code.
+    #[get("/discounts/{id}/codes", staff(DiscountsRead), id = "list_discount_codes")]
     async fn list_codes(
         &self,
         caller: &Caller,
@@ -339,62 +348,13 @@ pub trait DiscountsApi: Send + Sync {
         page: &CodePageQuery,
     ) -> Result<Page<SingleUseCode>, Error>;
 
-    /// Puts a code on a cart. This reserves no use. Entering a code twice is no error.
-    ///
-    /// Errors: 409 `discount_…` with the reason why the code does not apply; 409 `too_many_discount_codes`; 429 after
-    /// too many unknown codes from the caller's address.
-    async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error>;
+    /// Puts a discount code on a cart. This reserves no use. Entering a code twice is no error.
+    #[post("/cart/{id}/discount-codes", public, id = "apply_discount_code",
+        errors(409 = "`cart_not_active`, `too_many_discount_codes`, or the reason why the code does not apply",
+        429 = "Too many unknown codes from this address"))]
+    async fn apply_code(&self, caller: &Caller, id: CartId, input: EnteredCode) -> Result<Cart, Error>;
 
-    /// Takes a code off a cart. A code that is not on the cart is no error.
-    async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error>;
-}
-
-#[async_trait]
-impl DiscountsApi for Http {
-    async fn list_discounts(
-        &self,
-        caller: &Caller,
-        filter: &DiscountFilter,
-        page: &PageQuery,
-    ) -> Result<Page<Discount>, Error> {
-        self.client.get(caller, "/discounts").query(filter).query(page).send().await
-    }
-
-    async fn get_discount(&self, caller: &Caller, id: DiscountId) -> Result<Discount, Error> {
-        self.client.get(caller, &format!("/discounts/{id}")).send().await
-    }
-
-    async fn create_discount(&self, caller: &Caller, terms: DiscountTerms) -> Result<Discount, Error> {
-        self.client.post(caller, "/discounts").json(&terms).send().await
-    }
-
-    async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error> {
-        self.client.patch(caller, &format!("/discounts/{id}")).json(&input).send().await
-    }
-
-    async fn generate_codes(
-        &self,
-        caller: &Caller,
-        id: DiscountId,
-        input: GenerateCodes,
-    ) -> Result<GeneratedCodes, Error> {
-        self.client.post(caller, &format!("/discounts/{id}/codes")).json(&input).send().await
-    }
-
-    async fn list_codes(
-        &self,
-        caller: &Caller,
-        id: DiscountId,
-        page: &CodePageQuery,
-    ) -> Result<Page<SingleUseCode>, Error> {
-        self.client.get(caller, &format!("/discounts/{id}/codes")).query(page).send().await
-    }
-
-    async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
-        self.client.post(caller, &format!("/cart/{cart_id}/discount-codes")).json(&input).send().await
-    }
-
-    async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
-        self.client.delete(caller, &format!("/cart/{cart_id}/discount-codes")).query(&input).send().await
-    }
+    /// Takes a discount code off a cart. A code that is not on the cart is no error.
+    #[delete("/cart/{id}/discount-codes", public, id = "remove_discount_code", errors(409 = "`cart_not_active`"))]
+    async fn remove_code(&self, caller: &Caller, id: CartId, input: EnteredCode) -> Result<Cart, Error>;
 }

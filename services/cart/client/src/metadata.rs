@@ -1,12 +1,11 @@
 //! Metadata of carts and their lines.
 
-use async_trait::async_trait;
 use events::{CartId, MetadataChange, MetadataWithLines, ProductId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Cart, Http, ListCarts};
+use crate::{Cart, CartClient, ListCarts};
 
 /// Request to create an empty cart with metadata.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -45,37 +44,24 @@ pub struct PrivateCartMetadata {
 }
 
 /// Reads and changes the metadata of carts. The public lists are part of [`Cart`].
-#[async_trait]
+#[service::api(client = CartClient, tag = "cart")]
 pub trait CartMetadataApi: Send + Sync {
-    /// Creates an empty cart with public metadata, owned by the caller or anonymous.
+    /// Creates an empty cart with public metadata.
+    #[post("/carts", public, status = 201, id = "create_cart_with_metadata")]
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error>;
 
-    /// Changes metadata. The private list, and another user's cart, need ORDERS_WRITE.
-    ///
-    /// Errors: `cart_not_found`, `cart_item_not_found`, `cart_not_active`, `validation_failed`.
-    async fn update_metadata(&self, caller: &Caller, cart_id: CartId, input: UpdateCartMetadata)
-    -> Result<Cart, Error>;
+    /// Changes the metadata of a cart or of one line. The private list, and another user's cart, need ORDERS_WRITE.
+    // Errors: `cart_not_found`, `cart_item_not_found`, `cart_not_active`, `validation_failed`.
+    #[patch("/cart/{id}/metadata", public, id = "update_cart_metadata",
+        errors(403 = "`private_metadata` was sent without ORDERS_WRITE", 409 = "`cart_not_active`"))]
+    async fn update_metadata(&self, caller: &Caller, id: CartId, input: UpdateCartMetadata) -> Result<Cart, Error>;
 
-    /// Reads the private metadata of those carts that have any (ORDERS_READ). Errors: 422 for more than 100 ids.
-    async fn private_metadata(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error>;
-}
-
-#[async_trait]
-impl CartMetadataApi for Http {
-    async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
-        self.client.post(caller, "/carts").json(&input).send().await
-    }
-
-    async fn update_metadata(
+    /// Returns the private metadata of several carts, omitting those that have none.
+    // Errors: 422 for more than 100 ids.
+    #[get("/carts/private-metadata", staff(OrdersRead), id = "list_private_cart_metadata")]
+    async fn private_metadata(
         &self,
         caller: &Caller,
-        cart_id: CartId,
-        input: UpdateCartMetadata,
-    ) -> Result<Cart, Error> {
-        self.client.patch(caller, &format!("/cart/{cart_id}/metadata")).json(&input).send().await
-    }
-
-    async fn private_metadata(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error> {
-        self.client.get(caller, "/carts/private-metadata").query(&ListCarts { ids: cart_ids.to_vec() }).send().await
-    }
+        #[query(ListCarts.ids)] cart_ids: &[CartId],
+    ) -> Result<Vec<PrivateCartMetadata>, Error>;
 }

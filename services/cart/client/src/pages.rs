@@ -1,6 +1,5 @@
 //! Content pages, such as the legal notice and the terms: Markdown that the merchant edits in the console.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -8,7 +7,7 @@ use service::{Caller, Error};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::Http;
+use crate::CartClient;
 
 /// Maximum number of pages.
 pub const MAX_PAGES: usize = 50;
@@ -140,59 +139,59 @@ pub fn invalid_slug() -> Error {
 }
 
 /// Reads and edits content pages. Unpublished pages need SETTINGS_READ.
-#[async_trait]
+#[service::api(client = CartClient, tag = "pages")]
 pub trait PagesApi: Send + Sync {
-    /// Lists the pages.
+    /// Lists the published pages. With SETTINGS_READ, also the unpublished ones.
+    #[get("/pages", public)]
     async fn list_pages(&self, caller: &Caller) -> Result<PageList, Error>;
 
-    /// Returns the current version of a page. Errors: `page_not_found` (404).
-    async fn get_page(&self, caller: &Caller, slug: &str) -> Result<Page, Error>;
+    /// Reads the current version of a page.
+    #[get("/pages/{slug}", public)]
+    async fn get_page(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^[a-z0-9-]+$", max_length = 60)]
+        #[check(known_slug)]
+        slug: &str,
+    ) -> Result<Page, Error>;
 
-    /// Returns a version of the terms that was once published, even if the page has since been changed or deleted.
-    /// Errors: `page_not_found` (404).
+    /// Reads a version of the terms that was once published, such as an order's `terms_version`.
+    #[get("/terms/{version}", public)]
     async fn get_terms(&self, caller: &Caller, version: Uuid) -> Result<Page, Error>;
 
-    /// Creates or replaces a page (SETTINGS_WRITE). Saving a page unchanged keeps its version.
-    ///
-    /// Errors (409): `page_exists` if `expected_version` is absent, `page_changed` if it is not the current version,
-    /// `page_kind_taken`, `too_many_pages`.
-    async fn save_page(&self, caller: &Caller, slug: &str, input: SavePage) -> Result<Page, Error>;
+    /// Creates a page, or replaces the version named by `expected_version` ({access}).
+    // Saving a page unchanged keeps its version. Errors (409): `page_exists` if `expected_version` is absent,
+    // `page_changed` if it is not the current version, `page_kind_taken`, `too_many_pages`.
+    #[put("/pages/{slug}", staff(SettingsWrite),
+        errors(409 = "`page_exists`, `page_changed`, `page_kind_taken`, `too_many_pages`"))]
+    async fn save_page(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^[a-z0-9-]+$", max_length = 60)]
+        #[check(valid_slug)]
+        slug: &str,
+        input: SavePage,
+    ) -> Result<Page, Error>;
 
-    /// Deletes a page (SETTINGS_WRITE). Errors: `page_not_found` (404).
-    async fn delete_page(&self, caller: &Caller, slug: &str) -> Result<(), Error>;
+    /// Deletes a page ({access}). Published versions of the terms stay readable.
+    #[delete("/pages/{slug}", staff(SettingsWrite))]
+    async fn delete_page(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^[a-z0-9-]+$", max_length = 60)]
+        #[check(known_slug)]
+        slug: &str,
+    ) -> Result<(), Error>;
 
-    /// Renders Markdown as saving it would (SETTINGS_READ).
+    /// Renders Markdown as saving it would ({access}). Changes nothing.
+    #[post("/page-previews", staff(SettingsRead), ignores_key)]
     async fn preview_page(&self, caller: &Caller, input: PreviewPage) -> Result<PagePreview, Error>;
 }
 
-/// Returns the path of a page; `None` if the slug is invalid, and so could name another route.
-fn path(slug: &str) -> Option<String> {
-    is_slug(slug).then(|| format!("/pages/{slug}"))
+fn known_slug(slug: &str) -> Result<(), Error> {
+    is_slug(slug).then_some(()).ok_or_else(page_not_found)
 }
 
-#[async_trait]
-impl PagesApi for Http {
-    async fn list_pages(&self, caller: &Caller) -> Result<PageList, Error> {
-        self.client.get(caller, "/pages").send().await
-    }
-
-    async fn get_page(&self, caller: &Caller, slug: &str) -> Result<Page, Error> {
-        self.client.get(caller, &path(slug).ok_or_else(page_not_found)?).send().await
-    }
-
-    async fn get_terms(&self, caller: &Caller, version: Uuid) -> Result<Page, Error> {
-        self.client.get(caller, &format!("/terms/{version}")).send().await
-    }
-
-    async fn save_page(&self, caller: &Caller, slug: &str, input: SavePage) -> Result<Page, Error> {
-        self.client.put(caller, &path(slug).ok_or_else(invalid_slug)?).json(&input).send().await
-    }
-
-    async fn delete_page(&self, caller: &Caller, slug: &str) -> Result<(), Error> {
-        self.client.delete(caller, &path(slug).ok_or_else(page_not_found)?).send().await
-    }
-
-    async fn preview_page(&self, caller: &Caller, input: PreviewPage) -> Result<PagePreview, Error> {
-        self.client.post(caller, "/page-previews").json(&input).send().await
-    }
+fn valid_slug(slug: &str) -> Result<(), Error> {
+    is_slug(slug).then_some(()).ok_or_else(invalid_slug)
 }

@@ -1,13 +1,13 @@
 //! Prices of carts before the address is complete: their discounts, and their shipping options.
 
-use async_trait::async_trait;
+use crate::{Quote, SendTo};
 use events::{AppliedDiscount, CartId, Money};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
 
 use crate::shipping::ShippingMethod;
-use crate::{Http, ListCarts, Region};
+use crate::{CartClient, ListCarts, Region};
 
 /// The price of a cart's goods, without shipping and added tax.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -133,45 +133,29 @@ pub struct ToCountry {
 }
 
 /// Prices carts. Carts that the caller may not see are omitted. Errors: more than [`crate::MAX_CARTS`] ids.
-#[async_trait]
+#[service::api(client = CartClient, tag = "cart")]
 pub trait QuotesApi: Send + Sync {
-    /// Prices the goods of each cart.
-    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error>;
+    /// Quotes discounts, shipping, tax and total of a cart for an address.
+    #[get("/cart/{id}/charges", public, id = "quote_cart",
+        errors(409 = "`destination_not_served`, `shipping_method_unavailable`"))]
+    async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error>;
 
-    /// Prices each shipping method of a country for each cart.
+    /// Returns the discounts and subtotal of several carts, omitting carts that the caller may not see.
+    #[get("/carts/prices", public, id = "list_cart_prices", list = CartPriceList)]
+    async fn cart_prices(
+        &self,
+        caller: &Caller,
+        #[query(ListCarts.ids)] cart_ids: &[CartId],
+    ) -> Result<Vec<CartPrice>, Error>;
+
+    /// Returns the shipping options of several carts for a country, omitting carts that the caller may not see.
+    #[get("/carts/shipping-options", public, id = "list_shipping_options", list = ShippingOptionList)]
     async fn shipping_options(
         &self,
         caller: &Caller,
-        region: Region,
-        cart_ids: &[CartId],
+        #[query(ToCountry.country_code)] region: Region,
+        #[query(ListCarts.ids)] cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error>;
-}
-
-#[async_trait]
-impl QuotesApi for Http {
-    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
-        if cart_ids.is_empty() {
-            return Ok(Vec::new());
-        }
-        let carts = ListCarts { ids: cart_ids.to_vec() };
-        let list: CartPriceList = self.client.get(caller, "/carts/prices").query(&carts).send().await?;
-        Ok(list.items)
-    }
-
-    async fn shipping_options(
-        &self,
-        caller: &Caller,
-        region: Region,
-        cart_ids: &[CartId],
-    ) -> Result<Vec<CartShippingOptions>, Error> {
-        if cart_ids.is_empty() {
-            return Ok(Vec::new());
-        }
-        let (to, carts) = (ToCountry { country_code: region }, ListCarts { ids: cart_ids.to_vec() });
-        let request = self.client.get(caller, "/carts/shipping-options").query(&to).query(&carts);
-        let list: ShippingOptionList = request.send().await?;
-        Ok(list.items)
-    }
 }
 
 #[cfg(test)]

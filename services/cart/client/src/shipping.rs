@@ -1,12 +1,11 @@
 //! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
 
-use async_trait::async_trait;
 use events::{Money, ShippingMethodId};
 use serde::{Deserialize, Deserializer, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, Region};
+use crate::{CartClient, Region};
 
 /// Maximum number of shipping methods in a zone, including its default.
 pub const MAX_METHODS: usize = 20;
@@ -160,21 +159,24 @@ fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Res
 }
 
 /// Reads and edits shipping methods.
-#[async_trait]
+#[service::api(client = CartClient, tag = "destinations")]
 pub trait ShippingApi: Send + Sync {
-    /// Lists the methods of all zones (public).
+    /// Lists the shipping methods of all zones, including each zone's default.
+    #[get("/shipping-methods", public, id = "list_shipping_methods", list = ShippingMethodList)]
     async fn shipping_methods(&self, caller: &Caller) -> Result<Vec<ShippingMethod>, Error>;
 
-    /// Adds a method to a zone (SETTINGS_WRITE). Errors: `destination_not_found` (404), `too_many_shipping_methods`
-    /// (409).
+    /// Adds a shipping method to the zone with this country and the price's currency ({access}).
+    #[post("/shipping-methods", staff(SettingsWrite), status = 201, errors(404 = "`destination_not_found`",
+        409 = "`too_many_shipping_methods`"))]
     async fn create_shipping_method(
         &self,
         caller: &Caller,
         input: CreateShippingMethod,
     ) -> Result<ShippingMethod, Error>;
 
-    /// Changes a method (SETTINGS_WRITE). The price of a default method is its zone's shipping rate.
-    /// Errors: `shipping_method_not_found` (404).
+    /// Changes a shipping method ({access}).
+    // The price of a default method is its zone's shipping rate.
+    #[patch("/shipping-methods/{id}", staff(SettingsWrite))]
     async fn update_shipping_method(
         &self,
         caller: &Caller,
@@ -182,36 +184,7 @@ pub trait ShippingApi: Send + Sync {
         changes: UpdateShippingMethod,
     ) -> Result<ShippingMethod, Error>;
 
-    /// Deletes a method (SETTINGS_WRITE). Errors: `shipping_method_not_found` (404), `shipping_method_is_default`
-    /// (409).
+    /// Deletes a shipping method other than a zone's default ({access}).
+    #[delete("/shipping-methods/{id}", staff(SettingsWrite), errors(409 = "`shipping_method_is_default`"))]
     async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error>;
-}
-
-#[async_trait]
-impl ShippingApi for Http {
-    async fn shipping_methods(&self, caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
-        let list: ShippingMethodList = self.client.get(caller, "/shipping-methods").send().await?;
-        Ok(list.items)
-    }
-
-    async fn create_shipping_method(
-        &self,
-        caller: &Caller,
-        input: CreateShippingMethod,
-    ) -> Result<ShippingMethod, Error> {
-        self.client.post(caller, "/shipping-methods").json(&input).send().await
-    }
-
-    async fn update_shipping_method(
-        &self,
-        caller: &Caller,
-        id: ShippingMethodId,
-        changes: UpdateShippingMethod,
-    ) -> Result<ShippingMethod, Error> {
-        self.client.patch(caller, &format!("/shipping-methods/{id}")).json(&changes).send().await
-    }
-
-    async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
-        self.client.delete(caller, &format!("/shipping-methods/{id}")).send().await
-    }
 }

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use events::{Address, Currency, Percent, TaxCategory, TaxRateId};
 use garde::Validate;
@@ -11,7 +10,7 @@ use service::server::UploadRoute;
 use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::{Http, Region};
+use crate::{CartClient, Region};
 
 /// Maximum number of tax rates in a shop.
 pub const MAX_TAX_RATES: usize = 100_000;
@@ -233,9 +232,10 @@ pub struct TaxComparison {
 
 /// Manages tax rates. Every operation except [`compare_taxes`](TaxesApi::compare_taxes) needs SETTINGS_READ or
 /// SETTINGS_WRITE.
-#[async_trait]
+#[service::api(client = CartClient, tag = "taxes")]
 pub trait TaxesApi: Send + Sync {
-    /// Lists tax rates by country, then region, then age.
+    /// Lists tax rates by country, then region, then age ({access}).
+    #[get("/tax-rates", staff(SettingsRead), id = "list_tax_rates")]
     async fn tax_rates(
         &self,
         caller: &Caller,
@@ -243,65 +243,32 @@ pub trait TaxesApi: Send + Sync {
         page: &PageQuery,
     ) -> Result<Page<TaxRate>, Error>;
 
-    /// Lists the tax classes.
+    /// Lists the tax classes ({access}).
+    #[get("/tax-classes", staff(SettingsRead, CatalogueRead), id = "list_tax_classes")]
     async fn tax_classes(&self, caller: &Caller) -> Result<TaxClassList, Error>;
 
-    /// Creates or replaces a tax rate.
-    ///
-    /// Errors: 409 `too_many_tax_rates`. With an `id`: 404 `tax_rate_not_found`, 409 `tax_rate_exists`.
+    /// Creates a tax rate, or replaces the one with the same place, class and priority ({access}).
+    // With an `id`: 404 `tax_rate_not_found`, 409 `tax_rate_exists`.
+    #[post("/tax-rates", staff(SettingsWrite), errors(404 = "`tax_rate_not_found`",
+        409 = "`tax_rate_exists`, `too_many_tax_rates`"))]
     async fn set_tax_rate(&self, caller: &Caller, input: SetTaxRate) -> Result<SavedTaxRate, Error>;
 
-    /// Removes a tax rate. Errors: 404 `tax_rate_not_found`.
-    async fn remove_tax_rate(&self, caller: &Caller, id: TaxRateId) -> Result<(), Error>;
+    /// Removes a tax rate ({access}).
+    #[delete("/tax-rates/{id}", staff(SettingsWrite))]
+    async fn remove_tax_rate(&self, caller: &Caller, #[param(Uuid)] id: TaxRateId) -> Result<(), Error>;
 
-    /// Imports all rates of a CSV file, or none.
-    ///
-    /// Errors: 422 with one entry per invalid line; 409 `too_many_tax_rates`.
+    /// Imports all rates of a CSV file in WooCommerce's format, or none ({access}). The body is the file, up to 16
+    /// MB.
+    #[post("/tax-rate-imports", staff(SettingsWrite), timeout = TAX_RATE_UPLOAD.timeout,
+        errors(409 = "`too_many_tax_rates`", 422 = "`validation_failed`, with one entry in `fields` per invalid line"))]
     async fn import_tax_rates(
         &self,
         caller: &Caller,
-        file: Bytes,
-        options: TaxImportOptions,
+        #[file("text/csv")] file: Bytes,
+        #[query] options: TaxImportOptions,
     ) -> Result<TaxImport, Error>;
 
-    /// Checks whether two places have the same taxes (any signed-in caller).
+    /// Checks whether two places have the same taxes. Changes nothing. The orders service uses it for address corrections.
+    #[post("/tax-comparisons", signed_in, ignores_key)]
     async fn compare_taxes(&self, caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error>;
-}
-
-#[async_trait]
-impl TaxesApi for Http {
-    async fn tax_rates(
-        &self,
-        caller: &Caller,
-        filter: &TaxRateFilter,
-        page: &PageQuery,
-    ) -> Result<Page<TaxRate>, Error> {
-        self.client.get(caller, "/tax-rates").query(filter).query(page).send().await
-    }
-
-    async fn tax_classes(&self, caller: &Caller) -> Result<TaxClassList, Error> {
-        self.client.get(caller, "/tax-classes").send().await
-    }
-
-    async fn set_tax_rate(&self, caller: &Caller, input: SetTaxRate) -> Result<SavedTaxRate, Error> {
-        self.client.post(caller, "/tax-rates").json(&input).send().await
-    }
-
-    async fn remove_tax_rate(&self, caller: &Caller, id: TaxRateId) -> Result<(), Error> {
-        self.client.delete(caller, &format!("/tax-rates/{id}")).send().await
-    }
-
-    async fn import_tax_rates(
-        &self,
-        caller: &Caller,
-        file: Bytes,
-        options: TaxImportOptions,
-    ) -> Result<TaxImport, Error> {
-        let request = self.client.post(caller, TAX_RATE_UPLOAD.path).timeout(TAX_RATE_UPLOAD.timeout);
-        request.query(&options).bytes("text/csv", file).send().await
-    }
-
-    async fn compare_taxes(&self, caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error> {
-        self.client.post(caller, "/tax-comparisons").json(&input).send().await
-    }
 }

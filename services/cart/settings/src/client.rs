@@ -1,40 +1,23 @@
-//! The settings API and its HTTP client.
+//! The operations on the settings.
 
-use async_trait::async_trait;
-use service::{Caller, ConfigError, Error, HttpClient};
+use service::{Caller, Error};
 
 use crate::{Shop, ShopChanges};
 
 /// Reads and changes the shop settings.
-#[async_trait]
+#[service::api(client = SettingsClient, tag = "shop")]
 pub trait SettingsApi: Send + Sync {
-    /// Returns the stored settings, including those that shoppers do not see (SETTINGS_READ).
+    /// Returns the shop settings ({access}).
+    #[get("/shop", staff(SettingsRead), id = "get_shop")]
     async fn shop(&self, caller: &Caller) -> Result<Shop, Error>;
 
-    /// Changes the given settings, and returns all of them (SETTINGS_WRITE).
-    ///
-    /// Errors: 422 for an invalid setting, 409 `settings_changed` if `expected_revision` is outdated.
+    /// Changes the given shop settings ({access}).
+    // Errors: 422 for an invalid setting, 409 `settings_changed` if `expected_revision` is outdated.
+    #[patch("/shop", staff(SettingsWrite), errors(409))]
     async fn update_shop(&self, caller: &Caller, changes: ShopChanges) -> Result<Shop, Error>;
 }
 
-/// Calls the cart service's REST interface.
-#[derive(Debug, Clone)]
-pub struct Http(HttpClient);
-
-impl Http {
-    /// Creates a client for the cart service at `base_url`.
-    pub fn new(base_url: &str) -> Result<Http, ConfigError> {
-        HttpClient::new("cart", base_url).map(Http)
-    }
-}
-
-#[async_trait]
-impl SettingsApi for Http {
-    async fn shop(&self, caller: &Caller) -> Result<Shop, Error> {
-        self.0.get(caller, "/shop").send().await
-    }
-
-    async fn update_shop(&self, caller: &Caller, changes: ShopChanges) -> Result<Shop, Error> {
-        self.0.patch(caller, "/shop").json(&changes).send().await
-    }
+service::client! {
+    /// Calls the cart service, which stores the settings.
+    SettingsClient, "cart"
 }

@@ -9,6 +9,6 @@ mod rules;
 mod shop;
 
 pub use changes::{BankTransferChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges};
-pub use client::{Http, SettingsApi};
+pub use client::{SettingsApi, SettingsClient};
 pub use current::CurrentShop;
 pub use shop::{BankTransfer, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};

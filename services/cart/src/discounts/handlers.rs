@@ -1,8 +1,8 @@
 //! Implementation of [`DiscountsApi`].
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use cart_client::Cart;
+use cart_client::CartClient;
 use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes, GeneratedCodes,
     MAX_AUTOMATIC, MAX_CODES_PER_PAGE, SingleUseCode, UpdateDiscount,
@@ -13,13 +13,13 @@ use database::audit::{self, Action, Operator, Subject};
 use events::{CartId, CategoryId, DiscountId};
 use products_client::Category;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, pagination, validate};
+use service::{Caller, Error, Page, PageQuery, pagination, validate};
 
 use super::repository::{self, Stored};
 use super::{cart_codes, code_key, terms, wrong_codes};
 use crate::additions::{Addition, Request};
 use crate::discounts::Customer;
-use crate::{Carts, SERVICE, rules};
+use crate::{Carts, rules};
 
 const CREATE: Action = Action::named("discount.create");
 const UPDATE: Action = Action::named("discount.update");
@@ -29,11 +29,10 @@ const GENERATE_CODES: Action = Action::named("discount.generate_codes");
 impl DiscountsApi for Carts {
     async fn list_discounts(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         filter: &DiscountFilter,
         page: &PageQuery,
     ) -> Result<Page<Discount>, Error> {
-        caller.require(Permission::DiscountsRead)?;
         validate(filter)?;
         let search = filter.search.as_deref().map(str::trim).filter(|search| !search.is_empty());
         let (before, rows) = (page.after::<DiscountId>()?, page.rows()?);
@@ -42,16 +41,14 @@ impl DiscountsApi for Carts {
         Page::new(page, found, |discount| discount.id)
     }
 
-    async fn get_discount(&self, caller: &Caller, id: DiscountId) -> Result<Discount, Error> {
-        caller.require(Permission::DiscountsRead)?;
+    async fn get_discount(&self, _caller: &Caller, id: DiscountId) -> Result<Discount, Error> {
         let db = self.database.read().await?;
         repository::find(&db, id, today(self)).await
     }
 
     async fn create_discount(&self, caller: &Caller, input: DiscountTerms) -> Result<Discount, Error> {
-        caller.require(Permission::DiscountsWrite)?;
         let input = terms::checked(input)?;
-        let operation = Operation::new(SERVICE, "POST /discounts", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(CartClient::CREATE_DISCOUNT, caller, None, &input)?;
         let categories = categories_for(self, caller, &input.category_ids).await?;
         let (id, actor, today) = (DiscountId::new(), caller.actor()?, today(self));
         idempotency::write(&self.database, operation, move |tx| {
@@ -70,8 +67,7 @@ impl DiscountsApi for Carts {
     }
 
     async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error> {
-        caller.require(Permission::DiscountsWrite)?;
-        let operation = Operation::new(SERVICE, "PATCH /discounts/{id}", StatusCode::OK, caller, None, &(id, &input))?;
+        let operation = Operation::new(CartClient::UPDATE_DISCOUNT, caller, None, &(id, &input))?;
         let categories = categories_for(self, caller, input.category_ids.as_deref().unwrap_or_default()).await?;
         let (actor, today) = (caller.actor()?, today(self));
         idempotency::write(&self.database, operation, move |tx| {
@@ -91,12 +87,10 @@ impl DiscountsApi for Carts {
         id: DiscountId,
         input: GenerateCodes,
     ) -> Result<GeneratedCodes, Error> {
-        caller.require(Permission::DiscountsWrite)?;
         validate(&input)?;
         let prefix = terms::checked_prefix(input.prefix.as_deref())?;
         let count = usize::try_from(input.count).map_err(Error::internal)?;
-        let action = "POST /discounts/{id}/codes";
-        let operation = Operation::new(SERVICE, action, StatusCode::CREATED, caller, None, &(id, &input))?;
+        let operation = Operation::new(CartClient::GENERATE_CODES, caller, None, &(id, &input))?;
         let (actor, today) = (caller.actor()?, today(self));
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -118,11 +112,10 @@ impl DiscountsApi for Carts {
 
     async fn list_codes(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         id: DiscountId,
         page: &CodePageQuery,
     ) -> Result<Page<SingleUseCode>, Error> {
-        caller.require(Permission::DiscountsRead)?;
         let limit = u16::try_from(page.limit.unwrap_or(pagination::DEFAULT_LIMIT.into())).unwrap_or(0);
         if !(1..=MAX_CODES_PER_PAGE).contains(&limit) {
             return Err(Error::invalid("limit", "out_of_range", "limit must be between 1 and 1000"));
@@ -138,8 +131,8 @@ impl DiscountsApi for Carts {
 
     async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
         let code = cart_codes::checked(&input.code)?;
-        let (action, held) = ("POST /cart/{id}/discount-codes", Some(cart_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &input))?;
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::APPLY_CODE, caller, held, &(cart_id, &input))?;
         wrong_codes::admit(&self.database, &self.config, caller, &code_key(&code)).await?;
         let customer = caller.user().ok().map(|claims| Customer::new(claims.user_id, &claims.email));
         let request = Request::new(caller, cart_id, Addition::Code(code, customer));
@@ -149,8 +142,8 @@ impl DiscountsApi for Carts {
 
     async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
         let code = cart_codes::checked(&input.code)?;
-        let (action, held) = ("DELETE /cart/{id}/discount-codes", Some(cart_id.uuid()));
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, caller, held, &(cart_id, &input))?;
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::REMOVE_CODE, caller, held, &(cart_id, &input))?;
         let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { cart_codes::remove(tx, &caller, cart_id, &code).await })

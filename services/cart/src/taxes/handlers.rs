@@ -4,7 +4,7 @@ use std::slice;
 
 use async_trait::async_trait;
 use axum::body::Bytes;
-use axum::http::StatusCode;
+use cart_client::CartClient;
 use cart_client::Region;
 use cart_client::taxes::{
     CompareTaxes, MAX_TAX_RATES, Place, SavedTaxRate, SetTaxRate, TaxClassList, TaxComparison, TaxImport,
@@ -14,15 +14,15 @@ use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{AppliedRate, Currency, STANDARD_TAX_CLASS, TaxRateId, ZERO_TAX_CLASS};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Error, Page, PageQuery, validate};
 use uuid::Uuid;
 
 use super::file::{self, RateFile};
 use super::model;
 use super::repository::{self, ListKey};
+use crate::Carts;
 use crate::model::Zone;
 use crate::rules::{self, Rules};
-use crate::{Carts, SERVICE};
 
 const SET: Action = Action::named("tax_rate.set");
 const REMOVE: Action = Action::named("tax_rate.remove");
@@ -32,11 +32,10 @@ const IMPORT: Action = Action::named("tax_rate.import");
 impl TaxesApi for Carts {
     async fn tax_rates(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         filter: &TaxRateFilter,
         page: &PageQuery,
     ) -> Result<Page<TaxRate>, Error> {
-        caller.require(Permission::SettingsRead)?;
         let country = filter.country_code.map(Region::checked).transpose()?.map(String::from);
         let (after, rows) = (page.after::<ListKey>()?.unwrap_or_default(), page.rows()?);
         if after.0.contains('\0') || after.1.contains('\0') {
@@ -49,8 +48,7 @@ impl TaxesApi for Carts {
         Page::new(page, repository::list(&db, country.as_deref(), &after, rows).await?, repository::list_key)
     }
 
-    async fn tax_classes(&self, caller: &Caller) -> Result<TaxClassList, Error> {
-        caller.require_any(&[Permission::SettingsRead, Permission::CatalogueRead])?;
+    async fn tax_classes(&self, _caller: &Caller) -> Result<TaxClassList, Error> {
         let db = self.database.read().await?;
         let built_in = [STANDARD_TAX_CLASS, ZERO_TAX_CLASS];
         let others = repository::classes(&db).await?.into_iter().filter(|class| !built_in.contains(&class.as_str()));
@@ -58,10 +56,9 @@ impl TaxesApi for Carts {
     }
 
     async fn set_tax_rate(&self, caller: &Caller, input: SetTaxRate) -> Result<SavedTaxRate, Error> {
-        caller.require(Permission::SettingsWrite)?;
         let mut warnings = Vec::new();
         let rate = model::checked(&input, &mut warnings).map_err(|error| Error::validation(vec![error]))?;
-        let operation = Operation::new(SERVICE, "POST /tax-rates", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(CartClient::SET_TAX_RATE, caller, None, &input)?;
         let reason = format!("{} {}: {} %", rate.country_code.as_deref().unwrap_or("*"), rate.tax_class, rate.percent);
         let (operator, replaced) = (Operator { actor: caller.actor()?, reason: Some(reason) }, input.id);
         idempotency::write(&self.database, operation, move |tx| {
@@ -77,8 +74,7 @@ impl TaxesApi for Carts {
     }
 
     async fn remove_tax_rate(&self, caller: &Caller, id: TaxRateId) -> Result<(), Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let operation = Operation::new(SERVICE, "DELETE /tax-rates/{id}", StatusCode::NO_CONTENT, caller, None, &id)?;
+        let operation = Operation::new(CartClient::REMOVE_TAX_RATE, caller, None, &id)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -96,9 +92,7 @@ impl TaxesApi for Carts {
         file: Bytes,
         options: TaxImportOptions,
     ) -> Result<TaxImport, Error> {
-        caller.require(Permission::SettingsWrite)?;
-        let operation =
-            Operation::new(SERVICE, "POST /tax-rate-imports", StatusCode::OK, caller, None, &(options, &file[..]))?;
+        let operation = Operation::new(CartClient::IMPORT_TAX_RATES, caller, None, &(options, &file[..]))?;
         let file = tokio::task::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
         let reason = format!("{} rates{}", file.rates.len(), if options.replace { ", replacing all" } else { "" });
         let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
@@ -112,8 +106,7 @@ impl TaxesApi for Carts {
         .await
     }
 
-    async fn compare_taxes(&self, caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error> {
-        caller.authenticated()?;
+    async fn compare_taxes(&self, _caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error> {
         validate(&input)?;
         let db = self.database.read().await?;
         let rules = self.rules.current(&db).await?;

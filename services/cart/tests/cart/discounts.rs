@@ -57,7 +57,7 @@ async fn second_instance(shop: &Shop, categories: Arc<Mutex<Vec<Category>>>) -> 
         async move { Json(Page { items, next_cursor: None, cursors: Vec::new() }) }
     };
     let address = listen(Router::new().route("/categories", get(list))).await;
-    let products = products_client::Http::new(&format!("http://{address}")).expect("a URL");
+    let products = products_client::ProductsClient::http(&format!("http://{address}")).expect("a URL");
     Carts::new(shop.testbed.database(cart::SERVICE, cart::SCHEMA), Arc::new(products), CartConfig::default())
 }
 

@@ -48,7 +48,7 @@ async fn the_http_client_behaves_like_the_service() {
 #[tokio::test]
 async fn the_openapi_document_is_complete() {
     let shop = Shop::open().await;
-    let api = cart::router(std::sync::Arc::clone(&shop.carts)).into_openapi();
+    let api = cart::api(std::sync::Arc::clone(&shop.carts)).into_parts().1;
     let described: Vec<&str> = api.paths.paths.keys().map(String::as_str).collect();
     let wanted = [
         "/cart",

@@ -82,7 +82,7 @@ impl Shop {
         let testbed = TestDatabase::new(&[cart::migrations().expect("well-formed")]).await;
         let database = testbed.database(cart::SERVICE, cart::SCHEMA);
         let catalogue = OtherCatalogue::default();
-        let products = products_client::Http::new(&catalogue.serve().await).expect("a URL");
+        let products = products_client::ProductsClient::http(&catalogue.serve().await).expect("a URL");
         let carts = Carts::new(database.clone(), Arc::new(products), config);
         let transport = testbed.transport(&database);
         let running = CancellationToken::new();
@@ -95,10 +95,10 @@ impl Shop {
     }
 
     /// Serves the same service over HTTP and returns a client.
-    pub async fn over_http(&self) -> cart_client::Http {
-        let (router, _) = cart::router(Arc::clone(&self.carts)).split_for_parts();
+    pub async fn over_http(&self) -> cart_client::CartClient {
+        let (router, _) = cart::api(Arc::clone(&self.carts)).into_parts();
         let address = listen(app(router, AppConfig::new(cart::SERVICE, self.keys.clone()))).await;
-        cart_client::Http::new(&format!("http://{address}")).expect("a URL")
+        cart_client::CartClient::http(&format!("http://{address}")).expect("a URL")
     }
 
     pub fn anonymous(&self) -> Caller {

@@ -1,6 +1,5 @@
 //! The books: the sales summary, and CSV files of orders, refunds and invoices.
 
-use async_trait::async_trait;
 use chrono::NaiveDate;
 use events::Money;
 use serde::{Deserialize, Serialize};
@@ -8,7 +7,7 @@ use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::Http;
+use crate::OrdersClient;
 use crate::tax_report::TaxPeriod;
 
 /// The sales of a period in one currency. Orders count when they were placed, and refunds when they succeeded.
@@ -93,26 +92,31 @@ pub struct BookPage {
 }
 
 /// Reports sales for accounting.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait BooksApi: Send + Sync {
-    /// Returns one summary per currency that has orders or refunds in the period, sorted by currency (ORDERS_READ).
-    ///
-    /// Errors: 422 if the period is reversed or is longer than 366 days.
+    /// Summarise the sales of a period, per currency ({access}).
+    // Errors: 422 if the period is reversed or is longer than 366 days.
+    #[get("/sales-summary", staff(OrdersRead))]
     async fn sales_summary(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error>;
 
-    /// Returns a page of a CSV file (ORDERS_READ).
-    ///
-    /// Errors: 422 if the period is reversed or is longer than 366 days.
-    async fn book_page(&self, caller: &Caller, book: Book, query: BookQuery) -> Result<BookPage, Error>;
-}
+    /// Get a page of the CSV file of a period's orders ({access}).
+    #[get("/books/orders", staff(OrdersRead))]
+    async fn export_orders(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
 
-#[async_trait]
-impl BooksApi for Http {
-    async fn sales_summary(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
-        self.http.get(caller, "/sales-summary").query(&period).send().await
-    }
+    /// Get a page of the CSV file of a period's refunds ({access}).
+    #[get("/books/refunds", staff(OrdersRead))]
+    async fn export_refunds(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
 
+    /// Get a page of the CSV file of a period's invoices and credit notes ({access}).
+    #[get("/books/invoices", staff(OrdersRead))]
+    async fn export_invoices(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
+
+    /// Returns a page of one of the three CSV files.
     async fn book_page(&self, caller: &Caller, book: Book, query: BookQuery) -> Result<BookPage, Error> {
-        self.http.get(caller, &format!("/books/{}", book.as_str())).query(&query).send().await
+        match book {
+            Book::Orders => self.export_orders(caller, query).await,
+            Book::Refunds => self.export_refunds(caller, query).await,
+            Book::Invoices => self.export_invoices(caller, query).await,
+        }
     }
 }

@@ -1,12 +1,11 @@
 //! The change feed of orders.
 
-use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, Order};
+use crate::{Order, OrdersClient};
 
 /// One page of the order change feed.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
@@ -20,15 +19,10 @@ pub struct OrderChangePage {
 }
 
 /// Lists changed orders.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait OrderChangesApi: Send + Sync {
-    /// Returns the orders that were placed or changed after the cursor (ORDERS_READ). Errors: `invalid_cursor`.
+    /// List the orders that were placed or changed after a cursor ({access}).
+    // Errors: `invalid_cursor`.
+    #[get("/orders/changes", staff(OrdersRead))]
     async fn order_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<OrderChangePage, Error>;
-}
-
-#[async_trait]
-impl OrderChangesApi for Http {
-    async fn order_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<OrderChangePage, Error> {
-        self.http.get(caller, "/orders/changes").query(query).send().await
-    }
 }

@@ -1,6 +1,5 @@
 //! Fulfilments: the parcels in which an order's units are shipped.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{FulfillmentId, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
@@ -8,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody};
 use utoipa::ToSchema;
 
-use crate::{Http, ItemQuantity, ListTimelines, Order, OrderItem};
+use crate::{ItemQuantity, ListTimelines, Order, OrderItem, OrdersClient};
 
 /// Maximum number of fulfilments of one order, including cancelled ones.
 pub const MAX_FULFILLMENTS: usize = 100;
@@ -187,33 +186,37 @@ pub struct ShipResult {
 }
 
 /// Ships orders in parcels. Changes need ORDERS_WRITE.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait FulfillmentsApi: Send + Sync {
-    /// Lists the fulfilments of several orders, each order's oldest first. Unless the caller has ORDERS_READ, omits
-    /// other users' orders.
-    ///
-    /// Errors: 422 for more than [`MAX_ORDERS`] ids.
-    async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error>;
+    /// List the fulfilments of several orders. Omits orders that the caller may not see.
+    // Unless the caller has ORDERS_READ, omits other users' orders. Errors: 422 for more than `MAX_ORDERS` ids.
+    #[get("/fulfillments/by-orders", signed_in, id = "list_fulfillments")]
+    async fn fulfillments(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] orders: &[OrderId],
+    ) -> Result<Vec<Fulfillment>, Error>;
 
-    /// Ships units of a confirmed order. The order becomes `SHIPPED` when no unit is left.
-    ///
-    /// Errors: `order_not_found`, `order_not_shippable`, `address_changed`, `too_many_fulfillments`; an error for items
-    /// that are unknown or have too few unshipped units.
+    /// Ship some or all unshipped units of a confirmed order as one parcel ({access}).
+    // The order becomes `SHIPPED` when no unit is left. Errors: `order_not_found`, `order_not_shippable`,
+    // `address_changed`, `too_many_fulfillments`; an error for items that are unknown or have too few unshipped units.
+    #[post("/orders/{id}/fulfillments", staff(OrdersWrite), status = 201, errors(409))]
     async fn create_fulfillment(
         &self,
         caller: &Caller,
-        order: OrderId,
+        id: OrderId,
         input: CreateFulfillment,
     ) -> Result<CreatedFulfillment, Error>;
 
-    /// Cancels a fulfilment, so that its units can be shipped again. Cancelling it again changes nothing.
-    ///
-    /// Errors: `fulfillment_not_found`, `fulfillment_not_cancellable`, `order_address_erased`.
+    /// Cancel a fulfilment, so that its units can be shipped again ({access}).
+    // Cancelling it again changes nothing. Errors: `fulfillment_not_found`, `fulfillment_not_cancellable`,
+    // `order_address_erased`.
+    #[post("/fulfillments/{id}/cancel", staff(OrdersWrite), errors(409))]
     async fn cancel_fulfillment(&self, caller: &Caller, id: FulfillmentId) -> Result<Order, Error>;
 
-    /// Replaces a fulfilment's tracking information. Sends no email.
-    ///
-    /// Errors: `fulfillment_not_found`, `fulfillment_cancelled`, `order_address_erased`.
+    /// Replace a fulfilment's tracking information ({access}).
+    // Sends no email.
+    #[patch("/fulfillments/{id}", staff(OrdersWrite), errors(409 = "`fulfillment_cancelled`, `order_address_erased`"))]
     async fn update_fulfillment(
         &self,
         caller: &Caller,
@@ -221,44 +224,8 @@ pub trait FulfillmentsApi: Send + Sync {
         input: UpdateFulfillment,
     ) -> Result<Order, Error>;
 
-    /// Ships all unshipped units of several orders. Each order succeeds or fails alone.
-    ///
-    /// Errors: 422 for invalid input, and then no order is shipped.
+    /// Ship all unshipped units of up to 100 orders ({access}). Each order succeeds or fails alone.
+    // Errors: 422 for invalid input, and then no order is shipped.
+    #[post("/fulfillments/bulk", staff(OrdersWrite))]
     async fn ship_orders(&self, caller: &Caller, input: ShipOrders) -> Result<ShippedOrders, Error>;
-}
-
-#[async_trait]
-impl FulfillmentsApi for Http {
-    async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error> {
-        if orders.is_empty() {
-            return Ok(Vec::new());
-        }
-        self.http.get(caller, "/fulfillments/by-orders").query(&ListTimelines { ids: orders.to_vec() }).send().await
-    }
-
-    async fn create_fulfillment(
-        &self,
-        caller: &Caller,
-        order: OrderId,
-        input: CreateFulfillment,
-    ) -> Result<CreatedFulfillment, Error> {
-        self.http.post(caller, &format!("/orders/{order}/fulfillments")).json(&input).send().await
-    }
-
-    async fn cancel_fulfillment(&self, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
-        self.http.post(caller, &format!("/fulfillments/{id}/cancel")).send().await
-    }
-
-    async fn update_fulfillment(
-        &self,
-        caller: &Caller,
-        id: FulfillmentId,
-        input: UpdateFulfillment,
-    ) -> Result<Order, Error> {
-        self.http.patch(caller, &format!("/fulfillments/{id}")).json(&input).send().await
-    }
-
-    async fn ship_orders(&self, caller: &Caller, input: ShipOrders) -> Result<ShippedOrders, Error> {
-        self.http.post(caller, "/fulfillments/bulk").json(&input).send().await
-    }
 }

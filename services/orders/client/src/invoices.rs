@@ -1,17 +1,18 @@
 //! Invoices and credit notes.
 
-use async_trait::async_trait;
 use axum::http::HeaderMap;
 use axum::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::NaiveDate;
 use events::{InvoiceId, Money, OrderId, RefundId};
 use serde::{Deserialize, Serialize};
+use service::api::Incoming;
+use service::client::Request;
 use service::server::ORDER_TOKEN;
 use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::Http;
+use crate::OrdersClient;
 
 /// Maximum number of orders whose invoices one request may list.
 pub const MAX_ORDERS: usize = 100;
@@ -143,42 +144,33 @@ pub fn order_token(headers: &HeaderMap) -> Option<&str> {
 }
 
 /// Lists, renders and requests invoices. A worker issues them.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait InvoicesApi: Send + Sync {
-    /// Lists invoices and credit notes, newest first (ORDERS_READ).
+    /// List invoices and credit notes, newest first ({access}).
+    #[get("/invoices", staff(OrdersRead), id = "list_invoices")]
     async fn invoices(&self, caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error>;
 
-    /// Lists the documents of up to [`MAX_ORDERS`] orders. Other users' orders are left out, except with ORDERS_READ.
-    async fn invoices_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<InvoiceList, Error>;
-
-    /// Renders a document for its buyer, with ORDERS_READ, or for anyone with the `token` of the order's link.
-    ///
-    /// Errors: 404 `invoice_not_found`, also without access; 404 `invoice_has_no_xml`; 503 if too many are waiting.
-    async fn invoice_file(
+    /// List the invoices and credit notes of several orders. Other users' orders are left out, except with ORDERS_READ.
+    #[get("/order-invoices", signed_in, id = "list_order_invoices")]
+    async fn invoices_of_orders(
         &self,
         caller: &Caller,
-        id: InvoiceId,
-        format: InvoiceFormat,
-        token: Option<&str>,
-    ) -> Result<InvoiceFile, Error>;
+        #[query(ListOrderInvoices.ids)] ids: &[OrderId],
+    ) -> Result<InvoiceList, Error>;
 
-    /// Queues the invoice of a confirmed order (ORDERS_WRITE). Does nothing if the order has one.
-    ///
-    /// Errors: 404 `order_not_found`; 409 `invoices_inactive`, `order_not_invoiceable`, `invoice_address_erased` or
-    /// `tax_rate_unknown`.
-    async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error>;
-}
+    /// Download a document as PDF: for its buyer, with ORDERS_READ, or with the order link's token in the header
+    /// `X-Order-Token`.
+    #[get("/invoices/{id}/pdf", public, id = "get_invoice_pdf", respond = pdf, send = fetch_pdf,
+        params(("id" = InvoiceId, Path)), responses((status = 200, body = String, content_type = "application/pdf")))]
+    async fn invoice_pdf(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error>;
 
-#[async_trait]
-impl InvoicesApi for Http {
-    async fn invoices(&self, caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
-        self.http.get(caller, "/invoices").query(&filter).query(&page).send().await
-    }
+    /// Download a document as Factur-X XML, with the same access as its PDF.
+    #[get("/invoices/{id}/xml", public, id = "get_invoice_xml", respond = xml, send = fetch_xml,
+        params(("id" = InvoiceId, Path)), responses((status = 200, body = String, content_type = "application/xml")),
+        errors(404 = "`invoice_not_found` or `invoice_has_no_xml`"))]
+    async fn invoice_xml(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error>;
 
-    async fn invoices_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<InvoiceList, Error> {
-        self.http.get(caller, "/order-invoices").query(&ListOrderInvoices { ids: ids.to_vec() }).send().await
-    }
-
+    /// Renders a document. Errors: `invoice_not_found`, also without access; 503 if too many are waiting.
     async fn invoice_file(
         &self,
         caller: &Caller,
@@ -186,17 +178,45 @@ impl InvoicesApi for Http {
         format: InvoiceFormat,
         token: Option<&str>,
     ) -> Result<InvoiceFile, Error> {
-        let mut request = self.http.get(caller, &format!("/invoices/{id}/{}", format.extension()));
-        if let Some(token) = token {
-            request = request.header(ORDER_TOKEN, token);
+        match format {
+            InvoiceFormat::Pdf => self.invoice_pdf(caller, id, token).await,
+            InvoiceFormat::Xml => self.invoice_xml(caller, id, token).await,
         }
-        let (headers, bytes) = request.send_raw().await?;
-        let name = headers.get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok()?.split('"').nth(1));
-        let name = name.ok_or_else(|| Error::internal("orders returned an invoice without a file name"))?;
-        Ok(InvoiceFile { name: name.to_owned(), format, bytes: bytes.to_vec() })
     }
 
-    async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
-        self.http.post(caller, &format!("/orders/{order_id}/invoice")).send().await
+    /// Request the invoice of a confirmed order that has none ({access}). It follows within seconds.
+    // Does nothing if the order has one.
+    #[post("/orders/{id}/invoice", staff(OrdersWrite),
+        errors(409 = "`invoices_inactive`, `order_not_invoiceable`, `invoice_address_erased` or `tax_rate_unknown`"))]
+    async fn issue_invoice(&self, caller: &Caller, id: OrderId) -> Result<(), Error>;
+}
+
+async fn pdf(invoices: &dyn InvoicesApi, caller: Caller, mut request: Incoming) -> Result<Response, Error> {
+    let id = request.path().await?;
+    let token = order_token(request.headers());
+    Ok(invoices.invoice_pdf(&caller, id, token).await?.into_response())
+}
+
+async fn fetch_pdf(request: Request<'_>, token: Option<&str>) -> Result<InvoiceFile, Error> {
+    fetch(request, token, InvoiceFormat::Pdf).await
+}
+
+async fn xml(invoices: &dyn InvoicesApi, caller: Caller, mut request: Incoming) -> Result<Response, Error> {
+    let id = request.path().await?;
+    let token = order_token(request.headers());
+    Ok(invoices.invoice_xml(&caller, id, token).await?.into_response())
+}
+
+async fn fetch_xml(request: Request<'_>, token: Option<&str>) -> Result<InvoiceFile, Error> {
+    fetch(request, token, InvoiceFormat::Xml).await
+}
+
+async fn fetch(mut request: Request<'_>, token: Option<&str>, format: InvoiceFormat) -> Result<InvoiceFile, Error> {
+    if let Some(token) = token {
+        request = request.header(ORDER_TOKEN, token);
     }
+    let (headers, bytes) = request.send_raw().await?;
+    let name = headers.get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok()?.split('"').nth(1));
+    let name = name.ok_or_else(|| Error::internal("orders returned an invoice without a file name"))?;
+    Ok(InvoiceFile { name: name.to_owned(), format, bytes: bytes.to_vec() })
 }

@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{Address, AppliedDiscount, ChosenShipping, Metadata, Money, OrderId, OrderStatus, TaxLine, Tracking};
 use serde::{Deserialize, Serialize};
@@ -11,7 +10,7 @@ use utoipa::ToSchema;
 
 use crate::fulfillments::{Fulfillment, FulfillmentStatus};
 use crate::refunds::OrderRefund;
-use crate::{BankTransferInstructions, Http, OrderItem};
+use crate::{BankTransferInstructions, OrderItem, OrdersClient};
 
 /// Request to read the order of a link. `Debug` does not print the token.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -114,18 +113,9 @@ pub struct LinkedOrder {
 }
 
 /// Reads orders through their links. The token is the only credential.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait OrderLinksApi: Send + Sync {
-    /// Returns the order that the token was signed for.
-    ///
-    /// Errors: `order_not_found` if the token is invalid or expired, or if the customer's account has since been closed
-    /// or has another email address.
+    /// Read an order with the token of the link in its emails. Changes nothing; POST keeps the token out of access logs.
+    #[post("/orders/{id}/view", public, id = "view_order", ignores_key)]
     async fn open(&self, caller: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error>;
-}
-
-#[async_trait]
-impl OrderLinksApi for Http {
-    async fn open(&self, caller: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
-        self.http.post(caller, &format!("/orders/{id}/view")).json(&link).send().await
-    }
 }

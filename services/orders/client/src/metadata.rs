@@ -1,12 +1,11 @@
 //! Metadata of orders and their items.
 
-use async_trait::async_trait;
 use events::{MetadataChange, MetadataWithLines, OrderId, OrderItemId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, ListTimelines, Order};
+use crate::{ListTimelines, Order, OrdersClient};
 
 /// Request to change the metadata of an order or of one item. Keys that it does not name keep their values.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -35,24 +34,20 @@ pub struct PrivateOrderMetadata {
 }
 
 /// Reads and changes the metadata of orders. The public lists are part of [`Order`].
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait OrderMetadataApi: Send + Sync {
-    /// Changes metadata (ORDERS_WRITE).
-    ///
-    /// Errors: `order_not_found`, `validation_failed`; `order_address_erased` for a change to a public list.
+    /// Change the metadata of an order or of one line item.
+    // Errors: `order_not_found`, `validation_failed`; `order_address_erased` for a change to a public list.
+    #[patch("/orders/{id}/metadata", staff(OrdersWrite), id = "update_order_metadata",
+        errors(409 = "`order_address_erased`"))]
     async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error>;
 
-    /// Reads the private metadata of those orders that have any (ORDERS_READ). Errors: 422 for more than 100 ids.
-    async fn private_metadata(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<PrivateOrderMetadata>, Error>;
-}
-
-#[async_trait]
-impl OrderMetadataApi for Http {
-    async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
-        self.http.patch(caller, &format!("/orders/{id}/metadata")).json(&input).send().await
-    }
-
-    async fn private_metadata(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<PrivateOrderMetadata>, Error> {
-        self.http.get(caller, "/order-private-metadata").query(&ListTimelines { ids: ids.to_vec() }).send().await
-    }
+    /// List the private metadata of several orders, omitting those that have none.
+    // Errors: 422 for more than 100 ids.
+    #[get("/order-private-metadata", staff(OrdersRead), id = "list_private_order_metadata")]
+    async fn private_metadata(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] ids: &[OrderId],
+    ) -> Result<Vec<PrivateOrderMetadata>, Error>;
 }

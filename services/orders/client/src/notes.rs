@@ -1,6 +1,5 @@
 //! Order notes: text that staff attach to an order, and that shoppers never see.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::OrderId;
 use garde::Validate;
@@ -9,7 +8,7 @@ use service::{Caller, Error};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::{Http, ListTimelines};
+use crate::{ListTimelines, OrdersClient};
 
 /// Maximum number of notes on one order.
 pub const MAX_NOTES: i64 = 200;
@@ -47,32 +46,23 @@ fn is_text(text: &str, (): &()) -> garde::Result {
 }
 
 /// Keeps staff notes on orders. Reading needs ORDERS_READ, and changes ORDERS_WRITE.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait OrderNotesApi: Send + Sync {
-    /// Lists the notes of several orders, each order's oldest first. Errors: 422 for more than 100 ids.
-    async fn notes(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<OrderNote>, Error>;
+    /// List the staff notes of several orders ({access}).
+    // Errors: 422 for more than 100 ids.
+    #[get("/order-notes/by-orders", staff(OrdersRead), id = "list_order_notes")]
+    async fn notes(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] orders: &[OrderId],
+    ) -> Result<Vec<OrderNote>, Error>;
 
-    /// Adds a note. Errors: `order_not_found`, `too_many_notes`, `order_address_erased`.
-    async fn add_note(&self, caller: &Caller, order: OrderId, input: AddOrderNote) -> Result<OrderNote, Error>;
+    /// Add a staff note to an order ({access}).
+    #[post("/orders/{id}/notes", staff(OrdersWrite), status = 201, id = "add_order_note",
+        errors(409 = "`too_many_notes`, `order_address_erased`"))]
+    async fn add_note(&self, caller: &Caller, id: OrderId, input: AddOrderNote) -> Result<OrderNote, Error>;
 
-    /// Deletes a note. Errors: `note_not_found`.
+    /// Delete a staff note ({access}).
+    #[delete("/order-notes/{id}", staff(OrdersWrite), id = "delete_order_note")]
     async fn delete_note(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
-}
-
-#[async_trait]
-impl OrderNotesApi for Http {
-    async fn notes(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<OrderNote>, Error> {
-        if orders.is_empty() {
-            return Ok(Vec::new());
-        }
-        self.http.get(caller, "/order-notes/by-orders").query(&ListTimelines { ids: orders.to_vec() }).send().await
-    }
-
-    async fn add_note(&self, caller: &Caller, order: OrderId, input: AddOrderNote) -> Result<OrderNote, Error> {
-        self.http.post(caller, &format!("/orders/{order}/notes")).json(&input).send().await
-    }
-
-    async fn delete_note(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        self.http.delete(caller, &format!("/order-notes/{id}")).send().await
-    }
 }

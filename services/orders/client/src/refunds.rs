@@ -1,13 +1,12 @@
 //! Refunds by line item, and the cancellation of unshipped units.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{Money, OrderId, OrderItemId, RefundId, ReturnId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::{Http, ItemQuantity, Order};
+use crate::{ItemQuantity, Order, OrdersClient};
 
 /// Maximum number of orders whose refunds one request may read.
 pub const MAX_ORDERS: usize = 100;
@@ -183,56 +182,33 @@ pub struct ListRefunds {
 }
 
 /// Refunds and cancels units of an order. Amounts are computed from what was paid.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait RefundsApi: Send + Sync {
-    /// Returns the refunds of several orders, oldest first. Omits other users' orders unless the caller has
-    /// ORDERS_READ.
-    ///
-    /// Errors: 401; 422 for more than [`MAX_ORDERS`] ids.
-    async fn refunds_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderRefund>, Error>;
+    /// List the refunds of several orders, oldest first. Omits orders that the caller may not see.
+    // Omits other users' orders unless the caller has ORDERS_READ. Errors: 401; 422 for more than `MAX_ORDERS` ids.
+    #[get("/orders/refunds", signed_in, id = "list_order_refunds")]
+    async fn refunds_of_orders(
+        &self,
+        caller: &Caller,
+        #[query(ListRefunds.ids)] ids: &[OrderId],
+    ) -> Result<Vec<OrderRefund>, Error>;
 
-    /// Computes a refund without making it (REFUNDS_READ). Fails as the refund would.
+    /// Compute a refund without making it ({access}).
+    // Fails as the refund would.
+    #[post("/orders/{id}/refund-preview", staff(RefundsRead), ignores_key,
+        errors(409 = "the order's status or its units do not allow this refund"))]
     async fn preview_refund(&self, caller: &Caller, id: OrderId, input: PreviewRefund) -> Result<RefundPreview, Error>;
 
-    /// Refunds units (REFUNDS_WRITE): first those whose refund failed, then unshipped ones, then shipped ones.
-    ///
-    /// Errors: 404 `order_not_found`; 409 if the order has too few such units, or `refund_amount_changed`; 422.
+    /// Refund units of an order at what was paid for them ({access}).
+    #[post("/orders/{id}/refunds", staff(RefundsWrite), status = 201, id = "refund_order_items",
+        errors(409 = "the order's status or its units do not allow this refund, or `refund_amount_changed`"))]
     async fn refund_items(&self, caller: &Caller, id: OrderId, input: RefundOrderItems)
     -> Result<RefundedOrder, Error>;
 
-    /// Cancels and refunds unshipped units (REFUNDS_WRITE). Errors: as [`RefundsApi::refund_items`].
+    /// Cancel and refund unshipped units of an order ({access}).
+    // Errors: as `RefundsApi::refund_items`.
+    #[post("/orders/{id}/cancel-items", staff(RefundsWrite), id = "cancel_order_items",
+        errors(409 = "the order's status or its units do not allow this, or `refund_amount_changed`"))]
     async fn cancel_items(&self, caller: &Caller, id: OrderId, input: CancelOrderItems)
     -> Result<RefundedOrder, Error>;
-}
-
-#[async_trait]
-impl RefundsApi for Http {
-    async fn refunds_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderRefund>, Error> {
-        if ids.is_empty() {
-            return Ok(Vec::new());
-        }
-        self.http.get(caller, "/orders/refunds").query(&ListRefunds { ids: ids.to_vec() }).send().await
-    }
-
-    async fn preview_refund(&self, caller: &Caller, id: OrderId, input: PreviewRefund) -> Result<RefundPreview, Error> {
-        self.http.post(caller, &format!("/orders/{id}/refund-preview")).json(&input).send().await
-    }
-
-    async fn refund_items(
-        &self,
-        caller: &Caller,
-        id: OrderId,
-        input: RefundOrderItems,
-    ) -> Result<RefundedOrder, Error> {
-        self.http.post(caller, &format!("/orders/{id}/refunds")).json(&input).send().await
-    }
-
-    async fn cancel_items(
-        &self,
-        caller: &Caller,
-        id: OrderId,
-        input: CancelOrderItems,
-    ) -> Result<RefundedOrder, Error> {
-        self.http.post(caller, &format!("/orders/{id}/cancel-items")).json(&input).send().await
-    }
 }

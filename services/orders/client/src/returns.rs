@@ -1,6 +1,5 @@
 //! Returns: shipped units that a shopper sends back, and that staff approve, receive and refund.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{Money, OrderId, OrderItemId, RefundId, ReturnId};
 use garde::Validate;
@@ -9,7 +8,7 @@ use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::{Http, ItemQuantity, ListTimelines};
+use crate::{ItemQuantity, ListTimelines, OrdersClient};
 
 /// Maximum number of orders whose returns one request may list.
 pub const MAX_ORDERS: usize = 100;
@@ -238,55 +237,60 @@ pub struct OpenReturns {
 }
 
 /// Requests, processes and lists returns.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait ReturnsApi: Send + Sync {
-    /// Requests a return: as the order's owner, with the token of its link, or with ORDERS_WRITE, for whom the period
-    /// does not apply.
-    ///
-    /// Errors: `order_not_found`, `returns_disabled`, `return_period_over`, `too_many_returns`; an error that names the
-    /// item if more units are requested than can be returned.
-    async fn request_return(&self, caller: &Caller, order: OrderId, input: RequestReturn) -> Result<Return, Error>;
+    /// Request a return: as the order's owner, with ORDERS_WRITE, or with the token of the link in the order's emails.
+    #[post("/orders/{id}/returns", public, status = 201,
+        errors(409 = "`returns_disabled`, `return_period_over`, `too_many_returns`, or the units cannot be returned"))]
+    async fn request_return(&self, caller: &Caller, id: OrderId, input: RequestReturn) -> Result<Return, Error>;
 
-    /// Takes a step on a return (ORDERS_WRITE; REFUNDS_WRITE to send money back), and emails the shopper. Errors:
-    /// `return_not_found`, `return_step_not_allowed`.
-    async fn advance_return(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error>;
+    /// Approve a requested return ({access}). For a withdrawal, this also cancels and refunds the unshipped units.
+    #[post("/returns/{id}/approve", staff(OrdersWrite),
+        errors(409 = "`return_step_not_allowed`, or a refund is not possible"))]
+    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error>;
 
-    /// Lists returns, newest first (ORDERS_READ).
+    /// Decline a requested return ({access}).
+    #[post("/returns/{id}/decline", staff(OrdersWrite), errors(409 = "`return_step_not_allowed`"))]
+    async fn decline_return(&self, caller: &Caller, id: ReturnId, input: DeclineReturn) -> Result<Return, Error>;
+
+    /// Record the arrival of an approved return, and optionally restock its units ({access}).
+    #[post("/returns/{id}/receive", staff(OrdersWrite), errors(409 = "`return_step_not_allowed`"))]
+    async fn receive_return(&self, caller: &Caller, id: ReturnId, input: ReceiveReturn) -> Result<Return, Error>;
+
+    /// Refund the units of a received return, and close it ({access}).
+    #[post("/returns/{id}/refund", staff(RefundsWrite),
+        errors(409 = "`return_step_not_allowed`, or a refund is not possible"))]
+    async fn refund_return(&self, caller: &Caller, id: ReturnId, input: RefundReturn) -> Result<Return, Error>;
+
+    /// Close an approved or received return without a refund ({access}).
+    #[post("/returns/{id}/close", staff(OrdersWrite), errors(409 = "`return_step_not_allowed`"))]
+    async fn close_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error>;
+
+    /// Takes one of these steps. Errors: `return_not_found`, `return_step_not_allowed`.
+    async fn advance_return(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
+        match step {
+            ReturnStep::Approve(input) => self.approve_return(caller, id, input).await,
+            ReturnStep::Decline(input) => self.decline_return(caller, id, input).await,
+            ReturnStep::Receive(input) => self.receive_return(caller, id, input).await,
+            ReturnStep::Refund(input) => self.refund_return(caller, id, input).await,
+            ReturnStep::Close(input) => self.close_return(caller, id, input).await,
+        }
+    }
+
+    /// List returns, newest first ({access}).
+    #[get("/returns", staff(OrdersRead), id = "list_returns")]
     async fn returns(&self, caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error>;
 
-    /// Counts the open returns (ORDERS_READ).
+    /// Count the returns that are requested, approved or received ({access}).
+    #[get("/returns/open-count", staff(OrdersRead), id = "count_open_returns")]
     async fn open_returns(&self, caller: &Caller) -> Result<OpenReturns, Error>;
 
-    /// Lists the returns of up to [`MAX_ORDERS`] orders. Omits the orders that the caller may not see.
-    async fn returns_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderReturns>, Error>;
-}
-
-#[async_trait]
-impl ReturnsApi for Http {
-    async fn request_return(&self, caller: &Caller, order: OrderId, input: RequestReturn) -> Result<Return, Error> {
-        self.http.post(caller, &format!("/orders/{order}/returns")).json(&input).send().await
-    }
-
-    async fn advance_return(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
-        let verb = match step {
-            ReturnStep::Approve(_) => "approve",
-            ReturnStep::Decline(_) => "decline",
-            ReturnStep::Receive(_) => "receive",
-            ReturnStep::Refund(_) => "refund",
-            ReturnStep::Close(_) => "close",
-        };
-        self.http.post(caller, &format!("/returns/{id}/{verb}")).json(&step).send().await
-    }
-
-    async fn returns(&self, caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error> {
-        self.http.get(caller, "/returns").query(&filter).query(&page).send().await
-    }
-
-    async fn open_returns(&self, caller: &Caller) -> Result<OpenReturns, Error> {
-        self.http.get(caller, "/returns/open-count").send().await
-    }
-
-    async fn returns_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderReturns>, Error> {
-        self.http.get(caller, "/returns/by-orders").query(&ListTimelines { ids: ids.to_vec() }).send().await
-    }
+    /// List the returns of several orders. Omits other users' orders, unless the caller has ORDERS_READ.
+    // Omits the orders that the caller may not see.
+    #[get("/returns/by-orders", signed_in, id = "list_returns_of_orders")]
+    async fn returns_of_orders(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] ids: &[OrderId],
+    ) -> Result<Vec<OrderReturns>, Error>;
 }

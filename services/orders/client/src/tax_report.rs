@@ -1,13 +1,16 @@
 //! The tax report: tax charged by country, region and rate.
 
-use async_trait::async_trait;
+use axum::http::header::{ACCEPT, CONTENT_TYPE};
+use axum::response::{IntoResponse, Response};
 use chrono::{Datelike, NaiveDate};
 use events::{Money, Percent, TaxCategory};
 use serde::{Deserialize, Serialize};
+use service::Json;
+use service::api::Incoming;
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::Http;
+use crate::OrdersClient;
 
 /// Maximum length of a period.
 const MAX_DAYS: i64 = 366;
@@ -72,17 +75,21 @@ pub struct TaxReportRow {
 }
 
 /// Reports the tax on orders.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait TaxReportApi: Send + Sync {
-    /// Returns the tax report for a period (ORDERS_READ).
-    ///
-    /// Errors: 422 if the period is reversed, is longer than 366 days, or has more than 10,000 rows.
+    /// Report the tax by country, region and rate ({access}). With `Accept: text/csv`, the response is the CSV file.
+    // Errors: 422 if the period is reversed, is longer than 366 days, or has more than 10,000 rows.
+    #[get("/tax-report", staff(OrdersRead), respond = tax_report,
+        responses((status = 200, content((TaxReport = "application/json"), (String = "text/csv")))))]
     async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error>;
 }
 
-#[async_trait]
-impl TaxReportApi for Http {
-    async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
-        self.http.get(caller, "/tax-report").query(&period).send().await
+async fn tax_report(reports: &dyn TaxReportApi, caller: Caller, request: Incoming) -> Result<Response, Error> {
+    let wants_csv = request.headers().get(ACCEPT).is_some_and(|accept| accept.as_bytes().starts_with(b"text/csv"));
+    let period = request.query()?;
+    let report = reports.tax_report(&caller, period).await?;
+    if wants_csv {
+        return Ok(([(CONTENT_TYPE, "text/csv; charset=utf-8")], report.csv).into_response());
     }
+    Ok(Json(report).into_response())
 }

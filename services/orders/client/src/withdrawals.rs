@@ -1,6 +1,5 @@
 //! Withdrawals: statements that shoppers send through the withdrawal form, and that staff then process.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{Language, OrderId, ReturnId};
 use garde::Validate;
@@ -9,7 +8,7 @@ use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::Http;
+use crate::OrdersClient;
 
 /// A shopper's statement of withdrawal from a contract.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
@@ -112,14 +111,16 @@ pub struct OpenWithdrawals {
 }
 
 /// Receives and lists withdrawals. One from the order's customer opens a return, which staff decide on.
-#[async_trait]
+#[service::api(client = OrdersClient)]
 pub trait WithdrawalsApi: Send + Sync {
-    /// Stores a withdrawal, whether or not it names an order, and queues its emails. Needs no login.
-    ///
-    /// Errors: 409 `withdrawal_form_disabled`; 422; 429 after 10 in an hour from one client network.
+    /// Submit a withdrawal from a contract. The response does not say whether the order exists.
+    // Needs no login.
+    #[post("/withdrawals", public, status = 201, errors(409 = "`withdrawal_form_disabled`",
+        429 = "the client network has sent 10 withdrawals in an hour"))]
     async fn submit_withdrawal(&self, caller: &Caller, input: SubmitWithdrawal) -> Result<WithdrawalReceipt, Error>;
 
-    /// Lists withdrawals, newest first (ORDERS_READ).
+    /// List withdrawals, newest first ({access}).
+    #[get("/withdrawals", staff(OrdersRead), id = "list_withdrawals")]
     async fn withdrawals(
         &self,
         caller: &Caller,
@@ -127,40 +128,15 @@ pub trait WithdrawalsApi: Send + Sync {
         page: PageQuery,
     ) -> Result<Page<Withdrawal>, Error>;
 
-    /// Counts the open withdrawals (ORDERS_READ).
+    /// Count the withdrawals that are not marked as done ({access}).
+    #[get("/withdrawals/open-count", staff(OrdersRead), id = "count_open_withdrawals")]
     async fn open_withdrawals(&self, caller: &Caller) -> Result<OpenWithdrawals, Error>;
 
-    /// Returns the withdrawals that the caller sent while logged in, or that name the caller's order and email address.
+    /// List the withdrawals that the caller sent while logged in, or that name the caller's order and email address.
+    #[get("/withdrawals/own", signed_in, id = "list_own_withdrawals")]
     async fn own_withdrawals(&self, caller: &Caller) -> Result<OwnWithdrawals, Error>;
 
-    /// Marks a withdrawal as done (ORDERS_WRITE). Errors: 404 `withdrawal_not_found`.
+    /// Mark a withdrawal as done ({access}).
+    #[post("/withdrawals/{id}/complete", staff(OrdersWrite))]
     async fn complete_withdrawal(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
-}
-
-#[async_trait]
-impl WithdrawalsApi for Http {
-    async fn submit_withdrawal(&self, caller: &Caller, input: SubmitWithdrawal) -> Result<WithdrawalReceipt, Error> {
-        self.http.post(caller, "/withdrawals").json(&input).send().await
-    }
-
-    async fn withdrawals(
-        &self,
-        caller: &Caller,
-        filter: WithdrawalFilter,
-        page: PageQuery,
-    ) -> Result<Page<Withdrawal>, Error> {
-        self.http.get(caller, "/withdrawals").query(&filter).query(&page).send().await
-    }
-
-    async fn open_withdrawals(&self, caller: &Caller) -> Result<OpenWithdrawals, Error> {
-        self.http.get(caller, "/withdrawals/open-count").send().await
-    }
-
-    async fn own_withdrawals(&self, caller: &Caller) -> Result<OwnWithdrawals, Error> {
-        self.http.get(caller, "/withdrawals/own").send().await
-    }
-
-    async fn complete_withdrawal(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        self.http.post(caller, &format!("/withdrawals/{id}/complete")).send().await
-    }
 }

@@ -322,7 +322,7 @@ async fn the_http_client_behaves_like_the_service() {
 #[tokio::test]
 async fn the_openapi_document_is_complete() {
     let shop = Shop::open().await;
-    let api = orders::router(shop.orders.clone()).into_openapi();
+    let api = orders::api(shop.orders.clone()).into_parts().1;
     let described: Vec<&str> = api.paths.paths.keys().map(String::as_str).collect();
     let wanted = [
         "/admin/sagas",

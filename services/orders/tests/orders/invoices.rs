@@ -62,7 +62,8 @@ impl Fixture {
             std::future::ready(Json(if closed.load(Ordering::SeqCst) { vec![] } else { vec![user] }))
         };
         let url = listen(Router::new().route("/users/by-ids", get(users))).await;
-        let links = Links::new(Arc::clone(&shop.orders), Arc::new(users_client::Http::new(&url).unwrap()), keys());
+        let links =
+            Links::new(Arc::clone(&shop.orders), Arc::new(users_client::UsersClient::http(&url).unwrap()), keys());
         Fixture { invoices: Invoices::new(Arc::clone(&links)), shop, settings, links, is_closed }
     }
 

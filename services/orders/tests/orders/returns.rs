@@ -43,7 +43,7 @@ pub async fn links(shop: &Shop) -> Arc<Links> {
         updated_at: Utc::now(),
     };
     let users = listen(Router::new().route("/users/by-ids", get(move || async move { Json([user]) }))).await;
-    Links::new(shop.orders.clone(), Arc::new(users_client::Http::new(&users).unwrap()), keys())
+    Links::new(shop.orders.clone(), Arc::new(users_client::UsersClient::http(&users).unwrap()), keys())
 }
 
 struct Desk {
@@ -62,7 +62,7 @@ impl Desk {
         shop.consume(&shop.orders);
         let payments = listen(Router::new().route("/payments/by-orders", get(|| async { Json([0; 0]) }))).await;
         let links = links(&shop).await;
-        let returns = Returns::new(links.clone(), Arc::new(payments_client::Http::new(&payments).unwrap()));
+        let returns = Returns::new(links.clone(), Arc::new(payments_client::PaymentsClient::http(&payments).unwrap()));
         Desk { shop, config, returns, withdrawals: Withdrawals::new(links) }
     }
 

@@ -129,7 +129,7 @@ impl Shop {
         let (database, elsewhere) = (test.database("orders", "orders"), test.database("products", "catalog"));
         let carts = OtherCarts::default();
         let cart_url = carts.serve().await;
-        let cart = Arc::new(cart_client::Http::new(&cart_url).unwrap());
+        let cart = Arc::new(cart_client::CartClient::http(&cart_url).unwrap());
         let orders = Orders::new(database.clone(), cart.clone(), cart, config.clone());
         let (transport, running) = (test.transport(&database), CancellationToken::new());
         tokio::spawn(Relay::new("orders", database.clone(), transport.clone()).run(running.clone()));
@@ -143,7 +143,7 @@ impl Shop {
 
     /// Creates a second instance of the service, as in another process.
     pub fn replica(&self) -> Arc<Orders> {
-        let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
+        let cart = Arc::new(cart_client::CartClient::http(&self.cart_url).unwrap());
         Orders::new(self.test.database("orders", "orders"), cart.clone(), cart, self.config.clone())
     }
 
@@ -151,8 +151,8 @@ impl Shop {
     pub async fn replica_with_provider(&self, status: Option<ProviderStatus>) -> Arc<Orders> {
         let respond = move || async move { status.map(Json).ok_or(StatusCode::SERVICE_UNAVAILABLE) };
         let url = listen(Router::new().route("/payment-provider", get(respond))).await;
-        let payments: Arc<dyn HostedPaymentsApi> = Arc::new(payments_client::Http::new(&url).unwrap());
-        let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
+        let payments: Arc<dyn HostedPaymentsApi> = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
+        let cart = Arc::new(cart_client::CartClient::http(&self.cart_url).unwrap());
         Orders::with_payments(
             self.test.database("orders", "orders"),
             cart.clone(),
@@ -167,7 +167,7 @@ impl Shop {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let nowhere = format!("http://{}", listener.local_addr().unwrap());
         drop(listener);
-        let cart = Arc::new(cart_client::Http::new(&nowhere).unwrap());
+        let cart = Arc::new(cart_client::CartClient::http(&nowhere).unwrap());
         Orders::new(self.test.database("orders", "orders"), cart.clone(), cart, self.config.clone())
     }
 
@@ -351,23 +351,21 @@ impl Shop {
     }
 
     fn app_of(&self, orders: &Arc<Orders>) -> Router {
-        let report = orders::tax_report::router(orders::tax_report::TaxReports::new(Arc::clone(orders)));
-        let report = report.merge(orders::books::router(orders::books::Books::new(Arc::clone(orders))));
-        let (router, _) = orders::router(Arc::clone(orders)).merge(report).split_for_parts();
+        let (router, _) = orders::api(Arc::clone(orders)).into_parts();
         app(router, AppConfig::new("orders", self.keys.clone()))
     }
 
     /// Returns the service's router, backed by a single database connection.
     pub fn app_over_a_pool_of_one(&self) -> Router {
         let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
-        let cart = Arc::new(cart_client::Http::new(&self.cart_url).unwrap());
+        let cart = Arc::new(cart_client::CartClient::http(&self.cart_url).unwrap());
         let database = self.test.database_with("orders", "orders", &limits);
         self.app_of(&Orders::new(database, cart.clone(), cart, self.config.clone()))
     }
 
     /// Returns an HTTP client for the service.
-    pub async fn client(&self) -> orders_client::Http {
-        orders_client::Http::new(&listen(self.app()).await).unwrap()
+    pub async fn client(&self) -> orders_client::OrdersClient {
+        orders_client::OrdersClient::http(&listen(self.app()).await).unwrap()
     }
 
     /// Downloads a CSV file as the admin. Returns its content type and text.

@@ -1,6 +1,5 @@
 //! Tracking information of shipped orders.
 
-use axum::http::StatusCode;
 use events::{OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders_client::{Order, OrdersApi, ShipOrder};
@@ -94,8 +93,8 @@ async fn setting_a_tracking_number_is_idempotent() {
 async fn a_shipment_response_stored_by_the_previous_release_is_replayed() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::Shipped).await;
-    let (keyed, route) = (with_key(&shop.admin, "ship-1"), "POST /orders/{id}/ship");
-    let before = Operation::new(orders::SERVICE, route, StatusCode::OK, &keyed, None, &it.id()).unwrap();
+    let keyed = with_key(&shop.admin, "ship-1");
+    let before = Operation::new(orders_client::OrdersClient::SHIP, &keyed, None, &it.id()).unwrap();
     let mut response = serde_json::to_value(shop.order(&it).await).unwrap();
     response.as_object_mut().unwrap().remove("tracking");
     idempotency::write(&shop.database, before, move |_| Box::pin(async move { Ok(response) })).await.unwrap();

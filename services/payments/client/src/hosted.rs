@@ -1,12 +1,11 @@
 //! Payments that wait for the shopper: hosted payment pages and bank transfers. Also the provider's status.
 
-use async_trait::async_trait;
 use events::{Money, OrderId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, Payment};
+use crate::{Payment, PaymentsClient};
 
 /// Provider name of a bank transfer, which staff confirm and refund by hand.
 pub const MANUAL_PROVIDER: &str = "manual";
@@ -15,43 +14,66 @@ pub const MANUAL_PROVIDER: &str = "manual";
 pub const MAX_REFUNDS_DUE: usize = 100;
 
 /// Operations on payments that wait for the shopper. Implemented by the payments service and by [`Http`].
-#[async_trait]
+#[service::api(client = PaymentsClient)]
 pub trait HostedPaymentsApi: Send + Sync {
-    /// Returns which provider takes card payments. Open to any caller; contains no secret.
+    /// Get the provider of card payments.
+    // Open to any caller; contains no secret.
+    #[get("/payment-provider", public)]
     async fn provider_status(&self, caller: &Caller) -> Result<ProviderStatus, Error>;
 
-    /// Makes one harmless read at Stripe.
-    ///
-    /// Errors: 401; 403 without SETTINGS_WRITE; 404 `stripe_not_configured`; 409 `stripe_connection_failed`.
+    /// Test the connection to Stripe with one harmless read ({access}).
+    // Errors: 401; 403 without SETTINGS_WRITE; 404 `stripe_not_configured`; 409 `stripe_connection_failed`.
+    #[get("/payment-provider/connection", staff(SettingsWrite),
+        responses((status = 204, description = "Stripe accepts the key")), errors(404 = "STRIPE_SECRET_KEY is not set",
+        409 = "Stripe is unreachable or rejects the key"))]
     async fn test_provider_connection(&self, caller: &Caller) -> Result<(), Error>;
 
-    /// Triggers a read of an order's hosted payment at the provider, at most once a second. Returns the payment as it
-    /// is now; the result follows as an event. Has no effect on other payments.
-    ///
-    /// Errors: 401; 404 `payment_not_found`, also for another user's order.
-    async fn check_payment(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error>;
+    /// Trigger a read of an order's hosted payment, after the shopper has returned from its page. Returns the payment as it
+    /// was before the read.
+    // Returns the payment as it is now; the result follows as an event. Has no effect on other payments.
+    #[post("/order-payments/{order_id}/check", signed_in, ignores_key)]
+    async fn check_payment(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<Payment, Error>;
 
-    /// Records that an order's bank transfer has arrived in full. If the order was cancelled or has expired, the
-    /// amount becomes [`Payment::refund_due`]. Repeating it has no effect.
-    ///
-    /// Errors: 401; 403 without ORDERS_WRITE; 404 `payment_not_found`; 409 `payment_not_manual`; 422 for an invalid
-    /// note.
-    async fn mark_paid(&self, caller: &Caller, order_id: OrderId, request: MarkPaid) -> Result<Payment, Error>;
+    /// Record that an order's bank transfer has arrived in full ({access}). If the order has ended, its refund becomes
+    /// due.
+    // If the order was cancelled or has expired, the amount becomes `Payment::refund_due`. Repeating it has no effect.
+    // Errors: 401; 403 without ORDERS_WRITE; 404 `payment_not_found`; 409 `payment_not_manual`; 422 for an invalid
+    // note.
+    #[post("/order-payments/{order_id}/mark-paid", staff(OrdersWrite),
+        errors(409 = "The order is not paid by bank transfer"))]
+    async fn mark_paid(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] order_id: OrderId,
+        request: MarkPaid,
+    ) -> Result<Payment, Error>;
 
-    /// Returns the oldest [`MAX_REFUNDS_DUE`] bank transfers that staff must send back.
-    ///
-    /// Errors: 401; 403 without REFUNDS_READ.
+    /// List the oldest 100 bank transfers that staff must send back ({access}).
+    // Errors: 401; 403 without REFUNDS_READ.
+    #[get("/refunds-due", staff(RefundsRead))]
     async fn refunds_due(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
 
-    /// Returns a payment page of the test provider. The token is the only credential.
-    ///
-    /// Errors: 404 `test_page_not_found`, also for every page of a live shop.
-    async fn test_page(&self, caller: &Caller, token: &str) -> Result<TestPage, Error>;
+    /// Get a payment page of the test provider. A live shop has none.
+    // The token is the only credential.
+    #[get("/test-payments/{token}", public)]
+    async fn test_page(
+        &self,
+        caller: &Caller,
+        #[param(String, max_length = 32)]
+        #[check(check_token)]
+        token: &str,
+    ) -> Result<TestPage, Error>;
 
-    /// Pays on a page of the test provider, unless it is paid or expired. Returns the page.
-    ///
-    /// Errors: as [`HostedPaymentsApi::test_page`].
-    async fn pay_test_page(&self, caller: &Caller, token: &str) -> Result<TestPage, Error>;
+    /// Pay on a page of the test provider, unless it is paid or expired.
+    // Returns the page. Errors: as `HostedPaymentsApi::test_page`.
+    #[post("/test-payments/{token}", public, ignores_key)]
+    async fn pay_test_page(
+        &self,
+        caller: &Caller,
+        #[param(String, max_length = 32)]
+        #[check(check_token)]
+        token: &str,
+    ) -> Result<TestPage, Error>;
 }
 
 /// The provider of card payments.
@@ -144,38 +166,5 @@ impl Payment {
     /// Returns whether this is a bank transfer, whose refunds staff make by hand.
     pub fn is_manual(&self) -> bool {
         self.provider == MANUAL_PROVIDER
-    }
-}
-
-#[async_trait]
-impl HostedPaymentsApi for Http {
-    async fn provider_status(&self, caller: &Caller) -> Result<ProviderStatus, Error> {
-        self.0.get(caller, "/payment-provider").send().await
-    }
-
-    async fn test_provider_connection(&self, caller: &Caller) -> Result<(), Error> {
-        self.0.get(caller, "/payment-provider/connection").send().await
-    }
-
-    async fn check_payment(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
-        self.0.post(caller, &format!("/order-payments/{order_id}/check")).send().await
-    }
-
-    async fn mark_paid(&self, caller: &Caller, order_id: OrderId, request: MarkPaid) -> Result<Payment, Error> {
-        self.0.post(caller, &format!("/order-payments/{order_id}/mark-paid")).json(&request).send().await
-    }
-
-    async fn refunds_due(&self, caller: &Caller) -> Result<Vec<Payment>, Error> {
-        self.0.get(caller, "/refunds-due").send().await
-    }
-
-    async fn test_page(&self, caller: &Caller, token: &str) -> Result<TestPage, Error> {
-        check_token(token)?;
-        self.0.get(caller, &test_page_path(token)).send().await
-    }
-
-    async fn pay_test_page(&self, caller: &Caller, token: &str) -> Result<TestPage, Error> {
-        check_token(token)?;
-        self.0.post(caller, &test_page_path(token)).send().await
     }
 }

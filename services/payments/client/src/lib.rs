@@ -1,4 +1,4 @@
-//! Client library of the payments service: the [`PaymentsApi`] trait, its types and an HTTP client.
+//! Interface of the payments service: its operations, their types, and [`PaymentsClient`].
 
 mod activity;
 pub mod hosted;
@@ -7,17 +7,24 @@ mod stalled;
 use std::fmt;
 use std::str::FromStr;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use axum::http::HeaderName;
+use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
 use serde::{Deserialize, Serialize};
-use service::{Caller, ConfigError, Error, HttpClient, Page};
+use service::api::Incoming;
+use service::client::Request;
+use service::{Caller, Error, Page};
 use utoipa::{IntoParams, ToSchema};
 
 pub use activity::{Dispute, DisputeStatus, PaymentFlag, RefundOrigin};
 pub use stalled::{RefundResolution, ResolveRefund, StalledRefundsApi};
+
+service::client! {
+    /// Calls the payments service, in this process or over HTTP.
+    PaymentsClient, "payments"
+}
 
 /// Maximum number of orders whose payments one request may read.
 pub const MAX_ORDERS: usize = 100;
@@ -26,51 +33,70 @@ pub const MAX_ORDERS: usize = 100;
 pub const STRIPE_SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 
 /// Operations of the payments service. Implemented by the service itself and by [`Http`].
-#[async_trait]
+#[service::api(client = PaymentsClient)]
 pub trait PaymentsApi: Send + Sync {
-    /// Returns an order's payment as a page of at most one item. The page is empty for another user's order, unless the
-    /// caller has ORDERS_READ.
-    ///
-    /// Errors: 401 if not signed in.
-    async fn payments_of_order(&self, caller: &Caller, order_id: OrderId) -> Result<Page<Payment>, Error>;
+    /// Get the payment of one of the caller's orders. With ORDERS_READ, it can be any order's payment.
+    // The page is empty for another user's order, unless the caller has ORDERS_READ. Errors: 401 if not signed in.
+    #[get("/payments", signed_in)]
+    async fn payments_of_order(
+        &self,
+        caller: &Caller,
+        #[query(OfOrder.order_id)] order_id: OrderId,
+    ) -> Result<Page<Payment>, Error>;
 
-    /// Returns a payment of one of the caller's orders. With ORDERS_READ, it can be any payment.
-    ///
-    /// Errors: 401 if not signed in; 404 `payment_not_found`.
-    async fn payment(&self, caller: &Caller, id: PaymentId) -> Result<Payment, Error>;
+    /// Get a payment of one of the caller's orders. With ORDERS_READ, it can be any payment.
+    #[get("/payments/{id}", signed_in)]
+    async fn payment(&self, caller: &Caller, #[param(Uuid)] id: PaymentId) -> Result<Payment, Error>;
 
-    /// Returns the payments of several orders, in no particular order. Omits other users' payments unless the caller is
-    /// an admin. Used by data loaders.
-    ///
-    /// Errors: 401 if not signed in; 422 for more than [`MAX_ORDERS`] ids.
-    async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error>;
+    /// Get the payments of several orders. Omits payments that the caller may not see.
+    // Omits other users' payments unless the caller is an admin. Used by data loaders. Errors: 401 if not signed in;
+    // 422 for more than `MAX_ORDERS` ids.
+    #[get("/payments/by-orders", signed_in)]
+    async fn payments_of_orders(
+        &self,
+        caller: &Caller,
+        #[query(OfOrders.ids)] ids: &[OrderId],
+    ) -> Result<Vec<Payment>, Error>;
 
-    /// Creates a refund. On return it is stored as `pending`; `PaymentRefunded` follows once the provider completes it.
-    /// A manual refund (`returned_elsewhere`) is `succeeded` immediately. Requests with the same idempotency key take
-    /// effect once.
-    ///
-    /// Errors: 401; 403 without REFUNDS_WRITE; 404 `payment_not_found`; 409 `payment_not_captured`,
-    /// `refund_exceeds_captured`, `refunds_changed`, `refund_pending` or `payment_provider_missing`; 422 for an invalid
-    /// amount or reason.
-    async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error>;
+    /// Create a refund ({access}). `PaymentRefunded` is published once the provider completes it.
+    // On return it is stored as `pending`; `PaymentRefunded` follows once the provider completes it. A manual refund
+    // (`returned_elsewhere`) is `succeeded` immediately. Requests with the same idempotency key take effect once.
+    // Errors: 401; 403 without REFUNDS_WRITE; 404 `payment_not_found`; 409 `payment_not_captured`,
+    // `refund_exceeds_captured`, `refunds_changed`, `refund_pending` or `payment_provider_missing`; 422 for an invalid
+    // amount or reason.
+    #[post("/payments/{id}/refunds", staff(RefundsWrite), status = 201, id = "create_refund",
+        errors(409 = "The payment is not captured, the amount exceeds the refundable balance, or the refunds have changed"))]
+    async fn refund(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: PaymentId,
+        request: CreateRefund,
+    ) -> Result<Refund, Error>;
 
-    /// Reverts a manual refund (`returned_elsewhere`) and publishes `RefundReturned`. The refund becomes `failed`, or
-    /// `pending` again if it was pending at the provider before it was marked as manual. Idempotent.
-    ///
-    /// Errors: 401; 403 without REFUNDS_WRITE; 404 `refund_not_found`; 409 `refund_not_booked` for a refund made
-    /// through the provider; 422 for an invalid reason.
+    /// Revert a manual refund, one recorded with `returned_elsewhere` ({access}). Idempotent.
+    // The refund becomes `failed`, or `pending` again if it was pending at the provider before it was marked as manual.
+    // Errors: 401; 403 without REFUNDS_WRITE; 404 `refund_not_found`; 409 `refund_not_booked` for a refund made through
+    // the provider; 422 for an invalid reason.
+    #[post("/payments/{id}/refunds/{refund_id}/take-back", staff(RefundsWrite),
+        errors(409 = "The refund is not a manual refund"))]
     async fn take_back_refund(
         &self,
         caller: &Caller,
-        payment_id: PaymentId,
-        refund_id: RefundId,
+        #[param(Uuid)] id: PaymentId,
+        #[param(Uuid)] refund_id: RefundId,
         request: TakeBackRefund,
     ) -> Result<Refund, Error>;
 
-    /// Handles a Stripe webhook, given its raw body and its [`STRIPE_SIGNATURE`] header. Triggers an immediate status
-    /// check of the payment that the event names, including its refunds and disputes.
-    ///
-    /// Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`.
+    /// Receive a signed Stripe webhook. Triggers an immediate check of the payment that the event names, including its
+    /// refunds and disputes. Other events are accepted and ignored.
+    // Triggers an immediate status check of the payment that the event names, including its refunds and disputes.
+    // Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`.
+    #[post("/webhooks/stripe", public, id = "stripe_webhook", ignores_key, status = 200, respond = receive_event,
+        send = forward_event, params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),
+        request_body(content = Object, description = "The Stripe event, exactly as it was signed"),
+        responses((status = 200, description = "Event accepted")),
+        errors(400 = "The signature is invalid or more than five minutes old",
+        404 = "STRIPE_WEBHOOK_SECRET is not set"))]
     async fn hear_stripe(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
 }
 
@@ -293,51 +319,21 @@ pub struct OfOrders {
     pub ids: Vec<OrderId>,
 }
 
-/// [`PaymentsApi`] client for a payments service that runs in another process.
-#[derive(Debug, Clone)]
-pub struct Http(HttpClient);
-
-impl Http {
-    /// Creates a client. `base_url` is the value of `PAYMENTS_URL`, e.g. `http://127.0.0.1:8085`.
-    pub fn new(base_url: &str) -> Result<Http, ConfigError> {
-        HttpClient::new("payments", base_url).map(Http)
-    }
+/// Query string that names one order.
+#[derive(Debug, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+struct OfOrder {
+    /// Id of the order whose payment to return.
+    #[param(value_type = uuid::Uuid)]
+    order_id: OrderId,
 }
 
-#[async_trait]
-impl PaymentsApi for Http {
-    async fn payments_of_order(&self, caller: &Caller, order_id: OrderId) -> Result<Page<Payment>, Error> {
-        self.0.get(caller, "/payments").query(&[("order_id", order_id)]).send().await
-    }
+async fn receive_event(payments: &dyn PaymentsApi, caller: Caller, request: Incoming) -> Result<Response, Error> {
+    let signature = request.headers().get(STRIPE_SIGNATURE).and_then(|value| value.to_str().ok());
+    let signature = signature.unwrap_or_default().to_owned();
+    payments.hear_stripe(&caller, &signature, request.bytes().await?).await.map(IntoResponse::into_response)
+}
 
-    async fn payment(&self, caller: &Caller, id: PaymentId) -> Result<Payment, Error> {
-        self.0.get(caller, &format!("/payments/{id}")).send().await
-    }
-
-    async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error> {
-        if ids.is_empty() {
-            return Ok(Vec::new());
-        }
-        self.0.get(caller, "/payments/by-orders").query(&OfOrders { ids: ids.to_vec() }).send().await
-    }
-
-    async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error> {
-        self.0.post(caller, &format!("/payments/{payment_id}/refunds")).json(&request).send().await
-    }
-
-    async fn take_back_refund(
-        &self,
-        caller: &Caller,
-        payment_id: PaymentId,
-        refund_id: RefundId,
-        request: TakeBackRefund,
-    ) -> Result<Refund, Error> {
-        let path = format!("/payments/{payment_id}/refunds/{refund_id}/take-back");
-        self.0.post(caller, &path).json(&request).send().await
-    }
-
-    async fn hear_stripe(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
-        let request = self.0.post(caller, "/webhooks/stripe").header(STRIPE_SIGNATURE, signature);
-        request.bytes("application/json", event).send().await
-    }
+async fn forward_event(request: Request<'_>, signature: &str, event: Bytes) -> Result<(), Error> {
+    request.header(STRIPE_SIGNATURE, signature).bytes("application/json", event).send().await
 }

@@ -1,26 +1,26 @@
 //! Stalled refunds: those whose outcome is still unknown after several attempts, and which an admin can resolve.
 
-use async_trait::async_trait;
 use events::{PaymentId, RefundId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, Refund};
+use crate::{PaymentsClient, Refund};
 
 /// Operations on stalled refunds. Implemented by the payments service and by [`Http`].
-#[async_trait]
+#[service::api(client = PaymentsClient)]
 pub trait StalledRefundsApi: Send + Sync {
-    /// Resends or abandons a stalled refund. If the provider completes the earlier request after all, that is recorded
-    /// as a further refund.
-    ///
-    /// Errors: 401; 403 without REFUNDS_WRITE; 404 `refund_not_found`; 409 `refund_not_stalled`; 422 for an invalid
-    /// reason.
+    /// Resend or abandon a stalled refund ({access}). Check the provider's records first: it may still complete the
+    /// refund.
+    // If the provider completes the earlier request after all, that is recorded as a further refund. Errors: 401; 403
+    // without REFUNDS_WRITE; 404 `refund_not_found`; 409 `refund_not_stalled`; 422 for an invalid reason.
+    #[post("/payments/{id}/refunds/{refund_id}/resolve", staff(RefundsWrite),
+        errors(409 = "The refund is not stalled"))]
     async fn resolve_refund(
         &self,
         caller: &Caller,
-        payment_id: PaymentId,
-        refund_id: RefundId,
+        #[param(Uuid)] id: PaymentId,
+        #[param(Uuid)] refund_id: RefundId,
         request: ResolveRefund,
     ) -> Result<Refund, Error>;
 }
@@ -44,18 +44,4 @@ pub struct ResolveRefund {
     /// Reason for the audit log, 1 to 500 characters.
     #[schema(example = "Stripe confirmed that it has no such refund", min_length = 1, max_length = 500)]
     pub reason: String,
-}
-
-#[async_trait]
-impl StalledRefundsApi for Http {
-    async fn resolve_refund(
-        &self,
-        caller: &Caller,
-        payment_id: PaymentId,
-        refund_id: RefundId,
-        request: ResolveRefund,
-    ) -> Result<Refund, Error> {
-        let path = format!("/payments/{payment_id}/refunds/{refund_id}/resolve");
-        self.0.post(caller, &path).json(&request).send().await
-    }
 }

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId};
 use payments_client::Payment;
+use payments_client::PaymentsClient;
 use payments_client::hosted::{
     HostedPaymentsApi, MarkPaid, ProviderStatus, StripeStatus, TestPage, check_token, test_page_not_found,
 };
@@ -17,7 +17,7 @@ use super::{read_soon, repository};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
 use crate::model::Verdict;
 use crate::repository::{lock_payments_of_orders, save_payments, shown};
-use crate::{Payments, SERVICE, announce, live, stripe, test_provider};
+use crate::{Payments, announce, live, stripe, test_provider};
 
 const MARK_PAID: Action = Action::named("payment.mark_paid");
 /// Least time between two reads that a shopper triggers, to protect the provider's rate limit.
@@ -36,8 +36,7 @@ impl HostedPaymentsApi for Payments {
         Ok(ProviderStatus { stripe, return_url_set: config.shop_url.is_some() })
     }
 
-    async fn test_provider_connection(&self, caller: &Caller) -> Result<(), Error> {
-        caller.require(Permission::SettingsWrite)?;
+    async fn test_provider_connection(&self, _caller: &Caller) -> Result<(), Error> {
         let Some(stripe) = self.worker.providers.named(stripe::NAME) else {
             return Err(Error::not_found("stripe_not_configured", "STRIPE_SECRET_KEY is not set"));
         };
@@ -55,20 +54,12 @@ impl HostedPaymentsApi for Payments {
     }
 
     async fn mark_paid(&self, caller: &Caller, order_id: OrderId, request: MarkPaid) -> Result<Payment, Error> {
-        caller.require(Permission::OrdersWrite)?;
         if request.note.as_ref().is_some_and(|note| note.chars().count() > MAX_REASON_CHARS) {
             return Err(Error::invalid("note", "too_long", "note must be at most 500 characters"));
         }
         let reason = request.note.clone().filter(|note| !note.trim().is_empty());
         let operator = Operator { actor: caller.actor()?, reason };
-        let operation = idempotency::Operation::new(
-            SERVICE,
-            "POST /order-payments/{order_id}/mark-paid",
-            StatusCode::OK,
-            caller,
-            None,
-            &(order_id, &request),
-        )?;
+        let operation = idempotency::Operation::new(PaymentsClient::MARK_PAID, caller, None, &(order_id, &request))?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let id = record_transfer(tx, order_id, &operator).await?;
@@ -78,8 +69,7 @@ impl HostedPaymentsApi for Payments {
         .await
     }
 
-    async fn refunds_due(&self, caller: &Caller) -> Result<Vec<Payment>, Error> {
-        caller.require(Permission::RefundsRead)?;
+    async fn refunds_due(&self, _caller: &Caller) -> Result<Vec<Payment>, Error> {
         let db = self.database.read().await?;
         Ok(shown::refunds_due(&db).await?)
     }

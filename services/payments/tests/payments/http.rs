@@ -1,5 +1,5 @@
 use events::{CorrelationId, PaymentId, RefundId, UserId};
-use payments_client::{CreateRefund, Http, PaymentsApi, TakeBackRefund};
+use payments_client::{CreateRefund, PaymentsApi, PaymentsClient, TakeBackRefund};
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Claims, IdempotencyKey, Role, TokenKeys};
 use tokio::net::TcpListener;
@@ -16,12 +16,12 @@ fn caller(user: UserId, role: Role) -> Caller {
     Caller::anonymous(CorrelationId::new()).with_token(&keys(), token.reveal()).unwrap()
 }
 
-async fn client(shop: &Shop, shutdown: &CancellationToken) -> Http {
-    let (router, _) = payments::router(shop.service.clone()).split_for_parts();
+async fn client(shop: &Shop, shutdown: &CancellationToken) -> PaymentsClient {
+    let (router, _) = payments::api(shop.service.clone()).into_parts();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     tokio::spawn(serve(listener, app(router, AppConfig::new("payments", keys())), shutdown.clone(), DRAIN_TIMEOUT));
-    Http::new(&url).unwrap()
+    PaymentsClient::http(&url).unwrap()
 }
 
 fn mistaken(reason: &str) -> TakeBackRefund {

@@ -1,9 +1,9 @@
 //! Product groups: the variants of one product, read and edited together.
 
-use async_trait::async_trait;
 use events::{CategoryId, Money, ProductGroupId, ProductId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
+use service::ids::UpTo100;
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
@@ -12,46 +12,69 @@ use crate::rules::{
     is_slug, named,
 };
 use crate::variant::are_option_names;
-use crate::{AttributeFacets, Http, MAX_LISTS, PastPrice, Product, ProductFilter};
+use crate::{AttributeFacets, MAX_LISTS, PastPrice, Product, ProductFilter, ProductsClient};
 
 /// Groups, their variants and their attributes. Reads are public, and show drafts only with CATALOGUE_READ.
-#[async_trait]
+#[service::api(client = ProductsClient, tag = "product groups")]
 pub trait GroupsApi: Send + Sync {
-    /// Those of the groups that have a visible variant, in no particular order; at most [`MAX_LISTS`] ids.
-    async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error>;
+    /// Several product groups by id. Those without a variant that the caller can see are left out.
+    #[get("/product-groups/batch", public)]
+    async fn groups_by_ids(
+        &self,
+        caller: &Caller,
+        #[param(UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductGroupId],
+    ) -> Result<Vec<ProductGroup>, Error>;
 
-    /// Errors: 404 `product_group_not_found`.
-    async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error>;
+    /// The product group with a slug.
+    #[get("/product-groups/by-slug", public, errors(404))]
+    async fn group_by_slug(
+        &self,
+        caller: &Caller,
+        #[query(SlugQuery.slug)]
+        #[param(String)]
+        slug: &str,
+    ) -> Result<ProductGroup, Error>;
 
-    /// The visible variants of a group, oldest first; empty if there is no such group.
-    async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error>;
+    /// One product group.
+    #[get("/product-groups/{id}", public, id = "get_group")]
+    async fn group(&self, caller: &Caller, #[param(Uuid)] id: ProductGroupId) -> Result<ProductGroup, Error>;
 
-    /// Brands, tags and options of the products that pass `filter`.
+    /// The variants of a group, oldest first. Drafts need CATALOGUE_READ.
+    #[get("/product-groups/{id}/variants", public, id = "list_variants")]
+    async fn variants(&self, caller: &Caller, #[param(Uuid)] id: ProductGroupId) -> Result<Vec<Product>, Error>;
+
+    /// Brands, tags and options of the products that pass a filter, with counts.
+    #[get("/products/attributes", public, tag = "products", errors(403 = "Drafts need CATALOGUE_READ"))]
     async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error>;
 
-    /// The last 100 prices of each product, newest first (CATALOGUE_READ); at most [`MAX_LISTS`] ids.
-    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error>;
+    /// The last 100 prices of each product, newest first ({access}).
+    #[get("/products/prices", staff(CatalogueRead), tag = "products")]
+    async fn past_prices(
+        &self,
+        caller: &Caller,
+        #[param(UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductId],
+    ) -> Result<Vec<PastPrice>, Error>;
 
-    /// Changes a group and all its variants (CATALOGUE_WRITE).
-    ///
-    /// Errors: 404 `product_group_not_found`, 409 `slug_already_exists` or `variant_already_exists`, 412
-    /// `product_changed`, 422.
+    /// Changes a group and all its variants ({access}).
+    // Errors: 404 `product_group_not_found`, 409 `slug_already_exists` or `variant_already_exists`, 412
+    // `product_changed`, 422.
+    #[patch("/product-groups/{id}", staff(CatalogueWrite),
+        errors(409 = "`slug_already_exists`, `variant_already_exists`", 412))]
     async fn update_group(
         &self,
         caller: &Caller,
-        id: ProductGroupId,
+        #[param(Uuid)] id: ProductGroupId,
         change: UpdateGroup,
     ) -> Result<ProductGroup, Error>;
 
-    /// Changes all variants of several groups in one transaction (CATALOGUE_WRITE).
-    ///
-    /// Errors: 404 `product_group_not_found`, 422.
+    /// Publishes, reprices or recategorises all variants of several groups in one transaction ({access}).
+    #[patch("/product-groups", staff(CatalogueWrite), errors(404))]
     async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error>;
 
-    /// Deletes a group with all its variants (CATALOGUE_WRITE).
-    ///
-    /// Errors: 404 `product_group_not_found`.
-    async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error>;
+    /// Deletes a group with all its variants ({access}).
+    #[delete("/product-groups/{id}", staff(CatalogueWrite))]
+    async fn delete_group(&self, caller: &Caller, #[param(Uuid)] id: ProductGroupId)
+    -> Result<AffectedVariants, Error>;
 }
 
 /// A product with all its variants. The figures cover the variants that the caller can see.
@@ -233,44 +256,4 @@ pub struct AffectedVariants {
 pub struct SlugQuery {
     /// The slug.
     pub slug: String,
-}
-
-#[async_trait]
-impl GroupsApi for Http {
-    async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error> {
-        self.of_each(caller, "/product-groups/batch", ids, &()).await
-    }
-
-    async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error> {
-        self.client.get(caller, "/product-groups/by-slug").query(&[("slug", slug)]).send().await
-    }
-
-    async fn variants(&self, caller: &Caller, id: ProductGroupId) -> Result<Vec<Product>, Error> {
-        self.client.get(caller, &format!("/product-groups/{id}/variants")).send().await
-    }
-
-    async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error> {
-        self.client.get(caller, "/products/attributes").query(filter).send().await
-    }
-
-    async fn past_prices(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {
-        self.of_each(caller, "/products/prices", ids, &()).await
-    }
-
-    async fn update_group(
-        &self,
-        caller: &Caller,
-        id: ProductGroupId,
-        change: UpdateGroup,
-    ) -> Result<ProductGroup, Error> {
-        self.client.patch(caller, &format!("/product-groups/{id}")).json(&change).send().await
-    }
-
-    async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error> {
-        self.client.patch(caller, "/product-groups").json(&change).send().await
-    }
-
-    async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error> {
-        self.client.delete(caller, &format!("/product-groups/{id}")).send().await
-    }
 }

@@ -6,7 +6,6 @@
 use std::fmt;
 use std::str::FromStr;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use chrono::{DateTime, Utc};
 use events::{Currency, Money};
@@ -16,102 +15,72 @@ use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::Http;
+use crate::ProductsClient;
 
 /// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
 pub const CHUNK_BYTES: usize = 512 * 1024;
 
 /// Product imports and the export. Reads need CATALOGUE_READ, and writes CATALOGUE_WRITE.
-#[async_trait]
+#[service::api(client = ProductsClient, tag = "imports")]
 pub trait ImportsApi: Send + Sync {
-    /// Creates an import that waits for its file.
-    ///
-    /// Errors: 413 `file_too_large`.
+    /// Creates an import ({access}). Upload its file next.
+    #[post("/imports", staff(CatalogueWrite), status = 201, errors(413 = "`file_too_large`"))]
     async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error>;
 
-    /// Stores one chunk of the file. Chunks are numbered from 0, and can be sent again and in any order.
-    ///
-    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`, 422 for a wrong number or size.
-    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error>;
+    /// Stores a chunk of the file ({access}). Chunks are numbered from 0, and all but the last have 524,288 bytes.
+    // Chunks are numbered from 0, and can be sent again and in any order. Errors: 404 `import_not_found`, 409
+    // `import_status_conflict`, 422 for a wrong number or size.
+    #[put("/imports/{id}/chunks/{number}", staff(CatalogueWrite), errors(404, 409, 422))]
+    async fn upload_chunk(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: ImportId,
+        number: u32,
+        #[file("application/octet-stream")] bytes: Bytes,
+    ) -> Result<(), Error>;
 
-    /// Queues a preview. It can be repeated with other options until the import starts.
-    ///
-    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`, 409 `upload_incomplete`.
-    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error>;
+    /// Queues a preview ({access}). The import becomes `ready` or `failed`.
+    // It can be repeated with other options until the import starts. Errors: 404 `import_not_found`, 409
+    // `import_status_conflict`, 409 `upload_incomplete`.
+    #[post("/imports/{id}/preview", staff(CatalogueWrite), status = 202, errors(409))]
+    async fn preview_import(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: ImportId,
+        options: ImportOptions,
+    ) -> Result<Import, Error>;
 
-    /// Queues the import, with the options of its preview.
-    ///
-    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`.
-    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+    /// Queues an import that is `ready` ({access}).
+    // Errors: 404 `import_not_found`, 409 `import_status_conflict`.
+    #[post("/imports/{id}/start", staff(CatalogueWrite), status = 202, errors(409))]
+    async fn start_import(&self, caller: &Caller, #[param(Uuid)] id: ImportId) -> Result<Import, Error>;
 
-    /// Stops an import and deletes its file. Products that were already imported stay.
-    ///
-    /// Errors: 404 `import_not_found`, 409 `import_status_conflict`.
-    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+    /// Stops an import and deletes its file ({access}). Products that were already imported stay.
+    // Errors: 404 `import_not_found`, 409 `import_status_conflict`.
+    #[post("/imports/{id}/cancel", staff(CatalogueWrite), errors(409))]
+    async fn cancel_import(&self, caller: &Caller, #[param(Uuid)] id: ImportId) -> Result<Import, Error>;
 
-    /// One import; 404 `import_not_found`.
-    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error>;
+    /// One import, with its progress ({access}).
+    #[get("/imports/{id}", staff(CatalogueRead), id = "get_import")]
+    async fn import(&self, caller: &Caller, #[param(Uuid)] id: ImportId) -> Result<Import, Error>;
 
-    /// A page of the imports, newest first.
+    /// The imports of the last 7 days, newest first ({access}).
+    #[get("/imports", staff(CatalogueRead), id = "list_imports")]
     async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error>;
 
-    /// A page of the preview or report, in file order; 404 `import_not_found`.
+    /// A section of the preview or report, in file order ({access}).
+    #[get("/imports/{id}/lines", staff(CatalogueRead))]
     async fn import_lines(
         &self,
         caller: &Caller,
-        id: ImportId,
-        kind: LineKind,
+        #[param(Uuid)] id: ImportId,
+        #[query(LineQuery.kind)] kind: LineKind,
         page: &PageQuery,
     ) -> Result<Page<ImportLine>, Error>;
 
-    /// One part of the catalogue as CSV, drafts included. The parts joined together are the file.
+    /// A part of the catalogue as CSV ({access}). The parts joined together are the file.
+    #[get("/exports/products", staff(CatalogueRead), id = "export_products")]
     async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error>;
-}
-
-#[async_trait]
-impl ImportsApi for Http {
-    async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error> {
-        self.client.post(caller, "/imports").json(&new).send().await
-    }
-
-    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
-        let request = self.client.put(caller, &format!("/imports/{id}/chunks/{number}"));
-        request.bytes("application/octet-stream", bytes).send().await
-    }
-
-    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error> {
-        self.client.post(caller, &format!("/imports/{id}/preview")).json(&options).send().await
-    }
-
-    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        self.client.post(caller, &format!("/imports/{id}/start")).send().await
-    }
-
-    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        self.client.post(caller, &format!("/imports/{id}/cancel")).send().await
-    }
-
-    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        self.client.get(caller, &format!("/imports/{id}")).send().await
-    }
-
-    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
-        self.client.get(caller, "/imports").query(page).send().await
-    }
-
-    async fn import_lines(
-        &self,
-        caller: &Caller,
-        id: ImportId,
-        kind: LineKind,
-        page: &PageQuery,
-    ) -> Result<Page<ImportLine>, Error> {
-        self.client.get(caller, &format!("/imports/{id}/lines")).query(&LineQuery { kind }).query(page).send().await
-    }
-
-    async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
-        self.client.get(caller, "/exports/products").query(query).send().await
-    }
 }
 
 /// The id of an import.

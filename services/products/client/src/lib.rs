@@ -1,12 +1,10 @@
-//! Public interface of the products service: the [`ProductsApi`] trait, its types and an HTTP client.
-//!
-//! In a single process the service itself is the implementation, passed as `Arc<dyn ProductsApi>`.
+//! Interface of the products service: its operations, their types, and [`ProductsClient`].
 
 pub mod demo_data;
 mod edits;
 mod groups;
-mod http;
 pub mod imports;
+mod rest;
 mod rules;
 mod search;
 pub mod sync;
@@ -14,15 +12,15 @@ mod types;
 mod uploads;
 mod variant;
 
-use async_trait::async_trait;
 use events::{CategoryId, ProductId};
+use service::ids::{UpTo100, UpTo1000};
 use service::{Caller, Error, Page, PageQuery};
 
 pub use edits::{CreateProduct, UpdateProduct};
 pub use groups::{
     AffectedVariants, BulkUpdate, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery, UpdateGroup,
 };
-pub use http::{Http, PREFER, REPRESENTATION};
+pub use rest::product_changed;
 pub use rules::{MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_PRICE_MINOR, MAX_VARIANTS};
 pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,
@@ -33,8 +31,15 @@ pub use types::{
     StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,
     is_upload_name,
 };
-pub use uploads::{MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, picture_too_large};
+pub use uploads::{
+    MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, check_picture_name, picture_too_large,
+};
 pub use variant::{ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
+
+service::client! {
+    /// Calls the products service, in this process or over HTTP.
+    ProductsClient, "products"
+}
 
 /// Maximum number of ids in a batch read.
 pub const MAX_IDS: usize = 1000;
@@ -42,7 +47,7 @@ pub const MAX_IDS: usize = 1000;
 pub const MAX_LISTS: usize = 100;
 
 /// The catalogue and its stock. Reads are public unless they say otherwise; writes need CATALOGUE_WRITE.
-#[async_trait]
+#[service::api(client = ProductsClient, tag = "products")]
 pub trait ProductsApi: Send + Sync {
     /// Returns the version of the whole public catalogue, for response caching. A response requested after reading a
     /// version stays valid for as long as this returns the same version. `None` during a change, and when the version
@@ -51,56 +56,76 @@ pub trait ProductsApi: Send + Sync {
         None
     }
 
-    /// Returns a page of the products that match `filter`, in its sort order.
-    ///
-    /// Errors: 400 `invalid_cursor` (also for a cursor of another sort order), 422 if the limit or a price filter is
-    /// invalid.
+    /// Lists the products that match a filter, with pagination.
+    // Errors: 400 `invalid_cursor` (also for a cursor of another sort order), 422 if the limit or a price filter is
+    // invalid.
+    #[get("/products", public, id = "list_products", errors(403 = "Drafts need CATALOGUE_READ"))]
     async fn products(&self, caller: &Caller, filter: &ProductFilter, page: &PageQuery)
     -> Result<Page<Product>, Error>;
 
-    /// Returns the facets of all products that match `filter`. Ignores its sort order.
-    ///
-    /// Errors: 422 if a price filter or the search text is invalid.
+    /// Returns the facets of the products that match a filter: total count, categories, availability and price range.
+    // Ignores its sort order. Errors: 422 if a price filter or the search text is invalid.
+    #[get("/products/facets", public, errors(403 = "Drafts need CATALOGUE_READ"))]
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error>;
 
-    /// Returns the facets of each category's products, in one statement. For data loaders.
-    async fn facets_by_categories(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryFacets>, Error>;
+    /// Returns the product facets of each of several categories.
+    // For data loaders.
+    #[get("/categories/facets", public, tag = "categories")]
+    async fn facets_by_categories(
+        &self,
+        caller: &Caller,
+        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
+    ) -> Result<Vec<CategoryFacets>, Error>;
 
     /// Returns search suggestions for partly typed text, best first. Tolerates small typos.
-    ///
-    /// Errors: 422 if the limit or the text is invalid.
+    // Errors: 422 if the limit or the text is invalid.
+    #[get("/products/suggestions", public)]
     async fn suggestions(&self, caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error>;
 
-    /// Returns related products for each product: the next ones by name in its category, those in stock first. Omits
-    /// products that do not exist. For data loaders.
-    ///
-    /// Errors: 422 if the limit is invalid.
+    /// Returns related products for each given product: others of its category, those in stock first.
+    // Omits products that do not exist. For data loaders. Errors: 422 if the limit is invalid.
+    #[get("/products/related", public,
+        params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"), ("limit" = Option<i64>, Query, minimum = 1, maximum = 24, description = "Maximum per product, 1 to 24. Defaults to 4.")))]
     async fn related_products(&self, caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error>;
 
-    /// Returns a product. 404 `product_not_found` if it does not exist or was deleted.
-    async fn product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error>;
+    /// Returns a product, or 304 if `If-None-Match` matches its ETag.
+    #[get("/products/{id}", public, id = "get_product", respond = rest::product,
+        responses((status = 200, body = Product, headers(("ETag" = String))), (status = 304)))]
+    async fn product(&self, caller: &Caller, #[param(Uuid)] id: ProductId) -> Result<Product, Error>;
 
-    /// Returns the products with these ids that exist, in no particular order. Takes at most [`MAX_IDS`] ids. For data
-    /// loaders.
-    async fn products_by_ids(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Product>, Error>;
+    /// Returns several products by id, omitting those that do not exist.
+    // Takes at most `MAX_IDS` ids. For data loaders.
+    #[get("/products/batch", public)]
+    async fn products_by_ids(
+        &self,
+        caller: &Caller,
+        #[param(UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[ProductId],
+    ) -> Result<Vec<Product>, Error>;
 
-    /// Returns one page of products for each category, sorted by name, in one statement. For data loaders.
+    /// Returns one page of products for each of several categories, sorted by name.
+    // For data loaders.
+    #[get("/categories/products", public, tag = "categories")]
     async fn products_by_categories(
         &self,
         caller: &Caller,
-        ids: &[CategoryId],
+        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error>;
 
-    /// Creates a product (CATALOGUE_WRITE).
-    ///
-    /// Errors: 409 `sku_already_exists`, 422 for invalid values, including an unknown category.
+    /// Creates a product ({access}).
+    #[post("/products", staff(CatalogueWrite), status = 201, respond = rest::create_product,
+        errors(409 = "`sku_already_exists`"))]
     async fn create_product(&self, caller: &Caller, product: CreateProduct) -> Result<Product, Error>;
 
-    /// Atomically updates the fields given in `change`, if the precondition `seen` holds (CATALOGUE_WRITE). The
-    /// caller's idempotency key is honoured.
+    /// Updates a product ({access}). `If-Match` is required: the ETag that was read, a list of ETags, or `*`.
     ///
-    /// Errors: 404 `product_not_found`, 412 `product_changed`, and those of [`ProductsApi::create_product`].
+    /// An ETag has the form `"VERSION.STOCK"`. The stock part is checked only if the update replaces the stock, so a sale
+    /// does not block other edits.
+    // The caller's idempotency key is honoured. Errors: 404 `product_not_found`, 412 `product_changed`, and those of
+    // `ProductsApi::create_product`.
+    #[patch("/products/{id}", staff(CatalogueWrite), respond = rest::update_product, send = rest::send_update,
+        params(("id" = Uuid, Path), ("If-Match" = String, Header)), request_body(content = UpdateProduct),
+        responses((status = 200, body = Product, headers(("ETag" = String)))), errors(409, 412, 428))]
     async fn update_product(
         &self,
         caller: &Caller,
@@ -109,68 +134,141 @@ pub trait ProductsApi: Send + Sync {
         change: UpdateProduct,
     ) -> Result<Product, Error>;
 
-    /// Deletes a product and returns it (CATALOGUE_WRITE). Orders keep their snapshot, and the SKU becomes available
-    /// again. The caller's idempotency key is honoured.
+    /// Deletes a product ({access}). With `Prefer: return=representation`, returns the deleted product.
     ///
-    /// Errors: 404 `product_not_found`.
-    async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error>;
+    /// With `If-Match`, the product must still have this ETag.
+    #[delete("/products/{id}", staff(CatalogueWrite), id = "delete_product", status = 204,
+        respond = rest::delete_product, send = rest::send_delete_if,
+        params(("id" = Uuid, Path), ("Prefer" = Option<String>, Header), ("If-Match" = Option<String>, Header)),
+        responses((status = 200, body = Product), (status = 204)), errors(412 = "`product_changed`"))]
+    async fn delete_product_if(&self, caller: &Caller, id: ProductId, seen: Precondition) -> Result<Product, Error>;
 
-    /// Returns a page of categories, sorted by name.
+    /// Deletes a product, whatever its ETag.
+    async fn delete_product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
+        self.delete_product_if(caller, id, Precondition::Exists).await
+    }
+
+    /// Lists categories, sorted by name.
+    #[get("/categories", public, id = "list_categories", tag = "categories")]
     async fn categories(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error>;
 
-    /// Returns a category. 404 `category_not_found`.
-    async fn category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error>;
+    /// Returns a category.
+    #[get("/categories/{id}", public, id = "get_category", tag = "categories")]
+    async fn category(&self, caller: &Caller, #[param(Uuid)] id: CategoryId) -> Result<Category, Error>;
 
-    /// Returns the categories with these ids that exist, in no particular order. Takes at most [`MAX_IDS`] ids. For
-    /// data loaders.
-    async fn categories_by_ids(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error>;
+    /// Returns several categories by id, omitting those that do not exist.
+    // Takes at most `MAX_IDS` ids. For data loaders.
+    #[get("/categories/batch", public, tag = "categories")]
+    async fn categories_by_ids(
+        &self,
+        caller: &Caller,
+        #[param(UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[CategoryId],
+    ) -> Result<Vec<Category>, Error>;
 
-    /// Creates a category (CATALOGUE_WRITE). 409 `category_name_already_exists`; names are compared ignoring case.
+    /// Creates a category ({access}).
+    #[post("/categories", staff(CatalogueWrite), status = 201, tag = "categories", respond = rest::create_category,
+        errors(409 = "`category_name_already_exists`"))]
     async fn create_category(&self, caller: &Caller, category: CreateCategory) -> Result<Category, Error>;
 
-    /// Updates the fields given in `change` (CATALOGUE_WRITE). Search finds the category's products by its new name as
-    /// soon as this returns. The caller's idempotency key is honoured.
-    ///
-    /// Errors: 404 `category_not_found`, 409 `category_name_already_exists`.
-    async fn update_category(&self, caller: &Caller, id: CategoryId, change: UpdateCategory)
-    -> Result<Category, Error>;
+    /// Updates a category's name, description or parent ({access}).
+    // Search finds the category's products by its new name as soon as this returns. The caller's idempotency key is
+    // honoured.
+    #[patch("/categories/{id}", staff(CatalogueWrite), tag = "categories",
+        errors(409 = "`category_name_already_exists`"))]
+    async fn update_category(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: CategoryId,
+        change: UpdateCategory,
+    ) -> Result<Category, Error>;
 
-    /// Deletes an empty category and returns it (CATALOGUE_WRITE). Its name becomes available again. The caller's
-    /// idempotency key is honoured.
-    ///
-    /// Errors: 404 `category_not_found`, 409 `category_not_empty` if it has products or subcategories.
+    /// Deletes an empty category ({access}). With `Prefer: return=representation`, returns the deleted category.
+    // Its name becomes available again. The caller's idempotency key is honoured.
+    #[delete("/categories/{id}", staff(CatalogueWrite), tag = "categories", status = 204,
+        respond = rest::delete_category, send = rest::send_delete,
+        params(("id" = Uuid, Path), ("Prefer" = Option<String>, Header)),
+        responses((status = 200, body = Category), (status = 204)),
+        errors(409 = "`category_not_empty`: it has products or subcategories"))]
     async fn delete_category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error>;
 
-    /// Sets or adjusts the available stock (CATALOGUE_WRITE). Does not affect stock reservations.
-    ///
-    /// Errors: 404 `product_not_found`, 409 `insufficient_stock` if it would fall below zero, 422.
+    /// Sets or adjusts a product's available stock ({access}). With `If-Match`, the product must still have this
+    /// ETag.
+    #[post("/products/{id}/stock", staff(CatalogueWrite), id = "adjust_stock", tag = "stock",
+        respond = rest::adjust_stock, send = rest::send_adjustment,
+        params(("id" = Uuid, Path), ("If-Match" = Option<String>, Header)), request_body(content = StockAdjustment),
+        errors(412 = "`product_changed`", 409 = "`insufficient_stock`, `stock_changed`"))]
+    async fn adjust_stock_if(
+        &self,
+        caller: &Caller,
+        id: ProductId,
+        seen: Precondition,
+        adjustment: StockAdjustment,
+    ) -> Result<StockEntry, Error>;
+
+    /// Sets or adjusts a product's stock, whatever its ETag.
     async fn adjust_stock(
         &self,
         caller: &Caller,
         id: ProductId,
         adjustment: StockAdjustment,
-    ) -> Result<StockEntry, Error>;
+    ) -> Result<StockEntry, Error> {
+        self.adjust_stock_if(caller, id, Precondition::Exists, adjustment).await
+    }
 
-    /// Returns a product's stock adjustments, newest first (CATALOGUE_READ). 404 `product_not_found`.
-    async fn stock_history(&self, caller: &Caller, id: ProductId, page: &PageQuery) -> Result<Page<StockEntry>, Error>;
+    /// Lists a product's stock adjustments, newest first ({access}).
+    #[get("/products/{id}/stock", staff(CatalogueRead), tag = "stock")]
+    async fn stock_history(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: ProductId,
+        page: &PageQuery,
+    ) -> Result<Page<StockEntry>, Error>;
 
-    /// Returns one page of stock history for each product, in one statement (CATALOGUE_READ). The page is empty for an
-    /// unknown product. For data loaders.
+    /// Returns one page of stock history for each of several products ({access}).
+    // The page is empty for an unknown product. For data loaders.
+    #[get("/products/stock", staff(CatalogueRead), tag = "stock")]
     async fn stock_histories(
         &self,
         caller: &Caller,
-        ids: &[ProductId],
+        #[param(UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
         page: &PageQuery,
     ) -> Result<Vec<StockHistory>, Error>;
 
-    /// Stores a product image (CATALOGUE_WRITE or SETTINGS_WRITE). Identical files are stored once. An unused image is
-    /// deleted a day after it was uploaded or removed from its last product.
-    ///
-    /// Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if the bytes do not match the content type.
+    /// Uploads a product image ({access}): PNG, JPEG, WebP, GIF or AVIF, up to 25 MB and 110
+    /// megapixels.
+    // Identical files are stored once. An unused image is deleted a day after it was uploaded or removed from its last
+    // product. Errors: 413 `picture_too_large`, 415 `unsupported_picture`, 422 if the bytes do not match the content
+    // type.
+    #[post("/pictures", staff(CatalogueWrite, SettingsWrite), status = 201, tag = "pictures",
+        timeout = PICTURE_UPLOAD.timeout, respond = rest::upload_picture, send = rest::send_picture,
+        request_body(content = Vec<u8>, content_type = "image/*"), errors(415, 422))]
     async fn upload_picture(&self, caller: &Caller, picture: NewPicture) -> Result<UploadedPicture, Error>;
 
-    /// Returns a demo or uploaded image by file name. 404 `picture_not_found`.
-    async fn picture(&self, caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error>;
+    /// Returns an image of the demo catalogue. It may be cached for an hour and revalidated with `If-None-Match`.
+    #[get("/images/{file}", public, id = "get_demo_picture", tag = "pictures", respond = rest::demo_picture,
+        send = rest::fetch_picture,
+        responses((status = 200, content_type = "image/svg+xml", body = String), (status = 304)))]
+    async fn demo_picture(&self, caller: &Caller, #[check(check_picture_name)] file: &str) -> Result<Picture, Error>;
+
+    /// Returns an uploaded image. Uploads are immutable.
+    #[get("/pictures/{file}", public, id = "get_picture", tag = "pictures", respond = rest::uploaded_picture,
+        send = rest::fetch_sized_picture,
+        responses((status = 200, content_type = "image/*", body = Vec<u8>), (status = 304)))]
+    async fn uploaded_picture(
+        &self,
+        caller: &Caller,
+        #[check(check_picture_name)] file: &str,
+        query: PictureQuery,
+    ) -> Result<Picture, Error>;
+
+    /// Returns an uploaded or a demo image. Errors: `picture_not_found`.
+    async fn picture(&self, caller: &Caller, file: &str, query: PictureQuery) -> Result<Picture, Error> {
+        if is_upload_name(file) {
+            self.uploaded_picture(caller, file, query).await
+        } else {
+            self.demo_picture(caller, file).await
+        }
+    }
 
     /// Returns all categories, sorted by name, by reading every page of [`ProductsApi::categories`].
     async fn all_categories(&self, caller: &Caller) -> Result<Vec<Category>, Error> {

@@ -1,15 +1,15 @@
 //! Synchronisation with other systems: lookup by SKU, bulk stock and prices, the change feed and private metadata.
 
-use async_trait::async_trait;
 use events::{Metadata, Money, ProductId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
+use service::ids::UpTo100;
 use service::{Caller, Error, ErrorBody};
 use utoipa::ToSchema;
 
 use crate::rules::{named, not_blank};
-use crate::{Http, Product};
+use crate::{Product, ProductsClient};
 
 /// Maximum number of SKUs in one lookup or update.
 pub const MAX_SKUS: usize = 1000;
@@ -114,36 +114,28 @@ pub struct ProductPrivateMetadata {
 }
 
 /// Keeps another system in step with the catalogue.
-#[async_trait]
+#[service::api(client = ProductsClient, tag = "products")]
 pub trait ProductSyncApi: Send + Sync {
-    /// Returns the products with these SKUs that exist, in no particular order. Drafts need CATALOGUE_READ.
+    /// Returns the products with these SKUs, omitting those that do not exist. Drafts need CATALOGUE_READ.
+    #[post("/products/sku-lookup", public, ignores_key)]
     async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error>;
 
-    /// Sets stock and prices in one transaction (CATALOGUE_WRITE). Returns one result for each item, in their order.
+    /// Sets the stock and prices of up to 1,000 products, and returns one result for each item ({access}).
+    // Returns one result for each item, in their order.
+    #[post("/products/sku-updates", staff(CatalogueWrite), id = "update_products_by_sku")]
     async fn update_by_sku(&self, caller: &Caller, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error>;
 
-    /// Returns the products that changed after the cursor (CATALOGUE_READ). Errors: `invalid_cursor`.
+    /// Lists the products that were created, changed or deleted after a cursor ({access}).
+    // Errors: `invalid_cursor`.
+    #[get("/products/changes", staff(CatalogueRead))]
     async fn product_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<ProductChangePage, Error>;
 
-    /// Returns the private metadata of at most 100 products (CATALOGUE_READ). Omits unknown ids.
-    async fn private_metadata(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<ProductPrivateMetadata>, Error>;
-}
-
-#[async_trait]
-impl ProductSyncApi for Http {
-    async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error> {
-        self.client.post(caller, "/products/sku-lookup").json(&lookup).send().await
-    }
-
-    async fn update_by_sku(&self, caller: &Caller, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error> {
-        self.client.post(caller, "/products/sku-updates").json(&updates).send().await
-    }
-
-    async fn product_changes(&self, caller: &Caller, query: &ChangeQuery) -> Result<ProductChangePage, Error> {
-        self.client.get(caller, "/products/changes").query(query).send().await
-    }
-
-    async fn private_metadata(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<ProductPrivateMetadata>, Error> {
-        self.of_each(caller, "/products/private-metadata", ids, &()).await
-    }
+    /// Returns the private metadata of several products ({access}). To change it, update the product.
+    // Omits unknown ids.
+    #[get("/products/private-metadata", staff(CatalogueRead), id = "private_product_metadata")]
+    async fn private_metadata(
+        &self,
+        caller: &Caller,
+        #[param(UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
+    ) -> Result<Vec<ProductPrivateMetadata>, Error>;
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::is_picture_name;
 use axum::extract::{FromRequest, Request};
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
@@ -50,4 +51,9 @@ impl<S: Send + Sync> FromRequest<S> for PictureFile {
 pub fn picture_too_large() -> Error {
     let message = format!("the image is larger than the limit of {} MB", MAX_PICTURE_BYTES / 1_000_000);
     Error::new(StatusCode::PAYLOAD_TOO_LARGE, "picture_too_large", message)
+}
+
+/// Fails with 404 `picture_not_found` if no image can have this file name.
+pub fn check_picture_name(file: &str) -> Result<(), Error> {
+    if is_picture_name(file) { Ok(()) } else { Err(Error::not_found("picture_not_found", "image not found")) }
 }

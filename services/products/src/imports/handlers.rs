@@ -2,16 +2,16 @@
 
 use async_trait::async_trait;
 use axum::body::Bytes;
-use axum::http::StatusCode;
 use catalogue_files::Writer;
 use database::Transaction;
 use events::ProductGroupId;
+use products_client::ProductsClient;
 use products_client::imports::{
     CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi,
     LineKind,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, pagination, validate};
+use service::{Caller, Error, Page, PageQuery, pagination, validate};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -20,7 +20,6 @@ use super::model::categories::Tree;
 use super::model::export;
 use super::model::job::{self, Command, no_import};
 use super::repository::{downloads, files, jobs, lines, shop};
-use crate::SERVICE;
 use crate::editor::writing_actor;
 
 /// A part of the export ends with the product that reaches this many variants.
@@ -32,7 +31,7 @@ impl ImportsApi for Imports {
         let actor = writing_actor(caller)?;
         validate(&new)?;
         let size_bytes = job::checked_size(new.size_bytes)?;
-        let operation = Operation::new(SERVICE, "POST /imports", StatusCode::CREATED, caller, None, &new)?;
+        let operation = Operation::new(ProductsClient::CREATE_IMPORT, caller, None, &new)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { jobs::insert(tx, &new.file_name, size_bytes, &actor).await })
         })
@@ -40,9 +39,8 @@ impl ImportsApi for Imports {
     }
 
     async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
-        caller.require(Permission::CatalogueWrite)?;
-        let (action, input) = ("PUT /imports/{id}/chunks/{number}", (id, number, hex::encode(Sha256::digest(&bytes))));
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, caller, None, &input)?;
+        let input = (id, number, hex::encode(Sha256::digest(&bytes)));
+        let operation = Operation::new(ProductsClient::UPLOAD_CHUNK, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let import = lock_for(tx, id, Command::Upload).await?;
@@ -54,11 +52,9 @@ impl ImportsApi for Imports {
     }
 
     async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error> {
-        caller.require(Permission::CatalogueWrite)?;
         validate(&options)?;
         let input = (id, &options);
-        let operation =
-            Operation::new(SERVICE, "POST /imports/{id}/preview", StatusCode::ACCEPTED, caller, None, &input)?;
+        let operation = Operation::new(ProductsClient::PREVIEW_IMPORT, caller, None, &input)?;
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let import = lock_for(tx, id, Command::Preview).await?;
@@ -73,7 +69,7 @@ impl ImportsApi for Imports {
 
     async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
         let actor = writing_actor(caller)?;
-        let operation = Operation::new(SERVICE, "POST /imports/{id}/start", StatusCode::ACCEPTED, caller, None, &id)?;
+        let operation = Operation::new(ProductsClient::START_IMPORT, caller, None, &id)?;
         let hosts = self.image_hosts;
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -85,8 +81,7 @@ impl ImportsApi for Imports {
     }
 
     async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        caller.require(Permission::CatalogueWrite)?;
-        let operation = Operation::new(SERVICE, "POST /imports/{id}/cancel", StatusCode::OK, caller, None, &id)?;
+        let operation = Operation::new(ProductsClient::CANCEL_IMPORT, caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 lock_for(tx, id, Command::Cancel).await?;
@@ -102,31 +97,27 @@ impl ImportsApi for Imports {
         .await
     }
 
-    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn import(&self, _caller: &Caller, id: ImportId) -> Result<Import, Error> {
         jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)
     }
 
-    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn imports(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
         jobs::list(&self.database.read().await?, page).await
     }
 
     async fn import_lines(
         &self,
-        caller: &Caller,
+        _caller: &Caller,
         id: ImportId,
         kind: LineKind,
         page: &PageQuery,
     ) -> Result<Page<ImportLine>, Error> {
-        caller.require(Permission::CatalogueRead)?;
         let db = self.database.read().await?;
         jobs::find(&db, id).await?.ok_or_else(no_import)?;
         lines::list(&db, id, kind, page).await
     }
 
-    async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
-        caller.require(Permission::CatalogueRead)?;
+    async fn export(&self, _caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
         let after: Option<ProductGroupId> = query.cursor.as_deref().map(pagination::decode).transpose()?;
         let db = self.database.read().await?;
         let next = shop::next_groups(&db, after.unwrap_or(ProductGroupId(Uuid::nil())), EXPORT_VARIANTS + 1).await?;

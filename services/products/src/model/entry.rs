@@ -6,6 +6,7 @@ use catalogue_files::limits::CATEGORY_DEPTH;
 use events::{
     CategoryId, CorrelationId, Draft, Money, ProductCreated, ProductCreatedV1, ProductId, ProductUpdated, StockChanged,
 };
+use products_client::product_changed;
 use products_client::{Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct};
 use service::Error;
 
@@ -81,15 +82,6 @@ fn holds(seen: &Precondition, current_version: i64, current_stock: Option<i32>) 
         }
         Precondition::AnyOf(seen) => seen.iter().any(|seen| holds(seen, current_version, current_stock)),
     }
-}
-
-/// Returns the 412 `product_changed` error.
-pub fn product_changed() -> Error {
-    Error::new(
-        axum::http::StatusCode::PRECONDITION_FAILED,
-        "product_changed",
-        "the product has changed since it was read; reload it and try again",
-    )
 }
 
 /// The product with the fields that `change` names replaced. Stock is moved separately, and the slug and the formatted

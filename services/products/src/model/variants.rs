@@ -1,6 +1,7 @@
 //! Product groups: variant names, option rules, and edits that apply to all variants.
 
 use events::{Money, ProductGroupId};
+use products_client::product_changed;
 use products_client::{
     BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, OptionChange, Product, ProductOption, UpdateGroup,
 };
@@ -8,7 +9,7 @@ use rust_decimal::{Decimal, RoundingStrategy};
 use serde::Serialize;
 use service::Error;
 
-use super::entry::{distinct, gallery, product_changed, replace, set_categories, set_price};
+use super::entry::{distinct, gallery, replace, set_categories, set_price};
 
 const MAX_NAME_CHARS: usize = 200;
 /// Long titles are shortened to no less than this, to leave room for the option values.

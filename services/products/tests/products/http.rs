@@ -6,8 +6,8 @@ use axum::http::{Method, Request, StatusCode};
 use events::{CategoryId, ProductId};
 use http_body_util::BodyExt;
 use products_client::{
-    CreateCategory, CreateProduct, Http, NewPicture, Precondition, Product, ProductFilter, ProductSort, ProductsApi,
-    RelatedQuery, StockAdjustment, SuggestionQuery, UPLOADS, UpdateCategory, UpdateProduct,
+    CreateCategory, CreateProduct, NewPicture, Precondition, Product, ProductFilter, ProductSort, ProductsApi,
+    ProductsClient, RelatedQuery, StockAdjustment, SuggestionQuery, UPLOADS, UpdateCategory, UpdateProduct,
 };
 use serde_json::{Value, json};
 use service::PageQuery;
@@ -18,7 +18,7 @@ use tower::ServiceExt;
 use crate::support::{Shop, new_product};
 
 fn routes(shop: &Shop) -> Router {
-    let (router, _) = products::router(shop.products.clone()).split_for_parts();
+    let (router, _) = products::api(shop.products.clone()).into_parts();
     let config = AppConfig::new(products::SERVICE, shop.keys.clone());
     app(router, AppConfig { upload_routes: &[products_client::PICTURE_UPLOAD], ..config })
 }
@@ -173,7 +173,7 @@ async fn an_image_is_cacheable_and_cannot_run_scripts() {
 #[tokio::test]
 async fn the_openapi_document_is_complete() {
     let shop = Shop::without_consumers().await;
-    let (_, openapi) = products::router(shop.products.clone()).split_for_parts();
+    let (_, openapi) = products::api(shop.products.clone()).into_parts();
     let json = serde_json::to_value(&openapi).unwrap();
     assert_eq!(json["paths"].as_object().unwrap().len(), 28);
     let text = json.to_string();
@@ -193,7 +193,7 @@ async fn the_http_client_behaves_like_the_service() {
     let url = format!("http://{}", listener.local_addr().unwrap());
     let shutdown = CancellationToken::new();
     let server = tokio::spawn(serve(listener, routes(&shop), shutdown.clone(), DRAIN_TIMEOUT));
-    let http = Http::new(&url).unwrap();
+    let http = ProductsClient::http(&url).unwrap();
     let local: &dyn ProductsApi = &*shop.products;
 
     let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), parent_id: None };
@@ -270,7 +270,7 @@ async fn the_http_client_behaves_like_the_service() {
 /// Compares facets, related products and stock histories between the two.
 async fn assert_same_results(
     shop: &Shop,
-    http: &Http,
+    http: &ProductsClient,
     filter: &ProductFilter,
     ids: &[ProductId],
     category: CategoryId,

@@ -2,14 +2,17 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
+use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::ApiKeyId;
 use serde::{Deserialize, Serialize};
+use service::Json;
+use service::api::Incoming;
+use service::client::Request;
 use service::{Caller, Error, Page, PageQuery, Permission};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::{Http, Secret};
+use crate::{Secret, UsersClient};
 
 /// An API key, without its secret.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -100,49 +103,56 @@ pub fn token_expiry(iat: i64, lifetime: Duration, key_expires_at: Option<DateTim
 }
 
 /// Manages API keys, and exchanges them for tokens.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "keys")]
 pub trait ApiKeysApi: Send + Sync {
-    /// Creates a key (SYSTEM_WRITE). A key cannot create keys.
-    ///
-    /// Errors: 403 for a permission that the caller lacks; 409 `too_many_api_keys`.
+    /// Creates an API key, and returns its secret once. Needs a user's login. A shop can have 100 live keys.
+    // A key cannot create keys. Errors: 403 for a permission that the caller lacks; 409 `too_many_api_keys`.
+    #[post("/api-keys", staff(SystemWrite), status = 201, errors(409))]
     async fn create_api_key(&self, caller: &Caller, input: CreateApiKey) -> Result<CreatedApiKey, Error>;
 
-    /// Revokes a key and its tokens (SYSTEM_WRITE). A key cannot revoke keys. Can be repeated.
-    ///
-    /// Errors: 404 `api_key_not_found`.
-    async fn revoke_api_key(&self, caller: &Caller, id: ApiKeyId) -> Result<ApiKey, Error>;
+    /// Revokes an API key. It and its tokens stop working within 5 seconds. Needs a user's login.
+    // A key cannot revoke keys. Can be repeated.
+    #[post("/api-keys/{id}/revoke", staff(SystemWrite))]
+    async fn revoke_api_key(
+        &self,
+        caller: &Caller,
+        #[param(ApiKeyId, description = "Key id")] id: ApiKeyId,
+    ) -> Result<ApiKey, Error>;
 
-    /// Lists keys, newest first, including revoked and expired ones (SYSTEM_READ).
+    /// Lists API keys, newest first, including revoked and expired ones.
+    #[get("/api-keys", staff(SystemRead), id = "list_api_keys")]
     async fn api_keys(&self, caller: &Caller, page: PageQuery) -> Result<Page<ApiKey>, Error>;
 
-    /// Returns those of at most 200 keys that exist (SYSTEM_READ).
-    async fn api_keys_by_ids(&self, caller: &Caller, ids: &[ApiKeyId]) -> Result<Vec<ApiKey>, Error>;
+    /// Returns the API keys with these ids. Unknown ids are left out.
+    #[get("/api-keys/by-ids", staff(SystemRead))]
+    async fn api_keys_by_ids(
+        &self,
+        caller: &Caller,
+        #[query(ApiKeysByIds.ids)] ids: &[ApiKeyId],
+    ) -> Result<Vec<ApiKey>, Error>;
 
-    /// Exchanges a key for a token. Uses only the caller's address.
+    /// Exchanges an API key for a token that every service accepts for 60 seconds.
     ///
-    /// Errors: 401 `invalid_api_key`; 429 instead, after 60 unknown keys from one address in a minute.
+    /// Send the key as `Authorization: Bearer KEY`, or in the body.
+    // Uses only the caller's address. Errors: 401 `invalid_api_key`; 429 instead, after 60 unknown keys from one
+    // address in a minute.
+    #[post("/api-keys/token", own_credentials, ignores_key, respond = exchange, send = send_key,
+        request_body(content = Option<ExchangeApiKey>), errors(429))]
     async fn exchange_api_key(&self, caller: &Caller, key: Secret) -> Result<ApiKeyToken, Error>;
 }
 
-#[async_trait]
-impl ApiKeysApi for Http {
-    async fn create_api_key(&self, caller: &Caller, input: CreateApiKey) -> Result<CreatedApiKey, Error> {
-        self.0.post(caller, "/api-keys").json(&input).send().await
-    }
+/// Returns the error for a key that is missing, unknown, expired or revoked.
+pub fn invalid_key() -> Error {
+    Error::unauthenticated("invalid_api_key", "the API key is missing or not valid")
+}
 
-    async fn revoke_api_key(&self, caller: &Caller, id: ApiKeyId) -> Result<ApiKey, Error> {
-        self.0.post(caller, &format!("/api-keys/{id}/revoke")).send().await
-    }
+async fn exchange(keys: &dyn ApiKeysApi, caller: Caller, request: Incoming) -> Result<Response, Error> {
+    let bearer = service::bearer_api_key(request.headers()).map(Secret::new);
+    let body: Option<ExchangeApiKey> = request.optional_json().await?;
+    let key = body.and_then(|input| input.key).or(bearer).ok_or_else(invalid_key)?;
+    Ok(Json(keys.exchange_api_key(&caller, key).await?).into_response())
+}
 
-    async fn api_keys(&self, caller: &Caller, page: PageQuery) -> Result<Page<ApiKey>, Error> {
-        self.0.get(caller, "/api-keys").query(&page).send().await
-    }
-
-    async fn api_keys_by_ids(&self, caller: &Caller, ids: &[ApiKeyId]) -> Result<Vec<ApiKey>, Error> {
-        self.0.get(caller, "/api-keys/by-ids").query(&ApiKeysByIds { ids: ids.to_vec() }).send().await
-    }
-
-    async fn exchange_api_key(&self, caller: &Caller, key: Secret) -> Result<ApiKeyToken, Error> {
-        self.0.post(caller, "/api-keys/token").json(&ExchangeApiKey { key: Some(key) }).send().await
-    }
+async fn send_key(request: Request<'_>, key: Secret) -> Result<ApiKeyToken, Error> {
+    request.json(&ExchangeApiKey { key: Some(key) }).send().await
 }

@@ -1,10 +1,7 @@
-//! Public interface of the users service: the [`UsersApi`] trait, its types and an HTTP client.
-//!
-//! The service itself also implements [`UsersApi`], so in-process calls go through the same authorisation.
+//! Interface of the users service: its operations, their types, and [`UsersClient`].
 
 mod api;
 pub mod api_keys;
-mod http;
 pub mod metadata;
 pub mod revocations;
 pub mod setup;
@@ -13,5 +10,9 @@ pub mod totp;
 mod types;
 
 pub use api::UsersApi;
-pub use http::Http;
 pub use types::*;
+
+service::client! {
+    /// Calls the users service, in this process or over HTTP.
+    UsersClient, "users"
+}

@@ -1,12 +1,11 @@
 //! Metadata of customers.
 
-use async_trait::async_trait;
 use events::{Metadata, UpdateMetadata, UserId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{ByIds, Http};
+use crate::{ByIds, UsersClient};
 
 /// The metadata of an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -21,36 +20,27 @@ pub struct CustomerMetadata {
 }
 
 /// Reads and changes the metadata of accounts.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "users")]
 pub trait CustomerMetadataApi: Send + Sync {
-    /// Reads the metadata of several accounts. Omits other people's without CUSTOMERS_READ. Errors: 422 for more than
-    /// [`crate::MAX_IDS`] ids.
-    async fn metadata(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<CustomerMetadata>, Error>;
+    /// Returns the metadata of several accounts. Other people's accounts and the private lists need CUSTOMERS_READ.
+    // Omits other people's without CUSTOMERS_READ. Errors: 422 for more than `crate::MAX_IDS` ids.
+    #[get("/users/metadata", signed_in, id = "list_customer_metadata",
+        errors(403 = "The API key lacks CUSTOMERS_READ"))]
+    async fn metadata(
+        &self,
+        caller: &Caller,
+        #[query(ByIds.ids)] ids: &[UserId],
+    ) -> Result<Vec<CustomerMetadata>, Error>;
 
-    /// Changes metadata. The private list and other people's accounts need CUSTOMERS_WRITE. Only an admin can change
-    /// the account of another admin or staff member.
-    ///
-    /// Errors: `user_not_found`, `validation_failed`.
+    /// Changes an account's metadata. Other people's accounts and the private list need CUSTOMERS_WRITE.
+    // The private list and other people's accounts need CUSTOMERS_WRITE. Only an admin can change the account of
+    // another admin or staff member. Errors: `user_not_found`, `validation_failed`.
+    #[patch("/profile/{id}/metadata", signed_in, id = "update_customer_metadata",
+        errors(403 = "The caller may not change this list or this account"))]
     async fn update_metadata(
         &self,
         caller: &Caller,
         id: UserId,
         input: UpdateMetadata,
     ) -> Result<CustomerMetadata, Error>;
-}
-
-#[async_trait]
-impl CustomerMetadataApi for Http {
-    async fn metadata(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<CustomerMetadata>, Error> {
-        self.0.get(caller, "/users/metadata").query(&ByIds { ids: ids.to_vec() }).send().await
-    }
-
-    async fn update_metadata(
-        &self,
-        caller: &Caller,
-        id: UserId,
-        input: UpdateMetadata,
-    ) -> Result<CustomerMetadata, Error> {
-        self.0.patch(caller, &format!("/profile/{id}/metadata")).json(&input).send().await
-    }
 }

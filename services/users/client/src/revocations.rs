@@ -1,11 +1,10 @@
 //! The feed of token revocations, which every process polls.
 
-use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Revocation};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::Http;
+use crate::UsersClient;
 
 /// `GET /revocations`
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
@@ -26,15 +25,10 @@ pub struct RevocationList {
 }
 
 /// Reads token revocations.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "users")]
 pub trait RevocationsApi: Send + Sync {
-    /// Returns the revocations since a previous call. Admins only.
+    /// Lists the accounts whose access tokens were recently revoked. Every process polls this.
+    // Admins only.
+    #[get("/revocations", admin)]
     async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error>;
-}
-
-#[async_trait]
-impl RevocationsApi for Http {
-    async fn revocations(&self, caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
-        self.0.get(caller, "/revocations").query(&query).send().await
-    }
 }

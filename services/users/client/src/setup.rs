@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{Http, LoginAnswer, Secret};
+use crate::{LoginAnswer, Secret, UsersClient};
 
 /// Longer than the service waits for the mail server.
 const TEST_EMAIL_TIMEOUT: Duration = Duration::from_secs(25);
@@ -54,42 +53,25 @@ pub struct TestEmail {
 }
 
 /// Shop setup.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "setup")]
 pub trait SetupApi: Send + Sync {
-    /// Creates the first admin who is not a demo login, and logs them in.
-    ///
-    /// Errors: 422 `invalid_setup_token`; 409 `admin_exists` for an admin without a token; those of a registration.
+    /// Creates the first admin who is not a demo login. Needs the token of a setup link, or the demo admin as caller.
+    // Errors: 422 `invalid_setup_token`; 409 `admin_exists` for an admin without a token; those of a registration.
+    #[post("/setup/admin", public, status = 201, errors(409))]
     async fn create_first_admin(&self, caller: &Caller, input: FirstAdmin) -> Result<LoginAnswer, Error>;
 
-    /// Returns the state of the setup (SETTINGS_READ).
+    /// Whether email is configured, and whether demo logins and other admins exist ({access}).
+    #[get("/setup", staff(SettingsRead))]
     async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error>;
 
-    /// Closes the demo logins for good (ADMIN role). Can be repeated.
-    ///
-    /// Errors: 409 `own_admin_required` if the caller is one of them, or no other admin exists.
+    /// Closes the demo accounts that have their public password, and keeps them from being created again (ADMIN role).
+    // Can be repeated. Errors: 409 `own_admin_required` if the caller is one of them, or no other admin exists.
+    #[delete("/setup/demo-logins", admin, ignores_key,
+        responses((status = 204, description = "No demo login is left")), errors(409))]
     async fn remove_demo_logins(&self, caller: &Caller) -> Result<(), Error>;
 
-    /// Sends an email to the caller at once (SETTINGS_WRITE).
-    ///
-    /// Errors: 409 `no_mail`; 429 after 20 emails in an hour.
+    /// Sends an email to the caller at once, and returns the mail server's error, if any ({access}).
+    // Errors: 409 `no_mail`; 429 after 20 emails in an hour.
+    #[post("/setup/test-email", staff(SettingsWrite), ignores_key, timeout = TEST_EMAIL_TIMEOUT, errors(404, 409, 429))]
     async fn send_test_email(&self, caller: &Caller) -> Result<TestEmail, Error>;
-}
-
-#[async_trait]
-impl SetupApi for Http {
-    async fn create_first_admin(&self, caller: &Caller, input: FirstAdmin) -> Result<LoginAnswer, Error> {
-        self.0.post(caller, "/setup/admin").json(&input).send().await
-    }
-
-    async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error> {
-        self.0.get(caller, "/setup").send().await
-    }
-
-    async fn remove_demo_logins(&self, caller: &Caller) -> Result<(), Error> {
-        self.0.delete(caller, "/setup/demo-logins").send().await
-    }
-
-    async fn send_test_email(&self, caller: &Caller) -> Result<TestEmail, Error> {
-        self.0.post(caller, "/setup/test-email").timeout(TEST_EMAIL_TIMEOUT).send().await
-    }
 }

@@ -1,6 +1,5 @@
 //! Staff: roles, members and invitations.
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::{Language, UserId};
 use serde::{Deserialize, Serialize};
@@ -8,7 +7,7 @@ use service::{Caller, Error, Permission, Permissions};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::{Http, LoginAnswer, Secret};
+use crate::{LoginAnswer, Secret, UsersClient};
 
 /// Maximum number of staff roles.
 pub const MAX_ROLES: i64 = 100;
@@ -158,108 +157,68 @@ pub struct AcceptInvitation {
 
 /// Manages staff. Lists need SYSTEM_READ. Changes need SYSTEM_WRITE, an account, and every permission of the roles and
 /// members that they concern; only an admin can change an admin.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "staff")]
 pub trait StaffApi: Send + Sync {
-    /// Lists all roles by name.
+    /// Lists the staff roles by name ({access}).
+    #[get("/staff/roles", staff(SystemRead))]
     async fn staff_roles(&self, caller: &Caller) -> Result<Vec<StaffRole>, Error>;
 
-    /// Creates a role. Errors: 409 `staff_role_name_taken`, `too_many_staff_roles`.
+    /// Creates a staff role ({access}).
+    // Errors: 409 `staff_role_name_taken`, `too_many_staff_roles`.
+    #[post("/staff/roles", staff(SystemWrite), status = 201)]
     async fn create_staff_role(&self, caller: &Caller, input: CreateStaffRole) -> Result<StaffRole, Error>;
 
-    /// Changes a role. New permissions revoke its members' access tokens. Errors: 404; 409 `staff_role_name_taken`.
+    /// Changes a staff role. New permissions revoke its members' access tokens ({access}).
+    // New permissions revoke its members' access tokens. Errors: 404; 409 `staff_role_name_taken`.
+    #[patch("/staff/roles/{id}", staff(SystemWrite))]
     async fn update_staff_role(&self, caller: &Caller, id: Uuid, input: UpdateStaffRole) -> Result<StaffRole, Error>;
 
-    /// Deletes a role. Errors: 404; 409 `staff_role_in_use`.
+    /// Deletes a staff role that has no members and no open invitations ({access}).
+    // Errors: 404; 409 `staff_role_in_use`.
+    #[delete("/staff/roles/{id}", staff(SystemWrite))]
     async fn delete_staff_role(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
 
-    /// Lists the first [`MAX_LISTED`] admins and staff members by email address.
+    /// Lists the first 1,000 admins and staff members by email address ({access}).
+    #[get("/staff/members", staff(SystemRead))]
     async fn staff_members(&self, caller: &Caller) -> Result<Vec<StaffMember>, Error>;
 
-    /// Gives an account a staff role in place of its current one, or of the admin role, and revokes its access tokens.
-    ///
-    /// Errors: 404; 409 `last_admin`, `guest`.
+    /// Gives an account a staff role, and revokes its access tokens ({access}).
+    // Errors: 404; 409 `last_admin`, `guest`.
+    #[post("/staff/members/{id}/role", staff(SystemWrite))]
     async fn set_staff_role(&self, caller: &Caller, id: UserId, input: SetStaffRole) -> Result<StaffMember, Error>;
 
-    /// Makes a member a customer, and revokes their access tokens. Errors: 404; 409 `last_admin`.
+    /// Makes a staff member or an admin a customer ({access}).
+    // Errors: 404; 409 `last_admin`.
+    #[delete("/staff/members/{id}", staff(SystemWrite))]
     async fn remove_staff_member(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
-    /// Turns off another account's two-factor authentication and ends its sessions.
-    ///
-    /// Errors: 404; 409 `own_totp_reset`.
+    /// Turns off another account's two-factor authentication, and ends its sessions ({access}).
+    // Errors: 404; 409 `own_totp_reset`.
+    #[delete("/staff/members/{id}/totp", staff(SystemWrite))]
     async fn reset_staff_totp(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
-    /// Lists the newest [`MAX_LISTED`] invitations that can be accepted.
+    /// Lists the newest 1,000 open invitations ({access}).
+    #[get("/staff/invitations", staff(SystemRead))]
     async fn staff_invitations(&self, caller: &Caller) -> Result<Vec<StaffInvitation>, Error>;
 
-    /// Invites an email address, and replaces its earlier invitation.
-    ///
-    /// Errors: 404 `staff_role_not_found`; 409 `already_staff`; 429 after 100 invitation emails in an hour.
+    /// Invites an email address to a staff role, for 7 days ({access}).
+    // Errors: 404 `staff_role_not_found`; 409 `already_staff`; 429 after 100 invitation emails in an hour.
+    #[post("/staff/invitations", staff(SystemWrite), status = 201, errors(404, 429))]
     async fn invite_staff(&self, caller: &Caller, input: InviteStaff) -> Result<Invited, Error>;
 
-    /// Deletes an invitation. Errors: 404.
+    /// Revokes an invitation ({access}).
+    // Errors: 404.
+    #[delete("/staff/invitations/{id}", staff(SystemWrite))]
     async fn revoke_staff_invitation(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
 
-    /// Describes the invitation of a link (public). Errors: 422 `invalid_invitation`.
+    /// Describes the invitation of a link.
+    // Errors: 422 `invalid_invitation`.
+    #[post("/invitation/preview", anonymous, ignores_key)]
     async fn preview_invitation(&self, caller: &Caller, input: InvitationToken) -> Result<InvitationPreview, Error>;
 
-    /// Accepts an invitation and logs in (public). Ends the account's other sessions.
-    ///
-    /// Errors: 422 `invalid_invitation`, `totp_required`, `invalid_totp_code`; 409 `already_staff`; those of a
-    /// registration; 429 after too many wrong passwords or codes.
+    /// Accepts an invitation and logs in, with a new account or the password of an existing one.
+    // Ends the account's other sessions. Errors: 422 `invalid_invitation`, `totp_required`, `invalid_totp_code`; 409
+    // `already_staff`; those of a registration; 429 after too many wrong passwords or codes.
+    #[post("/invitation/accept", anonymous, errors(404, 429))]
     async fn accept_invitation(&self, caller: &Caller, input: AcceptInvitation) -> Result<LoginAnswer, Error>;
-}
-
-#[async_trait]
-impl StaffApi for Http {
-    async fn staff_roles(&self, caller: &Caller) -> Result<Vec<StaffRole>, Error> {
-        self.0.get(caller, "/staff/roles").send().await
-    }
-
-    async fn create_staff_role(&self, caller: &Caller, input: CreateStaffRole) -> Result<StaffRole, Error> {
-        self.0.post(caller, "/staff/roles").json(&input).send().await
-    }
-
-    async fn update_staff_role(&self, caller: &Caller, id: Uuid, input: UpdateStaffRole) -> Result<StaffRole, Error> {
-        self.0.patch(caller, &format!("/staff/roles/{id}")).json(&input).send().await
-    }
-
-    async fn delete_staff_role(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        self.0.delete(caller, &format!("/staff/roles/{id}")).send().await
-    }
-
-    async fn staff_members(&self, caller: &Caller) -> Result<Vec<StaffMember>, Error> {
-        self.0.get(caller, "/staff/members").send().await
-    }
-
-    async fn set_staff_role(&self, caller: &Caller, id: UserId, input: SetStaffRole) -> Result<StaffMember, Error> {
-        self.0.post(caller, &format!("/staff/members/{id}/role")).json(&input).send().await
-    }
-
-    async fn remove_staff_member(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
-        self.0.delete(caller, &format!("/staff/members/{id}")).send().await
-    }
-
-    async fn reset_staff_totp(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
-        self.0.delete(caller, &format!("/staff/members/{id}/totp")).send().await
-    }
-
-    async fn staff_invitations(&self, caller: &Caller) -> Result<Vec<StaffInvitation>, Error> {
-        self.0.get(caller, "/staff/invitations").send().await
-    }
-
-    async fn invite_staff(&self, caller: &Caller, input: InviteStaff) -> Result<Invited, Error> {
-        self.0.post(caller, "/staff/invitations").json(&input).send().await
-    }
-
-    async fn revoke_staff_invitation(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
-        self.0.delete(caller, &format!("/staff/invitations/{id}")).send().await
-    }
-
-    async fn preview_invitation(&self, caller: &Caller, input: InvitationToken) -> Result<InvitationPreview, Error> {
-        self.0.post(caller, "/invitation/preview").json(&input).send().await
-    }
-
-    async fn accept_invitation(&self, caller: &Caller, input: AcceptInvitation) -> Result<LoginAnswer, Error> {
-        self.0.post(caller, "/invitation/accept").json(&input).send().await
-    }
 }

@@ -1,11 +1,10 @@
 //! Two-factor authentication with time-based one-time passwords (TOTP) and recovery codes.
 
-use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
-use crate::{ChangePassword, Http, LoginAnswer, Secret};
+use crate::{ChangePassword, LoginAnswer, Secret, UsersClient};
 
 /// The state of an account's two-factor authentication.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -67,54 +66,34 @@ pub struct BothFactors {
 /// Two-factor authentication of the caller's own account.
 ///
 /// Errors of operations that take a code: 422 `invalid_totp_code`; 429 after 10 wrong codes in an hour.
-#[async_trait]
+#[service::api(client = UsersClient, tag = "two-factor")]
 pub trait TotpApi: Send + Sync {
-    /// Returns the current state.
+    /// Whether the caller has two-factor authentication, and how many recovery codes are left.
+    #[get("/totp", signed_in, errors(404))]
     async fn two_factor_status(&self, caller: &Caller) -> Result<TwoFactorStatus, Error>;
 
-    /// Creates a secret, which has no effect until it is confirmed (staff and admins).
-    ///
-    /// Errors: 409 `totp_already_enabled`.
+    /// Creates a TOTP secret, which has no effect until it is confirmed (staff and admins).
+    // Errors: 409 `totp_already_enabled`.
+    #[post("/totp/setup", any_staff, errors(404, 429))]
     async fn begin_totp_setup(&self, caller: &Caller, input: BeginTotpSetup) -> Result<TotpSetup, Error>;
 
     /// Turns two-factor authentication on, and replaces all sessions with a new one (staff and admins).
-    ///
-    /// Errors: 409 `totp_already_enabled`, `totp_setup_not_begun`.
+    // Errors: 409 `totp_already_enabled`, `totp_setup_not_begun`.
+    #[post("/totp/confirm", any_staff, errors(404, 429))]
     async fn confirm_totp_setup(&self, caller: &Caller, input: ConfirmTotpSetup) -> Result<TotpEnabled, Error>;
 
-    /// Replaces all recovery codes. Errors: 409 `totp_not_enabled`.
+    /// Replaces the caller's recovery codes, and returns the new ones.
+    // Errors: 409 `totp_not_enabled`.
+    #[post("/totp/recovery-codes", signed_in, errors(404, 429))]
     async fn regenerate_recovery_codes(&self, caller: &Caller, input: BothFactors) -> Result<Vec<Secret>, Error>;
 
-    /// Turns two-factor authentication off. Errors: 409 `totp_not_enabled`.
+    /// Turns the caller's two-factor authentication off.
+    // Errors: 409 `totp_not_enabled`.
+    #[post("/totp/disable", signed_in, errors(404, 429))]
     async fn disable_totp(&self, caller: &Caller, input: BothFactors) -> Result<(), Error>;
 
-    /// Like [`crate::UsersApi::change_password`], but also starts a new session. Logging in again would need a code.
+    /// Changes the password and replaces all sessions with a new one, for which no second factor is needed.
+    // Logging in again would need a code.
+    #[post("/password/change", signed_in, tag = "users", errors(404, 429))]
     async fn change_password_and_log_in(&self, caller: &Caller, input: ChangePassword) -> Result<LoginAnswer, Error>;
-}
-
-#[async_trait]
-impl TotpApi for Http {
-    async fn two_factor_status(&self, caller: &Caller) -> Result<TwoFactorStatus, Error> {
-        self.0.get(caller, "/totp").send().await
-    }
-
-    async fn begin_totp_setup(&self, caller: &Caller, input: BeginTotpSetup) -> Result<TotpSetup, Error> {
-        self.0.post(caller, "/totp/setup").json(&input).send().await
-    }
-
-    async fn confirm_totp_setup(&self, caller: &Caller, input: ConfirmTotpSetup) -> Result<TotpEnabled, Error> {
-        self.0.post(caller, "/totp/confirm").json(&input).send().await
-    }
-
-    async fn regenerate_recovery_codes(&self, caller: &Caller, input: BothFactors) -> Result<Vec<Secret>, Error> {
-        self.0.post(caller, "/totp/recovery-codes").json(&input).send().await
-    }
-
-    async fn disable_totp(&self, caller: &Caller, input: BothFactors) -> Result<(), Error> {
-        self.0.post(caller, "/totp/disable").json(&input).send().await
-    }
-
-    async fn change_password_and_log_in(&self, caller: &Caller, input: ChangePassword) -> Result<LoginAnswer, Error> {
-        self.0.post(caller, "/password/change").json(&input).send().await
-    }
 }

@@ -3,19 +3,19 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{ApiKeyId, UserId};
 use service::idempotency::{self, Operation};
-use service::{Caller, Claims, Error, Page, PageQuery, Permission};
+use service::{Caller, Claims, Error, Page, PageQuery};
+use users_client::UsersClient;
+use users_client::api_keys::invalid_key;
 use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey};
 use users_client::{MAX_IDS, Secret};
 
 use super::model::{self, MAX_LIVE_KEYS};
 use super::{ApiKeys, repository};
-use crate::SERVICE;
 use crate::model::Attempt;
 use crate::repository::{self as accounts, Limit};
 use crate::sessions::too_many_failures;
@@ -28,13 +28,8 @@ const UNKNOWN_KEYS: Limit = Limit { failures: 60, window: Duration::from_secs(60
 /// Minimum interval between updates of a key's `last_used_at`.
 const TOUCH_INTERVAL: TimeDelta = TimeDelta::minutes(1);
 
-pub(super) fn invalid_key() -> Error {
-    Error::unauthenticated("invalid_api_key", "the API key is missing or not valid")
-}
-
 /// Returns the claims of a user who may manage keys. Keys manage no keys, so a leaked one cannot outlast its revocation.
 fn manager(caller: &Caller) -> Result<&Claims, Error> {
-    caller.require(Permission::SystemWrite)?;
     caller.user()
 }
 
@@ -91,7 +86,7 @@ impl ApiKeysApi for ApiKeys {
         let (by, actor) = (manager(caller)?.clone(), caller.actor()?);
         let new = model::new_key(&input, Utc::now())?;
         caller.check_can_grant(new.permissions)?;
-        let operation = Operation::new(SERVICE, "POST /api-keys", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CREATE_API_KEY, caller, None, &input)?;
         let seed = hex::encode(rand::random::<[u8; 32]>());
         let secret = model::secret(&self.keys, &seed);
         let (api_key, seed): (ApiKey, String) = idempotency::write(&self.database, operation, move |tx| {
@@ -114,7 +109,7 @@ impl ApiKeysApi for ApiKeys {
     async fn revoke_api_key(&self, caller: &Caller, id: ApiKeyId) -> Result<ApiKey, Error> {
         manager(caller)?;
         let actor = caller.actor()?;
-        let operation = Operation::new(SERVICE, "POST /api-keys/{id}/revoke", StatusCode::OK, caller, None, &id)?;
+        let operation = Operation::new(UsersClient::REVOKE_API_KEY, caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if let Some(key) = repository::revoke(tx, id).await? {
@@ -128,16 +123,14 @@ impl ApiKeysApi for ApiKeys {
         .await
     }
 
-    async fn api_keys(&self, caller: &Caller, page: PageQuery) -> Result<Page<ApiKey>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn api_keys(&self, _caller: &Caller, page: PageQuery) -> Result<Page<ApiKey>, Error> {
         let (before, rows) = (page.after::<ApiKeyId>()?, page.rows()?);
         let db = self.database.read().await?;
         let keys = repository::list(&db, before, rows).await?;
         Page::new(&page, keys, |key| key.id)
     }
 
-    async fn api_keys_by_ids(&self, caller: &Caller, ids: &[ApiKeyId]) -> Result<Vec<ApiKey>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn api_keys_by_ids(&self, _caller: &Caller, ids: &[ApiKeyId]) -> Result<Vec<ApiKey>, Error> {
         if ids.len() > MAX_IDS {
             return Err(Error::invalid("ids", "too_many", format!("at most {MAX_IDS} ids at a time")));
         }

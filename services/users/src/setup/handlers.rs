@@ -1,15 +1,14 @@
 //! Implementation of [`SetupApi`].
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, Role};
+use service::{Caller, Error, Role};
+use users_client::UsersClient;
 use users_client::setup::{FirstAdmin, SetupApi, SetupStatus, TestEmail};
 use users_client::{LoginAnswer, Register};
 
 use super::{Setup, repository};
-use crate::SERVICE;
 use crate::demo_admin::revoke_grants;
 use crate::handlers::{close, not_found};
 use crate::model::{self, Attempt};
@@ -39,7 +38,7 @@ fn own_admin_required() -> Error {
 impl SetupApi for Setup {
     async fn create_first_admin(&self, caller: &Caller, input: FirstAdmin) -> Result<LoginAnswer, Error> {
         let users = &self.users;
-        let operation = Operation::new(SERVICE, "POST /setup/admin", StatusCode::CREATED, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CREATE_FIRST_ADMIN, caller, None, &input)?;
         let FirstAdmin { token, email, username, password } = input;
         let account = model::new_account(Register { email, username, password })?;
         let link = token.as_ref().map(token_hash);
@@ -67,7 +66,7 @@ impl SetupApi for Setup {
     }
 
     async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error> {
-        let id = caller.require(Permission::SettingsRead)?.user_id;
+        let id = caller.authenticated()?.user_id;
         let demo = self.users.demo_logins(caller.address).await?;
         let db = self.users.database.read().await?;
         Ok(SetupStatus {
@@ -79,7 +78,7 @@ impl SetupApi for Setup {
     }
 
     async fn remove_demo_logins(&self, caller: &Caller) -> Result<(), Error> {
-        let by = caller.admin()?.user_id;
+        let by = caller.authenticated()?.user_id;
         let demo = self.users.demo_logins(caller.address).await?;
         let caller = caller.clone();
         let removal = self.users.database.write(move |tx| {
@@ -102,7 +101,6 @@ impl SetupApi for Setup {
     }
 
     async fn send_test_email(&self, caller: &Caller) -> Result<TestEmail, Error> {
-        caller.require(Permission::SettingsWrite)?;
         let mailer = self.mailer.as_ref().ok_or_else(resets::email_disabled)?;
         let id = caller.user()?.user_id;
         let counted = self.users.database.write(move |tx| {

@@ -1,12 +1,12 @@
 //! Implementation of [`StaffApi`].
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
+use users_client::UsersClient;
 use users_client::staff::{
     AcceptInvitation, CreateStaffRole, InvitationPreview, InvitationToken, InviteStaff, Invited, MAX_ROLES,
     SetStaffRole, StaffApi, StaffInvitation, StaffMember, StaffRole, UpdateStaffRole,
@@ -19,7 +19,7 @@ use super::{audit, check_token_current, model, repository};
 use crate::handlers::{lock_unless_last_admin, not_found};
 use crate::repository::{self as accounts, roles};
 use crate::sessions::token_hash;
-use crate::{SERVICE, Users, totp};
+use crate::{Users, totp};
 
 const CREATE_ROLE: Action = Action::named("staff_role.create");
 const UPDATE_ROLE: Action = Action::named("staff_role.update");
@@ -30,7 +30,6 @@ const REVOKE_INVITATION: Action = Action::named("staff.revoke_invitation");
 
 /// Returns a copy of a caller who may manage staff: a person, not an API key, with SYSTEM_WRITE.
 pub(super) fn manager(caller: &Caller) -> Result<Caller, Error> {
-    caller.require(Permission::SystemWrite)?;
     caller.user()?;
     Ok(caller.clone())
 }
@@ -61,15 +60,14 @@ pub(crate) async fn revoke_invitations_by(tx: &Transaction, actor: &str, inviter
 
 #[async_trait]
 impl StaffApi for Users {
-    async fn staff_roles(&self, caller: &Caller) -> Result<Vec<StaffRole>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn staff_roles(&self, _caller: &Caller) -> Result<Vec<StaffRole>, Error> {
         let db = self.database.read().await?;
         repository::roles(&db).await
     }
 
     async fn create_staff_role(&self, caller: &Caller, input: CreateStaffRole) -> Result<StaffRole, Error> {
         let caller = manager(caller)?;
-        let operation = Operation::new(SERVICE, "POST /staff/roles", StatusCode::CREATED, &caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CREATE_STAFF_ROLE, &caller, None, &input)?;
         let (name, permissions) = (model::name(&input.name)?, model::permissions(&input.permissions)?);
         caller.check_can_grant(permissions)?;
         let role = StaffRole { id: Uuid::now_v7(), name, permissions, member_count: 0 };
@@ -89,8 +87,7 @@ impl StaffApi for Users {
 
     async fn update_staff_role(&self, caller: &Caller, id: Uuid, input: UpdateStaffRole) -> Result<StaffRole, Error> {
         let caller = manager(caller)?;
-        let action = "PATCH /staff/roles/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, &caller, None, &(id, &input))?;
+        let operation = Operation::new(UsersClient::UPDATE_STAFF_ROLE, &caller, None, &(id, &input))?;
         let name = input.name.as_deref().map(model::name).transpose()?;
         let permissions = input.permissions.as_deref().map(model::permissions).transpose()?;
         idempotency::write(&self.database, operation, move |tx| {
@@ -111,8 +108,7 @@ impl StaffApi for Users {
 
     async fn delete_staff_role(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
         let caller = manager(caller)?;
-        let action = "DELETE /staff/roles/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, &caller, None, &id)?;
+        let operation = Operation::new(UsersClient::DELETE_STAFF_ROLE, &caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 begin(tx, &caller).await?;
@@ -128,16 +124,14 @@ impl StaffApi for Users {
         .await
     }
 
-    async fn staff_members(&self, caller: &Caller) -> Result<Vec<StaffMember>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn staff_members(&self, _caller: &Caller) -> Result<Vec<StaffMember>, Error> {
         let db = self.database.read().await?;
         repository::members(&db).await
     }
 
     async fn set_staff_role(&self, caller: &Caller, id: UserId, input: SetStaffRole) -> Result<StaffMember, Error> {
         let caller = manager(caller)?;
-        let action = "POST /staff/members/{id}/role";
-        let operation = Operation::new(SERVICE, action, StatusCode::OK, &caller, None, &(id, &input))?;
+        let operation = Operation::new(UsersClient::SET_STAFF_ROLE, &caller, None, &(id, &input))?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if begin_on(tx, &caller, id).await?.is_guest {
@@ -156,8 +150,7 @@ impl StaffApi for Users {
 
     async fn remove_staff_member(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
         let caller = manager(caller)?;
-        let action = "DELETE /staff/members/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, &caller, None, &id)?;
+        let operation = Operation::new(UsersClient::REMOVE_STAFF_MEMBER, &caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if !model::is_member(&begin_on(tx, &caller, id).await?) {
@@ -173,8 +166,7 @@ impl StaffApi for Users {
 
     async fn reset_staff_totp(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
         let caller = manager(caller)?;
-        let action = "DELETE /staff/members/{id}/totp";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, &caller, None, &id)?;
+        let operation = Operation::new(UsersClient::RESET_STAFF_TOTP, &caller, None, &id)?;
         if caller.user_id() == Some(id) {
             return Err(Error::conflict(
                 "own_totp_reset",
@@ -192,8 +184,7 @@ impl StaffApi for Users {
         .await
     }
 
-    async fn staff_invitations(&self, caller: &Caller) -> Result<Vec<StaffInvitation>, Error> {
-        caller.require(Permission::SystemRead)?;
+    async fn staff_invitations(&self, _caller: &Caller) -> Result<Vec<StaffInvitation>, Error> {
         let db = self.database.read().await?;
         repository::open_invitations(&db).await
     }
@@ -204,8 +195,7 @@ impl StaffApi for Users {
 
     async fn revoke_staff_invitation(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
         let caller = manager(caller)?;
-        let action = "DELETE /staff/invitations/{id}";
-        let operation = Operation::new(SERVICE, action, StatusCode::NO_CONTENT, &caller, None, &id)?;
+        let operation = Operation::new(UsersClient::REVOKE_STAFF_INVITATION, &caller, None, &id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 begin(tx, &caller).await?;

@@ -2,7 +2,6 @@
 //!
 //! A link's token is derived from the signing key and the invitation's id, and only its hash is stored.
 
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::UserId;
@@ -10,6 +9,7 @@ use mail::{Due, Mail};
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
+use users_client::UsersClient;
 use users_client::staff::{AcceptInvitation, InviteStaff, Invited, StaffInvitation};
 use users_client::{LoginAnswer, Register, Secret, User};
 use uuid::Uuid;
@@ -21,7 +21,7 @@ use crate::passwords::Tried;
 use crate::repository::{self as accounts, Limit};
 use crate::sessions::{RefreshToken, token_hash};
 use crate::totp::Code;
-use crate::{SERVICE, Users, resets};
+use crate::{Users, resets};
 
 /// Template of the invitation email.
 pub(crate) const TEMPLATE: &str = "staff_invitation";
@@ -93,7 +93,7 @@ impl Users {
         let caller = manager(caller)?;
         // The language is not part of the idempotency fingerprint, because a retry may use a different one.
         let asked = (&input.email, input.role_id);
-        let operation = Operation::new(SERVICE, "POST /staff/invitations", StatusCode::CREATED, &caller, None, &asked)?;
+        let operation = Operation::new(UsersClient::INVITE_STAFF, &caller, None, &asked)?;
         let (id, email, role_id) = (Uuid::now_v7(), address(&input.email)?, input.role_id);
         let hash = token_hash(&self.invitation_token(id));
         let message = self
@@ -140,7 +140,7 @@ impl Users {
 
     pub(super) async fn accept(&self, caller: &Caller, input: AcceptInvitation) -> Result<LoginAnswer, Error> {
         crate::totp::check_code_length(input.totp_code.as_ref())?;
-        let operation = Operation::new(SERVICE, "POST /invitation/accept", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::ACCEPT_INVITATION, caller, None, &input)?;
         let link = token_hash(&input.token);
         let Some((invitation, account)) = self.invited(&link).await? else {
             // A retry finds the invitation used.

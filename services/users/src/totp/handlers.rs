@@ -1,23 +1,23 @@
 //! Implementation of [`TotpApi`].
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use database::Transaction;
 use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error};
+use users_client::UsersClient;
 use users_client::totp::{
     BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi, TotpEnabled, TotpSetup, TwoFactorStatus,
 };
 use users_client::{ChangePassword, LoginAnswer, Secret};
 
 use super::{Code, model, repository};
+use crate::Users;
 use crate::handlers::not_found;
 use crate::passwords::{self, Tried};
 use crate::repository::Limit;
 use crate::staff::{audit, check_token_current};
-use crate::{SERVICE, Users};
 
 const ENABLE: Action = Action::named("totp.enable");
 const DISABLE: Action = Action::named("totp.disable");
@@ -67,8 +67,7 @@ impl TotpApi for Users {
     }
 
     async fn begin_totp_setup(&self, caller: &Caller, input: BeginTotpSetup) -> Result<TotpSetup, Error> {
-        caller.require_any(&Permission::ALL)?;
-        let operation = Operation::new(SERVICE, "POST /totp/setup", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::BEGIN_TOTP_SETUP, caller, None, &input)?;
         let tried = self.try_password(caller, "password", input.password).await?;
         let (limit, checked, seed) = (self.limit(), tried.clone(), model::seed());
         let (secret, email) = (model::secret(&self.keys, &seed), tried.user.email.clone());
@@ -84,9 +83,8 @@ impl TotpApi for Users {
     }
 
     async fn confirm_totp_setup(&self, caller: &Caller, input: ConfirmTotpSetup) -> Result<TotpEnabled, Error> {
-        caller.require_any(&Permission::ALL)?;
         let id = caller.user()?.user_id;
-        let operation = Operation::new(SERVICE, "POST /totp/confirm", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::CONFIRM_TOTP_SETUP, caller, None, &input)?;
         let is_pending = {
             let db = self.database.read().await?;
             repository::is_pending(&db, id).await?
@@ -115,7 +113,7 @@ impl TotpApi for Users {
     }
 
     async fn regenerate_recovery_codes(&self, caller: &Caller, input: BothFactors) -> Result<Vec<Secret>, Error> {
-        let operation = Operation::new(SERVICE, "POST /totp/recovery-codes", StatusCode::OK, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::REGENERATE_RECOVERY_CODES, caller, None, &input)?;
         let proof = self.proof(caller, input).await?;
         let (tried, (seed, hashes)) = (proof.password.clone(), self.new_recovery_codes(proof.id));
         let replaced = idempotency::write(&self.database, operation, move |tx| {
@@ -131,7 +129,7 @@ impl TotpApi for Users {
     }
 
     async fn disable_totp(&self, caller: &Caller, input: BothFactors) -> Result<(), Error> {
-        let operation = Operation::new(SERVICE, "POST /totp/disable", StatusCode::NO_CONTENT, caller, None, &input)?;
+        let operation = Operation::new(UsersClient::DISABLE_TOTP, caller, None, &input)?;
         let proof = self.proof(caller, input).await?;
         let (tried, actor) = (proof.password.clone(), caller.actor()?);
         let disabled = idempotency::write(&self.database, operation, move |tx| {
@@ -148,7 +146,7 @@ impl TotpApi for Users {
     async fn change_password_and_log_in(&self, caller: &Caller, input: ChangePassword) -> Result<LoginAnswer, Error> {
         let id = caller.user()?.user_id;
         let asked = passwords::fingerprint(&input);
-        let operation = Operation::new(SERVICE, "POST /password/change", StatusCode::OK, caller, None, &asked)?;
+        let operation = Operation::new(UsersClient::CHANGE_PASSWORD_AND_LOG_IN, caller, None, &asked)?;
         let change = self.password_change(caller, input).await?;
         let (tried, restart, caller) = (change.tried.clone(), self.restart(), caller.clone());
         let changed = idempotency::write(&self.database, operation, move |tx| {

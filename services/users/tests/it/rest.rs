@@ -10,14 +10,14 @@ use service::{PageQuery, Role};
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
 use users_client::{
-    CloseAccount, ForgottenPassword, Http, KeepAccount, Logout, Refresh, ResetPassword, Secret, SetRole, UpdateProfile,
-    UserFilter, UsersApi,
+    CloseAccount, ForgottenPassword, KeepAccount, Logout, Refresh, ResetPassword, Secret, SetRole, UpdateProfile,
+    UserFilter, UsersApi, UsersClient,
 };
 
 use crate::support::{PASSWORD, World, anonymous, change, code, guest, is, login, registration};
 
 fn router(world: &World) -> Router {
-    let (router, _openapi) = users::router(world.users.clone()).split_for_parts();
+    let (router, _openapi) = users::api(world.users.clone()).into_parts();
     app(router, AppConfig::new(users::SERVICE, world.keys.clone()))
 }
 
@@ -112,7 +112,7 @@ async fn authentication_is_checked_before_the_body() {
 async fn the_http_client_behaves_like_the_service() {
     let world = World::new().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let client = Http::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+    let client = UsersClient::http(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
     let shutdown = CancellationToken::new();
     let server = tokio::spawn(serve(listener, router(&world), shutdown.clone(), DRAIN_TIMEOUT));
 

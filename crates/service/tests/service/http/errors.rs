@@ -70,7 +70,7 @@ async fn a_body_above_the_limit_is_413() {
 #[tokio::test]
 async fn an_optional_body_may_be_absent_but_not_wrong() {
     let response = call(app(routes(), config()), request(Method::POST, "/maybe", &[], axum::body::Body::empty())).await;
-    assert_eq!((response.status.as_u16(), response.json), (200, json!(null)));
+    assert_eq!((response.status.as_u16(), response.json), (200, json!("")));
     post_json("/maybe", "{").await.assert_error(400, "malformed_json");
 }
 

@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
+use axum::http::Method;
 use axum::routing::get;
 use axum::{Json, Router};
 use events::CorrelationId;
@@ -29,11 +30,12 @@ async fn seen_behind(front: AppConfig) -> String {
     let behind = HttpClient::new("things", &listen(app(routes(), config()), &shutdown).await).unwrap();
     let forward = async move |caller: Caller| -> Result<Json<Value>, Error> {
         let caller = Caller { address: CLIENT.parse::<IpAddr>().ok(), ..caller };
-        behind.get(&caller, "/who").send().await.map(Json)
+        behind.request(Method::GET, &caller, "/who").send().await.map(Json)
     };
     let front = listen(app(Router::new().route("/ask", get(forward)), front), &shutdown).await;
     let client_of_front = HttpClient::new("front", &front).unwrap();
-    let who: Value = client_of_front.get(&Caller::anonymous(CorrelationId::new()), "/ask").send().await.unwrap();
+    let who: Value =
+        client_of_front.request(Method::GET, &Caller::anonymous(CorrelationId::new()), "/ask").send().await.unwrap();
     who["address"].as_str().unwrap().to_owned()
 }
 

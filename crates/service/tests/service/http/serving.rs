@@ -5,15 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::routing::{get, post};
+use axum::routing::get;
+use service::Shutdown;
 use service::server::{app, serve};
-use service::{Json, Shutdown, SignedIn};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 
-use super::support::{Thing, config, routes};
+use super::support::{config, routes};
 
 async fn start(router: Router, drain: Duration) -> (SocketAddr, Shutdown, JoinHandle<std::io::Result<()>>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -31,11 +31,8 @@ async fn read_response(mut stream: TcpStream) -> String {
 
 #[tokio::test]
 async fn the_client_of_a_huge_body_sees_the_413() {
-    let routes = Router::new()
-        .route("/read", post(async |Json(_): Json<Thing>| ()))
-        .route("/mine", post(async |SignedIn(_): SignedIn, Json(_): Json<Thing>| ()));
-    let (address, shutdown, serving) = start(routes, Duration::from_secs(5)).await;
-    for (path, status) in [("/read", "413"), ("/mine", "401")] {
+    let (address, shutdown, serving) = start(routes(), Duration::from_secs(5)).await;
+    for (path, status) in [("/maybe", "413"), ("/things", "401")] {
         let body_bytes = 20 * 1024 * 1024;
         let mut stream = TcpStream::connect(address).await.unwrap();
         let head = format!(

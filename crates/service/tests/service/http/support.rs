@@ -5,29 +5,18 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Method, Request, StatusCode};
-use axum::routing::{get, post};
-use events::{CorrelationId, ProductId, UserId};
+use axum::routing::get;
+use events::{CorrelationId, UserId};
 use http_body_util::BodyExt;
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use service::server::{AppConfig, app};
-use service::{Admin, Caller, Claims, Error, Json, Page, PageQuery, Path, Query, Role, SignedIn, TokenKeys};
+use service::{Caller, Claims, Error, Json, Role, TokenKeys};
 use tower::ServiceExt;
+
+pub use super::things::*;
 
 pub const SECRET: &str = "the present secret, 32 bytes long or more";
 pub const PREVIOUS: &str = "the secret before, 32 bytes long or more";
-
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Thing {
-    pub name: String,
-    pub count: u32,
-    pub place: Place,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Place {
-    pub city: String,
-}
 
 pub fn keys() -> TokenKeys {
     TokenKeys::new(SECRET, Some(PREVIOUS)).unwrap()
@@ -43,12 +32,9 @@ pub fn token(role: Role) -> String {
 }
 
 pub fn routes() -> Router {
-    Router::new()
+    let (things, _) = super::things::api().into_parts();
+    things
         .route("/who", get(who).post(who).patch(who).delete(who))
-        .route("/mine", get(async |SignedIn(caller): SignedIn| Json(caller.user_id())))
-        .route("/things", post(create).get(list))
-        .route("/things/{id}", get(async |Path(id): Path<ProductId>| Json(id)))
-        .route("/maybe", post(async |thing: Option<Json<Thing>>| Json(thing.map(|Json(thing)| thing.name))))
         .route("/panic", get(panics))
         .route("/broken", get(async || Err::<(), _>(Error::internal("relation \"users\" does not exist"))))
         .route("/taken", get(async || Err::<(), _>(Error::conflict("name_already_exists", "taken"))))
@@ -68,16 +54,6 @@ async fn who(caller: Caller) -> Json<Value> {
         "key": caller.idempotency_key.as_ref().map(|key| key.as_str().to_owned()),
         "address": caller.address,
     }))
-}
-
-async fn create(Admin(_): Admin, Json(thing): Json<Thing>) -> (StatusCode, Json<Thing>) {
-    (StatusCode::CREATED, Json(thing))
-}
-
-async fn list(Query(page): Query<PageQuery>) -> Result<Json<Page<u32>>, Error> {
-    let after = page.after::<u32>()?.map_or(0, |last| last + 1);
-    let rows = u32::try_from(page.rows()?).map_err(Error::internal)?;
-    Page::new(&page, (after..10).take(rows as usize).collect(), |n| *n).map(Json)
 }
 
 pub struct TestResponse {

@@ -11,6 +11,7 @@ use events::{CartId, CorrelationId, UserId};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};
+use service::{Access, Endpoint, Method};
 use service::{Caller, Claims, Error, IdempotencyKey, OnConstraint, Role};
 use testkit::{TestDatabase, foundation_with};
 use tokio::sync::Notify;
@@ -46,8 +47,13 @@ fn keyed(caller: &Caller, key: &str) -> Caller {
     caller.with_idempotency_key(Some(IdempotencyKey::new(key).unwrap()))
 }
 
+fn endpoint(action: &'static str) -> Endpoint {
+    let (method, access, success) = (Method::POST, Access::Public, StatusCode::CREATED);
+    Endpoint { service: "things", method, path: "/things", action, access, success, ignores_key: false }
+}
+
 fn operation(caller: &Caller, name: &str) -> Operation {
-    Operation::new("things", "POST /things", StatusCode::CREATED, caller, None, &name).unwrap()
+    Operation::new(&endpoint("POST /things"), caller, None, &name).unwrap()
 }
 
 fn insert<'a>(tx: &'a Transaction, name: String) -> BoxFuture<'a, Result<Thing, Error>> {
@@ -117,7 +123,7 @@ async fn another_body_or_operation_under_the_same_key_is_refused() {
     shop.make(&caller, "glass").await.unwrap();
     let error = shop.make(&caller, "cup").await.unwrap_err();
     assert_eq!((error.status.as_u16(), error.code.as_ref()), (422, "idempotency_key_reused"));
-    let other = Operation::new("things", "POST /others", StatusCode::CREATED, &caller, None, &"glass").unwrap();
+    let other = Operation::new(&endpoint("POST /others"), &caller, None, &"glass").unwrap();
     let error = idempotency::write(&shop.database, other, |tx| insert(tx, "other".to_owned())).await.unwrap_err();
     assert_eq!(error.code, "idempotency_key_reused");
     assert_eq!(shop.count("things").await, 1);
@@ -137,7 +143,7 @@ async fn a_key_belongs_to_its_user_or_cart() {
     }
     for n in 0..2 {
         let held = Some(CartId::new().uuid());
-        let operation = Operation::new("things", "POST /x", StatusCode::OK, &keyed(&nobody, "key"), held, &n).unwrap();
+        let operation = Operation::new(&endpoint("POST /x"), &keyed(&nobody, "key"), held, &n).unwrap();
         idempotency::write(&shop.database, operation, move |tx| insert(tx, format!("cart {n}"))).await.unwrap();
     }
     assert_eq!((shop.count("things").await, shop.count("idempotency_records").await), (5, 5));
@@ -148,9 +154,7 @@ async fn a_guessable_key_is_refused_for_anonymous_callers() {
     let shop = shop().await;
     // Two shoppers behind one router.
     let shopper = Caller { address: Some([203, 0, 113, 1].into()), ..Caller::anonymous(CorrelationId::new()) };
-    let new = |key: &str, action| {
-        Operation::new("things", action, StatusCode::CREATED, &keyed(&shopper, key), None, &"glass")
-    };
+    let new = |key: &str, action| Operation::new(&endpoint(action), &keyed(&shopper, key), None, &"glass");
     for key in ["1", "create-cart-for-a-shopper", "0000000000000001", "user-00000000001"] {
         let error = new(key, "POST /things").unwrap_err();
         assert_eq!((error.status.as_u16(), error.code.as_ref()), (400, "invalid_idempotency_key"), "{key}");

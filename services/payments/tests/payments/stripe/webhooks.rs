@@ -1,7 +1,7 @@
 use std::time::{Duration, UNIX_EPOCH};
 
 use hmac::{Hmac, KeyInit, Mac};
-use payments_client::{CreateRefund, Http, PaymentStatus, PaymentsApi, RefundStatus};
+use payments_client::{CreateRefund, PaymentStatus, PaymentsApi, PaymentsClient, RefundStatus};
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use service::TokenKeys;
@@ -16,7 +16,7 @@ use crate::support::{Order, SOON, Shop, admin};
 
 /// Serves the webhook endpoint until the token is cancelled, and returns its URL.
 pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
-    let (router, _) = payments::router(shop.service.clone()).split_for_parts();
+    let (router, _) = payments::api(shop.service.clone()).into_parts();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/webhooks/stripe", listener.local_addr().unwrap());
     let keys = TokenKeys::new("a secret of the tests, long enough for HS256", None).unwrap();
@@ -138,7 +138,7 @@ async fn webhooks_are_rejected_without_a_configured_secret() {
     let (status, outcome) = send(&url, &json!({}), "", Duration::ZERO).await;
     assert_eq!((status.as_u16(), &outcome["error"]), (404, &"webhooks_not_configured".into()));
     // Sends the webhook as the gateway forwards it.
-    let http = Http::new(url.strip_suffix("/webhooks/stripe").unwrap()).unwrap();
+    let http = PaymentsClient::http(url.strip_suffix("/webhooks/stripe").unwrap()).unwrap();
     let refused = http.hear_stripe(&admin(), "t=1,v1=00", "{}".into()).await.unwrap_err();
     assert_eq!(refused.code, "webhooks_not_configured");
     shutdown.cancel();

@@ -7,12 +7,12 @@ const ROOT = join(import.meta.dirname, '../../../../..')
 /** Whose refusals a page can meet, and below which domains' `errors` their words may stand. */
 const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
-  'services/analytics/src/webhooks': ['console'],
   'services/cart/src': ['cart', 'checkout', 'console'],
   'services/orders/src': ['console', 'orders', 'pages'],
   'services/payments/src': ['console'],
   'services/products/src': ['console', 'consoleImports'],
   'services/users/src': ['account', 'console'],
+  'services/webhooks/src': ['console'],
 }
 
 /** What no page meets: it concerns callers of the REST interface, or is asked by nothing here. */

@@ -1,0 +1,118 @@
+//! A service's API: the implementations of its traits, served as REST routes and to clients in the same process.
+
+mod incoming;
+pub(crate) mod openapi;
+
+use std::any::Any;
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::Request;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use axum::routing::{MethodFilter, on};
+use database::BoxFuture;
+use serde::Serialize;
+use utoipa::openapi::OpenApi;
+
+use crate::caller::Caller;
+use crate::client::Client;
+use crate::endpoint::Endpoint;
+use crate::error::Error;
+use crate::extract::Json;
+use crate::preconditions;
+
+pub use incoming::Incoming;
+pub use openapi::Document;
+
+/// A trait object whose trait has [`macro@crate::api`], such as `dyn CartApi`.
+pub trait Interface: Send + Sync + 'static {
+    /// Returns a route for each operation.
+    fn routes() -> Vec<Route<Self>>;
+}
+
+/// The REST route of one operation.
+pub struct Route<T: ?Sized> {
+    /// Method, path and access.
+    pub endpoint: &'static Endpoint,
+    /// The OpenAPI description, without the parts that follow from the endpoint.
+    pub document: Document,
+    /// Parses the request of an authorised caller, and calls the service.
+    pub respond: for<'a> fn(&'a T, Caller, Incoming) -> Responding<'a>,
+}
+
+type Responding<'a> = BoxFuture<'a, Result<Response, Error>>;
+type Respond = dyn Fn(Caller, Incoming) -> Responding<'static> + Send + Sync;
+
+/// The operations that one service serves.
+#[derive(Default)]
+pub struct Api {
+    router: Router,
+    openapi: OpenApi,
+    /// An `Arc<dyn Trait>` for each trait.
+    implementations: Vec<Arc<dyn Any + Send + Sync>>,
+}
+
+impl Api {
+    /// Adds a trait's operations: `api.with::<dyn CartApi>(carts)`.
+    pub fn with<T: Interface + ?Sized>(mut self, service: Arc<T>) -> Self {
+        for Route { endpoint, document, respond } in T::routes() {
+            let service = service.clone();
+            let respond = move |caller, request| -> Responding<'static> {
+                let service = service.clone();
+                Box::pin(async move { respond(&service, caller, request).await })
+            };
+            self = self.route(endpoint, document, Arc::new(respond));
+        }
+        self.implementations.push(Arc::new(service));
+        self
+    }
+
+    /// Returns a client that calls these operations directly.
+    pub fn client<C: From<Client>>(&self) -> C {
+        Client::Local(self.implementations.clone().into()).into()
+    }
+
+    /// Returns the REST routes and their OpenAPI document.
+    pub fn into_parts(self) -> (Router, OpenApi) {
+        (self.router, self.openapi)
+    }
+
+    fn route(mut self, endpoint: &'static Endpoint, document: Document, respond: Arc<Respond>) -> Self {
+        let if_match = preconditions::IfMatch::of(&document.operation);
+        document.add_to(&mut self.openapi, endpoint);
+        let handler = move |request: Request| async move {
+            preconditions::check(request.method(), request.headers(), if_match)?;
+            let mut request = Incoming::new(request);
+            let caller = request.authorise(endpoint).await?;
+            respond(caller, request).await
+        };
+        let method = MethodFilter::try_from(endpoint.method.clone()).expect("endpoints have standard methods");
+        Self { router: self.router.route(endpoint.path, on(method, handler)), ..self }
+    }
+}
+
+/// Converts the success status of a declaration. In a constant, any other status fails the build.
+pub const fn status(code: u16) -> StatusCode {
+    match code {
+        200 => StatusCode::OK,
+        201 => StatusCode::CREATED,
+        202 => StatusCode::ACCEPTED,
+        204 => StatusCode::NO_CONTENT,
+        _ => panic!("the status must be 200, 201, 202 or 204"),
+    }
+}
+
+/// Builds a successful response with a JSON body.
+pub fn json<T: Serialize>(code: u16, body: &T) -> Response {
+    let mut response = Json(body).into_response();
+    if response.status().is_success() {
+        *response.status_mut() = status(code);
+    }
+    response
+}
+
+/// Builds a successful response without a body.
+pub fn empty(code: u16) -> Response {
+    status(code).into_response()
+}

@@ -1,0 +1,78 @@
+//! The request of a REST route.
+
+use axum::body::{Body, Bytes, HttpBody};
+use axum::extract::{FromRequest, FromRequestParts, Request};
+use axum::http::HeaderMap;
+use axum::http::header::CONTENT_TYPE;
+use axum::http::request::Parts;
+use serde::de::DeserializeOwned;
+
+use crate::caller::Caller;
+use crate::endpoint::{Access, Endpoint};
+use crate::error::Error;
+use crate::extract::{self, Binary, Path, Query};
+
+/// A request whose parameters and body are still to be parsed. [`crate::extract`] lists the errors.
+pub struct Incoming {
+    parts: Parts,
+    body: Body,
+}
+
+impl Incoming {
+    pub(super) fn new(request: Request) -> Self {
+        let (parts, body) = request.into_parts();
+        Self { parts, body }
+    }
+
+    /// Returns the caller, if it has access.
+    pub(super) async fn authorise(&mut self, endpoint: &Endpoint) -> Result<Caller, Error> {
+        let caller = match endpoint.access {
+            Access::Anonymous | Access::OwnCredentials => Caller::ignoring_token(&self.parts)?,
+            Access::Public | Access::SignedIn | Access::Staff(_) | Access::Admin => self.caller().await?,
+        };
+        endpoint.authorise(&caller)?;
+        Ok(caller)
+    }
+
+    /// Returns the caller that the bearer token names; 401 if it is invalid.
+    pub async fn caller(&mut self) -> Result<Caller, Error> {
+        Caller::of_request(&self.parts).await
+    }
+
+    /// Returns the headers.
+    pub fn headers(&self) -> &HeaderMap {
+        &self.parts.headers
+    }
+
+    /// Parses the path's parameter, or a tuple of them.
+    pub async fn path<T: DeserializeOwned + Send>(&mut self) -> Result<T, Error> {
+        Ok(Path::from_request_parts(&mut self.parts, &()).await?.0)
+    }
+
+    /// Parses the query string.
+    pub fn query<T: DeserializeOwned>(&self) -> Result<T, Error> {
+        Ok(Query::of(&self.parts.uri)?.0)
+    }
+
+    /// Parses the JSON body.
+    pub async fn json<T: DeserializeOwned>(self) -> Result<T, Error> {
+        extract::require_json(self.headers())?;
+        extract::from_json(&self.bytes().await?)
+    }
+
+    /// Parses the JSON body; `None` if the request has neither content type nor body.
+    pub async fn optional_json<T: DeserializeOwned>(self) -> Result<Option<T>, Error> {
+        let is_absent = self.body.is_end_stream() && !self.headers().contains_key(CONTENT_TYPE);
+        if is_absent { Ok(None) } else { self.json().await.map(Some) }
+    }
+
+    /// Reads the body.
+    pub async fn bytes(self) -> Result<Bytes, Error> {
+        Ok(Binary::from_request(self.into_request(), &()).await?.0)
+    }
+
+    /// Returns the request, for another extractor.
+    pub fn into_request(self) -> Request {
+        Request::from_parts(self.parts, self.body)
+    }
+}

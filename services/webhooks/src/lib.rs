@@ -1,0 +1,101 @@
+//! Webhooks: sends the shop's public events to other systems, signed as Standard Webhooks specifies (ADR 52).
+//!
+//! They run in the analytics service, which receives every event, and whose migrations create their tables.
+//! Its event consumer stores messages and their deliveries. The worker then loads each message's data from the service
+//! that owns it, and sends the deliveries of each endpoint in a task of their own.
+
+mod handlers;
+mod http;
+mod loader;
+mod messages;
+mod model;
+mod payloads;
+mod repository;
+mod sender;
+mod worker;
+
+use std::sync::Arc;
+
+use database::{Database, Transaction};
+use events::Envelope;
+use messaging::{Handler, HandlerError};
+use orders_client::batch::OrderBatchApi;
+use products_client::ProductsApi;
+use service::TokenKeys;
+use tokio::sync::Notify;
+use users_client::UsersApi;
+
+pub use http::WebhookHosts;
+pub use repository::statements;
+pub use worker::work;
+
+/// The service whose process and database the webhooks use.
+const SERVICE: &str = webhooks_client::WebhooksClient::SERVICE;
+
+/// Settings of webhooks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct WebhooksConfig {
+    /// The addresses that webhooks may be sent to.
+    pub hosts: WebhookHosts,
+    /// Maximum number of webhooks.
+    pub max_webhooks: u16,
+}
+
+impl Default for WebhooksConfig {
+    fn default() -> Self {
+        WebhooksConfig { hosts: WebhookHosts::Public, max_webhooks: 20 }
+    }
+}
+
+/// The services that payloads are loaded from.
+pub struct Sources {
+    /// Orders.
+    pub orders: Arc<dyn OrderBatchApi>,
+    /// Products and their stock.
+    pub products: Arc<dyn ProductsApi>,
+    /// Customers' email addresses.
+    pub users: Arc<dyn UsersApi>,
+    /// Signs the service token for these calls.
+    pub keys: TokenKeys,
+}
+
+/// Manages webhooks and sends their deliveries. Implements [`webhooks_client::WebhooksApi`].
+pub struct Webhooks {
+    database: Database,
+    sources: Sources,
+    poster: http::Poster,
+    limit: u16,
+    /// Wakes this process's worker. Other replicas find new work by polling.
+    wake: Arc<Notify>,
+}
+
+impl Webhooks {
+    /// Creates the feature. Run [`work`] to send.
+    pub fn new(database: Database, config: WebhooksConfig, sources: Sources) -> Arc<Webhooks> {
+        Arc::new(Webhooks {
+            database,
+            sources,
+            poster: http::Poster::new(config.hosts),
+            limit: config.max_webhooks,
+            wake: Arc::default(),
+        })
+    }
+}
+
+/// Queues the deliveries of a batch of events, in the transaction that records the batch.
+#[async_trait::async_trait]
+impl Handler for Webhooks {
+    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
+        if !batch.iter().any(messages::is_announced) {
+            return Ok(());
+        }
+        let subscribers = repository::queue::subscribers(tx).await?;
+        let (messages, deliveries) = messages::fan_out(batch, &subscribers)?;
+        if !messages.is_empty() {
+            repository::queue::insert(tx, &messages, &deliveries).await?;
+            let wake = self.wake.clone();
+            tx.after_commit(move || wake.notify_one());
+        }
+        Ok(())
+    }
+}

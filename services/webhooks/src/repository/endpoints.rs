@@ -1,0 +1,113 @@
+//! SQL for webhook endpoints.
+
+use database::{Connection, Error, Row, Transaction};
+use service::Token;
+use uuid::Uuid;
+use webhooks_client::{CreateWebhook, UpdateWebhook, Webhook};
+
+/// Key of the advisory lock that keeps concurrent creations within the limit.
+const CREATION: i64 = 0x0068_6f6f_6b73; // "hooks"
+
+database::statements! {
+    /// All webhooks, or the one with id `$1`.
+    WEBHOOKS = "SELECT id, url, description, events, enabled, disabled_reason, created_at, last_success_at,
+            CASE WHEN previous_secret_expires_at > now() THEN previous_secret_expires_at END AS previous_expires_at,
+            (SELECT count(*) FROM webhook_deliveries WHERE webhook_id = w.id AND status = 'PENDING') AS pending,
+            (SELECT count(*) FROM webhook_deliveries WHERE webhook_id = w.id AND status = 'FAILED') AS failed
+        FROM webhooks w WHERE $1::uuid IS NULL OR id = $1 ORDER BY id";
+    WEBHOOK_EXISTS = "SELECT 1 FROM webhooks WHERE id = $1";
+    LOCK_CREATION = "SELECT pg_advisory_xact_lock($1)";
+    COUNT_WEBHOOKS = "SELECT count(*) FROM webhooks";
+    LOCK_WEBHOOK = "SELECT events || former_events AS events FROM webhooks WHERE id = $1 FOR UPDATE";
+    INSERT_WEBHOOK = "INSERT INTO webhooks (id, url, description, events, enabled, secret)
+        VALUES ($1, $2, nullif($3::text, ''), $4, $5, $6) RETURNING secret_version";
+    UPDATE_WEBHOOK = "UPDATE webhooks SET url = coalesce($2, url), events = coalesce($3, events),
+            former_events = ARRAY(SELECT DISTINCT unnest(former_events || events)),
+            description = nullif(coalesce($4, description), ''), enabled = coalesce($5, enabled),
+            disabled_reason = CASE WHEN coalesce($5, enabled) THEN NULL ELSE disabled_reason END
+        WHERE id = $1";
+    DELETE_WEBHOOK = "DELETE FROM webhooks WHERE id = $1";
+    ROTATE_SECRET = "UPDATE webhooks SET previous_secret = secret, secret = $2, secret_version = secret_version + 1,
+            previous_secret_expires_at = now() + interval '24 hours'
+        WHERE id = $1 RETURNING secret_version";
+    SECRET = "SELECT secret FROM webhooks WHERE id = $1 AND secret_version = $2";
+    NOTE_SUCCESS = "UPDATE webhooks SET last_success_at = now() WHERE id = $1";
+    /// Does nothing if the URL has changed since the request.
+    DISABLE_GONE = "UPDATE webhooks SET enabled = false, disabled_reason = 'The endpoint responded with 410 Gone.'
+        WHERE id = $1 AND url = $2 AND enabled";
+}
+
+pub async fn list(db: &Connection) -> Result<Vec<Webhook>, Error> {
+    Ok(db.query(WEBHOOKS, &[&None::<Uuid>]).await?.iter().map(webhook).collect())
+}
+
+pub async fn find(db: &Connection, id: Uuid) -> Result<Option<Webhook>, Error> {
+    Ok(db.query_opt(WEBHOOKS, &[&id]).await?.as_ref().map(webhook))
+}
+
+pub async fn exists(db: &Connection, id: Uuid) -> Result<bool, Error> {
+    Ok(db.query_opt(WEBHOOK_EXISTS, &[&id]).await?.is_some())
+}
+
+/// Counts the webhooks. No other transaction creates one until this one ends.
+pub async fn lock_and_count(tx: &Transaction) -> Result<i64, Error> {
+    tx.query(LOCK_CREATION, &[&CREATION]).await?;
+    Ok(tx.query_one(COUNT_WEBHOOKS, &[]).await?.get(0))
+}
+
+/// Locks a webhook and returns the event types that it has or once had, whose deliveries can still be sent.
+pub async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Vec<String>>, Error> {
+    Ok(tx.query_opt(LOCK_WEBHOOK, &[&id]).await?.map(|row| row.get("events")))
+}
+
+/// Stores a webhook and returns the version of its secret.
+pub async fn insert(tx: &Transaction, id: Uuid, new: &CreateWebhook, secret: &Token) -> Result<i32, Error> {
+    let (enabled, secret) = (new.enabled.unwrap_or(true), secret.reveal());
+    Ok(tx.query_one(INSERT_WEBHOOK, &[&id, &new.url, &new.description, &new.events, &enabled, &secret]).await?.get(0))
+}
+
+pub async fn update(tx: &Transaction, id: Uuid, change: &UpdateWebhook) -> Result<(), Error> {
+    tx.execute(UPDATE_WEBHOOK, &[&id, &change.url, &change.events, &change.description, &change.enabled]).await?;
+    Ok(())
+}
+
+pub async fn delete(tx: &Transaction, id: Uuid) -> Result<(), Error> {
+    tx.execute(DELETE_WEBHOOK, &[&id]).await?;
+    Ok(())
+}
+
+/// Replaces the secret of a locked webhook and returns the new one's version.
+pub async fn rotate(tx: &Transaction, id: Uuid, secret: &Token) -> Result<i32, Error> {
+    Ok(tx.query_one(ROTATE_SECRET, &[&id, &secret.reveal()]).await?.get(0))
+}
+
+/// Returns the secret with this version, if it is the current one.
+pub async fn secret(db: &Connection, id: Uuid, version: i32) -> Result<Option<String>, Error> {
+    Ok(db.query_opt(SECRET, &[&id, &version]).await?.map(|row| row.get("secret")))
+}
+
+pub async fn note_success(tx: &Transaction, id: Uuid) -> Result<(), Error> {
+    tx.execute(NOTE_SUCCESS, &[&id]).await?;
+    Ok(())
+}
+
+pub async fn disable_gone(tx: &Transaction, id: Uuid, url: &str) -> Result<(), Error> {
+    tx.execute(DISABLE_GONE, &[&id, &url]).await?;
+    Ok(())
+}
+
+fn webhook(row: &Row) -> Webhook {
+    Webhook {
+        id: row.get("id"),
+        url: row.get("url"),
+        description: row.get("description"),
+        events: row.get("events"),
+        enabled: row.get("enabled"),
+        disabled_reason: row.get("disabled_reason"),
+        created_at: row.get("created_at"),
+        previous_secret_expires_at: row.get("previous_expires_at"),
+        pending_count: row.get("pending"),
+        failed_count: row.get("failed"),
+        last_success_at: row.get("last_success_at"),
+    }
+}
