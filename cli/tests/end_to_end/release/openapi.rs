@@ -53,7 +53,7 @@ fn request_breaks(input: &Comparison<'_>, operation: &str, old: &Value, new: &Va
     breaks
 }
 
-/// Release 47371e2 omits `security` from many protected operations. They list a 401 response, or are admin routes.
+/// Release 0.1.0 omits `security` from many protected operations. They list a 401 response, or are admin routes.
 fn was_public(name: &str, operation: &Value) -> bool {
     let is_undocumented = operation.get("security").is_none();
     let looks_protected = operation["responses"].get("401").is_some() || name.contains(" /admin/");
@@ -94,7 +94,7 @@ fn response_breaks(output: &Comparison<'_>, operation: &str, old: &Value, new: &
 
 fn content_breaks(comparison: &Comparison<'_>, path: &str, old: &Value, new: &Value) -> Vec<String> {
     let compare = |(media_type, old): (&String, &Value)| match new["content"].get(media_type) {
-        // A schema does not constrain a file. Release 47371e2 describes some files as lists of numbers.
+        // A schema does not constrain a file. Release 0.1.0 describes some files as lists of numbers.
         Some(new) if new["schema"]["format"] == "binary" => Vec::new(),
         Some(new) => comparison.breaks(path, &old["schema"], &new["schema"]),
         None => vec![format!("{path} can no longer be {media_type}")],
