@@ -1,15 +1,18 @@
 //! Data compatibility: the databases of a release migrate, finish their orders in flight, and keep selling.
 
+mod retries;
+
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::Role;
 use testkit::connect;
 
 use super::snapshot::Snapshot;
-use super::time_shift::shift;
+use super::time_shift::{Ids, shift};
 use crate::support::after_sale::one_unit;
 use crate::support::{Client, Shop, Transport, oracle};
 
@@ -45,19 +48,20 @@ struct Response {
     data: Value,
 }
 
-/// Restores both dumps as if they had been made just now, and returns the recording with the same times and ids.
-async fn restore(shop: &Shop, snapshot: &Snapshot) -> Recording {
+/// Restores both dumps as if they had been made just now, and returns the JSON file `recording` with the same times
+/// and ids.
+async fn restore<T: DeserializeOwned>(shop: &Shop, snapshot: &Snapshot, ids: Ids, recording: &str) -> T {
     let dumped_at = snapshot.json("responses.json")["dumped_at"].take();
     let dumped_at: DateTime<Utc> = serde_json::from_value(dumped_at).expect("a time");
     let now = Utc::now();
-    let read = |file| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc());
+    let read = |file: &str| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc(), ids);
     for (url, file) in [(shop.database.owner_url(), "prost.sql"), (shop.analytics_url(), "analytics.sql")] {
         let owner = connect(url).await;
         for sql in [DROP_SCHEMAS, &read(file), CREATE_PARTITIONS] {
             owner.batch_execute(sql).await.unwrap_or_else(|error| panic!("restore {file}: {error:?}"));
         }
     }
-    serde_json::from_str(&read("responses.json")).expect("a recording")
+    serde_json::from_str(&read(recording)).expect("a recording")
 }
 
 /// Guards against a dump that would pass because it has no unfinished work.
@@ -131,22 +135,38 @@ async fn ship_and_refund(shop: &Shop) {
     }
 }
 
+async fn migrate_and_sell(version: &str) {
+    let snapshot = Snapshot::of(version);
+    let mut shop = Shop::migrated(Transport::Postgres).await;
+    let recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
+    assert_has_unfinished_work(&shop).await;
+
+    shop.run(&["migrate", "up"]);
+    shop.start("all");
+    shop.ready().await;
+    // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
+    oracle::holds(&shop, 0, TIMEOUT).await;
+    snapshot.assert_compatible(&changed_responses(&shop, &recording).await);
+
+    Box::pin(ship_and_refund(&shop)).await;
+    buy(&shop, &recording.password).await;
+    oracle::holds(&shop, 0, TIMEOUT).await;
+}
+
 #[tokio::test]
-async fn the_released_data_migrates_and_keeps_selling() {
-    for snapshot in Snapshot::all() {
-        let mut shop = Shop::migrated(Transport::Postgres).await;
-        let recording = restore(&shop, &snapshot).await;
-        assert_has_unfinished_work(&shop).await;
+async fn the_data_of_0_1_0_migrates_and_keeps_selling() {
+    Box::pin(migrate_and_sell("0.1.0")).await;
+}
 
-        shop.run(&["migrate", "up"]);
-        shop.start("all");
-        shop.ready().await;
-        // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
-        oracle::holds(&shop, 0, TIMEOUT).await;
-        snapshot.assert_compatible(&changed_responses(&shop, &recording).await);
+#[tokio::test]
+async fn the_data_of_0_2_0_migrates_and_keeps_selling() {
+    Box::pin(migrate_and_sell("0.2.0")).await;
+}
 
-        Box::pin(ship_and_refund(&shop)).await;
-        buy(&shop, &recording.password).await;
-        oracle::holds(&shop, 0, TIMEOUT).await;
-    }
+/// Each release has its own tests, so that they run in parallel.
+#[test]
+fn every_snapshot_has_data_tests() {
+    let mut versions: Vec<String> = Snapshot::all().iter().map(Snapshot::version).collect();
+    versions.sort_unstable();
+    assert_eq!(versions, ["0.1.0", "0.2.0"], "add the release's tests to data.rs and data/retries.rs");
 }

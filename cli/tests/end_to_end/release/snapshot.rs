@@ -1,20 +1,30 @@
 //! Access to the release snapshots in `cli/tests/release`.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde_json::Value;
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/release");
 
 /// The recorded interfaces and data of one release.
 pub struct Snapshot(PathBuf);
 
 impl Snapshot {
+    pub fn of(version: &str) -> Snapshot {
+        Snapshot(Path::new(FOLDER).join(version))
+    }
+
     pub fn all() -> Vec<Snapshot> {
-        let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/release")).expect("list the snapshots");
+        let entries = fs::read_dir(FOLDER).expect("list the snapshots");
         let paths = entries.map(|entry| entry.expect("list the snapshots").path());
         let snapshots: Vec<Snapshot> = paths.filter(|path| path.is_dir()).map(Snapshot).collect();
         assert!(!snapshots.is_empty(), "there are no snapshots");
         snapshots
+    }
+
+    pub fn version(&self) -> String {
+        self.0.file_name().expect("a folder name").to_string_lossy().into_owned()
     }
 
     pub fn text(&self, file: &str) -> String {
@@ -45,7 +55,7 @@ impl Snapshot {
             })
         };
         let breaks: Vec<&str> = breaks.iter().map(String::as_str).filter(|change| !was_enforced(change)).collect();
-        let release = self.0.file_name().expect("a folder name").to_string_lossy();
+        let release = self.version();
         assert!(breaks.is_empty(), "breaking changes since release {release}:\n  {}", breaks.join("\n  "));
     }
 }

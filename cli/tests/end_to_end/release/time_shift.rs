@@ -7,15 +7,23 @@ const UUID_V7: &str = "ffffffff-ffff-7fff-ffff-ffffffffffff";
 const TIMESTAMP: &str = "9999-99-99_99:99:99";
 const DATE: &str = "9999-99-99";
 
-/// Adds the whole seconds between `from` and `to` to every timestamp, date and UUIDv7 in `text`. Ids are included
-/// because services derive an order's age from its id.
-pub fn shift(text: &str, from: NaiveDateTime, to: NaiveDateTime) -> String {
+/// Whether the times in UUIDv7s move too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Ids {
+    /// Services derive an order's age from its id.
+    Shifted,
+    /// Hashes of ids stay valid.
+    Kept,
+}
+
+/// Adds the whole seconds between `from` and `to` to every timestamp and date in `text`.
+pub fn shift(text: &str, from: NaiveDateTime, to: NaiveDateTime, ids: Ids) -> String {
     let offset = TimeDelta::seconds((to - from).num_seconds());
     let mut shifted = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         // Each replacement is as long as the text that it replaces.
-        let replacement = if starts_with(rest, UUID_V7) {
+        let replacement = if ids == Ids::Shifted && starts_with(rest, UUID_V7) {
             let unix_ms = i64::from_str_radix(&rest[..13].replace('-', ""), 16).expect("hexadecimal digits");
             let digits = format!("{:012x}", unix_ms + offset.num_milliseconds());
             format!("{}-{}{}", &digits[..8], &digits[8..], &rest[13..UUID_V7.len()])
@@ -54,6 +62,8 @@ fn timestamps_dates_and_time_ordered_ids_move_together() {
         ("01900000-0000-7abc-8def-0123456789ab", "0190006d-dd00-7abc-8def-0123456789ab"),
         ("01900000-0000-4abc-8def-0123456789ab", "01900000-0000-4abc-8def-0123456789ab"),
     ] {
-        assert_eq!(shift(text, from, to), expected);
+        assert_eq!(shift(text, from, to, Ids::Shifted), expected);
     }
+    let kept = shift("01900000-0000-7abc-8def-0123456789ab 2026-12-31", from, to, Ids::Kept);
+    assert_eq!(kept, "01900000-0000-7abc-8def-0123456789ab 2027-01-01");
 }
