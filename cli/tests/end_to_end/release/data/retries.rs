@@ -101,7 +101,7 @@ async fn upgrade_and_retry(version: &str) {
         tokens.insert(caller, access_token(&client, &world.shop, caller, &recording.password).await);
     }
 
-    let before = State::at_rest(&world).await;
+    let before = State::when_idle(&world).await;
     let mut breaks = Vec::new();
     for Retry { request, status, response } in &recording.retries {
         let mut builder = request.build(&client, &world.shop);
