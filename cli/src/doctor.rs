@@ -324,9 +324,9 @@ async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
     let Some(config) = settings.stripe()? else { return Ok(None) };
     Ok(Some(match config.check().await {
         Ok(()) => Finding::good("payments", format!("Stripe is reachable, in {}", config.mode)),
-        Err(unanswered) => Finding::bad(
+        Err(unreachable) => Finding::bad(
             "payments",
-            unanswered.to_string(),
+            unreachable.to_string(),
             "Check STRIPE_SECRET_KEY and that this machine can reach Stripe. Meanwhile orders are accepted and wait for payment",
         ),
     }))

@@ -79,31 +79,31 @@ async fn read(database: &Database, filter: &EmailFilter, limit: u16) -> Result<V
 }
 
 async fn list(all: &[Database], filter: &EmailFilter, limit: u16, json: bool) -> Result<()> {
-    let mut letters: Vec<Email> = Vec::new();
+    let mut emails: Vec<Email> = Vec::new();
     for database in all {
-        letters.extend(read(database, filter, limit).await?);
+        emails.extend(read(database, filter, limit).await?);
     }
-    letters.sort_by_key(|letter| std::cmp::Reverse(letter.recorded_at));
-    letters.truncate(limit.into());
+    emails.sort_by_key(|email| std::cmp::Reverse(email.recorded_at));
+    emails.truncate(limit.into());
     if json {
-        return terminal::print_json(&json!({ "items": letters }));
+        return terminal::print_json(&json!({ "items": emails }));
     }
-    if letters.is_empty() {
+    if emails.is_empty() {
         return terminal::print("No matching emails.\n");
     }
-    let row = |letter: &Email| {
+    let row = |email: &Email| {
         [
-            time(letter.recorded_at),
-            letter.id.to_string(),
-            letter.template.clone(),
-            letter.user_id.to_string(),
-            letter.status.as_str().to_owned(),
-            letter.attempts.to_string(),
-            shortened(letter.last_error.as_deref().unwrap_or_default(), 60),
+            time(email.recorded_at),
+            email.id.to_string(),
+            email.template.clone(),
+            email.user_id.to_string(),
+            email.status.as_str().to_owned(),
+            email.attempts.to_string(),
+            shortened(email.last_error.as_deref().unwrap_or_default(), 60),
         ]
     };
     let head = ["RECORDED (UTC)", "ID", "TEMPLATE", "TO USER", "STATUS", "ATTEMPTS", "LAST ERROR"];
-    terminal::print(&terminal::headed(head, letters.iter().map(row)))
+    terminal::print(&terminal::headed(head, emails.iter().map(row)))
 }
 
 async fn retry(all: &[Database], which: Which, json: bool) -> Result<()> {

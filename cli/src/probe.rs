@@ -30,13 +30,13 @@ pub async fn run(options: Options) -> Result<()> {
             format!("Check that {} is running, and see its log for why it is not ready", options.service),
         )
     };
-    let answer = servers::local_http_client(TIMEOUT)?.get(&url).send().await;
-    let answer = answer.map_err(|error| {
+    let response = servers::local_http_client(TIMEOUT)?.get(&url).send().await;
+    let response = response.map_err(|error| {
         let silent = if error.is_timeout() { "request timed out" } else { "connection failed" };
         failed(silent.to_owned())
     })?;
-    match answer.status() {
+    match response.status() {
         status if status.is_success() => Ok(()),
-        status => Err(failed(format!("{status} {}", answer.text().await.unwrap_or_default()))),
+        status => Err(failed(format!("{status} {}", response.text().await.unwrap_or_default()))),
     }
 }

@@ -261,11 +261,11 @@ fn print_saga(detail: &SagaDetail, trace: &Trace, json: bool) -> Result<()> {
     });
     text.push_str(&format!("\n{}", terminal::table(&timeline.collect::<Vec<_>>())));
     if !detail.compensations.is_empty() {
-        let undos = detail.compensations.iter().map(|undo| {
-            let ended = undo.completed_at.map_or_else(|| "open".to_owned(), time);
-            vec![time(undo.created_at), undo.event.clone(), undo.status.clone(), ended]
+        let compensations = detail.compensations.iter().map(|compensation| {
+            let ended = compensation.completed_at.map_or_else(|| "open".to_owned(), time);
+            vec![time(compensation.created_at), compensation.event.clone(), compensation.status.clone(), ended]
         });
-        text.push_str(&format!("\nCompensations:\n{}", terminal::table(&undos.collect::<Vec<_>>())));
+        text.push_str(&format!("\nCompensations:\n{}", terminal::table(&compensations.collect::<Vec<_>>())));
     }
     text.push_str(&trace::text(trace, Paint::for_stdout()));
     terminal::print(&text)

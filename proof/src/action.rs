@@ -37,7 +37,7 @@ pub enum Action {
     /// Two replicas of the products service reserve stock for two orders concurrently.
     PlaceTogether(Message, Message),
     /// An event that was not committed with its effect is written to the outbox.
-    RecordOwed(Service, Message),
+    RecordLater(Service, Message),
 
     /// A payment worker leases a payment or a refund.
     Take(u8, u8),
@@ -110,9 +110,11 @@ impl World {
         let tables = &self.tables[service as usize];
         let relays = &self.relays[service as usize];
         let faulty = self.left.faults > 0;
-        actions.extend(tables.owed.iter().map(|message| Action::RecordOwed(service, *message)));
+        actions.extend(tables.unrecorded.iter().map(|message| Action::RecordLater(service, *message)));
         if faulty {
-            actions.extend(tables.owed.iter().map(|message| Action::Fault(Fault::OwedForgotten(service, *message))));
+            actions.extend(
+                tables.unrecorded.iter().map(|message| Action::Fault(Fault::UnrecordedLost(service, *message))),
+            );
         }
         for (message, lease) in &tables.outbox {
             match lease {
@@ -182,14 +184,15 @@ impl World {
                         .filter(|(_, row)| row.as_ref().is_some_and(|row| row.due().is_some()));
                     actions.extend(due.map(|(order, _)| Action::Take(worker, order)));
                 }
-                Some(Task { answer: Some(_), .. }) => actions.push(Action::Note(worker)),
+                Some(Task { response: Some(_), .. }) => actions.push(Action::Note(worker)),
                 Some(task) => {
                     let outcomes = if task.call == Call::Charge { scope.outcomes } else { &scope.outcomes[..1] };
                     actions.extend(outcomes.iter().map(|outcome| Action::Ask(worker, *outcome)));
                     if faulty {
                         actions.push(Action::Fault(Fault::NotAsked(worker)));
-                        actions
-                            .extend(outcomes.iter().map(|outcome| Action::Fault(Fault::NotAnswered(worker, *outcome))));
+                        actions.extend(
+                            outcomes.iter().map(|outcome| Action::Fault(Fault::ResponseLost(worker, *outcome))),
+                        );
                     }
                 }
             }
@@ -281,15 +284,15 @@ impl World {
                     }
                 }
             }
-            Action::RecordOwed(service, message) => {
-                self.tables_of(*service).owed.remove(message);
+            Action::RecordLater(service, message) => {
+                self.tables_of(*service).unrecorded.remove(message);
                 self.tables_of(*service).outbox.insert(*message, None);
             }
             Action::Take(worker, order) => {
                 let Some(row) = &mut self.payments[usize::from(*order)] else { return };
                 let Some(call) = row.due() else { return };
                 *row.lease_of(call) = Some(*worker);
-                self.workers[usize::from(*worker)] = Some(Task { order: *order, call, answer: None });
+                self.workers[usize::from(*worker)] = Some(Task { order: *order, call, response: None });
             }
             Action::Ask(worker, outcome) => self.ask(setup, *worker, *outcome),
             Action::Note(worker) => self.note(setup, *worker),
@@ -320,7 +323,7 @@ impl World {
         let events = self.name(order, kinds);
         if setup.has(Mistake::EventsInASecondTransaction) {
             self.recorded.extend(&events);
-            self.tables_of(service).owed.extend(events);
+            self.tables_of(service).unrecorded.extend(events);
         } else {
             self.record(service, &events);
         }
@@ -416,17 +419,17 @@ impl World {
 
     fn ask(&mut self, setup: &Setup, worker: u8, outcome: ChargeEntry) {
         let Some(task) = self.workers[usize::from(worker)] else { return };
-        let answer = money::ask_provider(self, setup, task, outcome);
-        self.workers[usize::from(worker)] = Some(Task { answer: Some(answer), ..task });
+        let response = money::ask_provider(self, setup, task, outcome);
+        self.workers[usize::from(worker)] = Some(Task { response: Some(response), ..task });
     }
 
     fn note(&mut self, setup: &Setup, worker: u8) {
         let Some(task) = self.workers[usize::from(worker)].take() else { return };
-        let (Some(row), Some(answer)) = (&mut self.payments[usize::from(task.order)], task.answer) else { return };
+        let (Some(row), Some(response)) = (&mut self.payments[usize::from(task.order)], task.response) else { return };
         if *row.lease_of(task.call) != Some(worker) {
             return;
         }
-        let kinds = money::settle(row, setup, task, answer);
+        let kinds = money::settle(row, setup, task, response);
         *row.lease_of(task.call) = None;
         self.commit(setup, Service::Payments, task.order, &kinds);
     }

@@ -83,7 +83,7 @@ pub enum Mistake {
     /// A charge without a response counts as declined.
     SilenceIsADecline,
     /// Compensations run in the order of the steps, not in reverse.
-    UndoneInForwardOrder,
+    CompensatedInForwardOrder,
     /// A cancelled order is not refunded.
     CancelledWithoutRefund,
     /// A cart can be checked out again while it is checking out.
@@ -113,7 +113,7 @@ impl Mistake {
         Mistake::ChargeWithoutKey,
         Mistake::RefundWithoutKey,
         Mistake::SilenceIsADecline,
-        Mistake::UndoneInForwardOrder,
+        Mistake::CompensatedInForwardOrder,
         Mistake::CancelledWithoutRefund,
         Mistake::CartNotFrozen,
         Mistake::NoUsageLimit,

@@ -158,7 +158,7 @@ pub struct Tables {
     /// Idempotency records.
     pub handled: BTreeSet<Message>,
     /// Events whose effect is committed but that are not in the outbox yet. Empty unless a `Mistake` is enabled.
-    pub owed: BTreeSet<Message>,
+    pub unrecorded: BTreeSet<Message>,
 }
 
 /// A message that a relay has claimed.
@@ -178,7 +178,7 @@ pub struct Task {
     /// The call to make.
     pub call: Call,
     /// The provider's response; `None` until the call is made.
-    pub answer: Option<Answer>,
+    pub response: Option<ProviderResponse>,
 }
 
 /// A call to the provider.
@@ -194,7 +194,7 @@ pub enum Call {
 
 /// The result of a provider call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum ProviderResponse {
     /// The provider's record of the charge.
     Charge(ChargeEntry),
     /// The hosted page is open and unpaid.
@@ -291,7 +291,7 @@ impl World {
 
     /// Whether all work has finished: no messages, claims, payments or refunds are pending.
     pub fn is_quiet(&self) -> bool {
-        self.tables.iter().all(|tables| tables.outbox.is_empty() && tables.owed.is_empty())
+        self.tables.iter().all(|tables| tables.outbox.is_empty() && tables.unrecorded.is_empty())
             && self.queues.iter().all(BTreeMap::is_empty)
             && self.relays.iter().flatten().all(Option::is_none)
             && self.workers.iter().all(Option::is_none)

@@ -54,10 +54,10 @@ impl Connection {
             request = request.header(AUTHORIZATION, authorization);
         }
         self.requests.ready().await.map_err(failed)?;
-        let answer =
+        let response =
             self.requests.send_request(request.body(Full::new(body)).map_err(failed)?).await.map_err(failed)?;
-        let status = answer.status();
-        let body = answer.into_body().collect().await.map_err(failed)?.to_bytes();
+        let status = response.status();
+        let body = response.into_body().collect().await.map_err(failed)?.to_bytes();
         match status {
             StatusCode::OK => Ok(body),
             status => Err(format!("{status}: {}", String::from_utf8_lossy(&body))),
@@ -76,11 +76,11 @@ pub fn question(query: &str, variables: &Value) -> Bytes {
 }
 
 /// Extracts `data` from a GraphQL response. Fails if the response has `errors`.
-pub fn data(answer: &[u8]) -> Result<Value, Failure> {
-    let mut answer: Value = serde_json::from_slice(answer).map_err(failed)?;
-    match answer.get("errors") {
+pub fn data(response: &[u8]) -> Result<Value, Failure> {
+    let mut response: Value = serde_json::from_slice(response).map_err(failed)?;
+    match response.get("errors") {
         Some(errors) => Err(errors.to_string()),
-        None => Ok(answer["data"].take()),
+        None => Ok(response["data"].take()),
     }
 }
 

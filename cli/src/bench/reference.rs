@@ -33,7 +33,7 @@ impl StaticServer {
     pub async fn serve(page: &Value) -> Result<StaticServer, Failure> {
         let page: Page = serde_json::from_value(page["products"].clone()).map_err(failed)?;
         let schema = Schema::new(Query { page }, EmptyMutation, EmptySubscription);
-        let service = Router::new().route("/graphql", post(answer)).with_state(Arc::new(schema));
+        let service = Router::new().route("/graphql", post(respond)).with_state(Arc::new(schema));
         let listener = std::net::TcpListener::bind(("127.0.0.1", 0)).map_err(failed)?;
         listener.set_nonblocking(true).map_err(failed)?;
         let url = format!("http://{}", listener.local_addr().map_err(failed)?);
@@ -58,14 +58,14 @@ impl StaticServer {
     }
 }
 
-async fn answer(
+async fn respond(
     State(schema): State<Arc<Schema<Query, EmptyMutation, EmptySubscription>>>,
     body: Bytes,
 ) -> impl IntoResponse {
     // The generator sends nothing else.
     let request: Request = serde_json::from_slice(&body).expect("a GraphQL request");
-    let answer = serde_json::to_vec(&schema.execute(request).await).expect("the response serializes to JSON");
-    ([(CONTENT_TYPE, "application/json; charset=utf-8")], answer)
+    let response = serde_json::to_vec(&schema.execute(request).await).expect("the response serializes to JSON");
+    ([(CONTENT_TYPE, "application/json; charset=utf-8")], response)
 }
 
 struct Query {

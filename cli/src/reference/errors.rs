@@ -80,7 +80,7 @@ const GRAPHQL: &[(&str, &str)] = &[
 const FAILURE_SOURCES: [&str; 4] = [
     "services/orders/src/model.rs",
     "services/payments/src/model.rs",
-    "services/payments/src/stripe/answers.rs",
+    "services/payments/src/stripe/responses.rs",
     "services/payments/src/test_provider",
 ];
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];

@@ -28,14 +28,14 @@ pub async fn readiness(url: &str) -> Result<Readiness> {
 }
 
 async fn ask(client: &Client, url: &str) -> Result<Readiness> {
-    let Ok(answer) = client.get(format!("{url}/health")).send().await else {
+    let Ok(response) = client.get(format!("{url}/health")).send().await else {
         return Ok(Readiness::Silent);
     };
-    if answer.status() == StatusCode::OK {
+    if response.status() == StatusCode::OK {
         return Ok(Readiness::Ready);
     }
-    let status = answer.status();
-    let text = answer.text().await.unwrap_or_default();
+    let status = response.status();
+    let text = response.text().await.unwrap_or_default();
     Ok(Readiness::NotYet(format!("{status} {text}").trim().to_owned()))
 }
 

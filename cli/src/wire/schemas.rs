@@ -111,7 +111,7 @@ pub async fn migrate_down(
     target: Option<i32>,
     data_loss: DataLoss,
 ) -> Result<Vec<Step>, Error> {
-    let mut undone = Vec::new();
+    let mut reverted = Vec::new();
     for deploy in deploys(settings, service).await?.into_iter().rev() {
         let owner = connect(&deploy.url).await?;
         for migrations in deploy.schemas.iter().rev() {
@@ -119,10 +119,10 @@ pub async fn migrate_down(
                 Some(target) => target,
                 None => newest_applied(&owner, migrations).await? - 1,
             };
-            undone.extend(migrate::down(&owner, migrations, target.max(0), data_loss).await?);
+            reverted.extend(migrate::down(&owner, migrations, target.max(0), data_loss).await?);
         }
     }
-    Ok(undone)
+    Ok(reverted)
 }
 
 async fn newest_applied(owner: &Client, migrations: &Migrations) -> Result<i32, Error> {

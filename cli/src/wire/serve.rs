@@ -310,8 +310,8 @@ impl<'a> Process<'a> {
                 self.tasks.spawn("live mode", users::setup::follow_mode(users.clone(), token.clone()));
                 self.users_database = Some(database.clone());
                 if let Some(mailer) = self.mailer.clone() {
-                    let letters = mail::deliver(users::SERVICE, database, users.clone(), mailer, token.clone());
-                    self.tasks.spawn("email delivery of users", letters);
+                    let delivery = mail::deliver(users::SERVICE, database, users.clone(), mailer, token.clone());
+                    self.tasks.spawn("email delivery of users", delivery);
                 }
                 self.tasks.spawn("users", users::background(users.clone(), token));
                 let api = users::api(users.clone()).with::<dyn SetupApi>(setup).with::<dyn ApiKeysApi>(api_keys);
@@ -354,8 +354,8 @@ impl<'a> Process<'a> {
                 self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
                 self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), token.clone()));
                 if let Some(mailer) = self.mailer.clone() {
-                    let letters = orders::deliver_emails(links.clone(), mailer, token.clone());
-                    self.tasks.spawn("email delivery of orders", letters);
+                    let delivery = orders::deliver_emails(links.clone(), mailer, token.clone());
+                    self.tasks.spawn("email delivery of orders", delivery);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));
                 self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, token));

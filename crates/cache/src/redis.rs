@@ -121,7 +121,7 @@ impl Shared {
             call.await.map_err(|error| error.to_string())
         };
         let error = match tokio::time::timeout(CALL_LIMIT, bounded).await {
-            Ok(Ok(answer)) => return Some(answer),
+            Ok(Ok(reply)) => return Some(reply),
             Ok(Err(error)) => error,
             Err(_) => format!("no response within {CALL_LIMIT:?}"),
         };
@@ -160,8 +160,8 @@ impl Shared {
         }
         invocation.arg(Uuid::new_v4().simple().to_string()).arg(millis(CHANGE_LIMIT));
         let mut connection = self.connection.clone();
-        let answer: Option<Vec<String>> = self.call(invocation.invoke_async(&mut connection)).await;
-        match answer {
+        let reply: Option<Vec<String>> = self.call(invocation.invoke_async(&mut connection)).await;
+        match reply {
             Some(versions) if versions.len() == tags.len() => versions.iter().map(|text| version(text)).collect(),
             _ => vec![None; tags.len()],
         }

@@ -77,7 +77,7 @@ enum Place {
 
 struct Caller<I, A, E> {
     item: I,
-    answer: oneshot::Sender<Result<A, E>>,
+    reply: oneshot::Sender<Result<A, E>>,
     span: Span,
 }
 
@@ -116,13 +116,13 @@ where
     /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Overloaded`] if the
     /// queue is full.
     pub async fn submit(&self, item: I) -> Result<A, E> {
-        let (answer, answered) = oneshot::channel();
-        match self.0.join(Caller { item, answer, span: Span::current() }) {
+        let (reply, receiver) = oneshot::channel();
+        match self.0.join(Caller { item, reply, span: Span::current() }) {
             Place::First => drop(tokio::spawn(Arc::clone(&self.0).run())),
             Place::InLine => {}
             Place::None => return Err(E::from(Error::Overloaded)),
         }
-        answered.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+        receiver.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
     }
 }
 
@@ -145,7 +145,7 @@ where
     /// that after an outage they do not delay those still waiting.
     fn next(&self) -> Vec<Caller<I, A, E>> {
         let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
-        waiting.callers.retain(|caller| !caller.answer.is_closed());
+        waiting.callers.retain(|caller| !caller.reply.is_closed());
         let count = waiting.callers.len().min(BATCH);
         waiting.is_at_work = count > 0;
         waiting.callers.drain(..count).collect()
@@ -177,22 +177,22 @@ where
         let work = (self.work)(items, attempt).instrument(span);
         let all_have_gone = async {
             for caller in callers {
-                caller.answer.closed().await;
+                caller.reply.closed().await;
             }
         };
         match self.kind {
             Kind::Write => Some(work.await),
             Kind::Read => tokio::select! {
-                answers = work => Some(answers),
+                results = work => Some(results),
                 () = all_have_gone => None,
             },
         }
     }
 
     async fn serve(self: Arc<Self>, mut callers: Vec<Caller<I, A, E>>) {
-        let Some(answers) = self.attempt(&mut callers, Attempt::Together).await else { return };
-        let mut answers = match answers {
-            Ok(answers) => answers.into_iter(),
+        let Some(results) = self.attempt(&mut callers, Attempt::Together).await else { return };
+        let mut results = match results {
+            Ok(results) => results.into_iter(),
             Err(error) if error.affects_whole_batch() => {
                 return callers.into_iter().for_each(|caller| caller.respond(Err(error.clone())));
             }
@@ -203,8 +203,8 @@ where
             }
         };
         for caller in callers {
-            match answers.next().flatten() {
-                Some(answer) => caller.respond(answer),
+            match results.next().flatten() {
+                Some(reply) => caller.respond(reply),
                 // Spawned, so that it does not delay the other callers.
                 None => drop(tokio::spawn(Arc::clone(&self).serve_alone(caller))),
             }
@@ -212,16 +212,16 @@ where
     }
 
     async fn serve_alone(self: Arc<Self>, mut caller: Caller<I, A, E>) {
-        let Some(answers) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
-        let answer = answers.and_then(|mut answers| answers.pop().flatten().unwrap_or(Err(E::from(Error::Ended))));
-        caller.respond(answer);
+        let Some(results) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
+        let reply = results.and_then(|mut results| results.pop().flatten().unwrap_or(Err(E::from(Error::Ended))));
+        caller.respond(reply);
     }
 }
 
 impl<I, A, E> Caller<I, A, E> {
     fn respond(self, result: Result<A, E>) {
-        let Caller { answer, span, .. } = self;
-        if answer.send(result).is_err() {
+        let Caller { reply, span, .. } = self;
+        if reply.send(result).is_err() {
             tracing::debug!(parent: &span, "the caller was dropped before its result was ready");
         }
     }

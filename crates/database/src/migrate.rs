@@ -89,7 +89,7 @@ pub enum MigrateError {
         latest: i32,
     },
     /// A migration's SQL failed, and the deploy was rolled back.
-    #[error("{schema}: migration {label} failed: {error}. {undone}")]
+    #[error("{schema}: migration {label} failed: {error}. {reverted}")]
     Failed {
         /// The schema.
         schema: String,
@@ -98,17 +98,17 @@ pub enum MigrateError {
         /// The server's error message.
         error: String,
         /// Summary of the rollback.
-        undone: String,
+        reverted: String,
     },
     /// A step after the migrations failed, and the deploy was rolled back.
-    #[error("{what} failed: {error}. {undone}")]
+    #[error("{what} failed: {error}. {reverted}")]
     Unfinished {
         /// Name of the step that failed.
         what: String,
         /// The server's error message.
         error: String,
         /// Summary of the rollback.
-        undone: String,
+        reverted: String,
     },
     /// The server refused a role's hashed password, and the plain one could not be sent safely.
     #[error(
@@ -269,12 +269,12 @@ pub async fn down(
             }
             plan.push(migration);
         }
-        let mut undone = Vec::new();
+        let mut reverted = Vec::new();
         for migration in plan {
             revert(owner, migrations, migration).await?;
-            undone.push(migrations.step(migration));
+            reverted.push(migrations.step(migration));
         }
-        Ok(undone)
+        Ok(reverted)
     })
     .await
 }

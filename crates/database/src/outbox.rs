@@ -149,8 +149,8 @@ pub async fn record_with(tx: &Transaction, commands: Vec<Command<'_>>, drafts: &
     let texts = Texts::of(tx, drafts);
     let mut commands = commands;
     commands.push(recording(tx, drafts, &texts));
-    let answers = tx.last(&commands).await?;
-    note(tx, drafts, &texts, answers.last().map_or(&[], Vec::as_slice));
+    let results = tx.last(&commands).await?;
+    note(tx, drafts, &texts, results.last().map_or(&[], Vec::as_slice));
     Ok(())
 }
 

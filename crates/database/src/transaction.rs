@@ -244,13 +244,13 @@ impl Transaction {
             let is_unsent = !has_failed && self.has_failed();
             self.batch_execute(if is_unsent { "ROLLBACK" } else { self.commit_statement() }).await
         };
-        let (answers, ended) = tokio::join!(biased; self.send(commands), end);
+        let (results, ended) = tokio::join!(biased; self.send(commands), end);
         if ended.is_ok() {
-            self.enter(if answers.is_ok() { Phase::Committed } else { Phase::RolledBack });
+            self.enter(if results.is_ok() { Phase::Committed } else { Phase::RolledBack });
         }
-        let answers = answers?;
+        let results = results?;
         ended?;
-        Ok(answers)
+        Ok(results)
     }
 
     /// Returns whether [`Transaction::last`] has already committed the transaction.

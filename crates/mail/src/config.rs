@@ -22,11 +22,11 @@ pub struct MailConfig {
 }
 
 impl MailConfig {
-    /// Reads `SMTP_URL`, `MAIL_FROM`, `SHOP_URL` and `MAIL_TEMPLATES`; `None` if `SMTP_URL` is unset. `letters` lists
+    /// Reads `SMTP_URL`, `MAIL_FROM`, `SHOP_URL` and `MAIL_TEMPLATES`; `None` if `SMTP_URL` is unset. `built_in` lists
     /// the template directories of all services that send email.
     ///
     /// Errors: a variable is missing or invalid, or a template fails to render with its example data.
-    pub fn from_env(env: &Env, letters: &[&Dir<'static>]) -> Result<Option<MailConfig>, ConfigError> {
+    pub fn from_env(env: &Env, built_in: &[&Dir<'static>]) -> Result<Option<MailConfig>, ConfigError> {
         let (url, templates) = (env.get("SMTP_URL"), env.get("MAIL_TEMPLATES"));
         // Read even without `SMTP_URL`, so that they are not reported as misspelt.
         let (from, shop_url) = (from(env), shop_url(env));
@@ -39,7 +39,7 @@ impl MailConfig {
             server.hello = host_name(&shop_url, &from);
         }
         let folder = templates.as_ref().map(PathBuf::from);
-        let texts = Templates::load(letters, folder.as_deref(), &shop_url).map_err(|wrong| {
+        let texts = Templates::load(built_in, folder.as_deref(), &shop_url).map_err(|wrong| {
             let expected = format!("a directory of valid email templates; {wrong}");
             ConfigError::invalid("MAIL_TEMPLATES", templates.unwrap_or_default(), expected)
         })?;

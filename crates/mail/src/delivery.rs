@@ -97,7 +97,7 @@ impl Delivery {
             let Some(claimed) = claimed else { return Ok(false) };
             let result = tokio::select! {
                 result = Box::pin(self.attempt(&claimed, session)) => result,
-                never = self.renew(claimed.letter.id, lease) => match never {},
+                never = self.renew(claimed.email.id, lease) => match never {},
             };
             self.record(&claimed, lease, &result, *pause).await?;
             match result {
@@ -153,7 +153,7 @@ impl Delivery {
         result: &Result<Outcome, Fault>,
         pause: Duration,
     ) -> Result<(), database::Error> {
-        let (service, id, template) = (self.service, claimed.letter.id, claimed.letter.template.clone());
+        let (service, id, template) = (self.service, claimed.email.id, claimed.email.template.clone());
         if let Err(Fault { rejects_shop: true, reason, .. }) = result {
             tracing::error!(service, %id, reason, "the mail server rejects the shop's emails; check MAIL_FROM and the login in SMTP_URL");
             self.count_rejections(1);

@@ -115,21 +115,21 @@ pub trait Recipients: Send + Sync {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error>;
 
     /// Returns the recipient of an email: the address given to [`Mail::to_address`], or else [`Self::recipient`].
-    async fn addressee(&self, letter: &Due) -> Result<Option<Recipient>, Error> {
-        match letter.data[TO].as_str() {
-            Some(email) => Ok(Some(Recipient { email: email.to_owned(), name: String::new() })),
-            None => self.recipient(letter.user_id).await,
+    async fn addressee(&self, email: &Due) -> Result<Option<Recipient>, Error> {
+        match email.data[TO].as_str() {
+            Some(address) => Ok(Some(Recipient { email: address.to_owned(), name: String::new() })),
+            None => self.recipient(email.user_id).await,
         }
     }
 
     /// Returns the template data, just before each attempt. Override it to add values that must be current or must not
     /// be stored. `None` means that the email is obsolete, and nothing is sent.
-    async fn data(&self, letter: &Due) -> Result<Option<Value>, Error> {
-        Ok(Some(letter.data.clone()))
+    async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
+        Ok(Some(email.data.clone()))
     }
 
     /// Returns the file to attach, just before each attempt. It is not stored.
-    async fn attachment(&self, _letter: &Due) -> Result<Option<Attachment>, Error> {
+    async fn attachment(&self, _email: &Due) -> Result<Option<Attachment>, Error> {
         Ok(None)
     }
 }

@@ -99,11 +99,11 @@ impl Mailer {
         claimed: &Claimed,
         recipients: &dyn Recipients,
     ) -> Result<Option<Rendered>, Fault> {
-        let letter = &claimed.letter;
+        let email = &claimed.email;
         let lookup = async {
-            let Some(recipient) = recipients.addressee(letter).await? else { return Ok(None) };
-            let Some(data) = recipients.data(letter).await? else { return Ok(None) };
-            Ok::<_, service::Error>(Some((recipient, data, recipients.attachment(letter).await?)))
+            let Some(recipient) = recipients.addressee(email).await? else { return Ok(None) };
+            let Some(data) = recipients.data(email).await? else { return Ok(None) };
+            Ok::<_, service::Error>(Some((recipient, data, recipients.attachment(email).await?)))
         };
         let found = timeout(LOOKUP_TIMEOUT, lookup)
             .await
@@ -114,7 +114,7 @@ impl Mailer {
         let shop = self.shop.get();
         let written = self
             .texts
-            .write(&shop, &letter.template, shop.language(Some(letter.language)), &recipient.name, &data)
+            .write(&shop, &email.template, shop.language(Some(email.language)), &recipient.name, &data)
             .map_err(|error| Fault::local(Effect::Fail, error))?;
         let Some(written) = written else { return Ok(None) };
         let mut builder = Message::builder().from(self.sender(&shop));
@@ -131,7 +131,7 @@ impl Mailer {
             .subject(written.subject)
             .date(claimed.recorded_at.into())
             // Stable across attempts, so that mail clients hide a duplicate sent after a crash.
-            .message_id(Some(format!("<{}@{}>", letter.id, self.from.email.domain())))
+            .message_id(Some(format!("<{}@{}>", email.id, self.from.email.domain())))
             // Suppresses auto-replies such as out-of-office messages.
             .raw_header(HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".to_owned()))
             .multipart(body)

@@ -71,7 +71,7 @@ pub fn recording(mails: &[Mail]) -> Option<Command<'_>> {
 
 /// An email leased to this process, with the time it was queued.
 pub(crate) struct Claimed {
-    pub letter: Due,
+    pub email: Due,
     pub recorded_at: DateTime<Utc>,
 }
 
@@ -83,7 +83,7 @@ pub(crate) async fn claim(
     duration: Duration,
 ) -> Result<Vec<Claimed>, Error> {
     let claimed = |row: &Row| Claimed {
-        letter: Due {
+        email: Due {
             id: row.get("id"),
             user_id: row.get("user_id"),
             template: row.get("template"),

@@ -38,15 +38,15 @@ impl Templates {
     /// test-renders each with all of its example data.
     ///
     /// Errors: the invalid template, with line and reason.
-    pub fn load(letters: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Templates, String> {
+    pub fn load(built_in: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Templates, String> {
         let mut sources = BTreeMap::from([(LAYOUT.to_owned(), include_str!("../texts/letter.html").to_owned())]);
         let mut examples = BTreeMap::new();
-        for letters in letters {
-            for file in letters.files() {
+        for folder in built_in {
+            for file in folder.files() {
                 let name = file.path().display().to_string();
                 // Templates are named `TEMPLATE.LANGUAGE.txt`; other files are example data.
                 if let Some((template, "en.txt" | "de.txt")) = name.split_once('.') {
-                    examples.insert(template.to_owned(), examples_of(letters, template)?);
+                    examples.insert(template.to_owned(), examples_of(folder, template)?);
                     let source = file.contents_utf8().ok_or_else(|| format!("{name} is not UTF-8"))?;
                     sources.insert(name, source.to_owned());
                 }
@@ -108,9 +108,9 @@ impl Templates {
 }
 
 /// Reads a template's example data from `TEMPLATE.json`, or else from the directory's shared `examples.json`.
-fn examples_of(letters: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
+fn examples_of(built_in: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
     let name = format!("{template}.json");
-    let file = letters.get_file(&name).or_else(|| letters.get_file("examples.json"));
+    let file = built_in.get_file(&name).or_else(|| built_in.get_file("examples.json"));
     let file = file.ok_or_else(|| format!("{name} is missing; it must list example data for the template"))?;
     serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }

@@ -43,8 +43,8 @@ impl Transport {
             correlation_id,
             traceparent: None,
         };
-        for answer in self.publish(&[message]).await {
-            answer.map_err(|error| TransportError::Publish(error.to_string()))?;
+        for result in self.publish(&[message]).await {
+            result.map_err(|error| TransportError::Publish(error.to_string()))?;
         }
         let hears = QUEUES.iter().filter(|queue| queue.is_bound(exchange.name(), routing_key));
         Ok(Poison { event_id, exchange, queues: hears.map(|queue| queue.name()).collect() })

@@ -124,11 +124,11 @@ impl PostgresTransport {
         match self.publish_all(batch).await {
             Ok(()) => batch.iter().map(|_| Ok(())).collect(),
             Err(PublishError::Refused(_)) if batch.len() > 1 => {
-                let mut answers = Vec::with_capacity(batch.len());
+                let mut results = Vec::with_capacity(batch.len());
                 for message in batch {
-                    answers.push(self.publish_all(std::slice::from_ref(message)).await);
+                    results.push(self.publish_all(std::slice::from_ref(message)).await);
                 }
-                answers
+                results
             }
             Err(error) => batch.iter().map(|_| Err(error.clone())).collect(),
         }

@@ -131,8 +131,8 @@ impl Relay {
     async fn finish(&mut self) -> Result<(), Error> {
         self.handover.close();
         while let Some(events) = self.handover.next(ROWS).now_or_never() {
-            let answers = publish(self.service, self.transport.clone(), events).await;
-            if self.note(answers).await? == Round::Away {
+            let results = publish(self.service, self.transport.clone(), events).await;
+            if self.note(results).await? == Round::Away {
                 break;
             }
         }
@@ -150,7 +150,7 @@ impl Relay {
         }
         tokio::select! {
             events = self.handover.next(ROWS), if self.sending.len() < MAX_IN_FLIGHT => Task::Send(events),
-            Some(answers) = next_results(&mut self.sending) => Task::Note(answers),
+            Some(results) = next_results(&mut self.sending) => Task::Note(results),
             () = self.pending_deletes.due() => Task::Delete,
             () = self.database.outbox_nudge().notified() => Task::Poll,
             () = tokio::time::sleep_until(self.sweep_at.into()) => Task::Poll,
@@ -164,7 +164,7 @@ impl Relay {
                 self.sending.spawn(publish(self.service, self.transport.clone(), events));
                 Ok(Round::Empty)
             }
-            Task::Note(answers) => self.note(answers).await,
+            Task::Note(results) => self.note(results).await,
             Task::Delete => self.delete_sent().await,
             Task::Poll => self.poll_outbox().await,
         };
@@ -175,9 +175,9 @@ impl Relay {
     }
 
     /// Records the publish results of pre-leased events.
-    async fn note(&mut self, answers: PublishResults) -> Result<Round, Error> {
-        self.pending_deletes.add(&answers.sent);
-        self.put_back(&answers, self.handover.lease()).await
+    async fn note(&mut self, results: PublishResults) -> Result<Round, Error> {
+        self.pending_deletes.add(&results.sent);
+        self.put_back(&results, self.handover.lease()).await
     }
 
     /// Deletes the outbox rows of published events.
@@ -194,8 +194,8 @@ impl Relay {
     /// claim and publish them again.
     async fn settle(&mut self) -> Result<Round, Error> {
         let mut round = Round::Empty;
-        while let Some(answers) = next_results(&mut self.sending).await {
-            if self.note(answers).await? == Round::Away {
+        while let Some(results) = next_results(&mut self.sending).await {
+            if self.note(results).await? == Round::Away {
                 round = Round::Away;
             }
         }
@@ -227,34 +227,34 @@ impl Relay {
             return Ok(Round::Empty);
         }
         let full = due.claimed.len() == ROWS;
-        let answers = publish(self.service, self.transport.clone(), due.claimed).await;
-        outbox::sent(&self.database.write_autocommit().await?, &answers.sent, lease).await?;
-        let round = self.put_back(&answers, lease).await?;
+        let results = publish(self.service, self.transport.clone(), due.claimed).await;
+        outbox::sent(&self.database.write_autocommit().await?, &results.sent, lease).await?;
+        let round = self.put_back(&results, lease).await?;
         Ok(if full && round == Round::Empty { Round::Full } else { round })
     }
 
     /// Reschedules the events that the broker did not accept.
-    async fn put_back(&self, answers: &PublishResults, lease: Uuid) -> Result<Round, Error> {
-        if answers.refused.is_empty() && answers.not_kept.is_empty() && answers.away.is_empty() {
+    async fn put_back(&self, results: &PublishResults, lease: Uuid) -> Result<Round, Error> {
+        if results.refused.is_empty() && results.not_kept.is_empty() && results.away.is_empty() {
             return Ok(Round::Empty);
         }
         let db = self.database.write_autocommit().await?;
-        for (event_id, error) in &answers.refused {
+        for (event_id, error) in &results.refused {
             tracing::warn!(service = self.service, %event_id, %error, "the broker refused an event");
             outbox::not_sent(&db, &[*event_id], lease, error, Cause::Refused).await?;
         }
-        if let [_, ..] = &answers.not_kept[..] {
+        if let [_, ..] = &results.not_kept[..] {
             tracing::warn!(
                 service = self.service,
-                events = answers.not_kept.len(),
+                events = results.not_kept.len(),
                 "a queue is full; the events will be sent again"
             );
-            outbox::not_sent(&db, &answers.not_kept, lease, "a queue is full", Cause::QueueFull).await?;
+            outbox::not_sent(&db, &results.not_kept, lease, "a queue is full", Cause::QueueFull).await?;
         }
-        if answers.away.is_empty() {
+        if results.away.is_empty() {
             return Ok(Round::Empty);
         }
-        outbox::not_sent(&db, &answers.away, lease, &answers.away_error, Cause::BrokerAway).await?;
+        outbox::not_sent(&db, &results.away, lease, &results.away_error, Cause::BrokerAway).await?;
         Ok(Round::Away)
     }
 
@@ -281,20 +281,20 @@ async fn publish(service: &'static str, transport: Transport, events: Vec<Record
     let spans = Publishing::begin(service, transport.system(), &events);
     let published = transport.publish(&events).await;
     spans.end(&published);
-    let mut answers = PublishResults::default();
-    for (event_id, answer) in events.iter().map(|event| event.event_id).zip(published) {
-        match answer {
-            Ok(()) => answers.sent.push(event_id),
-            Err(PublishError::Refused(error)) => answers.refused.push((event_id, error)),
-            Err(PublishError::NotKept(_)) => answers.not_kept.push(event_id),
+    let mut results = PublishResults::default();
+    for (event_id, result) in events.iter().map(|event| event.event_id).zip(published) {
+        match result {
+            Ok(()) => results.sent.push(event_id),
+            Err(PublishError::Refused(error)) => results.refused.push((event_id, error)),
+            Err(PublishError::NotKept(_)) => results.not_kept.push(event_id),
             Err(PublishError::Unreachable(error)) => {
-                answers.away.push(event_id);
-                answers.away_error = error;
+                results.away.push(event_id);
+                results.away_error = error;
             }
         }
     }
-    count_published(service, i64::try_from(answers.sent.len()).unwrap_or(i64::MAX));
-    answers
+    count_published(service, i64::try_from(results.sent.len()).unwrap_or(i64::MAX));
+    results
 }
 
 fn count_published(service: &'static str, published: i64) {
@@ -307,7 +307,7 @@ fn count_published(service: &'static str, published: i64) {
 /// Waits for the next batch in flight to finish. Returns `None` if there is none.
 async fn next_results(sending: &mut JoinSet<PublishResults>) -> Option<PublishResults> {
     match sending.join_next().await? {
-        Ok(answers) => Some(answers),
+        Ok(results) => Some(results),
         Err(error) => {
             // The events are claimed again when their leases expire.
             tracing::error!(%error, "publishing a batch of events was aborted; they will be retried when their leases expire");

@@ -26,9 +26,9 @@ impl Publishing {
     }
 
     /// Ends the spans, marking those of unpublished events as failed.
-    pub fn end(mut self, answers: &[Result<(), PublishError>]) {
-        for (span, answer) in self.0.iter_mut().zip(answers) {
-            match answer {
+    pub fn end(mut self, results: &[Result<(), PublishError>]) {
+        for (span, result) in self.0.iter_mut().zip(results) {
+            match result {
                 Ok(()) => {}
                 Err(PublishError::Refused(_)) => span.fail("refused"),
                 Err(PublishError::NotKept(_)) => span.fail("not kept"),

@@ -25,16 +25,16 @@ pub async fn trace(
     let mut unreachable = Vec::new();
     let asked = services.iter().map(async |(name, api)| (*name, events_of(*api, caller, correlation_id).await));
     let mut events = Vec::new();
-    for (name, answer) in join_all(asked).await {
-        events.extend(skip_unavailable(name, answer, &mut unreachable)?.unwrap_or_default());
+    for (name, result) in join_all(asked).await {
+        events.extend(skip_unavailable(name, result, &mut unreachable)?.unwrap_or_default());
     }
     events.sort_by_key(|event| (event.recorded_at, event.event_id));
 
     let asked =
         services.iter().map(async |(name, api)| (*name, deliveries_of(*api, caller, &wanted_by(name, &events)).await));
     let mut known: HashMap<(Uuid, String), Delivery> = HashMap::new();
-    for (name, answer) in join_all(asked).await {
-        let deliveries = skip_unavailable(name, answer, &mut unreachable)?.unwrap_or_default();
+    for (name, result) in join_all(asked).await {
+        let deliveries = skip_unavailable(name, result, &mut unreachable)?.unwrap_or_default();
         known.extend(deliveries.into_iter().map(|delivery| ((delivery.event_id, delivery.queue.clone()), delivery)));
     }
     unreachable.sort_unstable();
@@ -106,10 +106,10 @@ async fn deliveries_of(api: &dyn OperationsApi, caller: &Caller, ids: &[Uuid]) -
 
 fn skip_unavailable<T>(
     service: &'static str,
-    answer: Result<T, Error>,
+    result: Result<T, Error>,
     unreachable: &mut Vec<&'static str>,
 ) -> Result<Option<T>, Error> {
-    match answer {
+    match result {
         Ok(found) => Ok(Some(found)),
         Err(error) if error.status.is_server_error() => {
             tracing::warn!(service, ?error, "service unavailable; omitted from the trace");

@@ -209,13 +209,13 @@ enum KeepPort {
 }
 
 async fn ping(port: u16, password: &str) -> std::io::Result<bool> {
-    const ANSWER: &[u8] = b"+OK\r\n+PONG\r\n";
+    const REPLY: &[u8] = b"+OK\r\n+PONG\r\n";
     let mut stream = TcpStream::connect(("127.0.0.1", port)).await?;
     let request = format!("AUTH {password}\r\nPING\r\n");
     stream.write_all(request.as_bytes()).await?;
-    let mut answer = [0; ANSWER.len()];
-    stream.read_exact(&mut answer).await?;
-    Ok(answer == ANSWER)
+    let mut reply = [0; REPLY.len()];
+    stream.read_exact(&mut reply).await?;
+    Ok(reply == REPLY)
 }
 
 #[async_trait]

@@ -189,7 +189,8 @@ type RecordKey = (Uuid, &'static str);
 struct Stored {
     body_hash: String,
     status: u16,
-    answer: String,
+    #[serde(rename = "answer")]
+    response: String,
 }
 
 impl Operation {
@@ -225,19 +226,19 @@ impl Operation {
     }
 
     /// Builds the record to store; `None` without a key or for an error that is not final.
-    fn record<T>(&self, answer: &Result<T, Error>) -> Result<Option<Record>, Error>
+    fn record<T>(&self, response: &Result<T, Error>) -> Result<Option<Record>, Error>
     where
         T: Serialize + DeserializeOwned,
     {
         let Some(keyed) = &self.keyed else { return Ok(None) };
-        let (status, text) = match answer {
+        let (status, text) = match response {
             Ok(value) => (self.success, serde_json::to_string(value)),
             Err(error) if error.is_final() => (error.status, serde_json::to_string(&error.body())),
             Err(_) => return Ok(None),
         };
-        debug_assert!(answer.is_err() || is_replayed_alike::<T>(&text), "{} would replay differently", self.action);
-        let answer = text.map_err(Error::internal)?;
-        let result = Stored { body_hash: keyed.body_hash.clone(), status: status.as_u16(), answer };
+        debug_assert!(response.is_err() || is_replayed_alike::<T>(&text), "{} would replay differently", self.action);
+        let response = text.map_err(Error::internal)?;
+        let result = Stored { body_hash: keyed.body_hash.clone(), status: status.as_u16(), response };
         let action = format!("http:{}", self.action);
         Ok(Some(Record { event_id: keyed.event_id, service: self.service, action, result }))
     }
@@ -306,15 +307,15 @@ where
     if let Some(stored) = claim(tx, operation.service, keyed).await? {
         return replay(&stored, keyed);
     }
-    let answer = match effect(tx).await {
+    let response = match effect(tx).await {
         Err(error) if error.is_final() => {
             tx.roll_back_to("effect").await?;
             Err(operation.sign(error))
         }
-        answer => Ok(answer?),
+        response => Ok(response?),
     };
-    keep(tx, operation.record(&answer)?.as_slice()).await?;
-    Ok(answer)
+    keep(tx, operation.record(&response)?.as_slice()).await?;
+    Ok(response)
 }
 
 /// A row to insert into `idempotency_records`.
@@ -386,7 +387,7 @@ fn replay<T: DeserializeOwned>(stored: &Stored, keyed: &Keyed) -> Result<Result<
         return Err(Error::unprocessable("idempotency_key_reused", message));
     }
     if stored.status < 400 {
-        return serde_json::from_str(&stored.answer).map(Ok).map_err(Error::internal);
+        return serde_json::from_str(&stored.response).map(Ok).map_err(Error::internal);
     }
-    serde_json::from_str::<ErrorBody>(&stored.answer).map(|body| Err(Error::from(body))).map_err(Error::internal)
+    serde_json::from_str::<ErrorBody>(&stored.response).map(|body| Err(Error::from(body))).map_err(Error::internal)
 }

@@ -70,16 +70,16 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     let trace_id = trace.map(|trace| trace.trace_id());
     let span = tracing::error_span!("request", service = config.service, %correlation_id, trace_id);
 
-    let answered = next.run(request).instrument(span.clone());
+    let handling = next.run(request).instrument(span.clone());
     let response = match trace {
-        Some(trace) => traces::within(config.service, trace, answered).await,
-        None => answered.await,
+        Some(trace) => traces::within(config.service, trace, handling).await,
+        None => handling.await,
     };
     let entered = span.enter();
     let (mut response, error) = uniform(response, correlation_id);
     let status = response.status();
     let elapsed = started.elapsed();
-    spans::answered(&mut work, status, error.as_ref());
+    spans::record_response(&mut work, status, error.as_ref());
     match error {
         Some(error) if status.is_server_error() => {
             tracing::error!(target: "http", method, route, status = status.as_u16(), ?elapsed, error = %error.code, cause = error.causes(), "request failed");
@@ -106,8 +106,8 @@ pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request
     let mut request = request
         .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(DrainOnDrop(Some(body)), limit)) });
     request.extensions_mut().insert(BodyLimit(limit));
-    let answer = AssertUnwindSafe(next.run(request)).catch_unwind();
-    match tokio::time::timeout(timeout, answer).await {
+    let handling = AssertUnwindSafe(next.run(request)).catch_unwind();
+    match tokio::time::timeout(timeout, handling).await {
         // One of axum's own extractors hit the limit.
         Ok(Ok(response))
             if response.status() == StatusCode::PAYLOAD_TOO_LARGE && response.extensions().get::<Error>().is_none() =>

@@ -159,7 +159,7 @@ pub fn app(router: Router, config: AppConfig) -> Router {
 }
 
 fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
-    let answer_headers = [CORRELATION_ID, ETAG, RETRY_AFTER]
+    let response_headers = [CORRELATION_ID, ETAG, RETRY_AFTER]
         .into_iter()
         .chain(["ratelimit", "ratelimit-policy"].map(HeaderName::from_static));
     (!origins.is_empty()).then(|| {
@@ -176,7 +176,7 @@ fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
                 CORRELATION_ID,
                 TRACEPARENT,
             ])
-            .expose_headers(answer_headers.collect::<Vec<_>>())
+            .expose_headers(response_headers.collect::<Vec<_>>())
             .max_age(Duration::from_secs(3600))
     })
 }

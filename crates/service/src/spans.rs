@@ -36,7 +36,7 @@ pub(crate) fn of_request(
 }
 
 /// Records the response status. Only a 5xx marks the span as failed; a 4xx is the caller's error.
-pub(crate) fn answered(span: &mut Span, status: StatusCode, error: Option<&Error>) {
+pub(crate) fn record_response(span: &mut Span, status: StatusCode, error: Option<&Error>) {
     span.describe(|| [KeyValue::new("http.response.status_code", i64::from(status.as_u16()))]);
     if status.is_server_error() {
         span.fail(error.map_or_else(|| status.as_str().to_owned().into(), |error| error.code.clone()));

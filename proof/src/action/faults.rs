@@ -4,7 +4,7 @@ use super::Arrival;
 use crate::message::{Message, Service};
 use crate::rules;
 use crate::setup::{Mistake, Setup};
-use crate::world::{Answer, Call, ChargeEntry, World};
+use crate::world::{Call, ChargeEntry, ProviderResponse, World};
 
 /// Offset for the sequence numbers of events that were published but never committed.
 const PHANTOM: u8 = 100;
@@ -29,13 +29,13 @@ pub enum Fault {
     /// A worker's call does not reach the provider.
     NotAsked(u8),
     /// The provider processes the call, but its response is lost.
-    NotAnswered(u8, ChargeEntry),
+    ResponseLost(u8, ChargeEntry),
     /// A worker crashes.
     WorkerDies(u8),
     /// A worker pauses for longer than its lease.
     WorkerPauses(u8, Call),
     /// A process crashes between committing an effect and its events. Only a `Mistake` separates the two.
-    OwedForgotten(Service, Message),
+    UnrecordedLost(Service, Message),
 }
 
 impl World {
@@ -60,13 +60,13 @@ impl World {
             }
             Fault::NotAsked(worker) => {
                 if let Some(task) = &mut self.workers[usize::from(*worker)] {
-                    task.answer = Some(Answer::UnknownOutcome);
+                    task.response = Some(ProviderResponse::UnknownOutcome);
                 }
             }
-            Fault::NotAnswered(worker, outcome) => {
+            Fault::ResponseLost(worker, outcome) => {
                 self.ask(setup, *worker, *outcome);
                 if let Some(task) = &mut self.workers[usize::from(*worker)] {
-                    task.answer = Some(Answer::UnknownOutcome);
+                    task.response = Some(ProviderResponse::UnknownOutcome);
                 }
             }
             Fault::WorkerDies(worker) => self.workers[usize::from(*worker)] = None,
@@ -75,8 +75,8 @@ impl World {
                     *row.lease_of(*call) = None;
                 }
             }
-            Fault::OwedForgotten(service, message) => {
-                self.tables_of(*service).owed.remove(message);
+            Fault::UnrecordedLost(service, message) => {
+                self.tables_of(*service).unrecorded.remove(message);
             }
         }
     }
@@ -111,11 +111,11 @@ impl World {
                 self.acknowledge(service, message);
             }
             Some(Mistake::PublishBeforeCommit) => {
-                let mut undone = self.clone();
-                if undone.tables_of(service).handled.contains(&message) {
+                let mut rolled_back = self.clone();
+                if rolled_back.tables_of(service).handled.contains(&message) {
                     return;
                 }
-                if let Ok(kinds) = rules::apply(&mut undone, setup, service, message) {
+                if let Ok(kinds) = rules::apply(&mut rolled_back, setup, service, message) {
                     // The retry's events get different ids.
                     let phantom = |event: Message| Message { nth: event.nth + PHANTOM, ..event };
                     self.name(message.order, &kinds).into_iter().map(phantom).for_each(|event| self.publish(event));

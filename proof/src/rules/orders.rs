@@ -1,6 +1,6 @@
 //! Adapter for the orders service's logic: `orders::saga::next`.
 
-use orders::saga::{self, Command, Ending, Illegal, Input, State, Transition, Undo, Undoing};
+use orders::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
 
 use super::Refusal;
 use crate::message::{Kind, Message};
@@ -51,9 +51,9 @@ fn said_by(setup: &Setup, command: Command) -> Option<Kind> {
         Command::Place => Some(Kind::OrderPlaced),
         Command::RequestPayment => Some(Kind::PaymentRequested),
         Command::Confirm => Some(Kind::OrderConfirmed),
-        Command::Ask(Undo::Refund) => Some(Kind::RefundRequested),
-        Command::Ask(Undo::Release) => Some(Kind::ReleaseRequested),
-        Command::Ask(Undo::Reopen) => Some(Kind::ReopenRequested),
+        Command::Ask(Compensation::Refund) => Some(Kind::RefundRequested),
+        Command::Ask(Compensation::Release) => Some(Kind::ReleaseRequested),
+        Command::Ask(Compensation::Reopen) => Some(Kind::ReopenRequested),
         Command::EndCancelled => releases_use.then_some(Kind::DiscountReleaseRequested),
         Command::Fail | Command::RollBack | Command::Ship | Command::Deliver => None,
     }
@@ -61,25 +61,26 @@ fn said_by(setup: &Setup, command: Command) -> Option<Kind> {
 
 /// Calls the production transition function, and applies the injected bug, if any.
 fn next(setup: &Setup, state: &State, input: Input) -> Result<Transition, Illegal> {
-    let undone = matches!(state, State::Undoing(..) | State::Stuck(..) | State::Compensated | State::Cancelled);
+    let is_compensating =
+        matches!(state, State::Compensating(..) | State::Stuck(..) | State::Compensated | State::Cancelled);
     let transition = saga::next(state, input)?;
-    let begins = !undone && matches!(transition.to, State::Undoing(..));
+    let begins = !is_compensating && matches!(transition.to, State::Compensating(..));
     match setup.mistake {
-        Some(Mistake::UndoneInForwardOrder) if begins => Ok(with_owed(transition, |owed| owed.reverse())),
+        Some(Mistake::CompensatedInForwardOrder) if begins => Ok(with_pending(transition, |pending| pending.reverse())),
         Some(Mistake::CancelledWithoutRefund) if begins && input == Input::Cancel => {
-            Ok(with_owed(transition, |owed| owed.retain(|undo| *undo != Undo::Refund)))
+            Ok(with_pending(transition, |pending| pending.retain(|compensation| *compensation != Compensation::Refund)))
         }
         _ => Ok(transition),
     }
 }
 
 /// Changes the list of compensations in a transition that starts compensating.
-fn with_owed(transition: Transition, change: fn(&mut Vec<Undo>)) -> Transition {
-    let State::Undoing(ending, Undoing { mut owed, asked }) = transition.to else { return transition };
-    change(&mut owed);
+fn with_pending(transition: Transition, change: fn(&mut Vec<Compensation>)) -> Transition {
+    let State::Compensating(ending, Compensating { mut pending, asked }) = transition.to else { return transition };
+    change(&mut pending);
     let commands = match ending {
-        Ending::Failure => vec![Command::Fail, Command::Ask(owed[0])],
-        Ending::Cancellation => vec![Command::Ask(owed[0])],
+        Ending::Failure => vec![Command::Fail, Command::Ask(pending[0])],
+        Ending::Cancellation => vec![Command::Ask(pending[0])],
     };
-    Transition { to: State::Undoing(ending, Undoing { owed, asked }), commands }
+    Transition { to: State::Compensating(ending, Compensating { pending, asked }), commands }
 }

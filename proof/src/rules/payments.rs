@@ -3,7 +3,7 @@
 use events::payment_method::{BANK_TRANSFER, HOSTED};
 use events::{CorrelationId, EventId, Money, OrderId, PaymentId, RefundId, UserId};
 use payments::model::{
-    Answer as Told, Bill, Payment, Refund, RefundPlan, RefundRequest, RefundVerdict, Verdict, settle_refund,
+    Bill, Payment, Refund, RefundPlan, RefundRequest, RefundVerdict, SagaReply, Verdict, settle_refund,
 };
 use payments::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use payments_client::{PaymentStatus, RefundStatus};
@@ -11,7 +11,7 @@ use payments_client::{PaymentStatus, RefundStatus};
 use super::{EUR, id};
 use crate::message::{Kind, Message};
 use crate::setup::{Method, Mistake, Setup};
-use crate::world::{Answer, Call, ChargeEntry, PRICE, Page, PaymentRow, RefundRow, Task, World};
+use crate::world::{Call, ChargeEntry, PRICE, Page, PaymentRow, ProviderResponse, RefundRow, Task, World};
 
 /// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Vec<Kind> {
@@ -111,7 +111,7 @@ pub(crate) fn receive(row: &mut PaymentRow, order: u8) -> Vec<Kind> {
 
 fn carry_out(row: &mut PaymentRow, order: u8, verdict: Verdict) -> Vec<Kind> {
     match verdict {
-        Verdict::Settle(_, answer) => vec![told(answer)],
+        Verdict::Settle(_, reply) => vec![kind_of(reply)],
         Verdict::CaptureAndRefund => begin_refund(row, order),
         Verdict::Wait => {
             row.page = Page::Waiting;
@@ -132,53 +132,55 @@ fn begin_refund(row: &mut PaymentRow, order: u8) -> Vec<Kind> {
             row.refunds.push(RefundRow { amount, status: RefundStatus::Pending, lease: None });
             Vec::new()
         }
-        RefundPlan::Answer(answer) => vec![told(answer)],
+        RefundPlan::Reply(reply) => vec![kind_of(reply)],
     }
 }
 
 /// Models an idempotent provider call: a repeated call returns the earlier result. `outcome` decides a new charge.
-pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome: ChargeEntry) -> Answer {
+pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome: ChargeEntry) -> ProviderResponse {
     let order = usize::from(task.order);
     let books = &mut world.charges[order];
     match task.call {
         Call::Charge if setup.orders[order].method == Method::Hosted => {
-            books.first().copied().map_or(Answer::Open, Answer::Charge)
+            books.first().copied().map_or(ProviderResponse::Open, ProviderResponse::Charge)
         }
         Call::Charge if setup.has(Mistake::ChargeWithoutKey) => {
             books.push(outcome);
-            Answer::Charge(outcome)
+            ProviderResponse::Charge(outcome)
         }
         Call::Charge | Call::Void => {
             let new = if task.call == Call::Void { ChargeEntry::Voided } else { outcome };
             if books.is_empty() {
                 books.push(new);
             }
-            Answer::Charge(books[0])
+            ProviderResponse::Charge(books[0])
         }
         Call::Reverse(number) => {
-            let Some(row) = &world.payments[order] else { return Answer::UnknownOutcome };
+            let Some(row) = &world.payments[order] else { return ProviderResponse::UnknownOutcome };
             let amount = row.refunds[usize::from(number)].amount;
             let given = world.reversals.entry((task.order, number)).or_default();
             *given = if setup.has(Mistake::RefundWithoutKey) { *given + amount } else { amount };
-            Answer::Reversed
+            ProviderResponse::Reversed
         }
     }
 }
 
 /// Records the provider's response, and returns the events to publish.
-pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, answer: Answer) -> Vec<Kind> {
+pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, response: ProviderResponse) -> Vec<Kind> {
     let mut payment = payment(row, task.order);
     match task.call {
         Call::Charge | Call::Void => {
-            let verdict = payment.settle(&charge_outcome(setup, answer));
+            let verdict = payment.settle(&charge_outcome(setup, response));
             store(row, &payment);
             carry_out(row, task.order, verdict)
         }
         Call::Reverse(number) => {
             let mut refund = refund(row, task.order, number);
-            let said = match answer {
-                Answer::Reversed => Ok(ReversalOutcome::Reversed { reference: String::new() }),
-                Answer::Charge(_) | Answer::Open | Answer::UnknownOutcome => Err(UnknownOutcome(String::new())),
+            let said = match response {
+                ProviderResponse::Reversed => Ok(ReversalOutcome::Reversed { reference: String::new() }),
+                ProviderResponse::Charge(_) | ProviderResponse::Open | ProviderResponse::UnknownOutcome => {
+                    Err(UnknownOutcome(String::new()))
+                }
             };
             let verdict = settle_refund(&mut payment, &mut refund, &said).expect("small amounts");
             store(row, &payment);
@@ -195,26 +197,26 @@ pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, answer: An
     }
 }
 
-fn charge_outcome(setup: &Setup, answer: Answer) -> Result<ChargeOutcome, UnknownOutcome> {
-    match answer {
-        Answer::Charge(ChargeEntry::Captured) => Ok(ChargeOutcome::Captured { reference: String::new() }),
-        Answer::Charge(ChargeEntry::Declined) => {
+fn charge_outcome(setup: &Setup, response: ProviderResponse) -> Result<ChargeOutcome, UnknownOutcome> {
+    match response {
+        ProviderResponse::Charge(ChargeEntry::Captured) => Ok(ChargeOutcome::Captured { reference: String::new() }),
+        ProviderResponse::Charge(ChargeEntry::Declined) => {
             Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
         }
-        Answer::Charge(ChargeEntry::Voided) => Ok(ChargeOutcome::Voided),
-        Answer::Open => Ok(ChargeOutcome::Open { url: String::new() }),
-        Answer::UnknownOutcome if setup.has(Mistake::SilenceIsADecline) => {
+        ProviderResponse::Charge(ChargeEntry::Voided) => Ok(ChargeOutcome::Voided),
+        ProviderResponse::Open => Ok(ChargeOutcome::Open { url: String::new() }),
+        ProviderResponse::UnknownOutcome if setup.has(Mistake::SilenceIsADecline) => {
             Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
         }
-        Answer::UnknownOutcome | Answer::Reversed => Err(UnknownOutcome(String::new())),
+        ProviderResponse::UnknownOutcome | ProviderResponse::Reversed => Err(UnknownOutcome(String::new())),
     }
 }
 
-fn told(answer: Told) -> Kind {
-    match answer {
-        Told::Processed => Kind::PaymentProcessed,
-        Told::Failed => Kind::PaymentFailed,
-        Told::NothingCaptured | Told::AllRefunded | Told::RefundDue => Kind::Refunded,
+fn kind_of(reply: SagaReply) -> Kind {
+    match reply {
+        SagaReply::Processed => Kind::PaymentProcessed,
+        SagaReply::Failed => Kind::PaymentFailed,
+        SagaReply::NothingCaptured | SagaReply::AllRefunded | SagaReply::RefundDue => Kind::Refunded,
     }
 }
 

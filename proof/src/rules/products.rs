@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use chrono::{DateTime, Utc};
 use events::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
 use products::model::stock::{
-    Answer, Ledger, OnShelf, OrderStock, Placement, Request, Reservation, ReservationState, Shelf,
+    Ledger, OnShelf, OrderStock, Placement, Request, Reservation, ReservationState, Shelf, StockReply,
 };
 use products_client::StockPolicy;
 
@@ -26,7 +26,7 @@ pub(crate) fn decide(world: &mut World, setup: &Setup, message: Message, units: 
     let known = world.holds[order].map(|row| (OrderId(id(message.order)), order_stock(setup, message.order, row)));
     let mut ledger = Ledger::new(shelf(setup, units), known.into_iter().collect());
     let request = request(setup, message).ok_or(Refusal::Reject)?;
-    let answer = ledger.apply(request).map_err(|_| Refusal::Reject)?;
+    let reply = ledger.apply(request).map_err(|_| Refusal::Reject)?;
     let changes = ledger.changes();
     for (product, moved) in changes.moves {
         let product = product_number(product);
@@ -38,16 +38,16 @@ pub(crate) fn decide(world: &mut World, setup: &Setup, message: Message, units: 
         let forgotten = setup.has(Mistake::NoStockTombstone) && stock.standing == ReservationState::Released(None);
         world.holds[order] = if forgotten { world.holds[order] } else { Some(row(&stock.standing)) };
     }
-    Ok(answer.iter().filter_map(kind).collect())
+    Ok(reply.iter().filter_map(kind).collect())
 }
 
-fn kind(answer: &Answer) -> Option<Kind> {
-    match answer {
-        Answer::Reserved(_) => Some(Kind::StockReserved),
-        Answer::Failed(_) => Some(Kind::StockRefused),
-        Answer::Released(_) => Some(Kind::StockReleased),
+fn kind(reply: &StockReply) -> Option<Kind> {
+    match reply {
+        StockReply::Reserved(_) => Some(Kind::StockReserved),
+        StockReply::Failed(_) => Some(Kind::StockRefused),
+        StockReply::Released(_) => Some(Kind::StockReleased),
         // The orders service has the model check of restocking.
-        Answer::Restocked(_) => None,
+        StockReply::Restocked(_) => None,
     }
 }
 

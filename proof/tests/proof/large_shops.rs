@@ -65,7 +65,7 @@ detected! {
     charges_without_a_key_are_detected: ChargeWithoutKey;
     refunds_without_a_key_are_detected: RefundWithoutKey;
     treating_a_timeout_as_a_decline_is_detected: SilenceIsADecline;
-    compensations_in_forward_order_are_detected: UndoneInForwardOrder;
+    compensations_in_forward_order_are_detected: CompensatedInForwardOrder;
     a_cancellation_without_refund_is_detected: CancelledWithoutRefund;
     a_cart_that_is_not_frozen_is_detected: CartNotFrozen;
     an_ignored_usage_limit_is_detected: NoUsageLimit;

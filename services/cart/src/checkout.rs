@@ -73,9 +73,9 @@ async fn check_out(
     let ledger = Ledger::lock(tx, &rules.automatic, &codes, &customers).await?;
     let today = Utc::now().with_timezone(&shop.time_zone).date_naive();
     let mut begun = Begun { rules: &rules, ledger, today, shop, waiting, checkouts: Vec::new(), drafts: Vec::new() };
-    let mut answers = Vec::with_capacity(requests.len());
+    let mut responses = Vec::with_capacity(requests.len());
     for request in requests {
-        answers.push(match (carts.get_mut(&request.cart_id), attempt) {
+        responses.push(match (carts.get_mut(&request.cart_id), attempt) {
             (Some(stored), _) => Some(begun.decide(tx, stored, request).await),
             // The cart is missing or locked. Retry it alone, where waiting for the lock does not delay the batch.
             (None, Attempt::Together) => None,
@@ -87,7 +87,7 @@ async fn check_out(
     // An automatic discount can get its limit after the rules were read.
     let limited = || Error::conflict("cart_changed", "a discount has just been used up; review the new total");
     outbox::record_with(tx, commands, &begun.drafts).await.on_constraint("discounts_within_limit", limited)?;
-    Ok(answers)
+    Ok(responses)
 }
 
 /// Returns the discount codes and the customers of the requests that may start a checkout.

@@ -279,8 +279,8 @@ fn decide(received: &[OrderEvent<'_>], mut carts: BTreeMap<CartId, CartState>) -
                     outcome.reopened.push(cart_id);
                     outcome.given_back.push((order_id, cause.event_id));
                 }
-                let answer = CartReopened { cart_id, order_id };
-                let draft = Draft::new(&answer, version, cause.correlation_id, SERVICE).caused_by(cause.event_id);
+                let reopened = CartReopened { cart_id, order_id };
+                let draft = Draft::new(&reopened, version, cause.correlation_id, SERVICE).caused_by(cause.event_id);
                 outcome.drafts.push(draft);
             }
             OrderEvent::ReleaseDiscounts(_) => {}

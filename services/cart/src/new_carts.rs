@@ -43,11 +43,11 @@ pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
             match attempt {
                 Attempt::Together => create(db, &requests).await,
                 Attempt::Alone => {
-                    let mut answers = Vec::with_capacity(requests.len());
+                    let mut responses = Vec::with_capacity(requests.len());
                     for request in requests {
-                        answers.push(Some(create_with_current_product(db, &catalogue, request).await));
+                        responses.push(Some(create_with_current_product(db, &catalogue, request).await));
                     }
-                    Ok(answers)
+                    Ok(responses)
                 }
             }
         })
@@ -59,11 +59,11 @@ async fn create(tx: &Transaction, requests: &[NewCartRequest]) -> BatchResults<C
     let filled: Vec<Result<NewCart, Error>> = requests.iter().map(NewCartRequest::first_line).collect();
     let new: Vec<&NewCart> = filled.iter().flatten().collect();
     let stored = carts::create_with_items(tx, &new).await?;
-    let answer = |new: NewCart| {
+    let respond = |new: NewCart| {
         let created_at = *stored.get(&new.cart.id)?;
         Some(Cart { created_at, updated_at: created_at, ..new.cart })
     };
-    Ok(filled.into_iter().map(|filled| filled.map(answer).transpose()).collect())
+    Ok(filled.into_iter().map(|filled| filled.map(respond).transpose()).collect())
 }
 
 async fn create_with_current_product(
@@ -73,8 +73,8 @@ async fn create_with_current_product(
 ) -> Result<Cart, Error> {
     for _ in 0..ATTEMPTS {
         request.product = catalogue.reread(tx, request.input.product_id).await?;
-        if let Some(answer) = create(tx, slice::from_ref(&request)).await?.pop().flatten() {
-            return answer;
+        if let Some(response) = create(tx, slice::from_ref(&request)).await?.pop().flatten() {
+            return response;
         }
     }
     Err(Error::unavailable("the product changed repeatedly while it was being added; try again"))

@@ -16,7 +16,7 @@ use tokio_util::sync::CancellationToken;
 use crate::SERVICE;
 use crate::links::{self, Links};
 use crate::model::Stored;
-use crate::saga::{Command, State, Undo};
+use crate::saga::{Command, Compensation, State};
 
 const INSTRUCTIONS: &str = "order_bank_transfer";
 const FAILED: &str = "order_failed";
@@ -49,7 +49,7 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
         Command::EndCancelled => {
             let mut cancelled = email("order_cancelled");
             // The last compensation reopens the cart, unless the order was paid.
-            cancelled.data["was_paid"] = json!(!saga.state.owed().contains(&Undo::Reopen));
+            cancelled.data["was_paid"] = json!(!saga.state.pending().contains(&Compensation::Reopen));
             Some(cancelled)
         }
         // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
@@ -72,39 +72,39 @@ impl Recipients for Links {
         Ok(self.customer(user).await?.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
     }
 
-    async fn data(&self, letter: &Due) -> Result<Option<Value>, Error> {
+    async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
         // A withdrawal's emails carry their own data, and may name no order.
-        if letter.data["withdrawal"].is_object() {
-            return Ok(Some(letter.data.clone()));
+        if email.data["withdrawal"].is_object() {
+            return Ok(Some(email.data.clone()));
         }
-        let id: OrderId = serde_json::from_value(letter.data["order_id"].clone()).map_err(Error::internal)?;
+        let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
-        if letter.template == STAFF || letter.template == crate::returns::emails::STAFF {
+        if email.template == STAFF || email.template == crate::returns::emails::STAFF {
             let path = format!("/console/orders/{id}");
             let mut data = json!({ "number": order.number_or_short(), "console_path": path, "order": order });
-            crate::returns::emails::add_data(&self.orders, letter, &mut data).await?;
+            crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
             return Ok(Some(data));
         }
-        if letter.template == INSTRUCTIONS && order.bank_transfer.is_none() {
+        if email.template == INSTRUCTIONS && order.bank_transfer.is_none() {
             // Paid or cancelled in the meantime.
             return Ok(None);
         }
         let Some(customer) = self.customer(order.user_id).await? else { return Ok(None) };
         // Browsers send a fragment neither to the server nor in `Referer`.
         let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
-        let was_paid = letter.data["was_paid"].as_bool().unwrap_or(true);
+        let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
         let mut data =
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
-        crate::refunds::add_email_data(&self.orders, letter, &order, &mut data).await?;
-        crate::returns::emails::add_data(&self.orders, letter, &mut data).await?;
-        if let Some(invoice) = letter.data.get("invoice") {
+        crate::refunds::add_email_data(&self.orders, email, &order, &mut data).await?;
+        crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
+        if let Some(invoice) = email.data.get("invoice") {
             data["invoice"] = invoice.clone();
         }
-        crate::fulfillments::email_data(&self.orders, letter, &order, data).await
+        crate::fulfillments::email_data(&self.orders, email, &order, data).await
     }
 
-    async fn attachment(&self, letter: &Due) -> Result<Option<Attachment>, Error> {
-        crate::invoices::emails::attachment(&self.orders, letter).await
+    async fn attachment(&self, email: &Due) -> Result<Option<Attachment>, Error> {
+        crate::invoices::emails::attachment(&self.orders, email).await
     }
 }
 

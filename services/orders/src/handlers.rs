@@ -41,8 +41,8 @@ impl OrdersApi for Orders {
             let operation = Operation::new(OrdersClient::PLACE, caller, None, &input)?;
             // Check the idempotency key before calling the cart: a checkout always creates an order, even if the key
             // was used for another request. Replaying a stored response also works without the cart.
-            if let Some(answer) = self.earlier_answers.to(&operation).await? {
-                return answer;
+            if let Some(response) = self.stored_responses.to(&operation).await? {
+                return response;
             }
             self.check_card_provider(caller, &input).await?;
             // The cart checks out once per cart and key. Call it before our transaction, never inside it.

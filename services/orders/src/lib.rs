@@ -92,7 +92,7 @@ pub const TABLES: &[&str] = &[
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Templates of the order emails.
-pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
+pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
 /// Returns the service's operations, except those that need the users or the payments service.
 pub fn api(orders: Arc<Orders>) -> Api {
@@ -147,9 +147,9 @@ pub struct OrdersConfig {
     /// are still waiting are reported as overdue.
     pub payment_deadline: Duration,
     /// Initial retry delay of a compensation; doubles with each attempt.
-    pub undo_patience: Duration,
+    pub compensation_delay: Duration,
     /// Maximum retry delay of a compensation.
-    pub undo_patience_max: Duration,
+    pub compensation_delay_max: Duration,
     /// How often the watchdog polls for expired sagas, and the invoice worker for queued orders.
     pub watch_interval: Duration,
     /// Days after placement until a finished order's address is erased. Also applies to withdrawals that are done.
@@ -174,8 +174,8 @@ impl Default for OrdersConfig {
             shop: CurrentShop::default(),
             reservation_deadline: Duration::from_secs(15 * 60),
             payment_deadline: Duration::from_secs(30 * 60),
-            undo_patience: Duration::from_secs(10),
-            undo_patience_max: Duration::from_secs(5 * 60),
+            compensation_delay: Duration::from_secs(10),
+            compensation_delay_max: Duration::from_secs(5 * 60),
             watch_interval: Duration::from_secs(1),
             addresses_kept_days: 180,
             kept_days: None,
@@ -195,7 +195,7 @@ pub struct Orders {
     card_provider: Option<CardProvider>,
     addresses: OldRows,
     placements: Placements,
-    earlier_answers: StoredResponses,
+    stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
     printer: invoices::Printer,
     config: OrdersConfig,
@@ -223,7 +223,7 @@ impl Orders {
         let card_provider = payments.map(CardProvider::new);
         let addresses = privacy::addresses(config.addresses_kept_days);
         let placements = placement::batcher(database.clone(), config.reservation_deadline);
-        let earlier_answers = StoredResponses::new(database.clone());
+        let stored_responses = StoredResponses::new(database.clone());
         let shop = config.shop.clone();
         let by_id = Lookup::new(database.clone(), move |db, ids| {
             let shop = shop.get();
@@ -241,7 +241,7 @@ impl Orders {
             taxes,
             card_provider,
             placements,
-            earlier_answers,
+            stored_responses,
             by_id,
             addresses,
             config,

@@ -19,7 +19,7 @@ use shop_settings::Shop;
 use uuid::Uuid;
 
 use crate::prices::{self, Prices};
-use crate::saga::{Command, Ending, Input, State, Undo, Undoing};
+use crate::saga::{Command, Compensating, Compensation, Ending, Input, State};
 use crate::{OrdersConfig, SERVICE};
 
 /// UUID namespace for address fingerprints.
@@ -111,32 +111,32 @@ pub struct Stored {
 /// Converts a state to the columns `status`, `ending`, `compensation_log` and `asked`.
 pub fn columns(state: &State) -> (&'static str, Option<&'static str>, Vec<&'static str>, i32) {
     let (ending, asked) = match state {
-        State::Undoing(ending, undoing) | State::Stuck(ending, undoing) => {
+        State::Compensating(ending, progress) | State::Stuck(ending, progress) => {
             let ending = match ending {
                 Ending::Failure => "FAILURE",
                 Ending::Cancellation => "CANCELLATION",
             };
-            (Some(ending), i32::from(undoing.asked))
+            (Some(ending), i32::from(progress.asked))
         }
         _ => (None, 0),
     };
-    (state.name(), ending, state.owed().iter().map(|undo| undo.as_str()).collect(), asked)
+    (state.name(), ending, state.pending().iter().map(|compensation| compensation.as_str()).collect(), asked)
 }
 
 /// Parses a state from its columns. Returns `None` if they are inconsistent.
-pub fn state_from(status: &str, ending: Option<&str>, owed: &[String], asked: i32) -> Option<State> {
-    let undoing = || -> Option<(Ending, Undoing)> {
+pub fn state_from(status: &str, ending: Option<&str>, pending: &[String], asked: i32) -> Option<State> {
+    let progress = || -> Option<(Ending, Compensating)> {
         let ending = match ending? {
             "FAILURE" => Ending::Failure,
             "CANCELLATION" => Ending::Cancellation,
             _ => return None,
         };
-        let owed: Vec<Undo> = owed.iter().map(|name| Undo::parse(name)).collect::<Option<_>>()?;
+        let pending: Vec<Compensation> = pending.iter().map(|name| Compensation::parse(name)).collect::<Option<_>>()?;
         let asked = u8::try_from(asked).ok()?;
-        (!owed.is_empty()).then_some((ending, Undoing { owed, asked }))
+        (!pending.is_empty()).then_some((ending, Compensating { pending, asked }))
     };
     if status == "STUCK" {
-        return undoing().map(|(ending, undoing)| State::Stuck(ending, undoing));
+        return progress().map(|(ending, progress)| State::Stuck(ending, progress));
     }
     match status.parse().ok()? {
         OrderStatus::Pending => Some(State::Pending),
@@ -146,7 +146,7 @@ pub fn state_from(status: &str, ending: Option<&str>, owed: &[String], asked: i3
         OrderStatus::Shipped => Some(State::Shipped),
         OrderStatus::Delivered => Some(State::Delivered),
         OrderStatus::Failed | OrderStatus::Cancelling => {
-            undoing().map(|(ending, undoing)| State::Undoing(ending, undoing))
+            progress().map(|(ending, progress)| State::Compensating(ending, progress))
         }
         OrderStatus::Compensated => Some(State::Compensated),
         OrderStatus::Cancelled => Some(State::Cancelled),
@@ -158,9 +158,10 @@ pub fn deadline(state: &State, config: &OrdersConfig) -> Option<Duration> {
     match state {
         State::Pending | State::CartValidated => Some(config.reservation_deadline),
         State::InventoryReserved => Some(config.payment_deadline),
-        State::Undoing(_, undoing) => {
-            let doubled = config.undo_patience.saturating_mul(1 << u32::from(undoing.asked.saturating_sub(1)).min(6));
-            Some(doubled.min(config.undo_patience_max))
+        State::Compensating(_, progress) => {
+            let doubled =
+                config.compensation_delay.saturating_mul(1 << u32::from(progress.asked.saturating_sub(1)).min(6));
+            Some(doubled.min(config.compensation_delay_max))
         }
         State::Confirmed
         | State::PartlyShipped
@@ -202,8 +203,12 @@ pub fn reservation_status(state: &State) -> &'static str {
     match state {
         State::Pending | State::CartValidated | State::InventoryReserved => "held",
         State::Confirmed | State::PartlyShipped | State::Shipped | State::Delivered => "committed",
-        State::Undoing(_, undoing) | State::Stuck(_, undoing) if undoing.owed.contains(&Undo::Release) => "held",
-        State::Undoing(..) | State::Stuck(..) | State::Compensated | State::Cancelled => "released",
+        State::Compensating(_, progress) | State::Stuck(_, progress)
+            if progress.pending.contains(&Compensation::Release) =>
+        {
+            "held"
+        }
+        State::Compensating(..) | State::Stuck(..) | State::Compensated | State::Cancelled => "released",
     }
 }
 
@@ -390,11 +395,13 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     let Failure { code, reason } = failure_of(saga, step);
                     event!(OrderFailed { order_id, user_id, cart_id, statuses, code, reason })
                 }
-                Command::Ask(Undo::Refund) => {
+                Command::Ask(Compensation::Refund) => {
                     event!(RefundRequested { order_id, user_id, statuses, reason: refund_reason(to) })
                 }
-                Command::Ask(Undo::Release) => event!(ReleaseRequested { order_id, user_id, cart_id, statuses }),
-                Command::Ask(Undo::Reopen) => event!(ReopenRequested { order_id, user_id, cart_id, statuses }),
+                Command::Ask(Compensation::Release) => {
+                    event!(ReleaseRequested { order_id, user_id, cart_id, statuses })
+                }
+                Command::Ask(Compensation::Reopen) => event!(ReopenRequested { order_id, user_id, cart_id, statuses }),
                 Command::RollBack => event!(OrderRolledBack { order_id, user_id, cart_id, statuses }),
                 Command::EndCancelled => {
                     event!(OrderCancelled { order_id, user_id, cart_id, statuses, reason: saga.cancel_reason.clone() })
@@ -424,7 +431,9 @@ pub fn discount_release(saga: &Stored, step: &Step, commands: &[Command]) -> Opt
 
 fn refund_reason(to: &State) -> String {
     match to {
-        State::Undoing(Ending::Failure, _) | State::Stuck(Ending::Failure, _) | State::Compensated => "order_failed",
+        State::Compensating(Ending::Failure, _) | State::Stuck(Ending::Failure, _) | State::Compensated => {
+            "order_failed"
+        }
         _ => "order_cancelled",
     }
     .to_owned()
@@ -466,7 +475,7 @@ mod tests {
 
     #[test]
     fn states_round_trip_through_their_columns() {
-        let undoing = Undoing { owed: vec![Undo::Release, Undo::Reopen], asked: 3 };
+        let progress = Compensating { pending: vec![Compensation::Release, Compensation::Reopen], asked: 3 };
         for state in [
             State::Pending,
             State::CartValidated,
@@ -474,16 +483,16 @@ mod tests {
             State::Confirmed,
             State::Shipped,
             State::Delivered,
-            State::Undoing(Ending::Failure, undoing.clone()),
-            State::Undoing(Ending::Cancellation, undoing.clone()),
-            State::Stuck(Ending::Failure, undoing.clone()),
-            State::Stuck(Ending::Cancellation, undoing),
+            State::Compensating(Ending::Failure, progress.clone()),
+            State::Compensating(Ending::Cancellation, progress.clone()),
+            State::Stuck(Ending::Failure, progress.clone()),
+            State::Stuck(Ending::Cancellation, progress),
             State::Compensated,
             State::Cancelled,
         ] {
-            let (status, ending, owed, asked) = columns(&state);
-            let owed: Vec<String> = owed.into_iter().map(str::to_owned).collect();
-            assert_eq!(state_from(status, ending, &owed, asked), Some(state));
+            let (status, ending, pending, asked) = columns(&state);
+            let pending: Vec<String> = pending.into_iter().map(str::to_owned).collect();
+            assert_eq!(state_from(status, ending, &pending, asked), Some(state));
         }
     }
 
@@ -503,10 +512,14 @@ mod tests {
     fn the_compensation_retry_delay_grows_with_each_attempt() {
         let config = OrdersConfig::default();
         let retry_delay = |asked| {
-            deadline(&State::Undoing(Ending::Failure, Undoing { owed: vec![Undo::Reopen], asked }), &config).unwrap()
+            deadline(
+                &State::Compensating(Ending::Failure, Compensating { pending: vec![Compensation::Reopen], asked }),
+                &config,
+            )
+            .unwrap()
         };
         assert!(retry_delay(1) < retry_delay(2) && retry_delay(2) < retry_delay(3));
-        assert_eq!(retry_delay(10), config.undo_patience_max);
+        assert_eq!(retry_delay(10), config.compensation_delay_max);
     }
 
     #[test]

@@ -29,12 +29,12 @@ async fn place(
     let stored = repository::insert(tx, &checkouts, patience).await?;
     let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();
     let others = repository::by_id(tx, &others).await?;
-    let mut answers = Vec::with_capacity(checkouts.len());
+    let mut responses = Vec::with_capacity(checkouts.len());
     for checkout in checkouts {
-        answers.push(Some(match stored.get(&checkout.order_id) {
+        responses.push(Some(match stored.get(&checkout.order_id) {
             Some(new) => Ok(model::placed(checkout, new.number.clone(), new.at)),
             None => Ok(others.get(&checkout.order_id).cloned().ok_or_else(not_found)?),
         }));
     }
-    Ok(answers)
+    Ok(responses)
 }

@@ -32,16 +32,16 @@ enum Difference {
     /// The order is confirmed, but nothing was captured.
     ConfirmedWithoutCapture,
     /// The order failed or was cancelled, but was not fully refunded.
-    CapturedThoughUndone,
+    CapturedThoughCompensated,
 }
 
 impl Difference {
-    const ALL: [Difference; 2] = [Difference::ConfirmedWithoutCapture, Difference::CapturedThoughUndone];
+    const ALL: [Difference; 2] = [Difference::ConfirmedWithoutCapture, Difference::CapturedThoughCompensated];
 
     fn as_str(self) -> &'static str {
         match self {
             Difference::ConfirmedWithoutCapture => "confirmed_without_capture",
-            Difference::CapturedThoughUndone => "captured_though_undone",
+            Difference::CapturedThoughCompensated => "captured_though_undone",
         }
     }
 
@@ -58,7 +58,7 @@ impl Difference {
             OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered if !was_captured => {
                 Some(Difference::ConfirmedWithoutCapture)
             }
-            OrderStatus::Compensated | OrderStatus::Cancelled if is_kept => Some(Difference::CapturedThoughUndone),
+            OrderStatus::Compensated | OrderStatus::Cancelled if is_kept => Some(Difference::CapturedThoughCompensated),
             _ => None,
         }
     }
@@ -249,7 +249,7 @@ mod tests {
                 assert_eq!(Difference::between(order, payment), None, "{order:?} {payment:?}");
             }
             for payment in captured {
-                let kept = (payment.1 == Kept::Something).then_some(Difference::CapturedThoughUndone);
+                let kept = (payment.1 == Kept::Something).then_some(Difference::CapturedThoughCompensated);
                 assert_eq!(Difference::between(order, Some(payment)), kept, "{order:?} {payment:?}");
             }
         }
@@ -285,7 +285,7 @@ mod tests {
         let due = Payment { refund_due: Some(euro("20.00")), ..kept.clone() };
         let difference =
             |payment: &Payment| Difference::between(OrderStatus::Cancelled, Some((payment.status, Kept::of(payment))));
-        assert_eq!((difference(&kept), is_at_rest(&kept)), (Some(Difference::CapturedThoughUndone), true));
+        assert_eq!((difference(&kept), is_at_rest(&kept)), (Some(Difference::CapturedThoughCompensated), true));
         assert_eq!((difference(&due), is_at_rest(&due)), (None, false));
     }
 }

@@ -61,7 +61,7 @@ impl Refunds {
 
     async fn run(&self, caller: &Caller, operation: Operation, request: Request) -> Result<RefundedOrder, Error> {
         // A stored response is replayed without the payments service.
-        if let Some(response) = self.orders.earlier_answers.to(&operation).await? {
+        if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
         let view = self.view(caller, request.order_id).await?;

@@ -158,11 +158,11 @@ database::statements! {
             delivered_at = CASE WHEN m.status = 'DELIVERED' THEN coalesce(o.delivered_at, now()) ELSE o.delivered_at END,
             cancelled_at = CASE WHEN m.status = 'CANCELLED' THEN coalesce(o.cancelled_at, now()) ELSE o.cancelled_at END
         FROM moved m WHERE o.id = m.order_id";
-    BEGIN_UNDOS = "INSERT INTO compensation_log (order_id, saga_correlation_id, compensation_event, compensation_payload, status)
+    BEGIN_COMPENSATIONS = "INSERT INTO compensation_log (order_id, saga_correlation_id, compensation_event, compensation_payload, status)
         SELECT order_id, correlation_id, event, payload::jsonb, 'requested'
         FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[]) AS u (order_id, correlation_id, event, payload)
         ON CONFLICT (order_id, compensation_event) DO NOTHING";
-    END_UNDOS = "UPDATE compensation_log l SET status = 'completed', completed_at = now()
+    END_COMPENSATIONS = "UPDATE compensation_log l SET status = 'completed', completed_at = now()
         FROM unnest($1::uuid[], $2::text[]) AS u (order_id, event)
         WHERE l.order_id = u.order_id AND l.compensation_event = u.event AND l.status = 'requested'";
     HOLD = "INSERT INTO inventory_reservations (order_id, product_id, quantity, reservation_id, expires_at, status,
@@ -314,8 +314,8 @@ fn stored(row: &Row) -> Result<Stored, String> {
     let read = || -> Result<Option<Stored>, tokio_postgres::Error> {
         let status: String = row.try_get("status")?;
         let ending: Option<String> = row.try_get("ending")?;
-        let owed: Vec<String> = row.try_get("compensation_log")?;
-        let Some(state) = model::state_from(&status, ending.as_deref(), &owed, row.try_get("asked")?) else {
+        let pending: Vec<String> = row.try_get("compensation_log")?;
+        let Some(state) = model::state_from(&status, ending.as_deref(), &pending, row.try_get("asked")?) else {
             return Ok(None);
         };
         let is_partly_shipped = state == State::Confirmed && row.try_get("has_parcels")?;
@@ -370,7 +370,7 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewT
         .column(moved, |saga| saga.order_id)
         .column(&states, |(status, ..)| *status)
         .column(&states, |(_, ending, ..)| *ending)
-        .column(&states, |(_, _, owed, _)| owed.join(","))
+        .column(&states, |(_, _, pending, _)| pending.join(","))
         .column(&states, |(.., asked)| *asked)
         .column(moved, |saga| model::deadline_of(saga, config).map(|patience| patience.as_secs_f64()))
         .column(moved, |saga| saga.state.order_status().as_str())
@@ -413,9 +413,9 @@ pub struct NewTimelineEntry {
 }
 
 /// Builds the command that logs compensation requests. A repeated request is logged once.
-pub fn begin_undos(requests: &[Envelope]) -> Option<Command<'_>> {
+pub fn begin_compensations(requests: &[Envelope]) -> Option<Command<'_>> {
     (!requests.is_empty()).then(|| {
-        Command::new(BEGIN_UNDOS)
+        Command::new(BEGIN_COMPENSATIONS)
             .column(requests, |it| it.aggregate_id)
             .column(requests, |it| it.correlation_id)
             .column(requests, |it| it.event_type.as_str())
@@ -424,9 +424,10 @@ pub fn begin_undos(requests: &[Envelope]) -> Option<Command<'_>> {
 }
 
 /// Builds the command that marks compensations as completed, given order ids and request event types.
-pub fn end_undos<'a>(answered: &[(OrderId, &'a str)]) -> Option<Command<'a>> {
-    (!answered.is_empty())
-        .then(|| Command::new(END_UNDOS).column(answered, |(id, _)| *id).column(answered, |(_, event)| *event))
+pub fn end_compensations<'a>(completed: &[(OrderId, &'a str)]) -> Option<Command<'a>> {
+    (!completed.is_empty()).then(|| {
+        Command::new(END_COMPENSATIONS).column(completed, |(id, _)| *id).column(completed, |(_, event)| *event)
+    })
 }
 
 /// Builds the command that records stock reservations on their orders, each with its status.

@@ -14,7 +14,7 @@ use mail::Mail;
 use crate::invoices::{self, Reason};
 use crate::model::{self, Cause, Step, Stored};
 use crate::repository::{self, Locked, NewTimelineEntry};
-use crate::saga::{self, Command, Input, State, Transition, Undo};
+use crate::saga::{self, Command, Compensation, Input, State, Transition};
 use crate::{OrdersConfig, durations, emails};
 
 /// Result of a step.
@@ -39,8 +39,8 @@ struct Changes {
     moved: BTreeSet<OrderId>,
     reached: Vec<(OrderId, State)>,
     happened: Vec<NewTimelineEntry>,
-    undos: Vec<Envelope>,
-    answered: Vec<(OrderId, &'static str)>,
+    requested: Vec<Envelope>,
+    completed: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
     released: Vec<OrderId>,
     holds: Vec<StockReserved>,
@@ -139,8 +139,8 @@ impl Decided {
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
         let mut commands = vec![repository::save(config, &moved, &changes.happened)];
         commands.extend(changes.repriced.iter().map(repository::reprice));
-        commands.extend(repository::begin_undos(&changes.undos));
-        commands.extend(repository::end_undos(&changes.answered));
+        commands.extend(repository::begin_compensations(&changes.requested));
+        commands.extend(repository::end_compensations(&changes.completed));
         commands.extend(repository::record_reservations(&holds));
         commands.extend(repository::commit_reservations(&changes.confirmed));
         commands.extend(repository::release_reservations(&changes.released));
@@ -184,9 +184,9 @@ impl Changes {
             let shop = config.shop.get();
             self.emails.extend(commands.iter().flat_map(|command| emails::for_command(saga, command, &shop)));
         }
-        self.log_answer(saga, &to);
+        self.log_completion(saga, &to);
         if matches!(to, State::Stuck(..)) {
-            tracing::error!(order_id = %saga.order_id, correlation_id = %saga.correlation_id, owed = ?to.owed(),
+            tracing::error!(order_id = %saga.order_id, correlation_id = %saga.correlation_id, owed = ?to.pending(),
                 "saga is stuck: a compensation got no reply. Fix the cause, then run: prost saga retry <order id>");
             metrics::counter!("saga_stuck_total").increment(1);
         }
@@ -207,12 +207,12 @@ impl Changes {
     }
 
     /// Marks the first pending compensation as completed if the transition removes it.
-    fn log_answer(&mut self, saga: &Stored, to: &State) {
-        if let [undo, others @ ..] = saga.state.owed()
-            && to.owed() == others
+    fn log_completion(&mut self, saga: &Stored, to: &State) {
+        if let [compensation, others @ ..] = saga.state.pending()
+            && to.pending() == others
         {
-            self.answered.push((saga.order_id, request_event(*undo)));
-            if *undo == Undo::Release {
+            self.completed.push((saga.order_id, request_event(*compensation)));
+            if *compensation == Compensation::Release {
                 self.released.push(saga.order_id);
             }
         }
@@ -221,7 +221,7 @@ impl Changes {
     fn note(&mut self, saga: &mut Stored, step: &Step, command: &Command, draft: &Draft) {
         let detail = match command {
             Command::Ask(_) => {
-                self.undos.push(draft.envelope.clone());
+                self.requested.push(draft.envelope.clone());
                 None
             }
             Command::Confirm => {
@@ -239,10 +239,10 @@ impl Changes {
     }
 }
 
-fn request_event(undo: Undo) -> &'static str {
-    match undo {
-        Undo::Refund => RefundRequested::TYPE,
-        Undo::Release => ReleaseRequested::TYPE,
-        Undo::Reopen => ReopenRequested::TYPE,
+fn request_event(compensation: Compensation) -> &'static str {
+    match compensation {
+        Compensation::Refund => RefundRequested::TYPE,
+        Compensation::Release => ReleaseRequested::TYPE,
+        Compensation::Reopen => ReopenRequested::TYPE,
     }
 }

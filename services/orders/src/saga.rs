@@ -8,7 +8,7 @@ use events::OrderStatus;
 
 /// A compensation: the action that reverses one step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum Undo {
+pub enum Compensation {
     /// The payments service refunds what it captured, and captures nothing more.
     Refund,
     /// The products service releases the reserved or sold stock, and reserves nothing more.
@@ -17,28 +17,30 @@ pub enum Undo {
     Reopen,
 }
 
-impl Undo {
+impl Compensation {
     /// Returns the name stored in `saga_states.compensation_log`.
     pub fn as_str(self) -> &'static str {
         match self {
-            Undo::Refund => "REFUND",
-            Undo::Release => "RELEASE",
-            Undo::Reopen => "REOPEN",
+            Compensation::Refund => "REFUND",
+            Compensation::Release => "RELEASE",
+            Compensation::Reopen => "REOPEN",
         }
     }
 
     /// Parses a stored name.
-    pub fn parse(name: &str) -> Option<Undo> {
-        [Undo::Refund, Undo::Release, Undo::Reopen].into_iter().find(|undo| undo.as_str() == name)
+    pub fn parse(name: &str) -> Option<Compensation> {
+        [Compensation::Refund, Compensation::Release, Compensation::Reopen]
+            .into_iter()
+            .find(|compensation| compensation.as_str() == name)
     }
 }
 
 /// Progress of a saga's compensations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Undoing {
+pub struct Compensating {
     /// Pending compensations, in execution order. Never empty.
-    pub owed: Vec<Undo>,
-    /// Number of attempts at `owed[0]`; at least 1.
+    pub pending: Vec<Compensation>,
+    /// Number of attempts at `pending[0]`; at least 1.
     pub asked: u8,
 }
 
@@ -70,9 +72,9 @@ pub enum State {
     /// Delivered. Final.
     Delivered,
     /// A compensation is requested; waiting for its result.
-    Undoing(Ending, Undoing),
+    Compensating(Ending, Compensating),
     /// A compensation got no reply after [`MAX_ASKED`] attempts. Logged as an error; an admin can retry it.
-    Stuck(Ending, Undoing),
+    Stuck(Ending, Compensating),
     /// Failed and fully compensated. Final.
     Compensated,
     /// Cancelled and fully compensated. Final.
@@ -89,8 +91,10 @@ impl State {
             State::Confirmed | State::PartlyShipped => OrderStatus::Confirmed,
             State::Shipped => OrderStatus::Shipped,
             State::Delivered => OrderStatus::Delivered,
-            State::Undoing(Ending::Failure, _) | State::Stuck(Ending::Failure, _) => OrderStatus::Failed,
-            State::Undoing(Ending::Cancellation, _) | State::Stuck(Ending::Cancellation, _) => OrderStatus::Cancelling,
+            State::Compensating(Ending::Failure, _) | State::Stuck(Ending::Failure, _) => OrderStatus::Failed,
+            State::Compensating(Ending::Cancellation, _) | State::Stuck(Ending::Cancellation, _) => {
+                OrderStatus::Cancelling
+            }
             State::Compensated => OrderStatus::Compensated,
             State::Cancelled => OrderStatus::Cancelled,
         }
@@ -102,9 +106,9 @@ impl State {
     }
 
     /// Returns the pending compensations, in execution order.
-    pub fn owed(&self) -> &[Undo] {
+    pub fn pending(&self) -> &[Compensation] {
         match self {
-            State::Undoing(_, undoing) | State::Stuck(_, undoing) => &undoing.owed,
+            State::Compensating(_, progress) | State::Stuck(_, progress) => &progress.pending,
             State::Pending
             | State::CartValidated
             | State::InventoryReserved
@@ -134,7 +138,7 @@ impl State {
             State::Pending
             | State::CartValidated
             | State::InventoryReserved
-            | State::Undoing(..)
+            | State::Compensating(..)
             | State::Stuck(..) => false,
         }
     }
@@ -217,7 +221,7 @@ pub enum Command {
     /// OrderFailed.
     Fail,
     /// RefundRequested, ReleaseRequested or ReopenRequested.
-    Ask(Undo),
+    Ask(Compensation),
     /// OrderRolledBack.
     RollBack,
     /// OrderCancelled.
@@ -263,53 +267,55 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
         (PartlyShipped, Cancel) => Err(Illegal),
 
         // ---- failures: compensate every step that ran or may have run ----
-        (CartValidated, StockRefused) => fail(&[Undo::Reopen]),
-        (InventoryReserved, PaymentFailed) => fail(&[Undo::Release, Undo::Reopen]),
-        (Pending, Deadline) => fail(&[Undo::Reopen]),
-        (CartValidated, Deadline) => fail(&[Undo::Release, Undo::Reopen]),
+        (CartValidated, StockRefused) => fail(&[Compensation::Reopen]),
+        (InventoryReserved, PaymentFailed) => fail(&[Compensation::Release, Compensation::Reopen]),
+        (Pending, Deadline) => fail(&[Compensation::Reopen]),
+        (CartValidated, Deadline) => fail(&[Compensation::Release, Compensation::Reopen]),
         // The payment's outcome is unknown, so request a refund: payments returns anything it captured.
-        (InventoryReserved, Deadline) => fail(&[Undo::Refund, Undo::Release, Undo::Reopen]),
+        (InventoryReserved, Deadline) => fail(&[Compensation::Refund, Compensation::Release, Compensation::Reopen]),
 
         // ---- cancellation: likewise; after the sale the cart stays ordered ----
-        (Pending, Cancel) => cancel(&[Undo::Reopen]),
-        (CartValidated, Cancel) => cancel(&[Undo::Release, Undo::Reopen]),
-        (InventoryReserved, Cancel) => cancel(&[Undo::Refund, Undo::Release, Undo::Reopen]),
+        (Pending, Cancel) => cancel(&[Compensation::Reopen]),
+        (CartValidated, Cancel) => cancel(&[Compensation::Release, Compensation::Reopen]),
+        (InventoryReserved, Cancel) => cancel(&[Compensation::Refund, Compensation::Release, Compensation::Reopen]),
         // Stock is released only by a compensation. If a confirmed order sees a release, its cancellation was lost when
         // the database reverted to an older state. Its stock is gone, so cancel it again.
-        (Confirmed, Cancel | StockReleased) => cancel(&[Undo::Refund, Undo::Release]),
-        (Undoing(Ending::Cancellation, _) | Stuck(Ending::Cancellation, _) | Cancelled, Cancel) => stay(state),
-        (Undoing(Ending::Failure, _) | Stuck(Ending::Failure, _) | Compensated | Shipped | Delivered, Cancel) => {
+        (Confirmed, Cancel | StockReleased) => cancel(&[Compensation::Refund, Compensation::Release]),
+        (Compensating(Ending::Cancellation, _) | Stuck(Ending::Cancellation, _) | Cancelled, Cancel) => stay(state),
+        (Compensating(Ending::Failure, _) | Stuck(Ending::Failure, _) | Compensated | Shipped | Delivered, Cancel) => {
             Err(Illegal)
         }
 
         // ---- compensation: each reply starts the next one or ends the saga ----
-        (Undoing(ending, undoing) | Stuck(ending, undoing), Refunded) => {
-            answered(state, *ending, undoing, Undo::Refund)
+        (Compensating(ending, progress) | Stuck(ending, progress), Refunded) => {
+            complete(state, *ending, progress, Compensation::Refund)
         }
-        (Undoing(ending, undoing) | Stuck(ending, undoing), StockReleased) => {
-            answered(state, *ending, undoing, Undo::Release)
+        (Compensating(ending, progress) | Stuck(ending, progress), StockReleased) => {
+            complete(state, *ending, progress, Compensation::Release)
         }
-        (Undoing(ending, undoing) | Stuck(ending, undoing), CartReopened) => {
-            answered(state, *ending, undoing, Undo::Reopen)
+        (Compensating(ending, progress) | Stuck(ending, progress), CartReopened) => {
+            complete(state, *ending, progress, Compensation::Reopen)
         }
-        (Undoing(ending, undoing), Deadline) => ask_again(*ending, undoing),
-        (Stuck(ending, undoing), Retry) => {
-            let undoing = self::Undoing { owed: undoing.owed.clone(), asked: 1 };
-            let ask = Command::Ask(undoing.owed[0]);
-            go(State::Undoing(*ending, undoing), &[ask])
+        (Compensating(ending, progress), Deadline) => ask_again(*ending, progress),
+        (Stuck(ending, progress), Retry) => {
+            let progress = self::Compensating { pending: progress.pending.clone(), asked: 1 };
+            let ask = Command::Ask(progress.pending[0]);
+            go(State::Compensating(*ending, progress), &[ask])
         }
 
         // ---- a late capture is refunded; payments accepts repeated requests ----
-        (Undoing(_, undoing) | Stuck(_, undoing), PaymentProcessed) if undoing.owed.contains(&Undo::Refund) => {
+        (Compensating(_, progress) | Stuck(_, progress), PaymentProcessed)
+            if progress.pending.contains(&Compensation::Refund) =>
+        {
             stay(state)
         }
-        (Undoing(..) | Stuck(..) | Compensated | Cancelled, PaymentProcessed) => {
-            go(state.clone(), &[Command::Ask(Undo::Refund)])
+        (Compensating(..) | Stuck(..) | Compensated | Cancelled, PaymentProcessed) => {
+            go(state.clone(), &[Command::Ask(Compensation::Refund)])
         }
 
         // ---- user commands that come too early or too late ----
         (
-            Pending | CartValidated | InventoryReserved | Undoing(..) | Stuck(..) | Compensated | Cancelled,
+            Pending | CartValidated | InventoryReserved | Compensating(..) | Stuck(..) | Compensated | Cancelled,
             ShipPart | Input::Ship | CancelParcel | CancelOnlyParcel | Input::Deliver,
         )
         | (Confirmed, CancelParcel | CancelOnlyParcel | Input::Deliver)
@@ -317,8 +323,8 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
         | (Shipped, ShipPart | Input::Ship)
         | (Delivered, ShipPart | Input::Ship | CancelParcel | CancelOnlyParcel | Input::Deliver)
         | (
-            Pending | CartValidated | InventoryReserved | Confirmed | PartlyShipped | Shipped | Delivered | Undoing(..)
-            | Compensated | Cancelled,
+            Pending | CartValidated | InventoryReserved | Confirmed | PartlyShipped | Shipped | Delivered
+            | Compensating(..) | Compensated | Cancelled,
             Retry,
         ) => Err(Illegal),
 
@@ -344,7 +350,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
         )
         | (PartlyShipped | Shipped | Delivered, StockReleased)
         | (_, Restocked)
-        | (Undoing(..), CheckoutInitiated | StockReserved | StockRefused | PaymentFailed | PartlyRefunded)
+        | (Compensating(..), CheckoutInitiated | StockReserved | StockRefused | PaymentFailed | PartlyRefunded)
         | (Stuck(..), CheckoutInitiated | StockReserved | StockRefused | PaymentFailed | PartlyRefunded | Deadline)
         | (
             Compensated | Cancelled,
@@ -362,38 +368,43 @@ fn stay(state: &State) -> Result<Transition, Illegal> {
     go(state.clone(), &[])
 }
 
-fn fail(owed: &[Undo]) -> Result<Transition, Illegal> {
-    let undoing = Undoing { owed: owed.to_vec(), asked: 1 };
-    go(State::Undoing(Ending::Failure, undoing), &[Command::Fail, Command::Ask(owed[0])])
+fn fail(pending: &[Compensation]) -> Result<Transition, Illegal> {
+    let progress = Compensating { pending: pending.to_vec(), asked: 1 };
+    go(State::Compensating(Ending::Failure, progress), &[Command::Fail, Command::Ask(pending[0])])
 }
 
-fn cancel(owed: &[Undo]) -> Result<Transition, Illegal> {
-    let undoing = Undoing { owed: owed.to_vec(), asked: 1 };
-    go(State::Undoing(Ending::Cancellation, undoing), &[Command::Ask(owed[0])])
+fn cancel(pending: &[Compensation]) -> Result<Transition, Illegal> {
+    let progress = Compensating { pending: pending.to_vec(), asked: 1 };
+    go(State::Compensating(Ending::Cancellation, progress), &[Command::Ask(pending[0])])
 }
 
 /// Handles a compensation's reply. Only the first pending one counts; later ones are requested in turn.
-fn answered(state: &State, ending: Ending, undoing: &Undoing, undo: Undo) -> Result<Transition, Illegal> {
-    if undoing.owed[0] != undo {
+fn complete(
+    state: &State,
+    ending: Ending,
+    progress: &Compensating,
+    compensation: Compensation,
+) -> Result<Transition, Illegal> {
+    if progress.pending[0] != compensation {
         return stay(state);
     }
-    match (&undoing.owed[1..], ending) {
+    match (&progress.pending[1..], ending) {
         ([], Ending::Failure) => go(State::Compensated, &[Command::RollBack]),
         ([], Ending::Cancellation) => go(State::Cancelled, &[Command::EndCancelled]),
-        (owed, ending) => {
-            let undoing = Undoing { owed: owed.to_vec(), asked: 1 };
-            go(State::Undoing(ending, undoing), &[Command::Ask(owed[0])])
+        (pending, ending) => {
+            let progress = Compensating { pending: pending.to_vec(), asked: 1 };
+            go(State::Compensating(ending, progress), &[Command::Ask(pending[0])])
         }
     }
 }
 
-fn ask_again(ending: Ending, undoing: &Undoing) -> Result<Transition, Illegal> {
-    if undoing.asked >= MAX_ASKED {
-        return go(State::Stuck(ending, undoing.clone()), &[]);
+fn ask_again(ending: Ending, progress: &Compensating) -> Result<Transition, Illegal> {
+    if progress.asked >= MAX_ASKED {
+        return go(State::Stuck(ending, progress.clone()), &[]);
     }
-    let again = Undoing { owed: undoing.owed.clone(), asked: undoing.asked + 1 };
-    let ask = Command::Ask(again.owed[0]);
-    go(State::Undoing(ending, again), &[ask])
+    let again = Compensating { pending: progress.pending.clone(), asked: progress.asked + 1 };
+    let ask = Command::Ask(again.pending[0]);
+    go(State::Compensating(ending, again), &[ask])
 }
 
 #[cfg(test)]

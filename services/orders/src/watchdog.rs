@@ -13,7 +13,7 @@ const BATCH: i64 = 100;
 /// States of an unfinished saga.
 const OPEN: [&str; 6] = ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "FAILED", "CANCELLING", "STUCK"];
 /// States in which a saga waits for a compensation.
-const UNDOING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
+const COMPENSATING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 
 /// Runs the watchdog and the daily erasure of personal data until `shutdown`. Several instances can run at once, because each
 /// skips locked rows. `transport` must be the one that the service's consumers use.
@@ -41,7 +41,7 @@ async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationT
         // After an outage, let queued replies arrive first, so that an order paid in time does not expire because its
         // payment event was delayed. Compensations are still retried meanwhile.
         let has_heard = hears_since.is_some_and(|since| since.elapsed() >= hearing_time);
-        if let Err(error) = round(service, (!has_heard).then_some(UNDOING)).await {
+        if let Err(error) = round(service, (!has_heard).then_some(COMPENSATING)).await {
             tracing::warn!(%error, "the watchdog failed to check sagas; retrying");
             hears_since = None;
         }

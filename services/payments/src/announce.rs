@@ -3,17 +3,17 @@
 use events::{Draft, EventId, PaymentFailed, PaymentProcessed, PaymentRefunded, RefundReturned};
 
 use crate::SERVICE;
-use crate::model::{Answer, Payment, Refund};
+use crate::model::{Payment, Refund, SagaReply};
 
-/// Builds the event that reports `answer` to the order. `cause` is the request that it replies to.
-pub(crate) fn answer(payment: &Payment, answer: Answer, cause: Option<EventId>) -> Draft {
+/// Builds the event that reports `reply` to the order. `cause` is the request that it replies to.
+pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>) -> Draft {
     let bill = payment.bill.as_ref();
-    let draft = match (answer, bill) {
-        (Answer::Processed, Some(bill)) => {
+    let draft = match (reply, bill) {
+        (SagaReply::Processed, Some(bill)) => {
             let event = PaymentProcessed { order_id: payment.order_id, payment_id: payment.id, amount: bill.captured };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
         }
-        (Answer::Processed, None) | (Answer::Failed, _) => {
+        (SagaReply::Processed, None) | (SagaReply::Failed, _) => {
             let failure = payment.failure.clone().unwrap_or_else(crate::model::Failure::called_off);
             let event = PaymentFailed {
                 order_id: payment.order_id,
@@ -23,7 +23,7 @@ pub(crate) fn answer(payment: &Payment, answer: Answer, cause: Option<EventId>) 
             };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
         }
-        (Answer::NothingCaptured | Answer::AllRefunded | Answer::RefundDue, _) => {
+        (SagaReply::NothingCaptured | SagaReply::AllRefunded | SagaReply::RefundDue, _) => {
             let event = PaymentRefunded {
                 order_id: payment.order_id,
                 payment_id: bill.map(|_| payment.id),

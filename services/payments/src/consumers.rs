@@ -154,8 +154,8 @@ async fn expire_payments(tx: &Transaction, late: &[NewPayment]) -> Result<(), St
     for payment in &mut payments {
         tracing::warn!(order_id = %payment.order_id, correlation_id = %payment.correlation_id,
             "payment request arrived after the order's deadline; not charging");
-        let answer = payment.expire();
-        drafts.push(announce::answer(payment, answer, payment.requested_by));
+        let reply = payment.expire();
+        drafts.push(announce::reply(payment, reply, payment.requested_by));
     }
     repository::save_payments(tx, &payments.iter().collect::<Vec<_>>()).await?;
     outbox::record(tx, &drafts).await?;
@@ -171,7 +171,7 @@ async fn reply_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), St
         .iter()
         .filter_map(|payment| {
             let cause = causes.get(&payment.order_id).copied();
-            payment.repeated_reply().map(|answer| announce::answer(payment, answer, cause))
+            payment.repeated_reply().map(|reply| announce::reply(payment, reply, cause))
         })
         .collect();
     outbox::record(tx, &drafts).await?;

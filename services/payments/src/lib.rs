@@ -99,21 +99,21 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
 pub struct Payments {
     database: Database,
     worker: Arc<Worker>,
-    answers: Mutex<mpsc::Receiver<ProviderResponse>>,
+    responses: Mutex<mpsc::Receiver<ProviderResponse>>,
 }
 
 impl Payments {
     /// Creates the service. `providers` are called only while [`background`] runs.
     pub fn new(database: Database, providers: Providers, config: PaymentsConfig) -> Arc<Payments> {
-        let (sender, answers) = mpsc::channel(config.concurrency.max(1));
+        let (sender, responses) = mpsc::channel(config.concurrency.max(1));
         let worker = Arc::new(Worker::new(database.clone(), providers, config, sender));
-        Arc::new(Payments { database, worker, answers: Mutex::new(answers) })
+        Arc::new(Payments { database, worker, responses: Mutex::new(responses) })
     }
 }
 
 /// Calls the providers and records their results until `shutdown`. Returns once every call in progress is recorded.
 pub async fn background(service: Arc<Payments>, shutdown: CancellationToken) {
-    let mut answers = service.answers.lock().await;
+    let mut responses = service.responses.lock().await;
     let finished = CancellationToken::new();
     let work = async {
         service.worker.run(&shutdown).await;
@@ -123,7 +123,7 @@ pub async fn background(service: Arc<Payments>, shutdown: CancellationToken) {
     let count = gauges::run(&service.database, &providers, &shutdown);
     tokio::join!(
         work,
-        recorder::run(&service.worker, &mut answers, &finished),
+        recorder::run(&service.worker, &mut responses, &finished),
         checks::run(&service.worker, &shutdown),
         live::run(&service.worker, &shutdown),
         count

@@ -151,7 +151,7 @@ pub enum Request {
 
 /// Reply to the order's saga.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Answer {
+pub enum SagaReply {
     /// `PaymentProcessed`
     Processed,
     /// `PaymentFailed`
@@ -168,7 +168,7 @@ pub enum Answer {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
     /// Set this status and send this reply.
-    Settle(PaymentStatus, Answer),
+    Settle(PaymentStatus, SagaReply),
     /// Captured, but the order has requested a refund: record the capture and refund it in full.
     CaptureAndRefund,
     /// Outcome unknown: retry with the same idempotency key.
@@ -187,16 +187,18 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
     use PaymentStatus as S;
     match (status, request, said) {
         (S::Pending | S::Authorized, Request::Pay, Ok(Captured { .. })) => {
-            Verdict::Settle(S::Captured, Answer::Processed)
+            Verdict::Settle(S::Captured, SagaReply::Processed)
         }
         (S::Pending | S::Authorized, Request::Refund, Ok(Captured { .. })) => Verdict::CaptureAndRefund,
-        (S::Pending | S::Authorized, Request::Pay, Ok(Declined { .. })) => Verdict::Settle(S::Declined, Answer::Failed),
-        (S::Pending | S::Authorized, Request::Refund, Ok(Declined { .. })) => {
-            Verdict::Settle(S::Declined, Answer::NothingCaptured)
+        (S::Pending | S::Authorized, Request::Pay, Ok(Declined { .. })) => {
+            Verdict::Settle(S::Declined, SagaReply::Failed)
         }
-        (S::Pending | S::Authorized, Request::Pay, Ok(Voided)) => Verdict::Settle(S::Failed, Answer::Failed),
+        (S::Pending | S::Authorized, Request::Refund, Ok(Declined { .. })) => {
+            Verdict::Settle(S::Declined, SagaReply::NothingCaptured)
+        }
+        (S::Pending | S::Authorized, Request::Pay, Ok(Voided)) => Verdict::Settle(S::Failed, SagaReply::Failed),
         (S::Pending | S::Authorized, Request::Refund, Ok(Voided)) => {
-            Verdict::Settle(S::Failed, Answer::NothingCaptured)
+            Verdict::Settle(S::Failed, SagaReply::NothingCaptured)
         }
         (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(UnknownOutcome(_))) => Verdict::AskAgain,
         (S::Pending | S::Authorized, Request::Pay | Request::Refund, Ok(Open { .. })) => Verdict::Wait,
@@ -229,7 +231,7 @@ pub enum RefundPlan {
     /// Refund this amount.
     Begin(Money),
     /// Reply immediately.
-    Answer(Answer),
+    Reply(SagaReply),
 }
 
 /// Why a refund cannot be created or reverted.
@@ -269,10 +271,10 @@ impl Payment {
     pub fn settle(&mut self, said: &Result<ChargeOutcome, UnknownOutcome>) -> Verdict {
         let verdict = settle(self.status, self.request(), said);
         match verdict {
-            Verdict::Settle(status, answer) => {
+            Verdict::Settle(status, reply) => {
                 self.status = status;
                 self.note(said);
-                self.count_answer(answer);
+                self.count_reply(reply);
             }
             Verdict::CaptureAndRefund => {
                 self.status = PaymentStatus::Captured;
@@ -340,28 +342,28 @@ impl Payment {
     }
 
     /// Fails a payment whose deadline passed before any provider call.
-    pub fn expire(&mut self) -> Answer {
+    pub fn expire(&mut self) -> SagaReply {
         self.status = PaymentStatus::Failed;
         self.failure = Some(Failure::too_late());
-        self.count_answer(Answer::Failed);
-        Answer::Failed
+        self.count_reply(SagaReply::Failed);
+        SagaReply::Failed
     }
 
     /// The charge's result has version 1. Events that reverse it have higher versions.
-    fn count_answer(&mut self, answer: Answer) {
-        self.version = match answer {
-            Answer::Processed | Answer::Failed => self.version.max(1),
-            Answer::NothingCaptured | Answer::AllRefunded | Answer::RefundDue => self.version.max(2),
+    fn count_reply(&mut self, reply: SagaReply) {
+        self.version = match reply {
+            SagaReply::Processed | SagaReply::Failed => self.version.max(1),
+            SagaReply::NothingCaptured | SagaReply::AllRefunded | SagaReply::RefundDue => self.version.max(2),
         };
     }
 
     /// Returns the reply to a duplicate payment request, if there is one.
-    pub fn repeated_reply(&self) -> Option<Answer> {
+    pub fn repeated_reply(&self) -> Option<SagaReply> {
         use PaymentStatus as S;
         match (self.status, self.request()) {
-            (S::Captured | S::PartiallyRefunded, Request::Pay) => Some(Answer::Processed),
-            (S::Declined | S::Failed, Request::Pay) => Some(Answer::Failed),
-            (S::Refunded, Request::Pay | Request::Refund) => Some(Answer::AllRefunded),
+            (S::Captured | S::PartiallyRefunded, Request::Pay) => Some(SagaReply::Processed),
+            (S::Declined | S::Failed, Request::Pay) => Some(SagaReply::Failed),
+            (S::Refunded, Request::Pay | Request::Refund) => Some(SagaReply::AllRefunded),
             // A reply will follow.
             (S::Pending | S::Authorized, Request::Pay | Request::Refund)
             | (S::Captured | S::PartiallyRefunded, Request::Refund) => None,
@@ -382,14 +384,14 @@ impl Payment {
         let plan = match (self.status, &mut self.bill) {
             (S::Pending | S::Authorized, _) => RefundPlan::Wait,
             (S::Declined | S::Failed, _) | (S::Captured | S::PartiallyRefunded | S::Refunded, None) => {
-                RefundPlan::Answer(Answer::NothingCaptured)
+                RefundPlan::Reply(SagaReply::NothingCaptured)
             }
-            (S::Refunded, Some(_)) => RefundPlan::Answer(Answer::AllRefunded),
-            (S::Captured | S::PartiallyRefunded, Some(_)) if is_manual => RefundPlan::Answer(Answer::RefundDue),
+            (S::Refunded, Some(_)) => RefundPlan::Reply(SagaReply::AllRefunded),
+            (S::Captured | S::PartiallyRefunded, Some(_)) if is_manual => RefundPlan::Reply(SagaReply::RefundDue),
             (S::Captured | S::PartiallyRefunded, Some(bill)) => {
                 let left = bill.captured.minus(bill.promised)?;
                 if bill.captured.is_zero() {
-                    RefundPlan::Answer(Answer::NothingCaptured)
+                    RefundPlan::Reply(SagaReply::NothingCaptured)
                 } else if left.is_zero() {
                     RefundPlan::Wait
                 } else {
@@ -398,8 +400,8 @@ impl Payment {
                 }
             }
         };
-        if let RefundPlan::Answer(answer) = plan {
-            self.count_answer(answer);
+        if let RefundPlan::Reply(reply) = plan {
+            self.count_reply(reply);
         }
         Ok(plan)
     }

@@ -29,14 +29,14 @@ type Reversals = HashMap<RefundId, (Uuid, Result<ReversalOutcome, UnknownOutcome
 /// Records responses until `finished` is cancelled and the channel is empty.
 pub(crate) async fn run(
     worker: &Arc<Worker>,
-    answers: &mut mpsc::Receiver<ProviderResponse>,
+    responses: &mut mpsc::Receiver<ProviderResponse>,
     finished: &CancellationToken,
 ) {
     let mut batch = Vec::with_capacity(BATCH);
     loop {
         tokio::select! {
             biased;
-            _ = answers.recv_many(&mut batch, BATCH) => {}
+            _ = responses.recv_many(&mut batch, BATCH) => {}
             () = finished.cancelled() => return,
         }
         record_with_retries(worker, std::mem::take(&mut batch)).await;
@@ -60,7 +60,7 @@ async fn record_with_retries(worker: &Arc<Worker>, batch: Vec<ProviderResponse>)
             parts.push(part);
         } else if part.len() > 1 {
             // Retry one by one, so that a bad response does not fail the others.
-            parts.extend(part.into_iter().map(|answered| vec![answered]));
+            parts.extend(part.into_iter().map(|response| vec![response]));
         } else {
             tracing::error!(%error, answers = ?part, "failed to record a provider response");
         }
@@ -76,8 +76,8 @@ fn is_transient(error: &StoreError) -> bool {
 
 fn split(batch: Vec<ProviderResponse>) -> (Charges, Reversals) {
     let (mut charges, mut reversals) = (Charges::new(), Reversals::new());
-    for answered in batch {
-        match answered {
+    for response in batch {
+        match response {
             ProviderResponse::Charge { payment, lease, said } => {
                 charges.insert(payment, (lease, said));
             }
@@ -124,9 +124,9 @@ async fn record_charges(
         let verdict = payment.settle(said);
         trace(payment, verdict, said);
         match verdict {
-            Verdict::Settle(_, answer) => {
+            Verdict::Settle(_, reply) => {
                 let refund_request = payment.refund_request.as_ref().map(|request| request.requested_by);
-                drafts.push(announce::answer(payment, answer, refund_request.or(payment.requested_by)));
+                drafts.push(announce::reply(payment, reply, refund_request.or(payment.requested_by)));
             }
             Verdict::CaptureAndRefund => begin_refund(payment, &mut refunds, drafts)?,
             Verdict::Wait => {
@@ -169,7 +169,7 @@ pub(crate) fn begin_refund(
             let refund = Refund::new(payment.id, amount, request.reason);
             refunds.push(Refund { requested_by: Some(request.requested_by), ..refund });
         }
-        RefundPlan::Answer(answer) => drafts.push(announce::answer(payment, answer, Some(request.requested_by))),
+        RefundPlan::Reply(reply) => drafts.push(announce::reply(payment, reply, Some(request.requested_by))),
     }
     Ok(())
 }

@@ -80,17 +80,17 @@ pub(crate) struct Worker {
     pub config: PaymentsConfig,
     slots: Arc<Semaphore>,
     due: Notify,
-    answers: mpsc::Sender<ProviderResponse>,
+    responses: mpsc::Sender<ProviderResponse>,
     calls: TaskTracker,
 }
 
 impl Worker {
-    /// Creates a worker that sends provider responses to `answers`.
+    /// Creates a worker that sends provider responses to `responses`.
     pub fn new(
         database: Database,
         providers: Providers,
         config: PaymentsConfig,
-        answers: mpsc::Sender<ProviderResponse>,
+        responses: mpsc::Sender<ProviderResponse>,
     ) -> Worker {
         Worker {
             slots: Arc::new(Semaphore::new(config.concurrency)),
@@ -98,7 +98,7 @@ impl Worker {
             providers,
             config,
             due: Notify::new(),
-            answers,
+            responses,
             calls: TaskTracker::new(),
         }
     }
@@ -128,9 +128,9 @@ impl Worker {
 
     /// Makes one call and sends the response to the recorder.
     async fn ask(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call, slot: OwnedSemaphorePermit) {
-        let answered = self.call(provider, lease, call).await;
+        let response = self.call(provider, lease, call).await;
         // The recorder outlives all tracked calls. If it has stopped, the lease expires and the call is retried.
-        if self.answers.send(answered).await.is_err() {
+        if self.responses.send(response).await.is_err() {
             tracing::debug!("provider response arrived after shutdown; the call will be retried");
         }
         drop(slot);
@@ -138,7 +138,7 @@ impl Worker {
 
     async fn call(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call) -> ProviderResponse {
         let started = Instant::now();
-        let answered = match call {
+        let response = match call {
             Call::Charge(charge) if charge.amount.is_zero() => {
                 let said = Ok(ChargeOutcome::Captured { reference: "nothing to pay".to_owned() });
                 ProviderResponse::Charge { payment: charge.key, lease, said }
@@ -157,7 +157,7 @@ impl Worker {
             }
         };
         metrics::histogram!("payments_provider_seconds").record(started.elapsed().as_secs_f64());
-        answered
+        response
     }
 
     /// Charges a card, or reads a hosted page. A live shop voids a charge of the test provider instead.

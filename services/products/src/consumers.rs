@@ -19,12 +19,12 @@ use events::{
 use messaging::{Consumer, Handler, HandlerError};
 
 use crate::cached::{STOCK, product_tag};
-use crate::model::stock::{Answer, Ledger, OrderStock, Placement, Request, ReservationState, Shelf};
+use crate::model::stock::{Ledger, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
 use crate::repository::stock;
 use crate::{Products, SERVICE};
 
 /// Aggregate versions of an order's stock events.
-const FIRST_ANSWER: i64 = 1;
+const FIRST_REPLY: i64 = 1;
 const RELEASED: i64 = 2;
 
 /// Creates the service's consumers, one per queue.
@@ -65,10 +65,10 @@ impl Handler for OrderEvents {
         };
 
         let mut ledger = Ledger::new(shelf, orders);
-        let mut answers = Vec::with_capacity(batch.len());
+        let mut replies = Vec::with_capacity(batch.len());
         for (cause, request) in batch.iter().zip(requests) {
-            let answer = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;
-            answers.extend(answer.map(|answer| draft(&answer, cause)));
+            let reply = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;
+            replies.extend(reply.map(|reply| draft(&reply, cause)));
         }
 
         let changes = ledger.changes();
@@ -79,7 +79,7 @@ impl Handler for OrderEvents {
         let write = (!changes.is_empty()).then(|| stock::write(&changes));
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
         let commands = write.into_iter().chain(stock::restock(&changes)).chain(forget).collect();
-        outbox::record_with(tx, commands, &answers).await.map_err(|error| match error.constraint() {
+        outbox::record_with(tx, commands, &replies).await.map_err(|error| match error.constraint() {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),
         })
@@ -120,8 +120,8 @@ fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
 fn refuse_lost_releases(deleted: &[OrderDeleted], known: &BTreeMap<OrderId, OrderStock>) -> Result<(), HandlerError> {
     let has_stock =
         |order: &OrderStock| matches!(order.standing, ReservationState::Held(_) | ReservationState::Committed(_));
-    let mut undone = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
-    match undone.find(|id| known.get(id).is_some_and(has_stock)) {
+    let mut unshipped = deleted.iter().filter(|order| !order.was_shipped).map(|order| order.order_id);
+    match unshipped.find(|id| known.get(id).is_some_and(has_stock)) {
         Some(id) => Err(HandlerError::Reject(format!(
             "order {id} was compensated, but its stock was never released; recount the stock"
         ))),
@@ -159,13 +159,13 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
     Vec::from_iter(products)
 }
 
-fn draft(answer: &Answer, cause: &Envelope) -> Draft {
+fn draft(reply: &StockReply, cause: &Envelope) -> Draft {
     let correlation_id = cause.correlation_id;
-    let draft = match answer {
-        Answer::Reserved(event) => Draft::new(event, FIRST_ANSWER, correlation_id, SERVICE),
-        Answer::Failed(event) => Draft::new(event, FIRST_ANSWER, correlation_id, SERVICE),
-        Answer::Restocked(event) => Draft::new(event, FIRST_ANSWER, correlation_id, SERVICE),
-        Answer::Released(event) => Draft::new(event, RELEASED, correlation_id, SERVICE),
+    let draft = match reply {
+        StockReply::Reserved(event) => Draft::new(event, FIRST_REPLY, correlation_id, SERVICE),
+        StockReply::Failed(event) => Draft::new(event, FIRST_REPLY, correlation_id, SERVICE),
+        StockReply::Restocked(event) => Draft::new(event, FIRST_REPLY, correlation_id, SERVICE),
+        StockReply::Released(event) => Draft::new(event, RELEASED, correlation_id, SERVICE),
     };
     draft.caused_by(cause.event_id)
 }

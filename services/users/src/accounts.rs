@@ -119,8 +119,8 @@ impl Users {
                 .write_statement(move |db| Box::pin(async move { repository::insert_many(db, &chunk, &hash).await }))
                 .await?;
             for user in users {
-                let answer = self.registered(user)?;
-                accounts.push(Account { id: answer.user.id, email: answer.user.email, token: answer.token });
+                let response = self.registered(user)?;
+                accounts.push(Account { id: response.user.id, email: response.user.email, token: response.token });
             }
         }
         Ok(accounts)

@@ -369,8 +369,8 @@ impl UsersApi for Users {
         let id = caller.user()?.user_id;
         let operation = Operation::new(UsersClient::CLOSE_ACCOUNT, caller, None, &input)?;
         // Look for a stored response first: a closed account has no password to check.
-        if let Some(answer) = self.earlier_answers.to(&operation).await? {
-            return answer;
+        if let Some(response) = self.stored_responses.to(&operation).await? {
+            return response;
         }
         let Some(password) = input.password else { return self.close_guest(caller, operation).await };
         let tried = self.try_password(caller, "password", password).await?;
@@ -402,7 +402,7 @@ impl UsersApi for Users {
     }
 
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
-        let answer_at = Instant::now() + resets::RESPONSE_DELAY;
+        let respond_at = Instant::now() + resets::RESPONSE_DELAY;
         let operation = Operation::new(UsersClient::REQUEST_PASSWORD_RESET, caller, None, &input)?;
         let email = model::address(&input.email)?;
         if !self.config.sends_email {
@@ -413,7 +413,7 @@ impl UsersApi for Users {
             Box::pin(async move { resets::request(tx, &keys, &caller, &email, input.language).await })
         })
         .await;
-        tokio::time::sleep_until(answer_at).await;
+        tokio::time::sleep_until(respond_at).await;
         asked
     }
 
@@ -426,7 +426,7 @@ impl UsersApi for Users {
         let new = self.hasher.hash(caller.address, input.new_password).await?;
         let code = self.count_reset_code(&link, input.totp_code).await?;
         let (keys, token) = (self.keys.clone(), refresh.stored(self.config.refresh_lifetime));
-        let letter = self.config.sends_email.then(|| resets::changed(link.user, input.language));
+        let email = self.config.sends_email.then(|| resets::changed(link.user, input.language));
         // Checked inside the transaction: of two concurrent uses of a link, the second finds the password changed.
         let user = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -435,7 +435,7 @@ impl UsersApi for Users {
                     return Err(resets::invalid_link());
                 }
                 code.check(tx, link.user).await?;
-                mail::record(tx, letter.as_slice()).await?;
+                mail::record(tx, email.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await
             })
         })

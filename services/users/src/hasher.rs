@@ -121,7 +121,7 @@ impl Hasher {
         let busy = || Error::unavailable("all hashing threads are busy").with_retry_after(Duration::from_secs(2));
         let place = self.places.take(address).ok_or_else(busy)?;
         let (reply, result) = oneshot::channel();
-        let job = Job { place, work: Box::new(move || answer(reply, work)) };
+        let job = Job { place, work: Box::new(move || run_and_reply(reply, work)) };
         self.jobs.try_send(job).map_err(|_| busy())?;
         let result = tokio::time::timeout(self.wait, result).await.map_err(|_| busy())?;
         result.map_err(Error::internal)?.map_err(Error::internal)
@@ -140,7 +140,7 @@ fn work(queue: &Mutex<Queue>) {
 }
 
 /// Runs the work only if the caller is still waiting.
-fn answer<T>(reply: oneshot::Sender<T>, work: impl FnOnce() -> T) {
+fn run_and_reply<T>(reply: oneshot::Sender<T>, work: impl FnOnce() -> T) {
     if !reply.is_closed() && reply.send(work()).is_err() {
         tracing::debug!("the request was cancelled before its password hash finished");
     }

@@ -60,7 +60,7 @@ pub const TABLES: &[&str] = &[
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// The service's email templates.
-pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/letters");
+pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
 /// Returns the schema's migrations.
 pub fn migrations() -> Result<Migrations, MigrateError> {
@@ -102,7 +102,7 @@ pub fn consumers(_service: &Arc<Users>) -> Vec<messaging::Consumer> {
 /// The users service.
 pub struct Users {
     database: Database,
-    earlier_answers: StoredResponses,
+    stored_responses: StoredResponses,
     keys: TokenKeys,
     hasher: Hasher,
     config: UsersConfig,
@@ -112,8 +112,8 @@ impl Users {
     /// Builds the service and starts its hashing threads, which stop when it is dropped.
     pub fn new(database: Database, keys: TokenKeys, config: UsersConfig) -> Arc<Users> {
         let hasher = Hasher::start(&config);
-        let earlier_answers = StoredResponses::new(database.clone());
-        Arc::new(Users { database, earlier_answers, keys, hasher, config })
+        let stored_responses = StoredResponses::new(database.clone());
+        Arc::new(Users { database, stored_responses, keys, hasher, config })
     }
 }
 

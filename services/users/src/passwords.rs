@@ -121,14 +121,14 @@ impl Users {
         Ok(PasswordChange { tried, new_hash, email, limit: self.limit() })
     }
 
-    /// Counts a failure if `answer` is the wrong-password error.
-    pub(crate) async fn count_if_wrong<T>(&self, tried: Tried, answer: Result<T, Error>) -> Result<T, Error> {
-        match answer {
+    /// Counts a failure if `result` is the wrong-password error.
+    pub(crate) async fn count_if_wrong<T>(&self, tried: Tried, result: Result<T, Error>) -> Result<T, Error> {
+        match result {
             // Compare only the fields: an error stored under an idempotency key is signed and equals no other.
             Err(error) if !tried.is_right && error.fields == tried.wrong().fields => {
                 Err(self.failed(tried.attempt, error).await)
             }
-            answer => answer,
+            result => result,
         }
     }
 }

@@ -131,17 +131,17 @@ impl Recipients for Users {
         Ok(found.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
     }
 
-    async fn data(&self, letter: &Due) -> Result<Option<Value>, Error> {
-        if letter.template == invitations::TEMPLATE {
-            return self.invitation_email(letter).await;
+    async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
+        if email.template == invitations::TEMPLATE {
+            return self.invitation_email(email).await;
         }
-        if letter.template != RESET {
-            return Ok(Some(letter.data.clone()));
+        if email.template != RESET {
+            return Ok(Some(email.data.clone()));
         }
         let db = self.database.read().await?;
-        let Some(account) = repository::credentials_of(&db, letter.user_id).await? else { return Ok(None) };
+        let Some(account) = repository::credentials_of(&db, email.user_id).await? else { return Ok(None) };
         // Drop the email if the address or password changed since the request: nobody asked for that link.
-        if letter.data["account"] != state_of(&self.keys, &account) {
+        if email.data["account"] != state_of(&self.keys, &account) {
             return Ok(None);
         }
         let link = Link::new(&self.keys, &account, (Utc::now() + LINK_LIFETIME).timestamp());

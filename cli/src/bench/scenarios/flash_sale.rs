@@ -127,17 +127,17 @@ async fn release(queues: Vec<Queue>) -> (Vec<Uuid>, Vec<Failure>) {
     let mut running = JoinSet::new();
     for Queue { mut line, carts } in queues {
         running.spawn(async move {
-            let mut answers = Vec::with_capacity(carts.len());
+            let mut results = Vec::with_capacity(carts.len());
             for cart in carts {
                 let order = check_out(&mut line, &cart).await;
-                answers.push(order.and_then(|id| id.parse::<Uuid>().map_err(|error| format!("{id}: {error}"))));
+                results.push(order.and_then(|id| id.parse::<Uuid>().map_err(|error| format!("{id}: {error}"))));
             }
-            answers
+            results
         });
     }
     let (mut orders, mut failures) = (Vec::new(), Vec::new());
-    for answer in running.join_all().await.into_iter().flatten() {
-        match answer {
+    for result in running.join_all().await.into_iter().flatten() {
+        match result {
             Ok(order) => orders.push(order),
             Err(failure) => failures.push(failure),
         }

@@ -24,7 +24,7 @@ const LOGIN: &str =
 /// A request and its expected response, byte for byte.
 struct Known {
     question: Bytes,
-    answer: Bytes,
+    response: Bytes,
 }
 
 /// Sends known requests round-robin. Comparing bytes keeps the load generator cheap.
@@ -37,9 +37,9 @@ struct Reader {
 impl ClosedLoopClient for Reader {
     async fn turn(&mut self) -> Result<(), Failure> {
         self.next = (self.next + 1) % self.known.len();
-        let Known { question, answer } = &self.known[self.next];
+        let Known { question, response } = &self.known[self.next];
         let told = self.line.post(question.clone()).await?;
-        if told == *answer { Ok(()) } else { Err(format!("unexpected response: {}", String::from_utf8_lossy(&told))) }
+        if told == *response { Ok(()) } else { Err(format!("unexpected response: {}", String::from_utf8_lossy(&told))) }
     }
 }
 
@@ -59,17 +59,17 @@ async fn readers(gateway: &str, reader: Option<&Buyer>, count: u32, known: &Arc<
 pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: Duration) -> Result<Outcome> {
     let question = question(reference::CATALOG, &json!({}));
     let mut line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
-    let answer = line.post(question.clone()).await.map_err(setup_failed)?;
-    let page = data(&answer).map_err(setup_failed)?;
+    let response = line.post(question.clone()).await.map_err(setup_failed)?;
+    let page = data(&response).map_err(setup_failed)?;
     if page["products"]["edges"].as_array().is_none_or(|edges| edges.len() != reference::PAGE) {
         return Err(setup_failed(page.to_string()));
     }
-    let known: Arc<[Known]> = Arc::from([Known { question: question.clone(), answer: answer.clone() }]);
+    let known: Arc<[Known]> = Arc::from([Known { question: question.clone(), response: response.clone() }]);
 
     let fixed = StaticServer::serve(&page).await.map_err(setup_failed)?;
     let told =
         Connection::open(fixed.url(), None).await.map_err(setup_failed)?.post(question).await.map_err(setup_failed)?;
-    if told != answer {
+    if told != response {
         return Err(setup_failed(format!(
             "the static response differs from the shop's: {}",
             String::from_utf8_lossy(&told)
@@ -90,13 +90,13 @@ pub async fn product(shop: &Shop, market: &Fixture, clients: u32, length: Durati
     let mut known = Vec::with_capacity(market.wares.len());
     for ware in &market.wares {
         let question = question(PRODUCT, &json!({"id": ware.id}));
-        let answer = line.post(question.clone()).await.map_err(setup_failed)?;
-        let product = data(&answer).map_err(setup_failed)?;
+        let response = line.post(question.clone()).await.map_err(setup_failed)?;
+        let product = data(&response).map_err(setup_failed)?;
         if product["product"]["id"] != ware.id.as_str() || product["product"]["price"]["amount"] != ware.price.as_str()
         {
             return Err(setup_failed(product.to_string()));
         }
-        known.push(Known { question, answer });
+        known.push(Known { question, response });
     }
     Ok(loops::closed(shop, readers(&shop.gateway, None, clients, &known.into()).await?, length).await)
 }

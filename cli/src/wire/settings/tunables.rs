@@ -114,9 +114,10 @@ impl Tunables {
             let expected = format!("at most {LONGEST_KEYS_H}: stored responses are not replayed after that");
             return Err(ConfigError::invalid("IDEMPOTENCY_KEYS_KEPT_H", found, expected));
         }
-        if self.orders.undo_patience > self.orders.undo_patience_max {
-            let found = self.orders.undo_patience.as_secs().to_string();
-            let expected = format!("at most ORDERS_UNDO_PATIENCE_MAX_S ({})", self.orders.undo_patience_max.as_secs());
+        if self.orders.compensation_delay > self.orders.compensation_delay_max {
+            let found = self.orders.compensation_delay.as_secs().to_string();
+            let expected =
+                format!("at most ORDERS_UNDO_PATIENCE_MAX_S ({})", self.orders.compensation_delay_max.as_secs());
             return Err(ConfigError::invalid("ORDERS_UNDO_PATIENCE_S", found, expected));
         }
         Ok(())
@@ -164,8 +165,8 @@ fn orders(env: &Env, shop: &CurrentShop) -> Result<OrdersConfig, ConfigError> {
         shop: shop.clone(),
         reservation_deadline: seconds(env, "ORDERS_RESERVATION_DEADLINE_S", default.reservation_deadline)?,
         payment_deadline: seconds(env, "ORDERS_PAYMENT_DEADLINE_S", default.payment_deadline)?,
-        undo_patience: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.undo_patience)?,
-        undo_patience_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.undo_patience_max)?,
+        compensation_delay: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.compensation_delay)?,
+        compensation_delay_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.compensation_delay_max)?,
         addresses_kept_days: whole(env, "ORDERS_ADDRESSES_KEPT_DAYS", default.addresses_kept_days, 1)?,
         kept_days: orders_kept_days(env)?,
         watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,

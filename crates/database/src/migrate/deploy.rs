@@ -102,10 +102,10 @@ async fn deploy(
         done = last.await.map_err(|error| Failure { at: Err(what.to_owned()), error });
     }
     if let Err(Failure { at, error }) = done {
-        let (undone, error) = (undo(&applied).await, describe(&error));
+        let (reverted, error) = (revert_all(&applied).await, describe(&error));
         return Err(match at {
-            Ok((schema, label)) => MigrateError::Failed { schema, label, error, undone },
-            Err(what) => MigrateError::Unfinished { what, error, undone },
+            Ok((schema, label)) => MigrateError::Failed { schema, label, error, reverted },
+            Err(what) => MigrateError::Unfinished { what, error, reverted },
         });
     }
     Ok(applied
@@ -221,21 +221,21 @@ async fn attempt(
 }
 
 /// Reverts the migrations of a partly failed deploy, newest first. Returns a summary for the error message.
-async fn undo(applied: &[Applied<'_>]) -> String {
+async fn revert_all(applied: &[Applied<'_>]) -> String {
     if applied.is_empty() {
         return "No migrations needed to be reverted".to_owned();
     }
-    let mut undone = Vec::new();
+    let mut reverted = Vec::new();
     for Applied { owner, migrations, migration, .. } in applied.iter().rev() {
         let label = format!("{}.{}", migrations.schema, migration.label());
         if let Err(error) = revert(owner, migrations, migration).await {
             return format!(
                 "Reverted: {}; but reverting {label} also failed: {}. Check the schema before you deploy again",
-                undone.join(", "),
+                reverted.join(", "),
                 describe(&error)
             );
         }
-        undone.push(label);
+        reverted.push(label);
     }
-    format!("Reverted, newest first: {}", undone.join(", "))
+    format!("Reverted, newest first: {}", reverted.join(", "))
 }

@@ -135,8 +135,8 @@ impl RabbitTransport {
             body: &message.data,
             properties: publisher::properties(id).with_headers(table),
         };
-        for answer in self.redirects.publish(std::slice::from_ref(&message)).await {
-            answer.map_err(|error| TransportError::Rabbit(error.to_string()))?;
+        for result in self.redirects.publish(std::slice::from_ref(&message)).await {
+            result.map_err(|error| TransportError::Rabbit(error.to_string()))?;
         }
         Ok(())
     }

@@ -77,7 +77,7 @@ struct Open {
 
 /// Result of publishing a batch on one channel.
 struct Attempt {
-    answers: Vec<Result<(), PublishError>>,
+    results: Vec<Result<(), PublishError>>,
     /// Every message got an ack or nack, so the channel can be reused.
     complete: bool,
     /// The error with which the broker closed the channel because of one of the messages.
@@ -106,24 +106,24 @@ impl Publisher {
             return all_unreachable(messages, "the previous batch is still waiting for the broker");
         };
         let attempt = self.attempt(&mut lane, messages).await;
-        let Some(refusal) = attempt.refusal else { return attempt.answers };
-        let mut answers = attempt.answers;
-        if let [answer] = answers.as_mut_slice() {
-            *answer = Err(PublishError::Refused(refusal));
-            return answers;
+        let Some(refusal) = attempt.refusal else { return attempt.results };
+        let mut results = attempt.results;
+        if let [result] = results.as_mut_slice() {
+            *result = Err(PublishError::Refused(refusal));
+            return results;
         }
         // One message closed the channel for the whole batch. Retry one by one, so that only that message is rejected.
-        for (message, answer) in messages.iter().zip(&mut answers).filter(|(_, answer)| answer.is_err()) {
+        for (message, result) in messages.iter().zip(&mut results).filter(|(_, result)| result.is_err()) {
             let mut alone = self.attempt(&mut lane, std::slice::from_ref(message)).await;
-            *answer = match alone.refusal {
+            *result = match alone.refusal {
                 Some(refusal) => Err(PublishError::Refused(refusal)),
-                None => alone.answers.remove(0),
+                None => alone.results.remove(0),
             };
-            if matches!(answer, Err(PublishError::Unreachable(_))) {
+            if matches!(result, Err(PublishError::Unreachable(_))) {
                 break;
             }
         }
-        answers
+        results
     }
 
     async fn attempt(&self, lane: &mut MutexGuard<'_, Lane>, messages: &[Message<'_>]) -> Attempt {
@@ -134,7 +134,7 @@ impl Publisher {
         };
         // The channel is out of the lane while in use, so a cancelled caller leaves no half-confirmed batch behind.
         let attempt = attempt_on(&open, messages).await;
-        lane.doubtful |= attempt.answers.iter().any(|answer| matches!(answer, Err(PublishError::Refused(_))));
+        lane.doubtful |= attempt.results.iter().any(|result| matches!(result, Err(PublishError::Refused(_))));
         if attempt.complete {
             lane.open = Some(open);
         } else if attempt.refusal.is_some() {
@@ -177,7 +177,7 @@ async fn open_channel(link: &Link) -> Result<Channel, TransportError> {
 
 impl Attempt {
     fn failed(messages: &[Message<'_>], why: &str) -> Attempt {
-        Attempt { answers: all_unreachable(messages, why), complete: false, refusal: None }
+        Attempt { results: all_unreachable(messages, why), complete: false, refusal: None }
     }
 }
 
@@ -237,7 +237,7 @@ async fn attempt_on(open: &Open, messages: &[Message<'_>]) -> Attempt {
         }
     }
     let complete = confirmed.iter().all(Option::is_some);
-    Attempt { answers: judge(messages, confirmed, &failure), complete, refusal }
+    Attempt { results: judge(messages, confirmed, &failure), complete, refusal }
 }
 
 /// Converts confirms into results. A return counts against the message that it names, whichever confirm carried it.
@@ -261,11 +261,11 @@ fn judge(
         }
         verdicts.push(verdict);
     }
-    let answer = |(message, verdict): (&Message<'_>, _)| match returned.get(id_of(&message.properties)) {
+    let result_of = |(message, verdict): (&Message<'_>, _)| match returned.get(id_of(&message.properties)) {
         Some(reason) => Err(PublishError::Refused(format!("unroutable: {reason}"))),
         None => verdict,
     };
-    messages.iter().zip(verdicts).map(answer).collect()
+    messages.iter().zip(verdicts).map(result_of).collect()
 }
 
 fn id_of(properties: &BasicProperties) -> &str {
@@ -303,10 +303,10 @@ mod tests {
             Some(Confirmation::Nack(None)),
             None,
         ];
-        let answers = judge(&batch, confirmed, "no confirm");
-        assert_eq!(answers[0], Ok(()));
-        assert!(matches!(&answers[1], Err(PublishError::Refused(why)) if why.starts_with("unroutable")), "{answers:?}");
-        assert!(matches!(&answers[2], Err(PublishError::NotKept(_))), "no message is charged an attempt: {answers:?}");
-        assert_eq!(answers[3], Err(PublishError::Unreachable("no confirm".to_owned())));
+        let results = judge(&batch, confirmed, "no confirm");
+        assert_eq!(results[0], Ok(()));
+        assert!(matches!(&results[1], Err(PublishError::Refused(why)) if why.starts_with("unroutable")), "{results:?}");
+        assert!(matches!(&results[2], Err(PublishError::NotKept(_))), "no message is charged an attempt: {results:?}");
+        assert_eq!(results[3], Err(PublishError::Unreachable("no confirm".to_owned())));
     }
 }

@@ -205,8 +205,8 @@ impl RabbitReceiver {
         properties: BasicProperties,
     ) -> Result<(), TransportError> {
         let message = Message { exchange, routing_key, body: &delivery.body, properties };
-        for answer in self.inner.redirects.publish(std::slice::from_ref(&message)).await {
-            answer.map_err(|error| TransportError::Rabbit(error.to_string()))?;
+        for result in self.inner.redirects.publish(std::slice::from_ref(&message)).await {
+            result.map_err(|error| TransportError::Rabbit(error.to_string()))?;
         }
         self.inner.unsettled().done.insert(delivery.tag);
         self.inner.acknowledge().await

@@ -144,8 +144,8 @@ fn candidate_folders() -> Vec<PathBuf> {
 }
 
 /// Parses the major version from the output of `postgres --version`.
-fn major_version(answer: &str) -> Option<u32> {
-    let number = answer.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))?;
+fn major_version(output: &str) -> Option<u32> {
+    let number = output.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))?;
     let digits: String = number.chars().take_while(char::is_ascii_digit).collect();
     digits.parse().ok()
 }

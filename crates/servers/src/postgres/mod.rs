@@ -235,7 +235,7 @@ impl Server for PostgresServer {
 /// Returns the server's error message instead of the driver's "db error".
 pub(crate) fn describe(error: &tokio_postgres::Error) -> String {
     match error.as_db_error() {
-        Some(answer) => format!("{} ({})", answer.message(), answer.code().code()),
+        Some(server_error) => format!("{} ({})", server_error.message(), server_error.code().code()),
         None => error.to_string(),
     }
 }

@@ -48,8 +48,8 @@ impl Admin {
     }
 
     pub async fn vhosts(&self) -> Result<Vec<String>> {
-        let answer = self.call(Method::GET, "vhosts", None).await?;
-        let vhosts: Vec<Vhost> = serde_json::from_slice(&answer).map_err(|error| Error::Refused {
+        let response = self.call(Method::GET, "vhosts", None).await?;
+        let vhosts: Vec<Vhost> = serde_json::from_slice(&response).map_err(|error| Error::Refused {
             what: "RabbitMQ's list of virtual hosts".to_owned(),
             cause: error.to_string(),
         })?;
@@ -65,9 +65,9 @@ impl Admin {
         if let Some(body) = body {
             request = request.json(&body);
         }
-        let answer = request.send().await.map_err(|e| refused(e.to_string()))?;
-        let status = answer.status();
-        let body = answer.bytes().await.map_err(|e| refused(e.to_string()))?;
+        let response = request.send().await.map_err(|e| refused(e.to_string()))?;
+        let status = response.status();
+        let body = response.bytes().await.map_err(|e| refused(e.to_string()))?;
         let already_gone = deleting && status == StatusCode::NOT_FOUND;
         if status.is_success() || already_gone {
             return Ok(body.to_vec());

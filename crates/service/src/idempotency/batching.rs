@@ -18,7 +18,7 @@ enum KeyState<T> {
     /// Not seen before: runs in this batch.
     New,
     /// Has a stored response.
-    Answered(Result<T, Error>),
+    Replayed(Result<T, Error>),
     /// A duplicate is in flight. The request is retried on its own, where it can wait for the lock.
     InFlight,
 }
@@ -39,15 +39,15 @@ where
         let (database, effect) = (database.clone(), Arc::clone(&effect));
         Box::pin(async move {
             if attempt == Attempt::Alone {
-                let mut answers = Vec::with_capacity(requests.len());
+                let mut responses = Vec::with_capacity(requests.len());
                 for (operation, item) in requests {
                     let effect = Arc::clone(&effect);
                     let alone = write(&database, operation, move |tx| {
                         Box::pin(async move { only(effect(tx, vec![item], attempt).await?) })
                     });
-                    answers.push(Some(alone.await));
+                    responses.push(Some(alone.await));
                 }
-                return Ok(answers);
+                return Ok(responses);
             }
             let (operations, items): (Vec<Operation>, Vec<I>) = requests.into_iter().unzip();
             if !operations.iter().any(Operation::is_keyed) {
@@ -59,8 +59,8 @@ where
     })
 }
 
-fn only<T>(answers: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {
-    answers.into_iter().flatten().next().unwrap_or_else(|| Err(database::Error::Ended.into()))
+fn only<T>(responses: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {
+    responses.into_iter().flatten().next().unwrap_or_else(|| Err(database::Error::Ended.into()))
 }
 
 /// Batch version of [`super::once`]; never waits for a lock.
@@ -82,21 +82,21 @@ where
         _ => tx.before_more(effect(tx, new, Attempt::Together)).await?,
     }
     .into_iter();
-    let mut answers = Vec::with_capacity(operations.len());
+    let mut responses = Vec::with_capacity(operations.len());
     let mut records = Vec::new();
     for (operation, standing) in operations.iter().zip(standings) {
-        answers.push(match standing {
-            KeyState::Answered(answer) => Some(answer),
+        responses.push(match standing {
+            KeyState::Replayed(response) => Some(response),
             KeyState::InFlight => None,
             KeyState::New => {
-                let answer = made.next().flatten().map(|answer| answer.map_err(|error| operation.sign(error)));
-                records.extend(answer.as_ref().map(|answer| operation.record(answer)).transpose()?.flatten());
-                answer
+                let response = made.next().flatten().map(|response| response.map_err(|error| operation.sign(error)));
+                records.extend(response.as_ref().map(|response| operation.record(response)).transpose()?.flatten());
+                response
             }
         });
     }
     keep(tx, &records).await?;
-    Ok(answers)
+    Ok(responses)
 }
 
 /// Opens the transaction, takes the locks that are free and looks up stored responses, in one round trip.
@@ -108,13 +108,13 @@ async fn standings<T: DeserializeOwned>(tx: &Transaction, operations: &[Operatio
     tx.prepare(LOCK_FREE).await?;
     tx.prepare(FIND).await?;
     let params: [&(dyn ToSql + Sync); 1] = [&locks];
-    let (free, answers) = tokio::join!(biased; tx.open_with(LOCK_FREE, &params), find_each(tx, &keys));
+    let (free, responses) = tokio::join!(biased; tx.open_with(LOCK_FREE, &params), find_each(tx, &keys));
     let mut free: HashSet<i64> = free?.iter().map(|row| row.get("lock")).collect();
-    let answers = answers?;
+    let responses = responses?;
     let standing = |operation: &Operation| {
         let Some(keyed) = &operation.keyed else { return KeyState::New };
-        match answers.get(&(keyed.event_id, operation.service)) {
-            Some(stored) => KeyState::Answered(replay(stored, keyed).flatten()),
+        match responses.get(&(keyed.event_id, operation.service)) {
+            Some(stored) => KeyState::Replayed(replay(stored, keyed).flatten()),
             // A key that occurs twice in a batch gets the lock twice, but must run only once.
             None if free.remove(&keyed.lock) => KeyState::New,
             None => KeyState::InFlight,

@@ -110,8 +110,8 @@ impl Sale {
             [Command::read(SALE).with(id), Command::read(UNITS).with(id), Command::read(REFUNDS).with(vec![id])];
         let rows = db.all(&commands).await?;
         let row = rows[0].first().ok_or_else(not_found)?;
-        let owed: Vec<String> = row.get("compensation_log");
-        let state = model::state_from(row.get("status"), row.get("ending"), &owed, row.get("asked"))
+        let pending: Vec<String> = row.get("compensation_log");
+        let state = model::state_from(row.get("status"), row.get("ending"), &pending, row.get("asked"))
             .ok_or_else(|| Error::internal(format!("the saga of order {id} cannot be read")))?;
         let has_parcels: bool = row.get("has_parcels");
         let is_shipped = matches!(state, State::Shipped | State::Delivered);

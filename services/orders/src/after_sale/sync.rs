@@ -77,7 +77,7 @@ impl Sale {
     }
 
     /// Returns whether [`Sale::sync`] found a request that the payments or products service has not processed.
-    pub fn has_unanswered_requests(&self) -> bool {
+    pub fn has_pending_requests(&self) -> bool {
         !self.changes.unknown_refunds.is_empty() || !self.unconfirmed_restocks().is_empty()
     }
 

@@ -22,9 +22,8 @@ pub(super) fn of(draft: &Draft) -> Mail {
 }
 
 /// Renders the PDF of the document that an email names, if it names one.
-pub async fn attachment(orders: &Orders, letter: &Due) -> Result<Option<Attachment>, Error> {
-    let id: Option<InvoiceId> =
-        serde_json::from_value(letter.data["invoice"]["id"].clone()).map_err(Error::internal)?;
+pub async fn attachment(orders: &Orders, email: &Due) -> Result<Option<Attachment>, Error> {
+    let id: Option<InvoiceId> = serde_json::from_value(email.data["invoice"]["id"].clone()).map_err(Error::internal)?;
     let Some(id) = id else { return Ok(None) };
     let stored = repository::find(&orders.database, id).await?;
     let stored = stored.ok_or_else(|| Error::internal(format!("invoice {id} does not exist")))?;

@@ -51,7 +51,7 @@ fn a_declined_payment_is_compensated_in_reverse_order() {
     assert_eq!(state, State::Compensated);
     assert_eq!(
         commands[2..],
-        [Command::Fail, Command::Ask(Undo::Release), Command::Ask(Undo::Reopen), Command::RollBack]
+        [Command::Fail, Command::Ask(Compensation::Release), Command::Ask(Compensation::Reopen), Command::RollBack]
     );
 }
 
@@ -66,14 +66,14 @@ fn a_cancelled_sale_leaves_the_cart_ordered() {
         Input::StockReleased,
     ]);
     assert_eq!(state, State::Cancelled);
-    assert!(!commands.contains(&Command::Ask(Undo::Reopen)));
+    assert!(!commands.contains(&Command::Ask(Compensation::Reopen)));
 }
 
 #[test]
 fn a_payment_after_cancellation_is_refunded() {
     let (_, commands) =
         run(&[Input::CheckoutInitiated, Input::StockReserved, Input::Cancel, Input::Refunded, Input::PaymentProcessed]);
-    assert_eq!(commands.iter().filter(|command| **command == Command::Ask(Undo::Refund)).count(), 2);
+    assert_eq!(commands.iter().filter(|command| **command == Command::Ask(Compensation::Refund)).count(), 2);
 }
 
 #[test]
@@ -96,26 +96,35 @@ fn shipped_orders_cannot_be_cancelled() {
 #[test]
 fn stock_and_payment_are_compensated_whenever_they_may_have_been_taken() {
     for (from, input, to, _) in reachable() {
-        let fails = matches!(to, State::Undoing(..)) && !matches!(from, State::Undoing(..) | State::Stuck(..));
+        let fails =
+            matches!(to, State::Compensating(..)) && !matches!(from, State::Compensating(..) | State::Stuck(..));
         if !fails {
             continue;
         }
         let stock_requested = !matches!(from, State::Pending);
         let stock_refused = input == Input::StockRefused;
-        assert_eq!(to.owed().contains(&Undo::Release), stock_requested && !stock_refused, "{from:?} + {input:?}");
+        assert_eq!(
+            to.pending().contains(&Compensation::Release),
+            stock_requested && !stock_refused,
+            "{from:?} + {input:?}"
+        );
         let payment_requested = matches!(from, State::InventoryReserved | State::Confirmed);
         let money_refused = input == Input::PaymentFailed;
-        assert_eq!(to.owed().contains(&Undo::Refund), payment_requested && !money_refused, "{from:?} + {input:?}");
-        assert!(to.owed().is_sorted(), "compensations run in reverse order of the steps: {:?}", to.owed());
+        assert_eq!(
+            to.pending().contains(&Compensation::Refund),
+            payment_requested && !money_refused,
+            "{from:?} + {input:?}"
+        );
+        assert!(to.pending().is_sorted(), "compensations run in reverse order of the steps: {:?}", to.pending());
     }
 }
 
 #[test]
 fn compensations_complete_in_order_and_none_is_skipped() {
     for (from, input, to, _) in reachable() {
-        if let (State::Undoing(_, before), State::Undoing(_, after)) = (&from, &to) {
-            assert!(before.owed.ends_with(&after.owed), "{from:?} + {input:?} -> {to:?}");
-            assert!(before.owed.len() - after.owed.len() <= 1);
+        if let (State::Compensating(_, before), State::Compensating(_, after)) = (&from, &to) {
+            assert!(before.pending.ends_with(&after.pending), "{from:?} + {input:?} -> {to:?}");
+            assert!(before.pending.len() - after.pending.len() <= 1);
         }
     }
 }
@@ -145,7 +154,7 @@ fn the_state_diagram_matches_its_snapshot() {
     let mut lines: Vec<String> = reachable()
         .into_iter()
         .filter(|(from, _, to, commands)| from != to || !commands.is_empty())
-        .filter(|(from, ..)| !matches!(from, State::Undoing(_, progress) if progress.asked > 1))
+        .filter(|(from, ..)| !matches!(from, State::Compensating(_, progress) if progress.asked > 1))
         .map(|(from, input, to, commands)| {
             format!("    {} --> {}: {input:?}{}", label(&from), label(&to), outcome(&commands))
         })
@@ -157,10 +166,10 @@ fn the_state_diagram_matches_its_snapshot() {
 }
 
 fn label(state: &State) -> String {
-    let compensations = state.owed().iter().map(|compensation| compensation.as_str()).collect::<Vec<_>>().join("_");
+    let compensations = state.pending().iter().map(|compensation| compensation.as_str()).collect::<Vec<_>>().join("_");
     match state {
         State::Stuck(..) => format!("STUCK_{compensations}"),
-        State::Undoing(..) => format!("{}_{compensations}", state.order_status()),
+        State::Compensating(..) => format!("{}_{compensations}", state.order_status()),
         State::PartlyShipped => "PARTLY_SHIPPED".to_owned(),
         _ => state.order_status().to_string(),
     }

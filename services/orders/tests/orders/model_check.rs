@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
-use orders::saga::{self, Command, Ending, Illegal, Input, State, Transition, Undo, Undoing};
+use orders::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
 use stateright::{Checker, Expectation, HasDiscoveries, Model, Property};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -151,9 +151,9 @@ impl Shop {
             Command::Place => Some(Message::OrderPlaced),
             Command::RequestPayment => Some(Message::PaymentRequested),
             Command::Confirm => Some(Message::OrderConfirmed),
-            Command::Ask(Undo::Refund) => Some(Message::RefundRequested),
-            Command::Ask(Undo::Release) => Some(Message::ReleaseRequested),
-            Command::Ask(Undo::Reopen) => Some(Message::ReopenRequested),
+            Command::Ask(Compensation::Refund) => Some(Message::RefundRequested),
+            Command::Ask(Compensation::Release) => Some(Message::ReleaseRequested),
+            Command::Ask(Compensation::Reopen) => Some(Message::ReopenRequested),
             Command::Fail | Command::RollBack | Command::EndCancelled | Command::Ship | Command::Deliver => None,
         }));
     }
@@ -458,9 +458,9 @@ macro_rules! mutant {
     };
 }
 
-fn compensate(ending: Ending, owed: &[Undo]) -> Result<Transition, Illegal> {
-    let progress = Undoing { owed: owed.to_vec(), asked: 1 };
-    Ok(Transition { to: State::Undoing(ending, progress), commands: vec![Command::Ask(owed[0])] })
+fn compensate(ending: Ending, pending: &[Compensation]) -> Result<Transition, Illegal> {
+    let progress = Compensating { pending: pending.to_vec(), asked: 1 };
+    Ok(Transition { to: State::Compensating(ending, progress), commands: vec![Command::Ask(pending[0])] })
 }
 
 fn transition_to(to: State, command: Command) -> Result<Transition, Illegal> {
@@ -474,41 +474,42 @@ fn the_model_check_detects_injected_bugs() {
         (
             "a partly shipped order is cancelled",
             mutant!(State::PartlyShipped, Input::Cancel =>
-                compensate(Ending::Cancellation, &[Undo::Refund, Undo::Release])),
+                compensate(Ending::Cancellation, &[Compensation::Refund, Compensation::Release])),
         ),
         (
             "an unknown payment is taken for a failed one",
             mutant!(State::InventoryReserved, Input::Deadline =>
-                compensate(Ending::Failure, &[Undo::Release, Undo::Reopen])),
+                compensate(Ending::Failure, &[Compensation::Release, Compensation::Reopen])),
         ),
         (
             "a cancelled sale keeps its stock",
-            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Refund])),
+            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Compensation::Refund])),
         ),
         (
             "a cancelled sale keeps its money",
-            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Release])),
+            mutant!(State::Confirmed, Input::Cancel => compensate(Ending::Cancellation, &[Compensation::Release])),
         ),
         (
             "stock that may be reserved is not released",
-            mutant!(State::CartValidated, Input::Deadline => compensate(Ending::Failure, &[Undo::Reopen])),
+            mutant!(State::CartValidated, Input::Deadline => compensate(Ending::Failure, &[Compensation::Reopen])),
         ),
         (
             "the cart is forgotten",
-            mutant!(State::CartValidated, Input::Cancel => compensate(Ending::Cancellation, &[Undo::Release])),
+            mutant!(State::CartValidated, Input::Cancel => compensate(Ending::Cancellation, &[Compensation::Release])),
         ),
         (
             "a late payment revives the order",
-            mutant!(State::Undoing(..), Input::PaymentProcessed => transition_to(State::Confirmed, Command::Confirm)),
+            mutant!(State::Compensating(..), Input::PaymentProcessed =>
+                transition_to(State::Confirmed, Command::Confirm)),
         ),
         (
             "a late reservation revives the order",
-            mutant!(State::Undoing(..), Input::StockReserved =>
+            mutant!(State::Compensating(..), Input::StockReserved =>
                 transition_to(State::InventoryReserved, Command::RequestPayment)),
         ),
         (
             "the deadline ends a compensation",
-            mutant!(State::Undoing(..), Input::Deadline => transition_to(State::Compensated, Command::RollBack)),
+            mutant!(State::Compensating(..), Input::Deadline => transition_to(State::Compensated, Command::RollBack)),
         ),
     ];
     for (mistake, next) in mistakes {
@@ -527,7 +528,7 @@ fn is_caught(shop: Shop) -> bool {
 #[test]
 fn the_exploration_finds_dead_ends() {
     let next: Next = |state, input| match (state, input) {
-        (State::Undoing(..) | State::Stuck(..), Input::Refunded) => {
+        (State::Compensating(..) | State::Stuck(..), Input::Refunded) => {
             Ok(Transition { to: state.clone(), commands: Vec::new() })
         }
         _ => saga::next(state, input),

@@ -42,8 +42,8 @@ async fn an_expired_deadline_fails_the_order_and_compensates_possible_effects() 
 async fn deadlines_come_from_the_configuration() {
     let config = OrdersConfig {
         reservation_deadline: Duration::from_millis(20),
-        undo_patience: Duration::from_millis(1),
-        undo_patience_max: Duration::from_millis(2),
+        compensation_delay: Duration::from_millis(1),
+        compensation_delay_max: Duration::from_millis(2),
         ..OrdersConfig::default()
     };
     let shop = Shop::watched(config).await;

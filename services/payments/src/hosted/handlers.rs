@@ -105,8 +105,8 @@ async fn record_transfer(tx: &Transaction, order_id: OrderId, operator: &Operato
         return Err(not_manual());
     }
     match payment.receive(MARKED_PAID.to_owned()) {
-        Verdict::Settle(_, answer) => {
-            outbox::record(tx, &[announce::answer(&payment, answer, payment.requested_by)]).await?;
+        Verdict::Settle(_, reply) => {
+            outbox::record(tx, &[announce::reply(&payment, reply, payment.requested_by)]).await?;
         }
         // The order has had its reply. The amount is now a refund that is due.
         Verdict::CaptureAndRefund => repository::save_refund_request(tx, &payment).await?,

@@ -84,7 +84,7 @@ fn a_settled_payment_never_changes_its_outcome() {
 #[test]
 fn a_capture_is_published_unless_the_order_requested_a_refund() {
     let mut wanted = payment(PaymentStatus::Pending, 0);
-    assert_eq!(wanted.settle(&captured()), Verdict::Settle(PaymentStatus::Captured, Answer::Processed));
+    assert_eq!(wanted.settle(&captured()), Verdict::Settle(PaymentStatus::Captured, SagaReply::Processed));
     assert_eq!((wanted.version, wanted.bill.unwrap().captured), (1, euro(1000)));
 
     let mut unwanted = payment(PaymentStatus::Pending, 0);
@@ -99,7 +99,7 @@ fn a_payment_cancelled_before_its_charge_has_nothing_to_refund() {
     let mut unwanted = payment(PaymentStatus::Pending, 0);
     wants_refund(&mut unwanted);
     assert_eq!(unwanted.refund_all(), Ok(RefundPlan::Wait), "the charge's outcome must be known first");
-    assert_eq!(unwanted.settle(&voided()), Verdict::Settle(PaymentStatus::Failed, Answer::NothingCaptured));
+    assert_eq!(unwanted.settle(&voided()), Verdict::Settle(PaymentStatus::Failed, SagaReply::NothingCaptured));
     assert_eq!(unwanted.version, 2);
     assert_eq!(unwanted.repeated_reply(), None);
 }
@@ -109,11 +109,11 @@ fn a_settled_payment_repeats_the_same_reply() {
     let mut paid = payment(PaymentStatus::Pending, 0);
     assert_eq!(paid.repeated_reply(), None, "there is no reply until it is settled");
     paid.settle(&captured());
-    assert_eq!(paid.repeated_reply(), Some(Answer::Processed));
+    assert_eq!(paid.repeated_reply(), Some(SagaReply::Processed));
 
     let mut refused = payment(PaymentStatus::Pending, 0);
     refused.settle(&declined());
-    assert_eq!(refused.repeated_reply(), Some(Answer::Failed));
+    assert_eq!(refused.repeated_reply(), Some(SagaReply::Failed));
 }
 
 #[test]
@@ -181,7 +181,7 @@ proptest! {
             let before = (payment.version, payment.is_settled());
             match step {
                 Step::ChargeResult(outcome) => match payment.settle(&outcome) {
-                    Verdict::Settle(_, Answer::Processed) => processed += 1,
+                    Verdict::Settle(_, SagaReply::Processed) => processed += 1,
                     Verdict::CaptureAndRefund => begin(&mut payment, &mut refunds),
                     _ => {}
                 },

@@ -26,7 +26,7 @@ pub(super) struct Api {
 }
 
 /// A fully read HTTP response.
-pub(super) struct Answer {
+pub(super) struct RawResponse {
     status: StatusCode,
     /// Whether Stripe replayed the stored response to an earlier request with the same idempotency key.
     is_replayed: bool,
@@ -75,12 +75,12 @@ impl Api {
         Ok(Api { http, base: config.api_base.clone(), key: config.secret_key.clone() })
     }
 
-    pub async fn get(&self, path: &str, query: Fields<'_>) -> Result<Answer, UnknownOutcome> {
+    pub async fn get(&self, path: &str, query: Fields<'_>) -> Result<RawResponse, UnknownOutcome> {
         self.send(self.request(Method::GET, path)?.query(query)).await
     }
 
     /// Sends a POST. Stripe executes only the first request with a given idempotency `key`, for at least a day.
-    pub async fn post(&self, path: &str, key: Option<&str>, form: Fields<'_>) -> Result<Answer, UnknownOutcome> {
+    pub async fn post(&self, path: &str, key: Option<&str>, form: Fields<'_>) -> Result<RawResponse, UnknownOutcome> {
         let request = self.request(Method::POST, path)?.form(form);
         self.send(match key {
             Some(key) => request.header("Idempotency-Key", key),
@@ -95,7 +95,7 @@ impl Api {
         Ok(self.http.request(method, url).bearer_auth(self.key.reveal()).header("Stripe-Version", VERSION))
     }
 
-    async fn send(&self, request: RequestBuilder) -> Result<Answer, UnknownOutcome> {
+    async fn send(&self, request: RequestBuilder) -> Result<RawResponse, UnknownOutcome> {
         let lost =
             |error: reqwest::Error| UnknownOutcome(format!("no response from Stripe: {:?}", error.without_url()));
         let response = request.send().await.map_err(lost)?;
@@ -104,11 +104,11 @@ impl Api {
             (header("Idempotent-Replayed") == Some("true"), header("Request-Id").unwrap_or("unknown").to_owned());
         let status = response.status();
         let body = response.bytes().await.map_err(lost)?.to_vec();
-        Ok(Answer { status, is_replayed, request_id, body })
+        Ok(RawResponse { status, is_replayed, request_id, body })
     }
 }
 
-impl Answer {
+impl RawResponse {
     /// Returns whether this idempotency key can never succeed. Stripe replays the first response to a key even if it
     /// was a server error, and rejects a key first used with other parameters, e.g. by another release of Prost.
     pub fn is_spent(&self) -> bool {
@@ -141,7 +141,7 @@ impl Answer {
         }
     }
 
-    /// Like [`Answer::read`], but a permission that a restricted key lacks is a refusal.
+    /// Like [`RawResponse::read`], but a permission that a restricted key lacks is a refusal.
     pub fn read_if_permitted<T: DeserializeOwned>(&self) -> Result<Reply<T>, UnknownOutcome> {
         if self.status != StatusCode::FORBIDDEN {
             return self.read();
@@ -158,10 +158,10 @@ impl Answer {
 }
 
 #[cfg(test)]
-impl Answer {
+impl RawResponse {
     /// Builds a response for tests.
-    pub fn of(status: u16, is_replayed: bool, body: &str) -> Answer {
+    pub fn of(status: u16, is_replayed: bool, body: &str) -> RawResponse {
         let status = StatusCode::from_u16(status).unwrap();
-        Answer { status, is_replayed, request_id: "req_1".to_owned(), body: body.as_bytes().to_vec() }
+        RawResponse { status, is_replayed, request_id: "req_1".to_owned(), body: body.as_bytes().to_vec() }
     }
 }

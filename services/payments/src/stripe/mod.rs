@@ -6,12 +6,12 @@
 //! ADR 26.
 
 mod amount;
-mod answers;
 mod api;
 mod disputes;
 mod movements;
 mod refunds;
 mod repository;
+mod responses;
 mod sessions;
 mod settings;
 mod webhook;
@@ -28,13 +28,13 @@ use crate::gauges::misconfigurations;
 use crate::provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
 };
-use answers::{Intent, Next};
-use api::{Answer, Api, Fault, Fields, Reply};
+use api::{Api, Fault, Fields, RawResponse, Reply};
 use repository::Entry;
+use responses::{Intent, Next};
 
-pub(crate) use answers::unavailable;
 pub use movements::{Movement, MovementKind};
 pub(crate) use repository::{ALL, make_due, payment_to_check};
+pub(crate) use responses::unavailable;
 pub use settings::{StripeConfig, StripeMode};
 pub(crate) use webhook::about;
 pub use webhook::{Untrusted, verify as verify_stripe_signature};
@@ -96,7 +96,7 @@ impl Stripe {
     }
 
     async fn make_intent(&self, charge: &Charge) -> Result<Begun, UnknownOutcome> {
-        let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(Begun::Over(answers::not_payable())) };
+        let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(Begun::Over(responses::not_payable())) };
         let form = [
             ("amount", amount.to_string()),
             ("currency", charge.amount.currency().code().to_lowercase()),
@@ -109,7 +109,7 @@ impl Stripe {
         match self.post_with_retries("/v1/payment_intents", &format!("{}:make", charge.key), &form).await?.read()? {
             Reply::Object(intent) => Ok(Begun::Intent(intent)),
             Reply::Refused(fault) => {
-                let outcome = answers::not_made(&fault).map_err(log_misconfiguration)?;
+                let outcome = responses::not_made(&fault).map_err(log_misconfiguration)?;
                 log_if_unavailable(&outcome, &fault);
                 Ok(Begun::Over(outcome))
             }
@@ -132,10 +132,10 @@ impl Stripe {
         // The shopper is no longer present to authenticate the payment.
         let form = [("payment_method", charge.method.as_str()), ("error_on_requires_action", "true")];
         match self.post_with_retries(&path, &format!("{}:pay", charge.key), &form).await?.read()? {
-            Reply::Object(intent) => Ok(answers::next(&intent)),
+            Reply::Object(intent) => Ok(responses::next(&intent)),
             Reply::Refused(fault) => {
                 tracing::debug!(payment_id = %charge.key, ?fault, "Stripe declined a payment");
-                let next = answers::not_confirmed(&fault).map_err(log_misconfiguration)?;
+                let next = responses::not_confirmed(&fault).map_err(log_misconfiguration)?;
                 if let Next::Decline(outcome) = &next {
                     log_if_unavailable(outcome, &fault);
                 }
@@ -151,11 +151,11 @@ impl Stripe {
     /// changes.
     async fn cancel(&self, intent: &str, why: &str, outcome: ChargeOutcome) -> Result<ChargeOutcome, UnknownOutcome> {
         let path = format!("/v1/payment_intents/{intent}/cancel");
-        let answer = self.api.post(&path, None, &[("cancellation_reason", why)]).await?;
-        if let Reply::Object(Intent { .. }) = answer.read()? {
+        let response = self.api.post(&path, None, &[("cancellation_reason", why)]).await?;
+        if let Reply::Object(Intent { .. }) = response.read()? {
             return Ok(outcome);
         }
-        match answers::next(&self.look_at(intent).await?) {
+        match responses::next(&self.look_at(intent).await?) {
             Next::Say(said) => Ok(said),
             Next::Wait(why) => Err(UnknownOutcome(why.to_owned())),
             Next::Confirm | Next::Decline(_) => Err(UnknownOutcome(format!("{intent} cannot be cancelled yet"))),
@@ -163,11 +163,11 @@ impl Stripe {
     }
 
     /// Sends a POST, retrying with a new idempotency key if one is spent. Only for requests that are safe to repeat.
-    async fn post_with_retries(&self, path: &str, key: &str, form: Fields<'_>) -> Result<Answer, UnknownOutcome> {
+    async fn post_with_retries(&self, path: &str, key: &str, form: Fields<'_>) -> Result<RawResponse, UnknownOutcome> {
         for attempt in 1..=KEYS {
-            let answer = self.api.post(path, Some(&format!("{key}:{attempt}")), form).await?;
-            if !answer.is_spent() {
-                return Ok(answer);
+            let response = self.api.post(path, Some(&format!("{key}:{attempt}")), form).await?;
+            if !response.is_spent() {
+                return Ok(response);
             }
         }
         Err(UnknownOutcome(format!("every attempt at {path} failed at Stripe")))
@@ -185,17 +185,17 @@ impl PaymentProvider for Stripe {
             Begun::Intent(intent) => intent,
             Begun::Over(outcome) => return Ok(outcome),
         };
-        let next = match answers::next(&intent) {
+        let next = match responses::next(&intent) {
             Next::Confirm => self.confirm(charge, &intent.id).await?,
             next => next,
         };
         match next {
             Next::Say(outcome) => Ok(outcome),
             // After a crash, an intent cancelled as not paid would read as a declined card.
-            Next::Decline(outcome) if outcome == answers::unavailable() => {
-                self.cancel(&intent.id, answers::NOT_WANTED, outcome).await
+            Next::Decline(outcome) if outcome == responses::unavailable() => {
+                self.cancel(&intent.id, responses::NOT_WANTED, outcome).await
             }
-            Next::Decline(outcome) => self.cancel(&intent.id, answers::NOT_PAID, outcome).await,
+            Next::Decline(outcome) => self.cancel(&intent.id, responses::NOT_PAID, outcome).await,
             Next::Wait(why) => Err(UnknownOutcome(why.to_owned())),
             Next::Confirm => Err(UnknownOutcome(format!("{} was confirmed, but its status did not change", intent.id))),
         }
@@ -207,7 +207,7 @@ impl PaymentProvider for Stripe {
         }
         match self.enter(charge.key, Entry::Forbidden).await? {
             Entry::Forbidden => Ok(ChargeOutcome::Voided),
-            Entry::Intent(id) => self.cancel(&id, answers::NOT_WANTED, ChargeOutcome::Voided).await,
+            Entry::Intent(id) => self.cancel(&id, responses::NOT_WANTED, ChargeOutcome::Voided).await,
         }
     }
 
@@ -231,23 +231,23 @@ impl PaymentProvider for Stripe {
         let listed = self.api.get("/v1/checkout/sessions", &[("limit", "1")]).await?;
         match listed.read_if_permitted::<serde::de::IgnoredAny>()? {
             Reply::Object(_) => Ok(()),
-            Reply::Refused(fault) => Err(answers::rejection(&fault)),
+            Reply::Refused(fault) => Err(responses::rejection(&fault)),
         }
     }
 }
 
 /// Logs the cause of a payment that failed because of the shop's configuration.
 fn log_if_unavailable(outcome: &ChargeOutcome, fault: &Fault) {
-    if *outcome == answers::unavailable() {
-        log_misconfiguration(answers::rejection(fault));
+    if *outcome == responses::unavailable() {
+        log_misconfiguration(responses::rejection(fault));
     }
 }
 
 /// Logs an error that retries will not fix: the request or the configuration is wrong.
-fn log_misconfiguration(unanswered: UnknownOutcome) -> UnknownOutcome {
-    tracing::error!(%unanswered, "Stripe rejected the request itself, not the card; check the configuration");
+fn log_misconfiguration(unknown: UnknownOutcome) -> UnknownOutcome {
+    tracing::error!(unanswered = %unknown, "Stripe rejected the request itself, not the card; check the configuration");
     misconfigurations().increment(1);
-    unanswered
+    unknown
 }
 
 /// Returns the age of a payment from the timestamp in its id.

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use uuid::Uuid;
 
 use super::api::{Api, Reply};
-use super::{StripeConfig, amount, answers};
+use super::{StripeConfig, amount, responses};
 use crate::provider::UnknownOutcome;
 
 /// A payment that succeeded, or a refund that has not failed.
@@ -88,7 +88,7 @@ impl StripeConfig {
                 query.extend(after.as_deref().map(|last| ("starting_after", last)));
                 let page: Page = match api.get(path, &query).await?.read_if_permitted()? {
                     Reply::Object(page) => page,
-                    Reply::Refused(fault) => return Err(answers::rejection(&fault)),
+                    Reply::Refused(fault) => return Err(responses::rejection(&fault)),
                 };
                 after = page.data.last().filter(|_| page.has_more).map(|last| last.id.clone());
                 movements.extend(page.data.into_iter().filter_map(|listed| listed.into_movement(kind)));

@@ -8,10 +8,10 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::answers::{self, Refund, RefundStatus};
 use super::api::{Fault, Reply};
 use super::disputes::Dispute;
 use super::repository::{self, Entry};
+use super::responses::{self, Refund, RefundStatus};
 use super::{Stripe, amount, log_misconfiguration, storage_error};
 use crate::provider::{Activity, Reversal, ReversalOutcome, UnknownOutcome};
 
@@ -33,13 +33,13 @@ impl Stripe {
         let refunds: Vec<Refund> = match self.list("/v1/refunds", &intent).await? {
             Reply::Object(refunds) => refunds,
             Reply::Refused(fault) if fault.is_missing() => return self.not_refunded(&fault).await,
-            Reply::Refused(fault) => return Err(log_misconfiguration(answers::rejection(&fault))),
+            Reply::Refused(fault) => return Err(log_misconfiguration(responses::rejection(&fault))),
         };
         let (refund, payment) = (reversal.key.to_string(), reversal.charge.to_string());
         let ours = refunds.iter().filter(|listed| listed.metadata.refund_id.as_ref() == Some(&refund));
         let has_failed = |listed: &&Refund| matches!(listed.status, RefundStatus::Failed | RefundStatus::Canceled);
         if let Some(found) = ours.min_by_key(has_failed) {
-            return Ok(answers::reversal(found));
+            return Ok(responses::reversal(found));
         }
         let key = match reversal.resends {
             0 => format!("{refund}:1"),
@@ -56,7 +56,7 @@ impl Stripe {
             ("metadata[payment_id]", &payment),
         ];
         match self.api.post("/v1/refunds", Some(&key), &form).await?.read()? {
-            Reply::Object(refund) => Ok(answers::reversal(&refund)),
+            Reply::Object(refund) => Ok(responses::reversal(&refund)),
             Reply::Refused(fault) => self.not_refunded(&fault).await,
         }
     }
@@ -71,7 +71,7 @@ impl Stripe {
         let refunds: Vec<Refund> = match self.list("/v1/refunds", &intent).await? {
             Reply::Object(refunds) => refunds,
             Reply::Refused(fault) if fault.is_missing() => return self.not_refunded(&fault).await.map(|_| None),
-            Reply::Refused(fault) => return Err(log_misconfiguration(answers::rejection(&fault))),
+            Reply::Refused(fault) => return Err(log_misconfiguration(responses::rejection(&fault))),
         };
         let disputes: Vec<Dispute> = match self.list("/v1/disputes", &intent).await? {
             Reply::Object(disputes) => disputes,
@@ -81,7 +81,7 @@ impl Stripe {
             }
         };
         let unreadable = || UnknownOutcome(format!("a refund or dispute of {intent} has an unreadable amount"));
-        let refunds: Option<_> = refunds.iter().map(|refund| answers::listed(refund, currency)).collect();
+        let refunds: Option<_> = refunds.iter().map(|refund| responses::listed(refund, currency)).collect();
         let disputes: Option<_> = disputes.into_iter().map(Dispute::read).collect();
         Ok(Some(Activity { refunds: refunds.ok_or_else(unreadable)?, disputes: disputes.ok_or_else(unreadable)? }))
     }
@@ -124,6 +124,6 @@ impl Stripe {
         {
             self.look_at(&last).await?;
         }
-        Ok(answers::not_refunded(fault))
+        Ok(responses::not_refunded(fault))
     }
 }

@@ -10,7 +10,7 @@ use serde::de::IgnoredAny;
 
 use super::api::Reply;
 use super::repository::{self, Entry};
-use super::{Stripe, StripeMode, amount, answers, log_if_unavailable, log_misconfiguration, storage_error};
+use super::{Stripe, StripeMode, amount, log_if_unavailable, log_misconfiguration, responses, storage_error};
 use crate::gauges::misconfigurations;
 use crate::provider::{Charge, ChargeOutcome, PageRequest, UnknownOutcome};
 
@@ -73,12 +73,12 @@ impl Stripe {
         if let Some(id) = repository::find_session(&self.database, charge.key).await.map_err(storage_error)? {
             return self.read_session(charge, &id).await;
         }
-        let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(answers::not_payable()) };
+        let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(responses::not_payable()) };
         let created = match self.create_session(charge, page, amount).await? {
             Reply::Object(session) => session,
             Reply::Refused(fault) => {
                 // The shopper is waiting for the page, so fail instead of retrying until the deadline.
-                let outcome = answers::not_made(&fault).unwrap_or_else(|_| answers::unavailable());
+                let outcome = responses::not_made(&fault).unwrap_or_else(|_| responses::unavailable());
                 log_if_unavailable(&outcome, &fault);
                 return Ok(outcome);
             }
@@ -122,9 +122,9 @@ impl Stripe {
         if let Some(email) = &page.email {
             let mut prefilled = form.clone();
             prefilled.push(("customer_email", email.as_str()));
-            let answer = self.post_with_retries(SESSIONS, &format!("{key}:email"), &prefilled).await?;
+            let response = self.post_with_retries(SESSIONS, &format!("{key}:email"), &prefilled).await?;
             // Stripe rejects some addresses that the shop accepts. Its page then asks for one.
-            if let Reply::Object(session) = answer.read_if_permitted::<Session>()? {
+            if let Reply::Object(session) = response.read_if_permitted::<Session>()? {
                 return Ok(Reply::Object(session));
             }
         }
@@ -170,9 +170,9 @@ impl Stripe {
         let key = format!("{}:mismatch", charge.key);
         match self.post_with_retries("/v1/refunds", &key, &[("payment_intent", intent)]).await?.read::<IgnoredAny>()? {
             Reply::Refused(fault) if fault.code.as_deref() != Some("charge_already_refunded") => {
-                Err(answers::rejection(&fault))
+                Err(responses::rejection(&fault))
             }
-            Reply::Object(_) | Reply::Refused(_) => Ok(answers::mismatch()),
+            Reply::Object(_) | Reply::Refused(_) => Ok(responses::mismatch()),
         }
     }
 }

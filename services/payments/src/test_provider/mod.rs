@@ -36,14 +36,14 @@ const BATCH: usize = 200;
 /// Simulated payment provider: moves no money, but keeps a ledger like a real one.
 pub struct TestProvider {
     database: Database,
-    slow_answer: Duration,
+    slow_delay: Duration,
     till: mpsc::Sender<Request>,
 }
 
 /// A queued charge and the channel for its result.
 struct Request {
     charge: Charge,
-    answer: oneshot::Sender<Result<Entry, UnknownOutcome>>,
+    result: oneshot::Sender<Result<Entry, UnknownOutcome>>,
 }
 
 /// Behaviour selected by the payment method.
@@ -117,7 +117,7 @@ struct Entry {
 }
 
 impl Entry {
-    fn answer(&self) -> Result<ChargeOutcome, UnknownOutcome> {
+    fn outcome(&self) -> Result<ChargeOutcome, UnknownOutcome> {
         match (self.status, self.method) {
             (Status::Captured, Method::Timeout) if self.calls == 1 => {
                 Err(UnknownOutcome("the connection timed out".to_owned()))
@@ -138,18 +138,18 @@ impl Entry {
 }
 
 impl TestProvider {
-    /// Creates a provider whose ledger is in the `test_provider_*` tables of `database`. `slow_answer` is the delay of
+    /// Creates a provider whose ledger is in the `test_provider_*` tables of `database`. `slow_delay` is the delay of
     /// `pm_test_slow`. Must be called inside a tokio runtime.
-    pub fn new(database: Database, slow_answer: Duration) -> TestProvider {
+    pub fn new(database: Database, slow_delay: Duration) -> TestProvider {
         let (till, requests) = mpsc::channel(BATCH);
         tokio::spawn(write_ledger(database.clone(), requests));
-        TestProvider { database, slow_answer, till }
+        TestProvider { database, slow_delay, till }
     }
 
     async fn enter(&self, charge: &Charge) -> Result<Entry, UnknownOutcome> {
         let closed = |_| UnknownOutcome("the provider has shut down".to_owned());
-        let (answer, entry) = oneshot::channel();
-        self.till.send(Request { charge: charge.clone(), answer }).await.map_err(|error| closed(error.to_string()))?;
+        let (result, entry) = oneshot::channel();
+        self.till.send(Request { charge: charge.clone(), result }).await.map_err(|error| closed(error.to_string()))?;
         entry.await.map_err(|error| closed(error.to_string()))?
     }
 }
@@ -162,26 +162,26 @@ impl PaymentProvider for TestProvider {
 
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         if Method::of(&charge.method) == Method::Slow {
-            tokio::time::sleep(self.slow_answer).await;
+            tokio::time::sleep(self.slow_delay).await;
         }
-        self.enter(charge).await?.answer()
+        self.enter(charge).await?.outcome()
     }
 
     async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
-        repository::void(&self.database, charge).await.map_err(unanswered)?.answer()
+        repository::void(&self.database, charge).await.map_err(unknown_outcome)?.outcome()
     }
 
     async fn hosted_page(&self, charge: &Charge, page: &PageRequest) -> Result<ChargeOutcome, UnknownOutcome> {
-        match repository::open_page(&self.database, charge, page).await.map_err(unanswered)? {
+        match repository::open_page(&self.database, charge, page).await.map_err(unknown_outcome)? {
             (token, None) => Ok(ChargeOutcome::Open { url: test_page_path(&token) }),
             (_, Some(status)) => {
-                Entry { key: charge.key, status, method: Method::of(&charge.method), calls: 1 }.answer()
+                Entry { key: charge.key, status, method: Method::of(&charge.method), calls: 1 }.outcome()
             }
         }
     }
 
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
-        if repository::refund(&self.database, reversal).await.map_err(unanswered)? {
+        if repository::refund(&self.database, reversal).await.map_err(unknown_outcome)? {
             Ok(ReversalOutcome::Reversed { reference: format!("test_{}", reversal.key) })
         } else {
             Ok(ReversalOutcome::Refused {
@@ -197,24 +197,24 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
     while requests.recv_many(&mut batch, BATCH).await > 0 {
         let mut waiting: HashMap<PaymentId, Vec<oneshot::Sender<_>>> = HashMap::with_capacity(batch.len());
         let mut charges: Vec<Charge> = Vec::with_capacity(batch.len());
-        for Request { charge, answer } in batch.drain(..) {
+        for Request { charge, result } in batch.drain(..) {
             let askers = waiting.entry(charge.key).or_default();
-            askers.push(answer);
+            askers.push(result);
             if askers.len() == 1 {
                 charges.push(charge);
             }
         }
-        let mut answers: HashMap<PaymentId, Result<Entry, UnknownOutcome>> =
+        let mut results: HashMap<PaymentId, Result<Entry, UnknownOutcome>> =
             match repository::charge(&database, &charges).await {
                 Ok(entries) => entries.into_iter().map(|entry| (entry.key, Ok(entry))).collect(),
-                Err(error) => charges.iter().map(|charge| (charge.key, Err(unanswered(&error)))).collect(),
+                Err(error) => charges.iter().map(|charge| (charge.key, Err(unknown_outcome(&error)))).collect(),
             };
         for (key, askers) in waiting {
-            let answer = answers
+            let result = results
                 .remove(&key)
                 .unwrap_or_else(|| Err(UnknownOutcome("this key was first used with other parameters".to_owned())));
             for asker in askers {
-                if asker.send(answer.clone()).is_err() {
+                if asker.send(result.clone()).is_err() {
                     tracing::debug!(%key, "the caller stopped waiting for this result and can retry");
                 }
             }
@@ -222,7 +222,7 @@ async fn write_ledger(database: Database, mut requests: mpsc::Receiver<Request>)
     }
 }
 
-fn unanswered(error: impl std::fmt::Display) -> UnknownOutcome {
+fn unknown_outcome(error: impl std::fmt::Display) -> UnknownOutcome {
     UnknownOutcome(format!("cannot write the test provider's ledger: {error}"))
 }
 
@@ -231,7 +231,7 @@ mod tests {
     use super::*;
 
     fn outcome_of(method: &str, status: Status, calls: i32) -> Result<ChargeOutcome, UnknownOutcome> {
-        Entry { key: PaymentId::new(), status, method: Method::of(method), calls }.answer()
+        Entry { key: PaymentId::new(), status, method: Method::of(method), calls }.outcome()
     }
 
     #[test]

@@ -58,7 +58,7 @@ impl Request {
 
 /// The reply event to a request.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Answer {
+pub enum StockReply {
     /// All lines are reserved.
     Reserved(StockReserved),
     /// Nothing was reserved.
@@ -188,7 +188,7 @@ impl Ledger {
     ///
     /// A duplicate request gets the same reply and changes nothing. An illegal request returns an error and leaves the
     /// ledger unchanged.
-    pub fn apply(&mut self, request: Request) -> Result<Option<Answer>, Illegal> {
+    pub fn apply(&mut self, request: Request) -> Result<Option<StockReply>, Illegal> {
         let order_id = request.order_id();
         let standing = self.orders.get(&order_id).map(|order| order.standing.clone());
         let lowered_prices = self.lowered_prices(&request);
@@ -199,7 +199,7 @@ impl Ledger {
                 Some(ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_)),
                 Request::Place(_),
             ) => {
-                return Ok(self.first_answer(order_id, lowered_prices));
+                return Ok(self.first_reply(order_id, lowered_prices));
             }
             // The release arrived before the order.
             (Some(ReservationState::Released(_)), Request::Place(_)) => return Ok(None),
@@ -217,7 +217,7 @@ impl Ledger {
 
             (standing, Request::Restock(_, lines)) => {
                 self.restock(order_id, standing, &lines)?;
-                return Ok(Some(Answer::Restocked(StockRestocked { order_id, lines })));
+                return Ok(Some(StockReply::Restocked(StockRestocked { order_id, lines })));
             }
 
             (None | Some(ReservationState::Refused(_)), Request::Release(_, cart_id)) => {
@@ -238,7 +238,7 @@ impl Ledger {
         Ok(match &self.orders[&order_id].standing {
             ReservationState::Released(hold) => Some(released(order_id, hold.as_ref())),
             ReservationState::Held(_) | ReservationState::Committed(_) | ReservationState::Refused(_) => {
-                self.first_answer(order_id, lowered_prices)
+                self.first_reply(order_id, lowered_prices)
             }
         })
     }
@@ -353,18 +353,20 @@ impl Ledger {
     }
 
     /// Builds the reply to an order's reservation request.
-    fn first_answer(&self, order_id: OrderId, lowered_prices: Vec<ProductPrice>) -> Option<Answer> {
+    fn first_reply(&self, order_id: OrderId, lowered_prices: Vec<ProductPrice>) -> Option<StockReply> {
         let OrderStock { cart_id, standing } = self.orders.get(&order_id)?;
         match standing {
-            ReservationState::Held(hold) | ReservationState::Committed(hold) => Some(Answer::Reserved(StockReserved {
-                order_id,
-                cart_id: *cart_id,
-                reservation_id: hold.reservation_id,
-                lines: hold.lines.clone(),
-                expires_at: hold.expires_at,
-                lowered_prices,
-            })),
-            ReservationState::Refused(lines) => Some(Answer::Failed(StockReservationFailed {
+            ReservationState::Held(hold) | ReservationState::Committed(hold) => {
+                Some(StockReply::Reserved(StockReserved {
+                    order_id,
+                    cart_id: *cart_id,
+                    reservation_id: hold.reservation_id,
+                    lines: hold.lines.clone(),
+                    expires_at: hold.expires_at,
+                    lowered_prices,
+                }))
+            }
+            ReservationState::Refused(lines) => Some(StockReply::Failed(StockReservationFailed {
                 order_id,
                 cart_id: *cart_id,
                 refusal: lines.first().map_or(StockRefusal::OutOfStock, |line| line.refusal),
@@ -390,8 +392,8 @@ impl Ledger {
     }
 }
 
-fn released(order_id: OrderId, hold: Option<&Reservation>) -> Answer {
-    Answer::Released(StockReleased {
+fn released(order_id: OrderId, hold: Option<&Reservation>) -> StockReply {
+    StockReply::Released(StockReleased {
         order_id,
         reservation_id: hold.map(|hold| hold.reservation_id),
         lines: hold.map(|hold| hold.lines.clone()).unwrap_or_default(),

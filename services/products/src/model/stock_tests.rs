@@ -60,9 +60,9 @@ fn release(n: u8) -> Request {
     Request::Release(order(n), cart(n))
 }
 
-fn refusals(reply: Option<Answer>) -> Vec<(ProductId, StockRefusal)> {
+fn refusals(reply: Option<StockReply>) -> Vec<(ProductId, StockRefusal)> {
     match reply {
-        Some(Answer::Failed(failed)) => failed.lines.iter().map(|line| (line.product_id, line.refusal)).collect(),
+        Some(StockReply::Failed(failed)) => failed.lines.iter().map(|line| (line.product_id, line.refusal)).collect(),
         other => panic!("not refused: {other:?}"),
     }
 }
@@ -85,7 +85,7 @@ fn lines_of_one_product_add_up() {
     let reply = ledger.apply(place(1, vec![line(0, 3, 500), line(0, 3, 500)])).unwrap();
     assert_eq!(refusals(reply), [(product(0), StockRefusal::OutOfStock)]);
     let reply = ledger.apply(place(2, vec![line(0, 3, 500), line(0, 2, 500)])).unwrap();
-    let Some(Answer::Reserved(reserved)) = reply else { panic!("{reply:?}") };
+    let Some(StockReply::Reserved(reserved)) = reply else { panic!("{reply:?}") };
     assert_eq!(reserved.lines, [StockLine { product_id: product(0), quantity: 5 }]);
     assert_eq!(available(&ledger), [0]);
 }
@@ -120,7 +120,7 @@ fn a_lower_price_is_reported_and_only_a_higher_one_refuses() {
 
     let lowered = place(2, vec![line(0, 1, 501), line(1, 1, 500)]);
     let reply = ledger.apply(lowered.clone()).unwrap();
-    let Some(Answer::Reserved(reserved)) = &reply else { panic!("{reply:?}") };
+    let Some(StockReply::Reserved(reserved)) = &reply else { panic!("{reply:?}") };
     assert_eq!(reserved.lowered_prices, [ProductPrice { product_id: product(0), unit_price: euros(500) }]);
     assert_eq!(ledger.apply(lowered).unwrap(), reply);
 }
@@ -143,7 +143,7 @@ fn reservations_are_granted_in_arrival_order() {
         .into_iter()
         .zip(1..)
         .map(|(quantity, n)| ledger.apply(place(n, vec![line(0, quantity, 500)])).unwrap())
-        .map(|reply| matches!(reply, Some(Answer::Reserved(_))))
+        .map(|reply| matches!(reply, Some(StockReply::Reserved(_))))
         .collect();
     assert_eq!(granted, [true, false, true]);
 }
@@ -151,7 +151,7 @@ fn reservations_are_granted_in_arrival_order() {
 #[test]
 fn a_release_before_the_reservation_leaves_a_tombstone() {
     let mut ledger = Ledger::new(shelf(&[3]), BTreeMap::new());
-    let expected = Answer::Released(StockReleased { order_id: order(1), reservation_id: None, lines: Vec::new() });
+    let expected = StockReply::Released(StockReleased { order_id: order(1), reservation_id: None, lines: Vec::new() });
     assert_eq!(ledger.apply(release(1)).unwrap(), Some(expected));
     assert_eq!(ledger.apply(place(1, vec![line(0, 1, 500)])).unwrap(), None);
     assert_eq!(available(&ledger), [3]);
@@ -274,7 +274,7 @@ proptest! {
         for step in &steps {
             let before = ledger.clone();
             let reply = ledger.apply(request(step));
-            let (Step::Place(n, lines), Ok(Some(Answer::Failed(_)))) = (step, &reply) else { continue };
+            let (Step::Place(n, lines), Ok(Some(StockReply::Failed(_)))) = (step, &reply) else { continue };
             if before.orders.contains_key(&order(*n)) { continue }
             let fits = |(p, _, is_current): &(u8, u32, bool)| {
                 let wanted: i64 = lines.iter().filter(|other| other.0 == *p).map(|other| i64::from(other.1)).sum();

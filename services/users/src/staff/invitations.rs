@@ -144,7 +144,7 @@ impl Users {
         let link = token_hash(&input.token);
         let Some((invitation, account)) = self.invited(&link).await? else {
             // A retry finds the invitation used.
-            let earlier = self.earlier_answers.to::<User>(&operation).await?;
+            let earlier = self.stored_responses.to::<User>(&operation).await?;
             return self.restarted(earlier.ok_or_else(invalid_invitation)??);
         };
         let (invitee, tried) = match account {

@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use crate::after_sale::sale::Changes;
 use crate::after_sale::*;
-use crate::saga::{self, Command, Input, State, Undo};
+use crate::saga::{self, Command, Compensation, Input, State};
 
 /// A change that staff make to some units of one line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -225,7 +225,7 @@ impl World {
     }
 
     fn compensate(&mut self) -> Option<()> {
-        if *self.sale.state.owed().first()? == Undo::Release {
+        if *self.sale.state.pending().first()? == Compensation::Release {
             self.stock = self.sale.lines.iter().map(|line| line.units.ordered).collect();
             return self.step(Input::StockReleased);
         }

@@ -1,6 +1,6 @@
 //! Tests with shortened responses from Stripe's documentation.
 
-use super::super::api::{Answer, Reply};
+use super::super::api::{RawResponse, Reply};
 use super::*;
 
 fn intent(more: &str) -> Intent {
@@ -8,14 +8,14 @@ fn intent(more: &str) -> Intent {
         r#"{{"id": "pi_1", "object": "payment_intent", "amount": 2000, "amount_received": 0, "currency": "eur",
              "capture_method": "automatic", "client_secret": "pi_1_secret", "livemode": false, {more}}}"#
     );
-    match Answer::of(200, false, &body).read() {
+    match RawResponse::of(200, false, &body).read() {
         Ok(Reply::Object(intent)) => intent,
         other => panic!("{body}: {other:?}"),
     }
 }
 
 fn fault(status: u16, body: &str) -> Fault {
-    match Answer::of(status, false, body).read::<Intent>() {
+    match RawResponse::of(status, false, body).read::<Intent>() {
         Ok(Reply::Refused(fault)) => fault,
         other => panic!("{body}: {other:?}"),
     }
@@ -155,7 +155,7 @@ fn an_error_of_the_shop_is_not_a_decline() {
         (200, "<html>"),
         (302, ""),
     ] {
-        let Err(UnknownOutcome(reason)) = Answer::of(status, false, body).read::<Intent>() else {
+        let Err(UnknownOutcome(reason)) = RawResponse::of(status, false, body).read::<Intent>() else {
             panic!("{status} decides nothing")
         };
         assert!(!reason.contains("p7dc"), "no part of the key: {reason}");
@@ -165,21 +165,24 @@ fn an_error_of_the_shop_is_not_a_decline() {
 #[test]
 fn an_idempotency_key_is_spent_once_stripe_replays_an_error_for_it() {
     let fault = r#"{"error": {"type": "api_error"}}"#;
-    assert!(Answer::of(500, true, fault).is_spent());
-    assert!(!Answer::of(500, false, fault).is_spent(), "it may have taken effect, so the retry needs the same key");
-    assert!(!Answer::of(402, true, r#"{"error": {"type": "card_error"}}"#).is_spent(), "a decline is final");
+    assert!(RawResponse::of(500, true, fault).is_spent());
+    assert!(
+        !RawResponse::of(500, false, fault).is_spent(),
+        "it may have taken effect, so the retry needs the same key"
+    );
+    assert!(!RawResponse::of(402, true, r#"{"error": {"type": "card_error"}}"#).is_spent(), "a decline is final");
     let other_fields = r#"{"error": {"type": "idempotency_error", "message": "Keys for idempotent requests can only be
         used with the same parameters they were first used with."}}"#;
-    assert!(Answer::of(400, false, &other_fields.replace('\n', " ")).is_spent());
+    assert!(RawResponse::of(400, false, &other_fields.replace('\n', " ")).is_spent());
     let in_use = r#"{"error": {"type": "idempotency_error", "code": "idempotency_key_in_use"}}"#;
-    assert!(!Answer::of(409, false, in_use).is_spent(), "another request is using the key");
+    assert!(!RawResponse::of(409, false, in_use).is_spent(), "another request is using the key");
 }
 
 #[test]
 fn a_refund_is_complete_only_when_stripe_reports_success() {
     let result = |more: &str| {
         let body = format!(r#"{{"id": "re_1", "object": "refund", "amount": 1000, "metadata": {{}}, {more}}}"#);
-        match Answer::of(200, false, &body).read() {
+        match RawResponse::of(200, false, &body).read() {
             Ok(Reply::Object(refund)) => reversal(&refund),
             other => panic!("{body}: {other:?}"),
         }
