@@ -1,5 +1,6 @@
 //! Connection pool and transactions of one service.
 
+use std::any::Any;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
@@ -189,6 +190,16 @@ enum Begin {
     First,
     Batch,
     ByTheWork,
+    /// The work is one statement, which needs no `BEGIN`.
+    Never,
+}
+
+/// The value or error of a transaction's work.
+type Erased = Box<dyn Any + Send>;
+type Work = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<Erased, Erased>> + Send>;
+
+fn erase<T: Send + 'static>(value: T) -> Erased {
+    Box::new(value)
 }
 
 impl Database {
@@ -278,35 +289,45 @@ impl Database {
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
+        let work: Work = Box::new(move |tx| {
+            let work = work(tx);
+            Box::pin(async move { work.await.map(erase).map_err(erase) })
+        });
+        match self.detach(begin, work).await? {
+            Ok(value) => Ok(*value.downcast().expect("the work's value")),
+            Err(error) => Err(*error.downcast().expect("the work's error")),
+        }
+    }
+
+    /// Runs `work` on its own task. The inner result is that of the work. This is not generic, because each
+    /// instantiation of a task is slow to compile.
+    fn detach(&self, begin: Begin, work: Work) -> BoxFuture<'static, Result<Result<Erased, Erased>, Error>> {
         let (database, trace) = (self.clone(), traces::current());
         let transaction = async move {
-            let tx = database.writer(trace).await.map_err(E::from)?;
+            let tx = database.writer(trace).await?;
             match begin {
-                Begin::First => tx.begin().await.map_err(E::from)?,
-                Begin::Batch => tx.begin_batch().await.map_err(E::from)?,
+                Begin::First => tx.begin().await?,
+                Begin::Batch => tx.begin_batch().await?,
                 Begin::ByTheWork => tx.set_ends_with_the_work(),
+                Begin::Never => {}
             }
             let result = work(&tx).await;
-            match result {
-                Ok(value) => {
-                    tx.commit().await.map_err(E::from)?;
-                    Ok(value)
+            if result.is_ok() {
+                tx.commit().await?;
+            } else if !matches!(begin, Begin::Never) {
+                if tx.has_committed() {
+                    tracing::error!("a transaction returned an error after it had already committed");
                 }
-                Err(error) => {
-                    if tx.has_committed() {
-                        tracing::error!("a transaction returned an error after it had already committed");
-                    }
-                    // The work's own error matters more; a failed rollback closes the connection.
-                    if let Err(rollback) = tx.rollback().await {
-                        tracing::debug!(error = %rollback, "rollback failed; the connection is closed");
-                    }
-                    Err(error)
+                // The work's own error matters more; a failed rollback closes the connection.
+                if let Err(rollback) = tx.rollback().await {
+                    tracing::debug!(error = %rollback, "rollback failed; the connection is closed");
                 }
             }
+            Ok(result)
         };
         // Its log lines carry the caller's correlation id.
         let task = tokio::spawn(transaction.in_current_span());
-        task.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+        Box::pin(async { task.await.unwrap_or(Err(Error::Panicked)) })
     }
 
     /// Runs `work` detached, without `BEGIN` and `COMMIT`: for work that is exactly one statement.
@@ -316,16 +337,7 @@ impl Database {
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        let (database, trace) = (self.clone(), traces::current());
-        let statement = async move {
-            let tx = database.writer(trace).await.map_err(E::from)?;
-            let value = work(&tx).await?;
-            tx.commit().await.map_err(E::from)?;
-            Ok(value)
-        };
-        // Its log lines carry the caller's correlation id.
-        let task = tokio::spawn(statement.in_current_span());
-        task.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+        self.transact(Begin::Never, work).await
     }
 
     /// Takes a connection on which each statement is its own transaction, for bookkeeping such as leases and pruning.

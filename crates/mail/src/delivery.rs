@@ -4,6 +4,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
+use database::BoxFuture;
 use database::Database;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -38,17 +39,19 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(5 * 60);
 /// Sends the emails queued in `service`'s database until `shutdown`. Several instances may run concurrently.
 ///
 /// Shutdown interrupts an attempt only until the content is sent. After that it waits for the acknowledgement.
-pub async fn deliver(
+pub fn deliver(
     service: &'static str,
     database: Database,
     recipients: Arc<dyn Recipients>,
     mailer: Arc<Mailer>,
     shutdown: CancellationToken,
-) {
-    let delivery = Delivery { service, database, recipients, mailer, shutdown };
-    // Starts at zero, so that the alert sees the first rejection as an increase.
-    delivery.count_rejections(0);
-    tokio::join!(delivery.send_until_shutdown(), delivery.keep_up_until_shutdown());
+) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let delivery = Delivery { service, database, recipients, mailer, shutdown };
+        // Starts at zero, so that the alert sees the first rejection as an increase.
+        delivery.count_rejections(0);
+        tokio::join!(delivery.send_until_shutdown(), delivery.keep_up_until_shutdown());
+    })
 }
 
 struct Delivery {

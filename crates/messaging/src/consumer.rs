@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
+use database::BoxFuture;
 use database::{Database, Transaction};
 use events::topology::{EVENTS, Queue, versions_of};
 use events::{DecodeError, Envelope};
@@ -93,19 +94,21 @@ pub(crate) fn read(queue: &Queue, delivery: &Delivery) -> Result<Envelope, Decod
 
 impl Consumer {
     /// Consumes until `shutdown`, then finishes the work in progress. Recovers from any transport or database failure.
-    pub async fn run(self, transport: Transport, shutdown: CancellationToken) {
-        let mut delay = SHORTEST_PAUSE;
-        let mut held = None;
-        while !shutdown.is_cancelled() {
-            let started = Instant::now();
-            let Err(error) = self.session(&transport, &mut held, &shutdown).await else { return };
-            tracing::warn!(queue = self.queue.name(), %error, "the consumer was interrupted; restarting it");
-            if started.elapsed() > LONGEST_PAUSE {
-                delay = SHORTEST_PAUSE;
+    pub fn run(self, transport: Transport, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let mut delay = SHORTEST_PAUSE;
+            let mut held = None;
+            while !shutdown.is_cancelled() {
+                let started = Instant::now();
+                let Err(error) = self.session(&transport, &mut held, &shutdown).await else { return };
+                tracing::warn!(queue = self.queue.name(), %error, "the consumer was interrupted; restarting it");
+                if started.elapsed() > LONGEST_PAUSE {
+                    delay = SHORTEST_PAUSE;
+                }
+                shutdown.run_until_cancelled(tokio::time::sleep(delay)).await;
+                delay = (delay * 2).min(LONGEST_PAUSE);
             }
-            shutdown.run_until_cancelled(tokio::time::sleep(delay)).await;
-            delay = (delay * 2).min(LONGEST_PAUSE);
-        }
+        })
     }
 
     /// Runs one session, from subscribing until shutdown or the first failure. `held` is the receiver of an interrupted

@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
+use database::BoxFuture;
 use database::outbox::{self, Cause, Recorded};
 use database::{Database, Error, HandoverReceiver};
 use events::EventId;
@@ -113,17 +114,19 @@ impl Relay {
     }
 
     /// Runs until `shutdown`, then drains the outbox one last time.
-    pub async fn run(mut self, shutdown: CancellationToken) {
-        let mut rest = SHORTEST_REST;
-        let mut last = Round::Empty;
-        while let Some(task) = shutdown.run_until_cancelled(self.next_task(last, rest)).await {
-            let before = std::mem::replace(&mut last, self.carry_out(task).await);
-            let still_away = before == Round::Away && last == Round::Away;
-            rest = if still_away { (rest * 2).min(LONGEST_REST) } else { SHORTEST_REST };
-        }
-        if let Err(error) = self.finish().await {
-            tracing::warn!(service = self.service, %error, "the relay stopped with events left in the outbox; another relay or the next start will publish them");
-        }
+    pub fn run(mut self, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let mut rest = SHORTEST_REST;
+            let mut last = Round::Empty;
+            while let Some(task) = shutdown.run_until_cancelled(self.next_task(last, rest)).await {
+                let before = std::mem::replace(&mut last, self.carry_out(task).await);
+                let still_away = before == Round::Away && last == Round::Away;
+                rest = if still_away { (rest * 2).min(LONGEST_REST) } else { SHORTEST_REST };
+            }
+            if let Err(error) = self.finish().await {
+                tracing::warn!(service = self.service, %error, "the relay stopped with events left in the outbox; another relay or the next start will publish them");
+            }
+        })
     }
 
     /// Publishes the events already handed over, releases this relay's remaining leases, and drains the outbox if the

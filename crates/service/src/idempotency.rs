@@ -288,6 +288,16 @@ where
     F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>> + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,
 {
+    // Boxed, so that the rest is compiled once per type of response, and not once per call.
+    write_boxed(database, operation, Box::new(effect)).await
+}
+
+type Effect<T> = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>> + Send>;
+
+async fn write_boxed<T>(database: &Database, operation: Operation, effect: Effect<T>) -> Result<T, Error>
+where
+    T: Serialize + DeserializeOwned + Send + 'static,
+{
     if operation.keyed.is_none() {
         return database.write(effect).await;
     }

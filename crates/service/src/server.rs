@@ -13,6 +13,7 @@ use axum::extract::{ConnectInfo, DefaultBodyLimit};
 use axum::http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, ETAG, HeaderName, HeaderValue, IF_MATCH, RETRY_AFTER};
 use axum::http::{Method, Request};
 use axum::middleware::from_fn_with_state;
+use database::BoxFuture;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
@@ -183,33 +184,36 @@ fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
 
 /// Serves until `shutdown` is cancelled, then stops accepting and waits up to `drain_timeout` for in-flight requests
 /// before closing the remaining connections. WebSocket handlers must watch for shutdown themselves.
-pub async fn serve(
+pub fn serve(
     listener: TcpListener,
     router: Router,
     shutdown: CancellationToken,
     drain_timeout: Duration,
-) -> io::Result<()> {
-    let address = listener.local_addr()?;
-    let connections = TaskTracker::new();
-    let cut = CancellationToken::new();
-    let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
-    while let Some((slot, stream, peer)) = accept(&listener, &slots, &shutdown).await? {
-        let (router, shutdown, cut) = (router.clone(), shutdown.clone(), cut.clone());
-        connections.spawn(async move {
-            connection(stream, peer, router, shutdown, cut).await;
-            drop(slot);
-        });
-    }
-    drop(listener);
-    connections.close();
-    let drained = tokio::time::timeout(drain_timeout, connections.wait());
-    let tell = || tracing::info!(%address, connections = connections.len(), "draining: waiting for open connections");
-    if with_progress(drained, tell).await.is_err() {
-        tracing::warn!(%address, connections = connections.len(), "drain timeout reached; closing busy connections");
-        cut.cancel();
-        connections.wait().await;
-    }
-    Ok(())
+) -> BoxFuture<'static, io::Result<()>> {
+    Box::pin(async move {
+        let address = listener.local_addr()?;
+        let connections = TaskTracker::new();
+        let cut = CancellationToken::new();
+        let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
+        while let Some((slot, stream, peer)) = accept(&listener, &slots, &shutdown).await? {
+            let (router, shutdown, cut) = (router.clone(), shutdown.clone(), cut.clone());
+            connections.spawn(async move {
+                connection(stream, peer, router, shutdown, cut).await;
+                drop(slot);
+            });
+        }
+        drop(listener);
+        connections.close();
+        let drained = tokio::time::timeout(drain_timeout, connections.wait());
+        let tell =
+            || tracing::info!(%address, connections = connections.len(), "draining: waiting for open connections");
+        if with_progress(drained, tell).await.is_err() {
+            tracing::warn!(%address, connections = connections.len(), "drain timeout reached; closing busy connections");
+            cut.cancel();
+            connections.wait().await;
+        }
+        Ok(())
+    })
 }
 
 type Accepted = (tokio::sync::OwnedSemaphorePermit, TcpStream, SocketAddr);

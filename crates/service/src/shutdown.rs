@@ -7,6 +7,7 @@ use std::pin::pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use database::BoxFuture;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::Instrument;
@@ -49,7 +50,10 @@ impl Shutdown {
     where
         F: Future<Output = ()> + Send + 'static,
     {
-        let name = name.into();
+        self.spawn_boxed(name.into(), Box::pin(task));
+    }
+
+    fn spawn_boxed(&self, name: Cow<'static, str>, task: BoxFuture<'static, ()>) {
         let span = tracing::error_span!("task", task = %name);
         let entry = self.running.enter(name);
         self.tasks.spawn(

@@ -40,6 +40,7 @@ use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
 use cart_client::taxes::TaxesApi;
+use database::BoxFuture;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, OldRows};
 use include_dir::{Dir, include_dir};
@@ -211,10 +212,12 @@ impl Carts {
 }
 
 /// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
-pub async fn background(service: Arc<Carts>, shutdown: CancellationToken) {
-    let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
-    let categories = discounts::follow_categories(&service, &shutdown);
-    tokio::join!(sweep(&service, &shutdown), categories, backfill(&service, &shutdown), prune);
+pub fn background(service: Arc<Carts>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
+        let categories = discounts::follow_categories(&service, &shutdown);
+        tokio::join!(sweep(&service, &shutdown), categories, backfill(&service, &shutdown), prune);
+    })
 }
 
 async fn backfill(service: &Carts, shutdown: &CancellationToken) {

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use chrono::{TimeDelta, Utc};
+use database::BoxFuture;
 use events::{OrderDeleted, OrderId, OrderStatus};
 use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
 use service::{Caller, Error, TokenKeys};
@@ -116,23 +117,25 @@ struct Reconciler {
 
 /// Runs a round of reconciliation immediately and then every [`crate::OrdersConfig::reconcile_interval`], until
 /// `shutdown`.
-pub async fn reconcile(
+pub fn reconcile(
     service: Arc<Orders>,
     payments: Arc<dyn PaymentsApi>,
     keys: TokenKeys,
     shutdown: CancellationToken,
-) {
-    let mut reconciler = Reconciler::default();
-    let rounds = async {
-        loop {
-            if let Err(error) = reconciler.round(&service, &*payments, &keys).await {
-                tracing::warn!(?error, "payment reconciliation failed; retrying in the next round");
+) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let mut reconciler = Reconciler::default();
+        let rounds = async {
+            loop {
+                if let Err(error) = reconciler.round(&service, &*payments, &keys).await {
+                    tracing::warn!(?error, "payment reconciliation failed; retrying in the next round");
+                }
+                tokio::time::sleep(service.config.reconcile_interval).await;
             }
-            tokio::time::sleep(service.config.reconcile_interval).await;
-        }
-    };
-    // Safe to cancel at any point: a write in progress completes independently.
-    shutdown.run_until_cancelled(rounds).await;
+        };
+        // Safe to cancel at any point: a write in progress completes independently.
+        shutdown.run_until_cancelled(rounds).await;
+    })
 }
 
 impl Reconciler {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Instant;
 
+use database::BoxFuture;
 use messaging::Transport;
 use tokio_util::sync::CancellationToken;
 
@@ -17,13 +18,15 @@ const COMPENSATING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 
 /// Runs the watchdog and the daily erasure of personal data until `shutdown`. Several instances can run at once, because each
 /// skips locked rows. `transport` must be the one that the service's consumers use.
-pub async fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) {
-    let forget = service.addresses.scan_daily(&service.database, "forget addresses", &shutdown);
-    let old_withdrawals = withdrawals::repository::old(service.config.addresses_kept_days);
-    let delete = old_withdrawals.scan_daily(&service.database, "delete old withdrawals", &shutdown);
-    let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
-    let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
-    tokio::join!(watch(&service, &transport, &shutdown), erase, forget, delete);
+pub fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let forget = service.addresses.scan_daily(&service.database, "forget addresses", &shutdown);
+        let old_withdrawals = withdrawals::repository::old(service.config.addresses_kept_days);
+        let delete = old_withdrawals.scan_daily(&service.database, "delete old withdrawals", &shutdown);
+        let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
+        let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
+        tokio::join!(watch(&service, &transport, &shutdown), erase, forget, delete);
+    })
 }
 
 async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationToken) {

@@ -25,6 +25,7 @@ mod worker;
 
 use std::sync::Arc;
 
+use database::BoxFuture;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
@@ -112,20 +113,22 @@ impl Payments {
 }
 
 /// Calls the providers and records their results until `shutdown`. Returns once every call in progress is recorded.
-pub async fn background(service: Arc<Payments>, shutdown: CancellationToken) {
-    let mut responses = service.responses.lock().await;
-    let finished = CancellationToken::new();
-    let work = async {
-        service.worker.run(&shutdown).await;
-        finished.cancel();
-    };
-    let providers = service.worker.providers.names();
-    let count = gauges::run(&service.database, &providers, &shutdown);
-    tokio::join!(
-        work,
-        recorder::run(&service.worker, &mut responses, &finished),
-        checks::run(&service.worker, &shutdown),
-        live::run(&service.worker, &shutdown),
-        count
-    );
+pub fn background(service: Arc<Payments>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let mut responses = service.responses.lock().await;
+        let finished = CancellationToken::new();
+        let work = async {
+            service.worker.run(&shutdown).await;
+            finished.cancel();
+        };
+        let providers = service.worker.providers.names();
+        let count = gauges::run(&service.database, &providers, &shutdown);
+        tokio::join!(
+            work,
+            recorder::run(&service.worker, &mut responses, &finished),
+            checks::run(&service.worker, &shutdown),
+            live::run(&service.worker, &shutdown),
+            count
+        );
+    })
 }

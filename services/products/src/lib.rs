@@ -29,6 +29,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use cache::Backend;
+use database::BoxFuture;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
@@ -187,15 +188,17 @@ pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, serv
 /// stores an order before it places it, so every reservation has a known order. An overdue reservation therefore means
 /// that a saga is stuck or that the orders service is down. `products_overdue_hold_lines` and a warning report this;
 /// investigate with `prost saga`.
-pub async fn background(service: Arc<Products>, shutdown: CancellationToken) {
-    let held = service.presence.lock().unwrap_or_else(PoisonError::into_inner).take();
-    let ProductsConfig { sweep_interval, picture_grace, .. } = service.config;
-    let prune_interval = (picture_grace / PRUNES_PER_GRACE).max(Duration::from_secs(1));
-    tokio::join!(
-        presence::keep(&service.database, &service.cached.backend, held, &shutdown),
-        every(sweep_interval, &shutdown, || service.report_overdue()),
-        every(prune_interval, &shutdown, || service.prune_pictures()),
-    );
+pub fn background(service: Arc<Products>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let held = service.presence.lock().unwrap_or_else(PoisonError::into_inner).take();
+        let ProductsConfig { sweep_interval, picture_grace, .. } = service.config;
+        let prune_interval = (picture_grace / PRUNES_PER_GRACE).max(Duration::from_secs(1));
+        tokio::join!(
+            presence::keep(&service.database, &service.cached.backend, held, &shutdown),
+            every(sweep_interval, &shutdown, || service.report_overdue()),
+            every(prune_interval, &shutdown, || service.prune_pictures()),
+        );
+    })
 }
 
 /// Runs `work` at every `interval`. Logs failures and retries at the next interval.

@@ -21,6 +21,7 @@ mod totp;
 
 use std::sync::Arc;
 
+use database::BoxFuture;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use include_dir::{Dir, include_dir};
@@ -118,15 +119,17 @@ impl Users {
 }
 
 /// Runs the hourly cleanup of expired refresh tokens, expired login failures and old guests, until `shutdown`.
-pub async fn background(service: Arc<Users>, shutdown: CancellationToken) {
-    let mut hourly = tokio::time::interval(std::time::Duration::from_secs(60 * 60));
-    loop {
-        tokio::select! {
-            _ = hourly.tick() => {}
-            () = shutdown.cancelled() => return,
+pub fn background(service: Arc<Users>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let mut hourly = tokio::time::interval(std::time::Duration::from_secs(60 * 60));
+        loop {
+            tokio::select! {
+                _ = hourly.tick() => {}
+                () = shutdown.cancelled() => return,
+            }
+            if let Err(error) = service.prune().await {
+                tracing::warn!(%error, "could not prune guests, sessions and login failures; retrying in an hour");
+            }
         }
-        if let Err(error) = service.prune().await {
-            tracing::warn!(%error, "could not prune guests, sessions and login failures; retrying in an hour");
-        }
-    }
+    })
 }

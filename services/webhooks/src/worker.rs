@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use database::BoxFuture;
 use database::{Database, Error};
 use tokio::task::{Id, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -21,11 +22,13 @@ const SAMPLE_INTERVAL: Duration = Duration::from_secs(15);
 const PRUNE_INTERVAL: Duration = Duration::from_secs(60 * 60);
 
 /// Loads and sends deliveries, and prunes the log, until `shutdown`.
-pub async fn work(webhooks: Arc<Webhooks>, shutdown: CancellationToken) {
-    // Exported from the start, so that `increase` sees the first failure.
-    metrics::counter!("webhook_attempts_total", "outcome" => "failed").increment(0);
-    let maintenance = Box::pin(shutdown.run_until_cancelled(maintain(&webhooks.database)));
-    tokio::join!(Box::pin(dispatch(&webhooks, &shutdown)), maintenance);
+pub fn work(webhooks: Arc<Webhooks>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        // Exported from the start, so that `increase` sees the first failure.
+        metrics::counter!("webhook_attempts_total", "outcome" => "failed").increment(0);
+        let maintenance = Box::pin(shutdown.run_until_cancelled(maintain(&webhooks.database)));
+        tokio::join!(Box::pin(dispatch(&webhooks, &shutdown)), maintenance);
+    })
 }
 
 async fn dispatch(webhooks: &Arc<Webhooks>, shutdown: &CancellationToken) {

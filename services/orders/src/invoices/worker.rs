@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use database::BoxFuture;
 use database::Transaction;
 use events::OrderId;
 use mail::Mail;
@@ -17,20 +18,22 @@ use crate::{Orders, OrdersConfig};
 const BATCH: i64 = 200;
 
 /// Issues invoices and credit notes until `shutdown`. Several instances can run at once.
-pub async fn issue_invoices(orders: Arc<Orders>, shutdown: CancellationToken) {
-    // Polling lets orders accumulate, so that a busy shop pays for one commit per batch.
-    while shutdown.run_until_cancelled(tokio::time::sleep(orders.config.watch_interval)).await.is_some() {
-        while !shutdown.is_cancelled() {
-            match orders.issue_due_invoices(Utc::now()).await {
-                Ok(taken) if i64::try_from(taken) == Ok(BATCH) => {}
-                Ok(_) => break,
-                Err(error) => {
-                    tracing::warn!(%error, "cannot process the invoice queue; will retry");
-                    break;
+pub fn issue_invoices(orders: Arc<Orders>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        // Polling lets orders accumulate, so that a busy shop pays for one commit per batch.
+        while shutdown.run_until_cancelled(tokio::time::sleep(orders.config.watch_interval)).await.is_some() {
+            while !shutdown.is_cancelled() {
+                match orders.issue_due_invoices(Utc::now()).await {
+                    Ok(taken) if i64::try_from(taken) == Ok(BATCH) => {}
+                    Ok(_) => break,
+                    Err(error) => {
+                        tracing::warn!(%error, "cannot process the invoice queue; will retry");
+                        break;
+                    }
                 }
             }
         }
-    }
+    })
 }
 
 impl Orders {

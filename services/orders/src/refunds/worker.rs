@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use database::BoxFuture;
 use database::Transaction;
 use events::OrderId;
 use service::{Caller, Error};
@@ -17,17 +18,19 @@ const BATCH: i64 = 50;
 const REPEAT_FROM_ATTEMPT: i32 = 4;
 
 /// Keeps the refund ledger up to date until `shutdown`. Several instances can run at once.
-pub async fn sync_with_payments(refunds: Arc<Refunds>, shutdown: CancellationToken) {
-    let rounds = async {
-        loop {
-            tokio::time::sleep(refunds.orders.config.watch_interval).await;
-            if let Err(error) = refunds.sync_due().await {
-                tracing::warn!(?error, "failed to compare refunds with the payments service; retrying");
+pub fn sync_with_payments(refunds: Arc<Refunds>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let rounds = async {
+            loop {
+                tokio::time::sleep(refunds.orders.config.watch_interval).await;
+                if let Err(error) = refunds.sync_due().await {
+                    tracing::warn!(?error, "failed to compare refunds with the payments service; retrying");
+                }
             }
-        }
-    };
-    // Safe to cancel at any point: a write in progress completes independently, and a lease expires.
-    shutdown.run_until_cancelled(rounds).await;
+        };
+        // Safe to cancel at any point: a write in progress completes independently, and a lease expires.
+        shutdown.run_until_cancelled(rounds).await;
+    })
 }
 
 impl Refunds {

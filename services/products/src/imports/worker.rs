@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue_files::{Catalogue, ReadError, ReadOptions};
+use database::BoxFuture;
 use products_client::imports::ImportFailure;
 use service::Error;
 use tokio_util::sync::CancellationToken;
@@ -22,28 +23,30 @@ const KEEP_JOBS: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 const MAX_ATTEMPTS: i32 = 5;
 
 /// Runs previews, imports and image downloads until `shutdown`. Any number of processes can do so.
-pub async fn work(imports: Arc<Imports>, shutdown: CancellationToken) {
-    let reader = Reader::start();
-    let jobs = async {
-        while !shutdown.is_cancelled() {
-            match imports.database.write_statement(|tx| Box::pin(leases::take(tx))).await {
-                Ok(Some(job)) => {
-                    if let Err(error) = Box::pin(imports.attempt(&job, &reader, &shutdown)).await {
-                        tracing::warn!(?error, import_id = %job.import.id, "import interrupted; it resumes when its lease expires");
+pub fn work(imports: Arc<Imports>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let reader = Reader::start();
+        let jobs = async {
+            while !shutdown.is_cancelled() {
+                match imports.database.write_statement(|tx| Box::pin(leases::take(tx))).await {
+                    Ok(Some(job)) => {
+                        if let Err(error) = Box::pin(imports.attempt(&job, &reader, &shutdown)).await {
+                            tracing::warn!(?error, import_id = %job.import.id, "import interrupted; it resumes when its lease expires");
+                        }
+                        continue;
                     }
-                    continue;
+                    Ok(None) => {}
+                    Err(error) => tracing::warn!(?error, "cannot poll for imports"),
                 }
-                Ok(None) => {}
-                Err(error) => tracing::warn!(?error, "cannot poll for imports"),
+                shutdown.run_until_cancelled(tokio::time::timeout(POLL_INTERVAL, imports.queued.notified())).await;
             }
-            shutdown.run_until_cancelled(tokio::time::timeout(POLL_INTERVAL, imports.queued.notified())).await;
-        }
-    };
-    tokio::join!(
-        jobs,
-        Box::pin(downloads::work(&imports, &shutdown)),
-        crate::every(PRUNE_INTERVAL, &shutdown, || imports.prune())
-    );
+        };
+        tokio::join!(
+            jobs,
+            Box::pin(downloads::work(&imports, &shutdown)),
+            crate::every(PRUNE_INTERVAL, &shutdown, || imports.prune())
+        );
+    })
 }
 
 impl Imports {
