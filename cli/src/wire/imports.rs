@@ -46,7 +46,7 @@ async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
     if settings.database_url(ServiceName::Cart).is_ok() {
         let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
         let database = open_database(settings, ServiceName::Cart).await?;
-        current.set(cart::settings::ShopSettings::new(database, defaults, current.clone()).read().await?);
+        current.set(cart::shop::settings::ShopSettings::new(database, defaults, current.clone()).read().await?);
     }
     Ok(())
 }

@@ -327,7 +327,8 @@ impl<'a> Process<'a> {
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
-                let settings = cart::settings::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
+                let settings =
+                    cart::shop::settings::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
                 if !self.clients.0.contains_key(&ServiceName::Cart) {
                     shop::follow(self.settings, settings.clone(), &self.tasks).await?;
                 }

@@ -12,12 +12,13 @@ use service::idempotency::{self, Requests};
 use service::{Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
+use crate::SERVICE;
 use crate::discounts::{Customer, Ledger};
 use crate::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, with_payment_terms};
 use crate::repository::checkouts::NewCheckout;
 use crate::repository::{carts, checkouts, products};
 use crate::rules::{Rules, RulesCache};
-use crate::{SERVICE, pages};
+use crate::shop::pages;
 
 /// Batcher for checkout requests.
 pub type Checkouts = Requests<Request, CartCheckoutInitiated>;

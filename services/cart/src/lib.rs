@@ -21,13 +21,12 @@ mod metadata;
 #[doc(hidden)]
 pub mod model;
 mod new_carts;
-mod pages;
 mod pruning;
 mod quotes;
 mod repository;
 mod rules;
-pub mod settings;
 mod shipping;
+pub mod shop;
 mod taxes;
 
 use std::sync::Arc;

@@ -15,10 +15,10 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         crate::discounts::redemptions::ALL,
         crate::discounts::repository::ALL,
         crate::discounts::wrong_codes::ALL,
-        crate::pages::repository::ALL,
+        crate::shop::pages::repository::ALL,
         crate::pruning::ALL,
         crate::rules::ALL,
-        crate::settings::repository::ALL,
+        crate::shop::settings::repository::ALL,
         crate::shipping::repository::ALL,
         crate::taxes::repository::ALL,
     ]
