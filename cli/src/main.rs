@@ -1,98 +1,22 @@
-//! The `prost` command-line program.
+//! The `prost` program: its commands, and the web app that it serves.
 //!
-//! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
-
-mod address;
-mod analytics;
-mod arguments;
-mod backup;
-mod bench;
-mod broker;
-mod completions;
-mod data_folder;
-mod dlq;
-mod doctor;
-mod down;
-mod error;
-mod export;
-mod import;
-mod install;
-mod invocation;
-mod logging;
-mod mail;
-mod migrate;
-mod open_files;
-mod operator;
-mod outbox;
-mod probe;
-mod psql;
-#[cfg(test)]
-mod reference;
-mod reset;
-mod restore;
-mod saga;
-mod seed;
-mod serve;
-mod service_name;
-mod session;
-mod signals;
-mod status;
-mod terminal;
-mod up;
-mod users;
-mod wire;
+//! Only this crate embeds the web app, so a change to a page compiles nothing else.
 
 use std::process::ExitCode;
 
-use arguments::{Arguments, Command};
-use clap::{CommandFactory, Parser};
-use data_folder::DataFolder;
-use error::{Error, Result};
+use gateway::{WebFile, WebFiles};
+use rust_embed::RustEmbed;
 
-fn main() -> ExitCode {
-    let arguments = Arguments::parse();
-    match run(arguments) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("error: {}", invocation::adapt(&error.to_string()));
-            error.exit_code()
-        }
-    }
+/// The built web app; empty if it has not been built.
+#[derive(RustEmbed)]
+#[folder = "../web/dist"]
+#[allow_missing = true]
+struct Dist;
+
+fn find(path: &str) -> Option<WebFile> {
+    Dist::get(path).map(|file| WebFile { hash: file.metadata.sha256_hash(), bytes: file.data })
 }
 
-#[tokio::main]
-async fn run(arguments: Arguments) -> Result<()> {
-    // One TLS provider for every client in this process.
-    if rustls::crypto::ring::default_provider().install_default().is_err() {
-        return Err(Error::failed("a TLS provider is already installed", "Please report this bug"));
-    }
-    let mut folder = DataFolder::new(&arguments.data_dir())?;
-    folder.is_named = arguments.names_data_dir();
-    match arguments.command {
-        Command::Up(options) => up::run(folder, options).await,
-        Command::Down => down::run(folder).await,
-        Command::Status(options) => status::run(folder, options).await,
-        Command::Reset(options) => reset::run(folder, options).await,
-        Command::Serve(options) => serve::run(options).await,
-        Command::Migrate(options) => migrate::run(folder, options).await,
-        Command::Backup(options) => Box::pin(backup::run(folder, options)).await,
-        Command::Restore(options) => Box::pin(restore::run(folder, options)).await,
-        Command::Seed => seed::run(folder).await,
-        Command::Import(options) => Box::pin(import::run(folder, options)).await,
-        Command::Export(options) => export::run(folder, options).await,
-        Command::Users(options) => users::run(folder, options).await,
-        Command::Dlq(options) => dlq::run(folder, options).await,
-        Command::Saga(options) => saga::run(folder, options).await,
-        Command::Outbox(options) => outbox::run(folder, options).await,
-        Command::Mail(options) => mail::run(folder, options).await,
-        Command::Analytics(options) => analytics::run(folder, options).await,
-        Command::Psql(options) => psql::run(&folder, options).await,
-        Command::Bench(options) => bench::run(&folder, options).await,
-        Command::Broker(options) => broker::run(&folder, options).await,
-        Command::Asyncapi => terminal::print(asyncapi::DOCUMENT),
-        Command::Completions(options) => completions::run(Arguments::command(), &options),
-        Command::Probe(options) => probe::run(options).await,
-        Command::Doctor(options) => doctor::run(folder, options).await,
-        Command::Servers(options) => install::run(options).await,
-    }
+fn main() -> ExitCode {
+    prost::main(WebFiles(find))
 }

@@ -15,16 +15,16 @@ mod worst_case;
 use std::collections::HashMap;
 use std::sync::Arc;
 
+pub use arguments::{check_arguments, check_defaults};
 use async_graphql::parser::parse_query;
 use async_graphql::parser::types::{
     DocumentOperations, ExecutableDocument, FragmentDefinition, OperationDefinition, Selection, SelectionSet,
 };
 use async_graphql::{Name, Pos, Positioned, ServerError, Variables};
-use moka::future::Cache;
-
-pub use arguments::{check_arguments, check_defaults};
 pub use executed::{executed, selected};
-pub use requested::{ItemCosts, item_costs};
+use gateway_core::errors::coded;
+use moka::future::Cache;
+pub use requested::item_costs;
 pub use uses::check_variables;
 pub use worst_case::is_small;
 
@@ -132,15 +132,6 @@ pub fn with_defaults(mut variables: Variables, operation: &OperationDefinition) 
         }
     }
     variables
-}
-
-/// Sets `extensions.code` of an error that has none.
-pub fn coded(mut error: ServerError, code: &str) -> ServerError {
-    let extensions = error.extensions.get_or_insert_default();
-    if extensions.get("code").is_none() {
-        extensions.set("code", code);
-    }
-    error
 }
 
 fn document_error(code: &str, message: String, pos: Option<Pos>) -> ServerError {

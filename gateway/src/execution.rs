@@ -2,24 +2,21 @@
 
 mod completion;
 mod extension;
-mod meter;
 
 use std::sync::Arc;
 
 use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, OperationType};
 use async_graphql::{Request, Response, Value, Variables};
-use futures_util::StreamExt;
-use futures_util::stream::{self, BoxStream};
-
-pub use meter::{Meter, Reservation, ResponseLimits};
+use futures_util::stream::BoxStream;
+use futures_util::{StreamExt, stream};
+use gateway_core::meter::{MemoryBudget, Meter, Reservation, ResponseLimits};
+use gateway_shop::scope::Scope;
 
 use crate::document::{executed, is_small, item_costs, operation};
+use crate::execution::extension::Metering;
 use crate::http::with_codes;
-use crate::schema::{self, Schema};
-use crate::scope::Scope;
-use crate::{GatewayConfig, MAX_COMPLEXITY};
-use extension::Metering;
-use meter::MemoryBudget;
+use crate::schema::Schema;
+use crate::{GatewayConfig, MAX_COMPLEXITY, schema};
 
 /// Executes operations. Cheap to clone.
 #[derive(Clone)]

@@ -18,22 +18,23 @@ use axum::http::header::{
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Redirect};
+use gateway_core::errors::coded;
+use gateway_core::meter::Reservation;
+use gateway_core::session::{SESSION_FIELDS, Session};
+use gateway_shop::loaders::Loaders;
+use gateway_shop::scope::Scope;
+use gateway_site::assets::accepts_html;
 use products_client::ProductsApi;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use service::{Caller, Error, HoldsToken};
 use traces::Span;
 
-use crate::document::{
-    asks_only_for, check_arguments, check_defaults, check_variables, coded, operation, with_defaults,
-};
-use crate::execution::{Executable, Outcome, Reservation};
-use crate::loaders::Loaders;
+use crate::document::{asks_only_for, check_arguments, check_defaults, check_variables, operation, with_defaults};
+use crate::execution::{Executable, Outcome};
 use crate::persisted::PersistedQuery;
-use crate::response_cache::{self, CacheKey};
-use crate::scope::Scope;
-use crate::session::{SESSION_FIELDS, Session};
-use crate::{Gateway, spans, websocket};
+use crate::response_cache::CacheKey;
+use crate::{Gateway, response_cache, spans, websocket};
 
 /// Maximum number of errors in a response. Validation can find more, as it checks shared fragments once per operation.
 const MAX_ERRORS: usize = 1_000;
@@ -532,11 +533,6 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
             bad_request(format!("`variables` or `extensions` is not a valid JSON object: {error}"), media_type)
         }
     }
-}
-
-/// Whether the request accepts HTML, as a browser navigation does.
-pub fn accepts_html(headers: &HeaderMap) -> bool {
-    headers.get(ACCEPT).is_some_and(|accept| accept.as_bytes().windows(9).any(|text| text == b"text/html"))
 }
 
 #[cfg(test)]

@@ -1,70 +1,20 @@
-//! The gateway: one GraphQL API for all services, which it calls only through their clients.
+//! The gateway: one GraphQL API for all services, which it calls only through their clients. It makes no business
+//! decisions, and each service verifies the forwarded caller itself.
 //!
-//! Each domain has a module with its types, queries and mutations. [`router`] returns the HTTP routes. The gateway
-//! makes no business decisions, and each service verifies the forwarded caller itself.
+//! This crate has HTTP, WebSockets, the limits and the schema's roots. [`router`] returns the routes. The fields are in
+//! `gateway-shop` and `gateway-admin`, and the pages in `gateway-site`.
 
-mod address;
-mod after_sale;
-mod api_keys;
-mod assets;
-mod books;
-mod cart;
-mod clients;
-mod connections;
-mod demo;
-mod destinations;
-mod discounts;
 mod document;
-mod errors;
 mod execution;
-mod fulfillments;
-mod graphiql;
-mod hosted_payments;
 mod http;
-mod imports;
-mod invoices;
-mod live;
-mod loaders;
-mod metadata;
+mod key_exchange;
 mod openapi;
-mod operations;
-mod order_notes;
-mod orders;
-mod pages;
-mod permissions;
 mod persisted;
-mod pictures;
-mod prices;
-mod products;
-mod quotes;
-mod refunds;
-mod reports;
 mod response_cache;
-mod returns;
-mod scalars;
+mod routes;
 mod schema;
-mod scope;
-mod session;
-mod setup;
-mod shipping;
-mod shop;
-mod site;
 mod spans;
-mod staff;
-mod stalled_refunds;
-mod stripe_webhook;
-mod subscription;
-mod sync;
-mod tax_report;
-mod taxes;
-mod test_payments;
-#[cfg(test)]
-mod tests_support;
-mod totp;
-mod users;
-mod webhooks;
 mod websocket;
-mod withdrawals;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -72,31 +22,29 @@ use std::time::Duration;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::middleware::from_fn_with_state;
-use axum::routing::{get, post, put};
+use axum::routing::get;
+pub use gateway_admin::settings::demo::poison_over;
+pub use gateway_core::clients::{Clients, Operated};
+use gateway_core::live::LiveOrders;
+pub use gateway_core::live::{TapSource, tap_source};
+pub use gateway_core::meter::{MAX_COMPLEXITY, ResponseLimits};
+pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
+pub use gateway_site::{WebFile, WebFiles};
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
 use shop_settings::CurrentShop;
 use tokio::sync::Semaphore;
 
-pub use clients::{Clients, Operated};
-pub use demo::{Demo, DemoLogin, SendPoison, poison_over};
-pub use document::{DocumentLimits, Documents};
-pub use execution::ResponseLimits;
-pub use live::{TapSource, tap_source};
-pub use openapi::openapi;
-pub use schema::sdl;
-pub use websocket::WebSocketLimits;
-
-use api_keys::exchange::{KeyExchange, accept_keys};
-use execution::Executor;
-use live::LiveOrders;
-use persisted::PersistedQueries;
-use response_cache::ResponseCache;
+pub use crate::document::{DocumentLimits, Documents};
+use crate::execution::Executor;
+use crate::key_exchange::{KeyExchange, accept_keys};
+pub use crate::openapi::openapi;
+use crate::persisted::PersistedQueries;
+use crate::response_cache::ResponseCache;
+pub use crate::schema::sdl;
+pub use crate::websocket::WebSocketLimits;
 
 /// The service's name in logs, metrics and configuration.
 pub const SERVICE: &str = "gateway";
-
-/// The default complexity limit of an operation.
-pub const MAX_COMPLEXITY: usize = 20_000;
 
 /// The gateway's configuration.
 #[derive(Clone)]
@@ -124,6 +72,8 @@ pub struct GatewayConfig {
     pub tap_linger: Duration,
     /// The storefront's public URL (`SHOP_URL`). Without it, absolute URLs use the request's `Host`.
     pub shop_url: Option<String>,
+    /// The built web app; none by default.
+    pub web: WebFiles,
 }
 
 impl GatewayConfig {
@@ -141,6 +91,7 @@ impl GatewayConfig {
             response_cache_max_age: response_cache::MAX_AGE,
             tap_linger: Duration::from_secs(30),
             shop_url: None,
+            web: WebFiles(|_| None),
         }
     }
 }
@@ -154,7 +105,6 @@ pub struct Gateway {
     documents: Documents,
     persisted: PersistedQueries,
     response_cache: ResponseCache,
-    site: site::Site,
     live: LiveOrders,
     book_downloads: Arc<Semaphore>,
     places: ConcurrencyLimiter,
@@ -172,9 +122,8 @@ impl Gateway {
             persisted: PersistedQueries::default(),
             documents: Documents::new(config.document.clone()),
             response_cache: ResponseCache::new(config.response_cache_max_age),
-            site: site::Site::new(config.response_cache_max_age),
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),
-            book_downloads: Arc::new(Semaphore::new(books::downloads::MAX_DOWNLOADS)),
+            book_downloads: Arc::new(Semaphore::new(routes::books::MAX_DOWNLOADS)),
             places: ConcurrencyLimiter::new(config.websocket.max_connections),
             config,
             shutdown,
@@ -188,26 +137,14 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
     let sdl: axum::body::Bytes = sdl().into();
     let schema = async move || ([(CONTENT_TYPE, "text/plain; charset=utf-8")], sdl);
     let events = async || ([(CONTENT_TYPE, "application/json")], asyncapi::DOCUMENT);
+    let GatewayConfig { shop, shop_url, web, response_cache_max_age, .. } = gateway.config.clone();
+    let site = gateway_site::Site::new(gateway.clients.clone(), shop, shop_url, web, response_cache_max_age);
     Router::new()
         .route("/graphql", get(http::get).post(http::post))
-        .route("/graphiql", get(graphiql::page))
-        .route("/graphiql/", get(graphiql::page))
-        .route("/graphiql/{*file}", get(graphiql::asset))
-        .route("/downloads/invoices/{file}", get(invoices::download))
-        .route("/images/{file}", get(pictures::of_demo))
-        .route("/pictures", post(pictures::upload))
-        .route("/pictures/{file}", get(pictures::uploaded))
-        .route("/imports/{id}/chunks/{number}", put(imports::upload_chunk))
-        .route("/downloads/books/{file}", get(books::downloads::file))
-        .route("/tax-rate-imports", post(taxes::import_file))
         .route("/schema.graphql", get(schema))
-        .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
-        .route("/webhooks/stripe", post(stripe_webhook::stripe))
         .route("/asyncapi.json", get(events))
-        .route("/robots.txt", get(site::robots))
-        .route("/sitemap.xml", get(site::sitemap_file))
-        .route("/feeds/google.xml", get(site::google_feed))
-        .fallback(site::page_or_file)
-        .layer(from_fn_with_state(gateway.clone(), accept_keys))
-        .with_state(gateway)
+        .merge(routes::router())
+        .with_state(gateway.clone())
+        .merge(gateway_site::router(site))
+        .layer(from_fn_with_state(gateway, accept_keys))
 }

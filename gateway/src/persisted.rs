@@ -7,12 +7,12 @@
 use std::sync::Arc;
 
 use async_graphql::ServerError;
+use gateway_core::errors::coded;
 use moka::future::Cache;
 use moka::policy::EvictionPolicy;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-use crate::document::coded;
 use crate::http::Refused;
 
 /// Maximum total size of the stored documents.

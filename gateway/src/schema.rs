@@ -5,41 +5,62 @@ use std::sync::LazyLock;
 use async_graphql::parser::types::OperationType;
 use async_graphql::registry::{MetaField, Registry};
 use async_graphql::{MergedObject, OutputType, SchemaBuilder, SubscriptionType};
-
-use crate::address::CountryQueries;
-use crate::api_keys::{ApiKeyMutations, ApiKeyQueries};
-use crate::books::BookQueries;
-use crate::cart::{CartMutations, CartQueries};
-use crate::demo::{DemoMutations, DemoQueries};
-use crate::destinations::{DestinationMutations, DestinationQueries};
-use crate::discounts::{DiscountMutations, DiscountQueries};
-use crate::fulfillments::FulfillmentMutations;
-use crate::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
-use crate::imports::{ImportMutations, ImportQueries};
-use crate::invoices::{InvoiceMutations, InvoiceQueries};
-use crate::metadata::MetadataMutations;
-use crate::operations::{OperationMutations, OperationQueries};
-use crate::order_notes::OrderNoteMutations;
-use crate::orders::{OrderLinkQueries, OrderMutations, OrderQueries};
-use crate::pages::{PageMutations, PageQueries};
-use crate::products::{GroupMutations, GroupQueries, ProductMutations, ProductQueries};
-use crate::refunds::{RefundMutations, RefundQueries};
-use crate::reports::ReportQueries;
-use crate::returns::{ReturnMutations, ReturnQueries};
-use crate::session::SessionMutations;
-use crate::setup::{SetupMutations, SetupQueries};
-use crate::shipping::{ShippingMutations, ShippingQueries};
-use crate::shop::{ShopMutations, ShopQueries};
-use crate::staff::{StaffMutations, StaffQueries};
-use crate::stalled_refunds::StalledRefundMutations;
-use crate::subscription::Subscriptions;
-use crate::sync::{SyncMutations, SyncQueries};
-use crate::tax_report::TaxReportQueries;
-use crate::taxes::{TaxMutations, TaxQueries};
-use crate::totp::TotpMutations;
-use crate::users::{UserMutations, UserQueries};
-use crate::webhooks::{WebhookMutations, WebhookQueries};
-use crate::withdrawals::{WithdrawalMutations, WithdrawalQueries};
+use gateway_admin::accounts::api_keys::{ApiKeyMutations, ApiKeyQueries};
+use gateway_admin::accounts::mutations::RoleMutations;
+use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
+use gateway_admin::accounts::totp::TotpMutations;
+use gateway_admin::after_sale::fulfillments::FulfillmentMutations;
+use gateway_admin::after_sale::refunds::{RefundMutations, RefundQueries};
+use gateway_admin::after_sale::return_mutations::ReturnMutations;
+use gateway_admin::after_sale::returns::ReturnQueries;
+use gateway_admin::after_sale::withdrawals::{WithdrawalMutations, WithdrawalQueries};
+use gateway_admin::books::invoices::{InvoiceMutations, InvoiceQueries};
+use gateway_admin::books::reports::ReportQueries;
+use gateway_admin::books::summary::BookQueries;
+use gateway_admin::books::tax_report::TaxReportQueries;
+use gateway_admin::catalogue::group_mutations::GroupMutations;
+use gateway_admin::catalogue::import_mutations::ImportMutations;
+use gateway_admin::catalogue::imports::ImportQueries;
+use gateway_admin::catalogue::mutations::ProductMutations;
+use gateway_admin::integrations::sync::{SyncMutations, SyncQueries};
+use gateway_admin::integrations::webhook_mutations::WebhookMutations;
+use gateway_admin::integrations::webhooks::WebhookQueries;
+use gateway_admin::orders::hosted_payments::{TransferMutations, TransferQueries};
+use gateway_admin::orders::mutations::StaffOrderMutations;
+use gateway_admin::orders::notes::OrderNoteMutations;
+use gateway_admin::orders::stalled_refunds::StalledRefundMutations;
+use gateway_admin::pricing::destinations::DestinationMutations;
+use gateway_admin::pricing::discount_mutations::DiscountMutations;
+use gateway_admin::pricing::discounts::DiscountQueries;
+use gateway_admin::pricing::shipping::ShippingMutations;
+use gateway_admin::pricing::taxes::{TaxMutations, TaxQueries};
+use gateway_admin::settings::demo::DemoMutations;
+use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
+use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
+use gateway_admin::settings::shop::ShopMutations;
+use gateway_admin::system::mutations::OperationMutations;
+use gateway_admin::system::queries::OperationQueries;
+use gateway_shop::accounts::mutations::UserMutations;
+use gateway_shop::accounts::session::SessionMutations;
+use gateway_shop::accounts::user::UserQueries;
+use gateway_shop::after_sale::return_mutations::ReturnRequestMutations;
+use gateway_shop::after_sale::withdrawals::WithdrawalFormMutations;
+use gateway_shop::catalogue::groups::GroupQueries;
+use gateway_shop::catalogue::queries::ProductQueries;
+use gateway_shop::checkout::address::CountryQueries;
+use gateway_shop::checkout::cart::{CartMutations, CartQueries};
+use gateway_shop::integrations::metadata_mutations::MetadataMutations;
+use gateway_shop::orders::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
+use gateway_shop::orders::links::OrderLinkQueries;
+use gateway_shop::orders::mutations::OrderMutations;
+use gateway_shop::orders::order::OrderQueries;
+use gateway_shop::orders::subscription::Subscriptions;
+use gateway_shop::pricing::destinations::DestinationQueries;
+use gateway_shop::pricing::discount_mutations::CartCodeMutations;
+use gateway_shop::pricing::shipping::ShippingQueries;
+use gateway_shop::settings::demo::DemoQueries;
+use gateway_shop::settings::pages::PageQueries;
+use gateway_shop::settings::shop::ShopQueries;
 
 /// The root of all queries. A name in parentheses, such as "(ORDERS_READ)", is the permission that a field needs. An
 /// ADMIN has them all.
@@ -57,13 +78,21 @@ pub struct Query(
 
 // The roots are merged in groups, because the compiler limits the nesting depth of one long list.
 #[derive(MergedObject, Default)]
-struct CatalogueQueries(ProductQueries, GroupQueries, ImportQueries, PageQueries, CountryQueries, ShopQueries);
+struct CatalogueQueries(
+    ProductQueries,
+    GroupQueries,
+    ImportQueries,
+    PageQueries,
+    PagePreviewQueries,
+    CountryQueries,
+    ShopQueries,
+);
 
 #[derive(MergedObject, Default)]
 struct PricingQueries(DestinationQueries, DiscountQueries, ShippingQueries, TaxQueries, TaxReportQueries);
 
 #[derive(MergedObject, Default)]
-struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries);
+struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, TransferQueries);
 
 #[derive(MergedObject, Default)]
 struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
@@ -95,10 +124,17 @@ pub struct Mutation(
 struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
 
 #[derive(MergedObject, Default)]
-struct PricingMutations(DestinationMutations, DiscountMutations, ShippingMutations, TaxMutations);
+struct PricingMutations(DestinationMutations, DiscountMutations, CartCodeMutations, ShippingMutations, TaxMutations);
 
 #[derive(MergedObject, Default)]
-struct SalesMutations(CartMutations, OrderMutations, StalledRefundMutations, HostedPaymentMutations);
+struct SalesMutations(
+    CartMutations,
+    OrderMutations,
+    StaffOrderMutations,
+    StalledRefundMutations,
+    HostedPaymentMutations,
+    TransferMutations,
+);
 
 #[derive(MergedObject, Default)]
 struct AfterSaleMutations(
@@ -106,7 +142,9 @@ struct AfterSaleMutations(
     OrderNoteMutations,
     InvoiceMutations,
     RefundMutations,
+    ReturnRequestMutations,
     ReturnMutations,
+    WithdrawalFormMutations,
     WithdrawalMutations,
 );
 
@@ -117,7 +155,14 @@ struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations);
 struct IntegrationMutations(WebhookMutations, SyncMutations, MetadataMutations);
 
 #[derive(MergedObject, Default)]
-struct AdminMutations(UserMutations, SessionMutations, SetupMutations, OperationMutations, DemoMutations);
+struct AdminMutations(
+    UserMutations,
+    RoleMutations,
+    SessionMutations,
+    SetupMutations,
+    OperationMutations,
+    DemoMutations,
+);
 
 /// The gateway's schema.
 pub type Schema = async_graphql::Schema<Query, Mutation, Subscriptions>;

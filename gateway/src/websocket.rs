@@ -15,8 +15,10 @@ use axum::http::header::{HeaderValue, ORIGIN};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::IntoResponse;
-use futures_util::stream::{self, BoxStream, SelectAll};
-use futures_util::{FutureExt, SinkExt, StreamExt};
+use futures_util::stream::{BoxStream, SelectAll};
+use futures_util::{FutureExt, SinkExt, StreamExt, stream};
+use gateway_core::errors::{coded, fault};
+use gateway_core::session::is_own_origin;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use service::{API_KEY_PREFIX, AddressLimit, Caller, Error};
@@ -26,11 +28,8 @@ use tracing::Instrument;
 use users_client::Secret;
 
 use crate::Gateway;
-use crate::document::coded;
-use crate::errors::fault;
 use crate::execution::Outcome;
 use crate::http::{Parameters, Refused, RequestTransport, record, to_json};
-use crate::session::is_own_origin;
 
 const PROTOCOL: &str = "graphql-transport-ws";
 /// Size of each socket's read buffer, which is zeroed before every read. Few messages are longer, and the library's

@@ -1,20 +1,18 @@
 //! In-process implementation of [`OperationsApi`]: authorisation, input validation and idempotency.
 
-use crate::OperationsClient;
 use async_trait::async_trait;
 use database::audit::Operator;
 use serde::Serialize;
-use service::Endpoint;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery};
+use service::{Caller, Endpoint, Error, Page, PageQuery};
 use uuid::Uuid;
 
 use crate::dead_letters::Dispose;
 use crate::outbox::{Settle, settle};
 use crate::{
     Act, ActFilter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery, DiscardDeadLetters, DiscardEvent,
-    EventFilter, Handled, Operations, OperationsApi, Outbox, OutboxFilter, Queue, RecordedEvent, Selection,
-    UnsentDetail, UnsentEvent,
+    EventFilter, Handled, Operations, OperationsApi, OperationsClient, Outbox, OutboxFilter, Queue, RecordedEvent,
+    Selection, UnsentDetail, UnsentEvent,
 };
 
 /// Maximum length of a reason, in characters.

@@ -15,14 +15,13 @@ mod types;
 
 use std::sync::Arc;
 
+pub use api::{OperationsApi, OperationsClient};
 use database::Database;
 use events::topology::{self, QUEUES};
-use messaging::Transport;
-use service::Error;
-
-pub use api::{OperationsApi, OperationsClient};
 pub use history::MAX_DELIVERIES;
+use messaging::Transport;
 pub use sampling::sample;
+use service::Error;
 pub use trace::trace;
 pub use types::*;
 

@@ -12,6 +12,8 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
 use database::BoxFuture;
+pub use incoming::Incoming;
+pub use openapi::Document;
 use serde::Serialize;
 use utoipa::openapi::OpenApi;
 
@@ -21,9 +23,6 @@ use crate::endpoint::Endpoint;
 use crate::error::Error;
 use crate::extract::Json;
 use crate::preconditions;
-
-pub use incoming::Incoming;
-pub use openapi::Document;
 
 /// A trait object whose trait has [`macro@crate::api`], such as `dyn CartApi`.
 pub trait Interface: Send + Sync + 'static {

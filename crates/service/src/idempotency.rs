@@ -22,7 +22,9 @@ use std::fmt;
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
+pub use batching::{Requests, batcher};
 use database::{BoxFuture, Command, Connection, Database, Transaction};
+pub use earlier::StoredResponses;
 use events::CorrelationId;
 use futures_util::future::join3;
 use serde::de::DeserializeOwned;
@@ -37,9 +39,6 @@ use uuid::Uuid;
 use crate::caller::Caller;
 use crate::endpoint::Endpoint;
 use crate::error::{Error, ErrorBody, FieldError};
-
-pub use batching::{Requests, batcher};
-pub use earlier::StoredResponses;
 
 /// The `Idempotency-Key` request header.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");

@@ -11,10 +11,11 @@ use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, Sele
 use async_graphql::registry::{MetaType, MetaTypeName};
 use async_graphql::{Pos, ScalarType, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
+use gateway_core::scalars::{Date, DateTime, Decimal};
 
-use super::uses::Uses;
-use super::{Fragments, document_error, selected};
-use crate::scalars::{Date, DateTime, Decimal};
+use crate::document::executed::selected;
+use crate::document::uses::Uses;
+use crate::document::{Fragments, document_error};
 use crate::schema::{TYPES, field_of, root_type};
 
 /// The `Int` inputs that take any size, so that the service can name its own limit.

@@ -10,7 +10,7 @@ use std::collections::{HashMap, HashSet};
 use async_graphql::parser::types::{Field, Selection, SelectionSet};
 use async_graphql::{Name, ServerError};
 
-use super::{Fragments, document_error};
+use crate::document::{Fragments, document_error};
 
 /// Checks selections that merge into one object for conflicting fields, at any depth. The fragments must have no
 /// cycles.

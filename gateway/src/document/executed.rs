@@ -15,8 +15,8 @@ use async_graphql::parser::types::{
 use async_graphql::{Name, Positioned, Value, Variables};
 use async_graphql_value::Value as Argument;
 
-use super::uses::Uses;
-use super::{Fragments, operation};
+use crate::document::uses::Uses;
+use crate::document::{Fragments, operation};
 use crate::schema::root_type;
 
 /// Returns the rewritten document for one operation. `variables` must include the default values.

@@ -3,18 +3,15 @@
 //! Multiplied by the list's real length, it shows that an operation is too expensive before the inner lists are loaded.
 //! Connections and lists without `first` count as empty here, because they are often far shorter than they could be.
 
-use std::collections::HashMap;
-
+use async_graphql::Variables;
 use async_graphql::parser::types::{OperationDefinition, SelectionSet};
 use async_graphql::registry::MetaTypeName;
-use async_graphql::{Pos, Variables};
+use gateway_core::meter::ItemCosts;
 
-use super::worst_case::first;
-use super::{Fragments, selected};
+use crate::document::Fragments;
+use crate::document::executed::selected;
+use crate::document::worst_case::first;
 use crate::schema::{field_of, root_type};
-
-/// The requested cost of one item, by the position of the list field's name.
-pub type ItemCosts = HashMap<Pos, usize>;
 
 /// Computes an operation's item costs.
 pub fn item_costs(operation: &OperationDefinition, fragments: &Fragments, variables: &Variables) -> ItemCosts {

@@ -7,7 +7,7 @@ use async_graphql::parser::types::{Directive, ExecutableDocument, OperationDefin
 use async_graphql::{Name, Positioned, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
 
-use super::{Fragments, document_error};
+use crate::document::{Fragments, document_error};
 
 /// Maximum total size of repeated variable uses. The first use is free, because an image upload is one large variable.
 const MAX_REPEATED_BYTES: usize = 1024 * 1024;

@@ -8,7 +8,8 @@ use async_graphql::{Value, Variables};
 use async_graphql_value::Value as Argument;
 use service::pagination::MAX_LIMIT;
 
-use super::{Fragments, selected};
+use crate::document::Fragments;
+use crate::document::executed::selected;
 use crate::schema::{field_of, root_type};
 
 /// Maximum size of a small operation, in fields.

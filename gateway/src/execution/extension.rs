@@ -10,9 +10,8 @@ use async_graphql::extensions::{
     Extension, ExtensionContext, ExtensionFactory, NextExecute, NextResolve, NextValidation, ResolveInfo,
 };
 use async_graphql::{QueryPathSegment, Response, ServerError, ServerResult, ValidationResult, Value};
-
-use super::meter::{Meter, with_cost};
-use crate::document::coded;
+use gateway_core::errors::coded;
+use gateway_core::meter::{Meter, with_cost};
 
 /// Additional cost of a value while it is being resolved: its future is much larger than its result.
 const PENDING_COST: usize = 8;

@@ -5,6 +5,7 @@
 
 mod api_keys;
 mod catalogue;
+mod checklist;
 mod cost;
 mod demo;
 mod destinations;
@@ -12,6 +13,7 @@ mod executed;
 mod http;
 mod keys;
 mod orders;
+mod payment_options;
 mod reports;
 mod resolvers;
 mod response_cache;

@@ -7,9 +7,8 @@ use axum::Router;
 use axum::body::Body;
 use axum::http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use axum::http::{HeaderMap, Request, StatusCode};
-use futures_util::StreamExt;
-use futures_util::stream;
-use gateway::{Clients, Gateway, GatewayConfig, Operated, TapSource};
+use futures_util::{StreamExt, stream};
+use gateway::{Clients, Gateway, GatewayConfig, Operated, TapSource, WebFile, WebFiles};
 use http_body_util::BodyExt;
 use messaging::Tapped;
 use serde_json::{Value, json};
@@ -20,6 +19,11 @@ use tower::ServiceExt;
 
 use crate::api_keys::FakeKeys;
 use crate::shop::Shop;
+
+#[derive(rust_embed::RustEmbed)]
+#[folder = "../web/dist"]
+#[allow_missing = true]
+struct Dist;
 
 pub fn keys() -> TokenKeys {
     TokenKeys::new("a secret of the tests, 32 bytes or more", None).unwrap()
@@ -68,7 +72,10 @@ impl Running {
             webhooks: fakes.client(),
             operations: vec![Operated { service: "orders", api: fakes.client() }],
         };
-        let mut config = GatewayConfig { tap_linger: Duration::from_millis(20), ..GatewayConfig::new(keys()) };
+        let web = WebFiles(|path| {
+            Dist::get(path).map(|file| WebFile { hash: file.metadata.sha256_hash(), bytes: file.data })
+        });
+        let mut config = GatewayConfig { tap_linger: Duration::from_millis(20), web, ..GatewayConfig::new(keys()) };
         change(&mut config);
         let (events, tapped) = mpsc::unbounded_channel();
         let (tap_is, tap) = mpsc::unbounded_channel();

@@ -1,7 +1,6 @@
 //! Implementation of [`AnalyticsApi`]: authorises the caller, then reads or rebuilds reports.
 
-use analytics_client::AnalyticsClient;
-use analytics_client::{AnalyticsApi, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
+use analytics_client::{AnalyticsApi, AnalyticsClient, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
 use async_trait::async_trait;
 use chrono::{DateTime, Days, Utc};
 use service::idempotency::{self, Operation};

@@ -9,20 +9,19 @@ mod reports;
 mod repository;
 mod time_zone;
 
-use analytics_client::AnalyticsApi;
-use service::Api;
-use shop_settings::CurrentShop;
 use std::sync::Arc;
 use std::time::Duration;
 
+use analytics_client::AnalyticsApi;
+use consumers::Recorder;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
 use events::topology::QUEUES;
 use include_dir::{Dir, include_dir};
 use messaging::{Consumer, Handler};
-
-use consumers::Recorder;
 pub use rebuild::{Next, RebuildError, Rebuilt};
+use service::Api;
+use shop_settings::CurrentShop;
 pub use time_zone::follow_time_zone;
 
 /// Service name, used in its database role and queue names.

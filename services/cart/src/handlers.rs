@@ -1,11 +1,9 @@
 //! Implementation of [`CartApi`]. Each operation authorises the caller, validates the input and runs one transaction.
 
 use async_trait::async_trait;
-use cart_client::CartClient;
-use cart_client::WhoseCart;
 use cart_client::{
-    AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate, Region,
-    SendTo, UpdateItem,
+    AddItem, Cart, CartApi, CartClient, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate,
+    Region, SendTo, UpdateItem, WhoseCart,
 };
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};

@@ -32,6 +32,7 @@ mod taxes;
 use std::sync::Arc;
 use std::time::Duration;
 
+use additions::Additions;
 use cart_client::CartApi;
 use cart_client::discounts::DiscountsApi;
 use cart_client::metadata::CartMetadataApi;
@@ -39,23 +40,19 @@ use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
 use cart_client::taxes::TaxesApi;
-use database::BoxFuture;
+use catalogue::Catalogue;
+use checkout::Checkouts;
+pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
-use database::{Database, OldRows};
+use database::{BoxFuture, Database, OldRows};
 use include_dir::{Dir, include_dir};
+use new_carts::NewCarts;
 use products_client::ProductsApi;
+pub use repository::statements;
+use rules::RulesCache;
 use service::Api;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
-
-pub use consumers::consumers;
-pub use repository::statements;
-
-use additions::Additions;
-use catalogue::Catalogue;
-use checkout::Checkouts;
-use new_carts::NewCarts;
-use rules::RulesCache;
 
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";

@@ -3,9 +3,8 @@
 pub(crate) mod model;
 
 use async_trait::async_trait;
-use cart_client::CartClient;
 use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, UpdateCartMetadata};
-use cart_client::{Cart, MAX_CARTS};
+use cart_client::{Cart, CartClient, MAX_CARTS};
 use events::{CartId, Metadata};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission};

@@ -11,7 +11,6 @@ mod tests;
 
 use database::Connection;
 use service::Error;
-
 pub use table::TaxTable;
 
 /// Reads and indexes all tax rates.

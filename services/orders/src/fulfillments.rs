@@ -12,12 +12,11 @@ use database::Transaction;
 use database::audit::Action;
 use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
 use mail::Due;
-use orders_client::OrdersClient;
 use orders_client::fulfillments::{
     CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult,
     ShippedOrders, UpdateFulfillment,
 };
-use orders_client::{Order, ShipOrder};
+use orders_client::{Order, OrdersClient, ShipOrder};
 use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, validate};

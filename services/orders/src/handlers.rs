@@ -7,14 +7,12 @@ use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{Address, OrderDeleted, OrderId, UserId};
-use orders_client::OrdersClient;
 use orders_client::{
-    CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersOfUser,
-    PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
+    CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
+    OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
-use service::Endpoint;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, validate};
 use uuid::Uuid;
 
 use crate::model::{self, Step};

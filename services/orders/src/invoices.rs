@@ -14,21 +14,19 @@ use chrono::Utc;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Command, Transaction};
 use events::{InvoiceId, OrderId, OrderStatus};
-use orders_client::OrdersClient;
+pub(crate) use model::Reason;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
 };
-use orders_client::{OpenLink, OrderLinksApi};
+use orders_client::{OpenLink, OrderLinksApi, OrdersClient};
+pub(crate) use printer::Printer;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission};
 use shop_settings::Shop;
+pub use worker::issue_invoices;
 
 use crate::links::Links;
 use crate::{OrdersConfig, handlers};
-
-pub(crate) use model::Reason;
-pub(crate) use printer::Printer;
-pub use worker::issue_invoices;
 
 const ISSUE_INVOICE: Action = Action::named("invoice.issue");
 

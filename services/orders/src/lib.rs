@@ -35,12 +35,12 @@ use std::time::Duration;
 use cards::CardProvider;
 use cart_client::CartApi;
 use cart_client::taxes::TaxesApi;
+pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, Lookup, OldRows};
+pub use emails::deliver_emails;
 use events::OrderId;
 use include_dir::{Dir, include_dir};
-use orders_client::Order;
-use orders_client::OrdersApi;
 use orders_client::batch::OrderBatchApi;
 use orders_client::books::BooksApi;
 use orders_client::changes::OrderChangesApi;
@@ -48,15 +48,13 @@ use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::OrderNotesApi;
 use orders_client::tax_report::TaxReportApi;
+use orders_client::{Order, OrdersApi};
 use payments_client::hosted::HostedPaymentsApi;
 use placement::Placements;
+pub use reconciliation::reconcile;
 use service::Api;
 use service::idempotency::StoredResponses;
 use shop_settings::CurrentShop;
-
-pub use consumers::consumers;
-pub use emails::deliver_emails;
-pub use reconciliation::reconcile;
 pub use watchdog::background;
 
 /// Service name.

@@ -10,12 +10,11 @@ use chrono::Utc;
 use events::{Money, OrderId, UserId};
 use orders_client::{LinkedOrder, OpenLink, Order, OrderLinksApi};
 use service::{Caller, Error, TokenKeys};
+pub use token::sign;
 use users_client::{User, UsersApi};
 
 use crate::handlers::not_found;
 use crate::{Orders, SERVICE};
-
-pub use token::sign;
 
 /// Opens order links, and signs them for emails.
 pub struct Links {

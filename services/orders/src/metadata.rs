@@ -9,9 +9,8 @@ use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::{CartCheckoutInitiated, Metadata, OrderId, UpdateMetadata};
-use orders_client::Order;
-use orders_client::OrdersClient;
 use orders_client::metadata::{OrderMetadataApi, PrivateOrderMetadata, UpdateOrderMetadata};
+use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
 

@@ -11,7 +11,6 @@ use events::{
     OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, STANDARD_TAX_CLASS,
     StockRefusal, StockReservationFailed, StockReserved, Tracking,
 };
-
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{BankTransferInstructions, Order, PaymentMethodKind, is_cancellable};
 use service::Error;

@@ -13,10 +13,9 @@ use chrono::{TimeDelta, Utc};
 use database::BoxFuture;
 use events::{OrderDeleted, OrderId, OrderStatus};
 use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
+pub(crate) use repository::ALL;
 use service::{Caller, Error, TokenKeys};
 use tokio_util::sync::CancellationToken;
-
-pub(crate) use repository::ALL;
 
 use crate::pruning::QUIET_DAYS;
 use crate::repository::first_id_of;

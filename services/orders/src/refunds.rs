@@ -11,24 +11,22 @@ use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::OrderId;
 use mail::Due;
-use orders_client::Order;
-use orders_client::OrdersClient;
+use model::{Audience, Selection};
 use orders_client::refunds::{
     CancelOrderItems, MAX_ORDERS, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundPreview,
     RefundedOrder, RefundsApi,
 };
+use orders_client::{Order, OrdersClient};
 use payments_client::PaymentsApi;
 use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys};
+pub use worker::sync_with_payments;
 
 use crate::after_sale::repository::refunds_of;
 use crate::after_sale::{PaymentView, RefundOptions, RefundSource, Sale};
 use crate::handlers::not_found;
 use crate::{Orders, OrdersConfig};
-use model::{Audience, Selection};
-
-pub use worker::sync_with_payments;
 
 const REFUND_ITEMS: Action = Action::named("order.refund_items");
 const CANCEL_ITEMS: Action = Action::named("order.cancel_items");

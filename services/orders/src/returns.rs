@@ -10,17 +10,15 @@ use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{OrderId, ReturnId};
-use orders_client::OrdersClient;
-use orders_client::returns::{DeclineReturn, ReceiveReturn, ReturnMessage};
+use model::Effects;
 use orders_client::returns::{
-    MAX_ORDERS, OpenReturns, OrderReturns, RefundReturn, RequestReturn, Return, ReturnFilter, ReturnReason, ReturnStep,
-    ReturnsApi,
+    DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn, Return,
+    ReturnFilter, ReturnMessage, ReturnReason, ReturnStep, ReturnsApi,
 };
-use orders_client::{ItemQuantity, OpenLink, OrderLinksApi};
+use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
 use payments_client::PaymentsApi;
-use service::Endpoint;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, validate};
 use uuid::Uuid;
 
 use crate::after_sale::{PaymentView, Sale};
@@ -29,7 +27,6 @@ use crate::links::Links;
 use crate::model::Step;
 use crate::saga::Input;
 use crate::{Orders, OrdersConfig, runner, withdrawals};
-use model::Effects;
 
 /// Takes return requests, and the steps of staff.
 pub struct Returns {

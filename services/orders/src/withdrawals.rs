@@ -9,18 +9,17 @@ use async_trait::async_trait;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{OrderId, UserId};
-use orders_client::OrderNumber;
-use orders_client::OrdersClient;
+use model::Receipt;
 use orders_client::withdrawals::{
     OpenWithdrawals, OwnWithdrawals, SubmitWithdrawal, Withdrawal, WithdrawalFilter, WithdrawalReceipt, WithdrawalsApi,
 };
+use orders_client::{OrderNumber, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, email_address, network_of, validate};
 use uuid::Uuid;
 
 use crate::links::Links;
 use crate::{Orders, OrdersConfig, returns};
-use model::Receipt;
 
 const COMPLETE_WITHDRAWAL: Action = Action::named("withdrawal.complete");
 

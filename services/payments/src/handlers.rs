@@ -10,9 +10,10 @@ use axum::body::Bytes;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId, RefundId, UserId};
-use payments_client::PaymentsClient;
 use payments_client::hosted::MANUAL_PROVIDER;
-use payments_client::{CreateRefund, MAX_ORDERS, Payment, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
+use payments_client::{
+    CreateRefund, MAX_ORDERS, Payment, PaymentsApi, PaymentsClient, Refund, RefundStatus, TakeBackRefund,
+};
 use service::{Caller, Error, Page, Permission, idempotency};
 
 use crate::model::{self, RefundRefusal};

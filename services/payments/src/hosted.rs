@@ -12,7 +12,6 @@ use std::time::Duration;
 use database::{Transaction, outbox};
 use events::PaymentId;
 use payments_client::PaymentStatus;
-
 pub(crate) use repository::{ALL, store_details, wait};
 
 use crate::checks::{self, Checked};

@@ -25,26 +25,22 @@ mod worker;
 
 use std::sync::Arc;
 
-use database::BoxFuture;
-use database::Database;
-use database::migrate::{MigrateError, Migrations};
-use include_dir::{Dir, include_dir};
-use payments_client::PaymentsApi;
-use payments_client::StalledRefundsApi;
-use payments_client::hosted::HostedPaymentsApi;
-use service::Api;
-use tokio::sync::{Mutex, mpsc};
-use tokio_util::sync::CancellationToken;
-
 pub use consumers::consumers;
+use database::migrate::{MigrateError, Migrations};
+use database::{BoxFuture, Database};
+use include_dir::{Dir, include_dir};
+use payments_client::hosted::HostedPaymentsApi;
+use payments_client::{PaymentsApi, StalledRefundsApi};
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
     ReversalOutcome, UnknownOutcome,
 };
+use service::Api;
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
 pub use test_provider::TestProvider;
+use tokio::sync::{Mutex, mpsc};
+use tokio_util::sync::CancellationToken;
 pub use worker::PaymentsConfig;
-
 use worker::{ProviderResponse, Worker};
 
 /// Service name. Its database role is `prost_payments`.

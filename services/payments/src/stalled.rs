@@ -5,8 +5,7 @@ use std::slice;
 use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use events::{PaymentId, RefundId};
-use payments_client::PaymentsClient;
-use payments_client::{Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
+use payments_client::{PaymentsClient, Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
 use service::{Caller, Error, idempotency};
 
 use crate::handlers::{check_reason, lock_refund};

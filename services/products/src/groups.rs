@@ -3,10 +3,9 @@
 use async_trait::async_trait;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
-use products_client::ProductsClient;
 use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, MAX_LISTS, PastPrice, Product, ProductFilter,
-    ProductGroup, UpdateGroup,
+    ProductGroup, ProductsClient, UpdateGroup,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, validate};

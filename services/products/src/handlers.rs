@@ -5,14 +5,12 @@ use async_trait::async_trait;
 use database::{Connection, Transaction, outbox};
 use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
-use products_client::ProductsClient;
 use products_client::{
     CatalogueVersion, Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, MAX_IDS, MAX_LISTS,
     NewPicture, Picture, PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi,
-    RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory,
-    UpdateProduct, UploadedPicture,
+    ProductsClient, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery,
+    UpdateCategory, UpdateProduct, UploadedPicture, check_picture_name, is_upload_name,
 };
-use products_client::{check_picture_name, is_upload_name};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 

@@ -16,11 +16,10 @@ use std::sync::Arc;
 
 use cache::Backend;
 use database::Database;
-use shop_settings::CurrentShop;
-use tokio::sync::Notify;
-
 pub use downloads::ImageHosts;
 pub use repository::statements;
+use shop_settings::CurrentShop;
+use tokio::sync::Notify;
 pub use worker::work;
 
 use crate::images::ImageThread;

@@ -29,27 +29,23 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use cache::Backend;
-use database::BoxFuture;
-use database::Database;
+use cached::Cached;
+pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
+use database::{BoxFuture, Database};
+use images::ImageThread;
+pub use imports::ImageHosts;
 use include_dir::{Dir, include_dir};
-use products_client::GroupsApi;
-use products_client::ProductsApi;
+pub use model::entry::EventVersion;
+use presence::Presence;
 use products_client::demo_data::DemoDataApi;
 use products_client::sync::ProductSyncApi;
+use products_client::{GroupsApi, ProductsApi};
+pub use repository::statements;
+pub use seed::{SeedReport, seed};
 use service::Api;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
-
-use cached::Cached;
-use images::ImageThread;
-use presence::Presence;
-
-pub use consumers::consumers;
-pub use imports::ImageHosts;
-pub use model::entry::EventVersion;
-pub use repository::statements;
-pub use seed::{SeedReport, seed};
 
 /// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";

@@ -6,11 +6,10 @@ pub mod repository;
 use async_trait::async_trait;
 use database::Transaction;
 use events::ProductId;
-use products_client::ProductsClient;
 use products_client::sync::{
     ProductChangePage, ProductPrivateMetadata, ProductSyncApi, SkuLookup, SkuResult, SkuUpdates,
 };
-use products_client::{MAX_LISTS, Product};
+use products_client::{MAX_LISTS, Product, ProductsClient};
 use service::changes::ChangeQuery;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};

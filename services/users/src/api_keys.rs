@@ -9,9 +9,8 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::Database;
-use service::TokenKeys;
-
 pub(crate) use handlers::revoke_created_by;
+use service::TokenKeys;
 
 /// Implements [`users_client::api_keys::ApiKeysApi`].
 pub struct ApiKeys {

@@ -10,10 +10,10 @@ use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, Role, email_address};
 use tokio::time::Instant;
-use users_client::UsersClient;
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, MAX_IDS,
     Refresh, Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter, UsersApi,
+    UsersClient,
 };
 
 use crate::Users;

@@ -21,26 +21,23 @@ mod totp;
 
 use std::sync::Arc;
 
-use database::BoxFuture;
-use database::Database;
+pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
+pub use config::UsersConfig;
 use database::migrate::{MigrateError, Migrations};
+use database::{BoxFuture, Database};
+pub use demo_admin::DemoAdmin;
+use hasher::Hasher;
 use include_dir::{Dir, include_dir};
-use service::Api;
-use service::TokenKeys;
+pub use revocations::RevocationFeed;
 use service::idempotency::StoredResponses;
+use service::{Api, TokenKeys};
 use tokio_util::sync::CancellationToken;
+pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::metadata::CustomerMetadataApi;
 use users_client::revocations::RevocationsApi;
 use users_client::staff::StaffApi;
 use users_client::totp::TotpApi;
-
-pub use accounts::{Account, DEMO_LOGINS, DemoLogin, promote};
-pub use config::UsersConfig;
-pub use demo_admin::DemoAdmin;
-use hasher::Hasher;
-pub use revocations::RevocationFeed;
-pub use totp::reset_totp;
 
 /// Name of the service, used for its database role and in queue names.
 pub const SERVICE: &str = "users";

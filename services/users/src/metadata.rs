@@ -7,9 +7,8 @@ use database::Transaction;
 use events::{Metadata, UpdateMetadata, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission};
-use users_client::MAX_IDS;
-use users_client::UsersClient;
 use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
+use users_client::{MAX_IDS, UsersClient};
 
 use crate::Users;
 use crate::handlers::{UPDATE, audit_admin_change, check_may_change, not_found, own_or};

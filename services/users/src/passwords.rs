@@ -9,12 +9,11 @@ use serde_json::{Value, json};
 use service::{Caller, Error};
 use users_client::{ChangePassword, Secret, User};
 
-use crate::Users;
 use crate::handlers::not_found;
 use crate::model::{self, Attempt};
 use crate::repository::{self, Limit};
-use crate::resets;
 use crate::sessions::too_many_failures;
+use crate::{Users, resets};
 
 /// The result of verifying a signed-in user's password.
 #[derive(Clone)]

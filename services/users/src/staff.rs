@@ -9,10 +9,9 @@ pub(crate) mod repository;
 
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
+pub(crate) use handlers::revoke_invitations_by;
 use service::{Caller, Error};
 use uuid::Uuid;
-
-pub(crate) use handlers::revoke_invitations_by;
 
 /// Writes the audit entry of a completed change.
 pub(crate) async fn audit(

@@ -9,10 +9,9 @@ use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Token};
 use uuid::Uuid;
-use webhooks_client::WebhooksClient;
 use webhooks_client::{
     CreateWebhook, DeliveryFilter, ReplayedDeliveries, UpdateWebhook, Webhook, WebhookDelivery, WebhookEventType,
-    WebhookWithSecret, WebhooksApi,
+    WebhookWithSecret, WebhooksApi, WebhooksClient,
 };
 
 use super::Webhooks;

@@ -18,15 +18,14 @@ use std::sync::Arc;
 
 use database::{Database, Transaction};
 use events::Envelope;
+pub use http::WebhookHosts;
 use messaging::{Handler, HandlerError};
 use orders_client::batch::OrderBatchApi;
 use products_client::ProductsApi;
+pub use repository::statements;
 use service::TokenKeys;
 use tokio::sync::Notify;
 use users_client::UsersApi;
-
-pub use http::WebhookHosts;
-pub use repository::statements;
 pub use worker::work;
 
 /// The service whose process and database the webhooks use.

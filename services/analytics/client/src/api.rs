@@ -1,11 +1,10 @@
 //! The [`AnalyticsApi`] trait: operations of the analytics service.
 
-use crate::AnalyticsClient;
 use axum::response::{IntoResponse, Response};
-use service::Json;
 use service::api::Incoming;
-use service::{Caller, Error, Page};
+use service::{Caller, Error, Json, Page};
 
+use crate::AnalyticsClient;
 use crate::types::{Rebuild, Report, ReportInfo, ReportName, ReportQuery};
 
 /// Reports on carts, orders and revenue. Reports need ORDERS_READ, and rebuilds SYSTEM_READ or SYSTEM_WRITE.

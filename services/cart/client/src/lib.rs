@@ -9,14 +9,12 @@ pub mod shipping;
 pub mod taxes;
 mod types;
 
-use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
-use service::Found;
-use service::{Caller, Error};
-
 pub use destinations::{
     CartQuote, Destination, DestinationList, InCurrency, Quote, QuoteList, Rate, Region, SendTo, ShippingTax,
 };
 pub use events::Percent;
+use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
+use service::{Caller, Error, Found};
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,
     WhoseCart,

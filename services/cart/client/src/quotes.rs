@@ -1,13 +1,12 @@
 //! Prices of carts before the address is complete: their discounts, and their shipping options.
 
-use crate::{Quote, SendTo};
 use events::{AppliedDiscount, CartId, Money};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
 
 use crate::shipping::ShippingMethod;
-use crate::{CartClient, ListCarts, Region};
+use crate::{CartClient, ListCarts, Quote, Region, SendTo};
 
 /// The price of a cart's goods, without shipping and added tax.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

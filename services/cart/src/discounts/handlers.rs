@@ -1,12 +1,11 @@
 //! Implementation of [`DiscountsApi`].
 
 use async_trait::async_trait;
-use cart_client::Cart;
-use cart_client::CartClient;
 use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes, GeneratedCodes,
     MAX_AUTOMATIC, MAX_CODES_PER_PAGE, SingleUseCode, UpdateDiscount,
 };
+use cart_client::{Cart, CartClient};
 use chrono::{NaiveDate, Utc};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};

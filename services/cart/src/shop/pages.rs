@@ -12,12 +12,12 @@ use cart_client::pages::{
 };
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
+use markdown::Rendered;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, validate};
 use uuid::Uuid;
 
 use crate::Carts;
-use markdown::Rendered;
 
 const SAVE_PAGE: Action = Action::named("page.save");
 const DELETE_PAGE: Action = Action::named("page.delete");

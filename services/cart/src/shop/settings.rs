@@ -10,8 +10,7 @@ use database::Database;
 use database::audit::{self, Action, Operator, Subject};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};
-use shop_settings::SettingsClient;
-use shop_settings::{CurrentShop, SettingsApi, Shop, ShopChanges};
+use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop, ShopChanges};
 use uuid::Uuid;
 
 const UPDATE_SHOP: Action = Action::named("shop.update");

@@ -4,12 +4,11 @@ use std::slice;
 
 use async_trait::async_trait;
 use axum::body::Bytes;
-use cart_client::CartClient;
-use cart_client::Region;
 use cart_client::taxes::{
     CompareTaxes, MAX_TAX_RATES, Place, SavedTaxRate, SetTaxRate, TaxClassList, TaxComparison, TaxImport,
     TaxImportOptions, TaxRate, TaxRateFilter, TaxesApi,
 };
+use cart_client::{CartClient, Region};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{AppliedRate, Currency, STANDARD_TAX_CLASS, TaxRateId, ZERO_TAX_CLASS};

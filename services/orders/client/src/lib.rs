@@ -17,11 +17,10 @@ mod types;
 pub mod withdrawals;
 
 use events::{OrderId, UserId};
-use service::{Caller, Error, Page, PageQuery};
-
 pub use links::{LinkedOrder, OpenLink, OrderLinksApi};
 pub use number::OrderNumber;
 pub use payment::{BankTransferInstructions, OrderCount, PaymentMethodKind};
+use service::{Caller, Error, Page, PageQuery};
 pub use types::*;
 
 service::client! {

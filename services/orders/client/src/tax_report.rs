@@ -5,9 +5,8 @@ use axum::response::{IntoResponse, Response};
 use chrono::{Datelike, NaiveDate};
 use events::{Money, Percent, TaxCategory};
 use serde::{Deserialize, Serialize};
-use service::Json;
 use service::api::Incoming;
-use service::{Caller, Error};
+use service::{Caller, Error, Json};
 use utoipa::{IntoParams, ToSchema};
 
 use crate::OrdersClient;

@@ -11,14 +11,13 @@ use tokio_postgres::types::Json;
 
 use super::sale::Changes;
 use super::{Line, PaymentView, Refund, RefundKind, RefundPart, Sale, Units};
-use crate::OrdersConfig;
 use crate::handlers::not_found;
 use crate::invoices::{self, Reason};
-use crate::model;
 use crate::prices::{OrderDetails, Prices};
 use crate::repository::{self, NewTimelineEntry, money};
 use crate::runner::{self, Outcome};
 use crate::saga::State;
+use crate::{OrdersConfig, model};
 
 database::statements! {
     SALE = "SELECT s.status, s.ending, s.compensation_log, s.asked, s.payload -> 'language' AS language, o.has_parcels,

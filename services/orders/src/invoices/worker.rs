@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use database::BoxFuture;
-use database::Transaction;
+use database::{BoxFuture, Transaction};
 use events::OrderId;
 use mail::Mail;
 use service::Error;

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use database::BoxFuture;
-use database::Transaction;
+use database::{BoxFuture, Transaction};
 use events::OrderId;
 use service::{Caller, Error};
 use tokio_util::sync::CancellationToken;

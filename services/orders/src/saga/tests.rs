@@ -1,6 +1,8 @@
-use super::*;
-use proptest::prelude::*;
 use std::collections::HashSet;
+
+use proptest::prelude::*;
+
+use super::*;
 
 /// Every state that can be reached from `Pending`, with how it was reached.
 fn reachable() -> Vec<(State, Input, State, Vec<Command>)> {

@@ -7,6 +7,7 @@ mod stalled;
 use std::fmt;
 use std::str::FromStr;
 
+pub use activity::{Dispute, DisputeStatus, PaymentFlag, RefundOrigin};
 use axum::body::Bytes;
 use axum::http::HeaderName;
 use axum::response::{IntoResponse, Response};
@@ -16,10 +17,8 @@ use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::{Caller, Error, Page};
-use utoipa::{IntoParams, ToSchema};
-
-pub use activity::{Dispute, DisputeStatus, PaymentFlag, RefundOrigin};
 pub use stalled::{RefundResolution, ResolveRefund, StalledRefundsApi};
+use utoipa::{IntoParams, ToSchema};
 
 service::client! {
     /// Calls the payments service, in this process or over HTTP.

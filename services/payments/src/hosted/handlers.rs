@@ -6,11 +6,10 @@ use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId};
-use payments_client::Payment;
-use payments_client::PaymentsClient;
 use payments_client::hosted::{
     HostedPaymentsApi, MarkPaid, ProviderStatus, StripeStatus, TestPage, check_token, test_page_not_found,
 };
+use payments_client::{Payment, PaymentsClient};
 use service::{Caller, Error, Permission, idempotency};
 
 use super::{read_soon, repository};

@@ -18,26 +18,25 @@ mod webhook;
 
 use std::time::{Duration, SystemTime};
 
+use api::{Api, Fault, Fields, RawResponse, Reply};
 use async_trait::async_trait;
 use database::Database;
 use events::payment_method::HOSTED;
 use events::{Currency, PaymentId};
+pub use movements::{Movement, MovementKind};
+use repository::Entry;
+pub(crate) use repository::{ALL, make_due, payment_to_check};
+pub(crate) use responses::unavailable;
+use responses::{Intent, Next};
 use service::ConfigError;
+pub use settings::{StripeConfig, StripeMode};
+pub(crate) use webhook::about;
+pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
 };
-use api::{Api, Fault, Fields, RawResponse, Reply};
-use repository::Entry;
-use responses::{Intent, Next};
-
-pub use movements::{Movement, MovementKind};
-pub(crate) use repository::{ALL, make_due, payment_to_check};
-pub(crate) use responses::unavailable;
-pub use settings::{StripeConfig, StripeMode};
-pub(crate) use webhook::about;
-pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 /// Name stored in the `provider` column.
 pub(crate) const NAME: &str = "stripe";

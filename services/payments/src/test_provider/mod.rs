@@ -22,11 +22,10 @@ use async_trait::async_trait;
 use database::Database;
 use events::PaymentId;
 use payments_client::hosted::test_page_path;
+pub(crate) use repository::{ALL, find_page, pay_page};
 use tokio::sync::{mpsc, oneshot};
 
 use crate::provider::{Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
-
-pub(crate) use repository::{ALL, find_page, pay_page};
 
 /// Name stored in the `provider` column.
 pub(crate) const NAME: &str = "test";

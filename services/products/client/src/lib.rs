@@ -12,11 +12,8 @@ mod types;
 mod uploads;
 mod variant;
 
-use events::{CategoryId, ProductId};
-use service::ids::{UpTo100, UpTo1000};
-use service::{Caller, Error, Page, PageQuery};
-
 pub use edits::{CreateProduct, UpdateProduct};
+use events::{CategoryId, ProductId};
 pub use groups::{
     AffectedVariants, BulkUpdate, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery, UpdateGroup,
 };
@@ -26,6 +23,8 @@ pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,
     RelatedProducts, RelatedQuery, SuggestionQuery, ValueCount,
 };
+use service::ids::{UpTo100, UpTo1000};
+use service::{Caller, Error, Page, PageQuery};
 pub use types::{
     CatalogueVersion, Category, CategoryProducts, CreateCategory, NewPicture, Picture, Precondition, Product,
     StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,

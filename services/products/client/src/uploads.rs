@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use crate::is_picture_name;
 use axum::extract::{FromRequest, Request};
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
@@ -11,7 +10,7 @@ use service::server::UploadRoute;
 use service::{Binary, Error};
 use utoipa::IntoParams;
 
-use crate::NewPicture;
+use crate::{NewPicture, is_picture_name};
 
 /// Maximum size of an uploaded or downloaded image.
 pub const MAX_PICTURE_BYTES: usize = 25_000_000;

@@ -6,8 +6,9 @@ use catalogue_files::limits::CATEGORY_DEPTH;
 use events::{
     CategoryId, CorrelationId, Draft, Money, ProductCreated, ProductCreatedV1, ProductId, ProductUpdated, StockChanged,
 };
-use products_client::product_changed;
-use products_client::{Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct};
+use products_client::{
+    Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct, product_changed,
+};
 use service::Error;
 
 use super::variants::variant_name;

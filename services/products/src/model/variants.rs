@@ -1,9 +1,9 @@
 //! Product groups: variant names, option rules, and edits that apply to all variants.
 
 use events::{Money, ProductGroupId};
-use products_client::product_changed;
 use products_client::{
     BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, OptionChange, Product, ProductOption, UpdateGroup,
+    product_changed,
 };
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde::Serialize;

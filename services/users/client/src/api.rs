@@ -1,7 +1,5 @@
 //! The operations of the users service.
 
-use crate::ByIds;
-use crate::UsersClient;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use events::UserId;
@@ -12,6 +10,7 @@ use crate::types::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, Refresh,
     Register, Registered, ResetOffer, ResetPassword, SetRole, UpdateProfile, User, UserFilter,
 };
+use crate::{ByIds, UsersClient};
 
 /// The operations of the users service: registration, login, sessions, profiles and roles.
 #[service::api(client = UsersClient, tag = "users")]

@@ -6,10 +6,9 @@ use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::ApiKeyId;
 use serde::{Deserialize, Serialize};
-use service::Json;
 use service::api::Incoming;
 use service::client::Request;
-use service::{Caller, Error, Page, PageQuery, Permission};
+use service::{Caller, Error, Json, Page, PageQuery, Permission};
 use utoipa::{IntoParams, ToSchema};
 
 use crate::{Secret, UsersClient};

@@ -9,10 +9,8 @@ use database::audit::{self, Action, Operator, Subject};
 use events::{ApiKeyId, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Claims, Error, Page, PageQuery};
-use users_client::UsersClient;
-use users_client::api_keys::invalid_key;
-use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey};
-use users_client::{MAX_IDS, Secret};
+use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey, invalid_key};
+use users_client::{MAX_IDS, Secret, UsersClient};
 
 use super::model::{self, MAX_LIVE_KEYS};
 use super::{ApiKeys, repository};

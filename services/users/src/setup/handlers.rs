@@ -4,9 +4,8 @@ use async_trait::async_trait;
 use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Role};
-use users_client::UsersClient;
 use users_client::setup::{FirstAdmin, SetupApi, SetupStatus, TestEmail};
-use users_client::{LoginAnswer, Register};
+use users_client::{LoginAnswer, Register, UsersClient};
 
 use super::{Setup, repository};
 use crate::demo_admin::revoke_grants;

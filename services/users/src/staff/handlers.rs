@@ -6,12 +6,11 @@ use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
-use users_client::UsersClient;
 use users_client::staff::{
     AcceptInvitation, CreateStaffRole, InvitationPreview, InvitationToken, InviteStaff, Invited, MAX_ROLES,
     SetStaffRole, StaffApi, StaffInvitation, StaffMember, StaffRole, UpdateStaffRole,
 };
-use users_client::{LoginAnswer, User};
+use users_client::{LoginAnswer, User, UsersClient};
 use uuid::Uuid;
 
 use super::invitations::invalid_invitation;

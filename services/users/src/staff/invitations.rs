@@ -9,9 +9,8 @@ use mail::{Due, Mail};
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
-use users_client::UsersClient;
 use users_client::staff::{AcceptInvitation, InviteStaff, Invited, StaffInvitation};
-use users_client::{LoginAnswer, Register, Secret, User};
+use users_client::{LoginAnswer, Register, Secret, User, UsersClient};
 use uuid::Uuid;
 
 use super::handlers::{begin, manager};

@@ -6,11 +6,10 @@ use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
-use users_client::UsersClient;
 use users_client::totp::{
     BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi, TotpEnabled, TotpSetup, TwoFactorStatus,
 };
-use users_client::{ChangePassword, LoginAnswer, Secret};
+use users_client::{ChangePassword, LoginAnswer, Secret, UsersClient};
 
 use super::{Code, model, repository};
 use crate::Users;

@@ -10,8 +10,10 @@ use std::time::Duration;
 use axum::http::HeaderMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use events::{CorrelationId, Draft, Event, OrderDelivered, OrderId, PaymentRefunded, ProductUpdated, UserId};
-use events::{Currency, Money};
+use events::{
+    CorrelationId, Currency, Draft, Event, Money, OrderDelivered, OrderId, PaymentRefunded, ProductUpdated, UserId,
+};
+use fixture::{ORDER, PRODUCT, Receiver, Shop, subscription};
 use hmac::{Hmac, KeyInit, Mac};
 use serde_json::{Value, json};
 use service::{Caller, Claims, IdempotencyKey, Permission, Role};
@@ -20,8 +22,6 @@ use tokio_util::sync::CancellationToken;
 use webhooks::WebhookHosts;
 use webhooks_client::WebhookDeliveryStatus::{Failed, Pending, Succeeded};
 use webhooks_client::{UpdateWebhook, WebhooksApi};
-
-use fixture::{ORDER, PRODUCT, Receiver, Shop, subscription};
 
 fn eur(amount: &str) -> Money {
     Money::parse(amount, Currency::EUR).unwrap()

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { contentSecurityPolicy } from '../../scripts/contentSecurityPolicy.js'
 
-const site = readFileSync(join(import.meta.dirname, '../../../../gateway/src/site.rs'), 'utf8')
+const site = readFileSync(join(import.meta.dirname, '../../../../gateway/site/src/lib.rs'), 'utf8')
 
 it('previews under the policy that the gateway sends', () => {
   const [, literal] = /const POLICY: HeaderValue = HeaderValue::from_static\(\s*"([^"]+)"/.exec(site) ?? []

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use axum::http::Method;
-use axum::http::StatusCode;
+use axum::http::{Method, StatusCode};
 use events::{CorrelationId, ProductId};
 use serde_json::{Value, json};
 use service::server::{app, serve};

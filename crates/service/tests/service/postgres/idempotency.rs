@@ -11,8 +11,7 @@ use events::{CartId, CorrelationId, UserId};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};
-use service::{Access, Endpoint, Method};
-use service::{Caller, Claims, Error, IdempotencyKey, OnConstraint, Role};
+use service::{Access, Caller, Claims, Endpoint, Error, IdempotencyKey, Method, OnConstraint, Role};
 use testkit::{TestDatabase, foundation_with};
 use tokio::sync::Notify;
 

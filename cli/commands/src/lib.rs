@@ -1,0 +1,100 @@
+//! The commands of the `prost` program.
+//!
+//! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
+
+mod address;
+mod analytics;
+mod arguments;
+mod backup;
+mod bench;
+mod broker;
+mod completions;
+mod data_folder;
+mod dlq;
+mod doctor;
+mod down;
+mod error;
+mod export;
+mod import;
+mod install;
+mod invocation;
+mod logging;
+mod mail;
+mod migrate;
+mod open_files;
+mod operator;
+mod outbox;
+mod probe;
+mod psql;
+#[cfg(test)]
+mod reference;
+mod reset;
+mod restore;
+mod saga;
+mod seed;
+mod serve;
+mod service_name;
+mod session;
+mod signals;
+mod status;
+mod terminal;
+mod up;
+mod users;
+mod wire;
+
+use std::process::ExitCode;
+
+use arguments::{Arguments, Command};
+use clap::{CommandFactory, Parser};
+use data_folder::DataFolder;
+use error::{Error, Result};
+use gateway::WebFiles;
+
+/// Runs the command that the program's arguments name. The gateway serves `web`.
+pub fn main(web: WebFiles) -> ExitCode {
+    let arguments = Arguments::parse();
+    match run(arguments, web) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("error: {}", invocation::adapt(&error.to_string()));
+            error.exit_code()
+        }
+    }
+}
+
+#[tokio::main]
+async fn run(arguments: Arguments, web: WebFiles) -> Result<()> {
+    // One TLS provider for every client in this process.
+    if rustls::crypto::ring::default_provider().install_default().is_err() {
+        return Err(Error::failed("a TLS provider is already installed", "Please report this bug"));
+    }
+    let mut folder = DataFolder::new(&arguments.data_dir())?;
+    folder.is_named = arguments.names_data_dir();
+    match arguments.command {
+        Command::Up(options) => up::run(folder, options, web).await,
+        Command::Down => down::run(folder).await,
+        Command::Status(options) => status::run(folder, options).await,
+        Command::Reset(options) => reset::run(folder, options).await,
+        Command::Serve(options) => serve::run(options, web).await,
+        Command::Migrate(options) => migrate::run(folder, options).await,
+        Command::Backup(options) => Box::pin(backup::run(folder, options)).await,
+        Command::Restore(options) => Box::pin(restore::run(folder, options)).await,
+        Command::Seed => seed::run(folder).await,
+        Command::Import(options) => Box::pin(import::run(folder, options)).await,
+        Command::Export(options) => export::run(folder, options).await,
+        Command::Users(options) => users::run(folder, options).await,
+        Command::Dlq(options) => dlq::run(folder, options).await,
+        Command::Saga(options) => saga::run(folder, options).await,
+        Command::Outbox(options) => outbox::run(folder, options).await,
+        Command::Mail(options) => mail::run(folder, options).await,
+        Command::Analytics(options) => analytics::run(folder, options).await,
+        Command::Psql(options) => psql::run(&folder, options).await,
+        Command::Bench(options) => bench::run(&folder, options).await,
+        Command::Broker(options) => broker::run(&folder, options).await,
+        Command::Asyncapi => terminal::print(asyncapi::DOCUMENT),
+        Command::Completions(options) => completions::run(Arguments::command(), &options),
+        Command::Probe(options) => probe::run(options).await,
+        Command::Doctor(options) => doctor::run(folder, options).await,
+        Command::Servers(options) => install::run(options).await,
+    }
+}

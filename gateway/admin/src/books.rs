@@ -1,0 +1,6 @@
+//! Invoices and reports.
+
+pub mod invoices;
+pub mod reports;
+pub mod summary;
+pub mod tax_report;

@@ -1,0 +1,298 @@
+//! GraphQL types and queries for the sales reports that the analytics service builds from events.
+
+use std::collections::BTreeMap;
+
+use analytics_client::{AnalyticsApi, AnalyticsClient, Report, ReportName, ReportQuery, Rows};
+use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use chrono::{Days, Utc};
+use gateway_core::errors::fault;
+use gateway_core::scalars::{Date, DateTime, Money};
+use gateway_shop::catalogue::types::Product;
+use gateway_shop::scope::Scope;
+use service::Error;
+
+/// Report queries.
+#[derive(Default)]
+pub struct ReportQueries;
+
+#[Object]
+impl ReportQueries {
+    /// Reports on carts, orders and revenue (ORDERS_READ). The figures are exact, but updated with a short delay.
+    async fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
+        AnalyticsClient::REPORT.authorise(&Scope::of(ctx).caller).map_err(fault)?;
+        Ok(Reports)
+    }
+}
+
+/// The root object of all reports.
+pub struct Reports;
+
+/// Reports on carts, orders and revenue. Days are in the shop's time zone, and days without activity are omitted.
+#[Object]
+impl Reports {
+    /// Sales per day and currency, oldest first.
+    #[graphql(complexity = "20 + 30 * child_complexity")]
+    async fn sales_per_day(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<Vec<SalesDay>> {
+        match report(ctx, ReportName::SalesPerDay, days, None).await?.rows {
+            Rows::SalesPerDay(days) => Ok(days.into_iter().map(SalesDay::from).collect()),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// The best-selling products by units, excluding cancelled orders and refunded units.
+    #[graphql(complexity = "20 + 10 * child_complexity")]
+    async fn top_products(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<Vec<TopProduct>> {
+        let first = first.unwrap_or(10);
+        match report(ctx, ReportName::TopProducts, days, Some(first.into())).await?.rows {
+            Rows::TopProducts(products) => Ok(products.into_iter().map(TopProduct).collect()),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// The conversion funnel of the carts and checkouts that were started in the period.
+    #[graphql(complexity = "20 + 5 * child_complexity")]
+    async fn checkout_funnel(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<Funnel> {
+        match report(ctx, ReportName::CheckoutFunnel, days, None).await?.rows {
+            Rows::CheckoutFunnel(days) => Ok(Funnel::of(&days)),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// Carts that were abandoned with items in them.
+    #[graphql(complexity = "20 + 5 * child_complexity")]
+    async fn abandoned_carts(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<AbandonedCarts> {
+        match report(ctx, ReportName::AbandonedCarts, days, None).await?.rows {
+            Rows::AbandonedCarts(days) => AbandonedCarts::of(days).map_err(fault),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// Order outcomes and failure reasons per day, oldest first.
+    #[graphql(complexity = "20 + 30 * child_complexity")]
+    async fn saga_outcomes(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<Vec<SagaOutcome>> {
+        match report(ctx, ReportName::SagaOutcomes, days, None).await?.rows {
+            Rows::SagaOutcomes(days) => Ok(days.into_iter().map(SagaOutcome::from).collect()),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// When an event last updated any report; null if none has.
+    async fn as_of(&self, ctx: &Context<'_>) -> Result<Option<DateTime>> {
+        let scope = Scope::of(ctx);
+        let reports = scope.clients.analytics.reports(&scope.caller).await.map_err(fault)?;
+        Ok(reports.items.into_iter().filter_map(|report| report.updated_at).max().map(DateTime))
+    }
+}
+
+/// Fetches a report for the last `days` days, including today.
+async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: Option<i64>) -> Result<Report> {
+    let scope = Scope::of(ctx);
+    let days = days.unwrap_or(30);
+    let before_today = u64::try_from(days).ok().filter(|days| (1..=366).contains(days)).map(|days| days - 1);
+    let before_today =
+        before_today.ok_or_else(|| fault(Error::invalid("days", "out_of_range", "days must be between 1 and 366")))?;
+    let today = Utc::now().with_timezone(&scope.shop().time_zone).date_naive();
+    let query = ReportQuery { from: today.checked_sub_days(Days::new(before_today)), to: Some(today), limit };
+    scope.clients.analytics.report(&scope.caller, name, query).await.map_err(fault)
+}
+
+/// Builds the error for a response that holds a different report than the one requested.
+fn unexpected(rows: &Rows) -> async_graphql::Error {
+    fault(Error::internal(format!("analytics returned the wrong report: {rows:?}")))
+}
+
+/// The sales of one day in one currency.
+#[derive(Debug, SimpleObject)]
+pub struct SalesDay {
+    /// The day, in the shop's time zone.
+    day: Date,
+    /// The number of orders confirmed on this day.
+    orders: i64,
+    /// The sum of the totals of the orders confirmed on this day.
+    gross: Money,
+    /// The number of refunds made on this day, regardless of when their orders were confirmed.
+    refunds: i64,
+    /// The sum of the refunds made on this day.
+    refunded: Money,
+    /// Net revenue: gross minus refunded. May be negative.
+    revenue: Money,
+    /// The number of confirmed orders cancelled on this day, regardless of when they were confirmed.
+    cancelled: i64,
+}
+
+impl From<analytics_client::SalesDay> for SalesDay {
+    fn from(day: analytics_client::SalesDay) -> Self {
+        let analytics_client::SalesDay { day, orders, gross, refunds, refunded, net, cancelled } = day;
+        let (gross, refunded, revenue) = (Money(gross), Money(refunded), Money(net));
+        Self { day: Date(day), orders, gross, refunds, refunded, revenue, cancelled }
+    }
+}
+
+/// The sales of one product.
+#[derive(Debug)]
+pub struct TopProduct(analytics_client::ProductSales);
+
+/// The sales of one product.
+#[Object]
+impl TopProduct {
+    /// The product's id.
+    async fn product_id(&self) -> ID {
+        self.0.product_id.to_string().into()
+    }
+
+    /// The product; null if it is no longer in the catalogue.
+    async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.product(&scope.caller, self.0.product_id).await.map_err(fault)
+    }
+
+    /// The product's name when it was last ordered.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// The number of confirmed orders that contain the product.
+    async fn orders(&self) -> i64 {
+        self.0.orders
+    }
+
+    /// The number of units sold.
+    async fn units(&self) -> i64 {
+        self.0.units
+    }
+
+    /// The sum of the product's line totals after discounts, excluding cancelled orders and refunded units.
+    async fn revenue(&self) -> Money {
+        Money(self.0.revenue)
+    }
+}
+
+/// The checkout funnel. Each step counts how many from the previous step reached it, even if they did so after the
+/// period.
+#[derive(Debug, SimpleObject)]
+pub struct Funnel {
+    /// The number of carts that got their first item in the period.
+    carts_filled: i64,
+    /// The number of checkouts started in the period.
+    checkouts: i64,
+    /// The number of those checkouts whose stock was reserved.
+    stock_reserved: i64,
+    /// The number of those checkouts whose payment was captured.
+    paid: i64,
+    /// The number of those checkouts whose order was confirmed.
+    confirmed: i64,
+    /// The number of those checkouts whose order was shipped.
+    shipped: i64,
+    /// The number of those checkouts whose order was delivered.
+    delivered: i64,
+}
+
+impl Funnel {
+    fn of(days: &[analytics_client::FunnelDay]) -> Funnel {
+        let sum = |figure: fn(&analytics_client::FunnelDay) -> i64| days.iter().map(figure).sum();
+        Funnel {
+            carts_filled: sum(|day| day.carts_filled),
+            checkouts: sum(|day| day.checkouts),
+            stock_reserved: sum(|day| day.stock_reserved),
+            paid: sum(|day| day.paid),
+            confirmed: sum(|day| day.confirmed),
+            shipped: sum(|day| day.shipped),
+            delivered: sum(|day| day.delivered),
+        }
+    }
+}
+
+/// Carts that were abandoned with items in them.
+#[derive(Debug, SimpleObject)]
+pub struct AbandonedCarts {
+    /// The number of abandoned carts.
+    carts: i64,
+    /// The total value of the abandoned carts, per currency.
+    value: Vec<Money>,
+    /// The abandoned carts by the day of their last change, oldest first.
+    per_day: Vec<AbandonedDay>,
+}
+
+/// The abandoned carts in one currency that were last changed on one day.
+#[derive(Debug, SimpleObject)]
+pub struct AbandonedDay {
+    /// The day, in the shop's time zone.
+    day: Date,
+    /// The number of abandoned carts.
+    carts: i64,
+    /// The total value of the abandoned carts.
+    value: Money,
+}
+
+impl AbandonedCarts {
+    fn of(days: Vec<analytics_client::AbandonedDay>) -> Result<AbandonedCarts, Error> {
+        let mut values: BTreeMap<&str, events::Money> = BTreeMap::new();
+        for day in &days {
+            let sum = values.entry(day.value.currency().code()).or_insert(events::Money::zero(day.value.currency()));
+            *sum = sum.plus(day.value).map_err(Error::internal)?;
+        }
+        Ok(AbandonedCarts {
+            carts: days.iter().map(|day| day.carts).sum(),
+            value: values.into_values().map(Money).collect(),
+            per_day: days
+                .into_iter()
+                .map(|day| AbandonedDay { day: Date(day.day), carts: day.carts, value: Money(day.value) })
+                .collect(),
+        })
+    }
+}
+
+/// The outcome of an order's saga.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "analytics_client::Outcome")]
+pub enum Outcome {
+    /// Paid, and not cancelled since.
+    Confirmed,
+    /// Failed, and all completed steps were reversed.
+    Compensated,
+    /// Cancelled, and all completed steps were reversed.
+    Cancelled,
+}
+
+/// The orders that ended with the same outcome on one day.
+#[derive(Debug, SimpleObject)]
+pub struct SagaOutcome {
+    /// The day, in the shop's time zone.
+    day: Date,
+    /// The outcome of the orders.
+    outcome: Outcome,
+    /// The failure code of failed orders, e.g. PAYMENT_DECLINED.
+    code: Option<String>,
+    /// The number of orders.
+    sagas: i64,
+    /// The mean time from checkout to the outcome, in milliseconds.
+    mean_duration_ms: i64,
+}
+
+impl From<analytics_client::OutcomeDay> for SagaOutcome {
+    fn from(day: analytics_client::OutcomeDay) -> Self {
+        let analytics_client::OutcomeDay { day, outcome, code, sagas, mean_duration_ms } = day;
+        Self { day: Date(day), outcome: outcome.into(), code, sagas, mean_duration_ms }
+    }
+}

@@ -1,0 +1,77 @@
+//! GraphQL types and query of the tax report.
+
+use async_graphql::{Context, Object, Result, SimpleObject};
+use gateway_core::errors::fault;
+use gateway_core::scalars::{Date, Decimal, Money};
+use gateway_shop::pricing::prices::TaxCategory;
+use gateway_shop::scope::Scope;
+use orders_client::tax_report::{TaxPeriod, TaxReportApi};
+use orders_client::{OrdersClient, tax_report};
+
+/// Tax report queries.
+#[derive(Default)]
+pub struct TaxReportQueries;
+
+#[Object]
+impl TaxReportQueries {
+    /// The tax on the confirmed orders that were placed in a period, minus the refunds that succeeded in it, by country,
+    /// region and rate (ORDERS_READ).
+    #[graphql(complexity = "1000 + child_complexity")]
+    async fn tax_report(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The first day, in the shop's time zone.")] from: Date,
+        #[graphql(desc = "The last day, inclusive. The period can have up to 366 days.")] to: Date,
+    ) -> Result<TaxReport> {
+        let scope = Scope::of(ctx);
+        OrdersClient::TAX_REPORT.authorise(&scope.caller).map_err(fault)?;
+        let period = TaxPeriod { from: from.0, to: to.0 };
+        let report = scope.clients.orders.tax_report(&scope.caller, period).await.map_err(fault)?;
+        Ok(TaxReport { rows: report.rows.into_iter().map(Into::into).collect(), csv: report.csv })
+    }
+}
+
+/// The tax on the orders of a period.
+#[derive(Debug, SimpleObject)]
+pub struct TaxReport {
+    /// The rows, by currency, country, region and falling rate. At most 10,000.
+    rows: Vec<TaxReportRow>,
+    /// The same rows as a CSV file.
+    csv: String,
+}
+
+/// The sales with one currency, country, region, tax rate and VAT category.
+#[derive(Debug, SimpleObject)]
+pub struct TaxReportRow {
+    /// The country of the shipping address; null if it was erased before it could be recorded.
+    country_code: Option<String>,
+    /// The state or province of the shipping address, if it has one.
+    region_code: Option<String>,
+    /// The tax rate in percent, e.g. "19"; null for orders without a recorded rate.
+    percent: Option<Decimal>,
+    /// The VAT category; null for orders without a recorded rate.
+    category: Option<TaxCategory>,
+    /// Goods and shipping after discounts and refunds, without tax.
+    net: Money,
+    /// The tax.
+    tax: Money,
+    /// Goods and shipping after discounts and refunds, with tax.
+    gross: Money,
+    /// The number of orders. An order with several rates counts in each of their rows.
+    orders: i64,
+}
+
+impl From<tax_report::TaxReportRow> for TaxReportRow {
+    fn from(row: tax_report::TaxReportRow) -> Self {
+        TaxReportRow {
+            country_code: row.country_code,
+            region_code: row.region_code,
+            percent: row.percent.map(|percent| Decimal(percent.to_string())),
+            category: row.category.map(Into::into),
+            net: Money(row.net),
+            tax: Money(row.tax),
+            gross: Money(row.gross),
+            orders: row.orders,
+        }
+    }
+}

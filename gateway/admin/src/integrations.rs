@@ -1,0 +1,6 @@
+//! Data for other systems.
+
+pub mod sync;
+pub mod webhook_mutations;
+pub mod webhook_types;
+pub mod webhooks;

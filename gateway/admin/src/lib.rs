@@ -1,0 +1,11 @@
+//! The part of the GraphQL schema that only staff and API keys use.
+
+pub mod accounts;
+pub mod after_sale;
+pub mod books;
+pub mod catalogue;
+pub mod integrations;
+pub mod orders;
+pub mod pricing;
+pub mod settings;
+pub mod system;

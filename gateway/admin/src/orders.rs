@@ -1,0 +1,6 @@
+//! Orders and their payments.
+
+pub mod hosted_payments;
+pub mod mutations;
+pub mod notes;
+pub mod stalled_refunds;

@@ -1,0 +1,168 @@
+//! Inputs for creating and updating a discount.
+
+use std::str::FromStr;
+
+use async_graphql::{ID, InputObject, MaybeUndefined};
+use cart_client::discounts::{DiscountTerms, UpdateDiscount};
+use events::Percent;
+use gateway_core::scalars::{Date, Decimal, MoneyInput, id_of};
+use gateway_shop::pricing::prices::DiscountTarget;
+use service::Error;
+
+use crate::catalogue::details::converted;
+
+/// Input for `createDiscount`. Give either `percent` or `amount`.
+#[derive(Debug, InputObject)]
+pub struct CreateDiscountInput {
+    /// The amount that the discount reduces.
+    target: DiscountTarget,
+    /// The percentage off, above 0 and up to 100, with up to three decimal places.
+    percent: Option<Decimal>,
+    /// The fixed amount off, once per order. It applies only to carts in its currency.
+    amount: Option<MoneyInput>,
+    /// The name shown to shoppers, up to 100 characters.
+    name: Option<String>,
+    /// The code that shoppers enter, 1 to 64 characters in any letter case. Without one the discount is automatic,
+    /// unless `requiresCode` is true.
+    code: Option<String>,
+    /// True for a discount that has only generated codes.
+    requires_code: Option<bool>,
+    /// The first day, in the shop's time zone.
+    starts_on: Option<Date>,
+    /// The last day, in the shop's time zone.
+    ends_on: Option<Date>,
+    /// Up to 500 eligible products or single variants. Without products, groups and categories, every product is
+    /// eligible.
+    product_ids: Option<Vec<ID>>,
+    /// Up to 500 eligible products with all their variants.
+    product_group_ids: Option<Vec<ID>>,
+    /// Up to 500 eligible categories. Their subcategories are eligible too.
+    category_ids: Option<Vec<ID>>,
+    /// The minimum sum of the eligible line items.
+    min_subtotal: Option<MoneyInput>,
+    /// The minimum number of eligible units.
+    min_quantity: Option<i32>,
+    /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
+    usage_limit: Option<i32>,
+    /// The maximum number of orders per account or email address, including past ones.
+    per_customer_limit: Option<i32>,
+    /// Whether the discount applies together with others. A new discount does by default.
+    combinable: Option<bool>,
+    /// Among discounts with one target, lower numbers apply first. A new discount has 0 by default.
+    priority: Option<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    pub idempotency_key: Option<String>,
+}
+
+impl CreateDiscountInput {
+    /// Converts the input to the cart service's request.
+    pub fn terms(self) -> Result<DiscountTerms, Error> {
+        let default = DiscountTerms::new(self.target.into());
+        Ok(DiscountTerms {
+            target: default.target,
+            percent: self.percent.as_ref().map(percent).transpose()?,
+            amount: self.amount.map(|amount| amount.money("amount")).transpose()?,
+            name: self.name,
+            code: self.code,
+            requires_code: self.requires_code.unwrap_or(default.requires_code),
+            starts_on: self.starts_on.map(|day| day.0),
+            ends_on: self.ends_on.map(|day| day.0),
+            product_ids: ids(&self.product_ids.unwrap_or_default(), "product_ids")?,
+            product_group_ids: ids(&self.product_group_ids.unwrap_or_default(), "product_group_ids")?,
+            category_ids: ids(&self.category_ids.unwrap_or_default(), "category_ids")?,
+            min_subtotal: self.min_subtotal.map(|amount| amount.money("min_subtotal")).transpose()?,
+            min_quantity: self.min_quantity,
+            usage_limit: self.usage_limit,
+            per_customer_limit: self.per_customer_limit,
+            combinable: self.combinable.unwrap_or(default.combinable),
+            priority: self.priority.unwrap_or(default.priority),
+        })
+    }
+}
+
+/// Input for `updateDiscount`. An absent field keeps its value, and null clears an optional one. A percentage replaces
+/// an amount, and the reverse.
+#[derive(Debug, InputObject)]
+pub struct UpdateDiscountInput {
+    /// The discount's id.
+    pub id: ID,
+    /// The amount that the discount reduces.
+    target: Option<DiscountTarget>,
+    /// The percentage off, above 0 and up to 100, with up to three decimal places.
+    percent: MaybeUndefined<Decimal>,
+    /// The fixed amount off, once per order. It applies only to carts in its currency.
+    amount: MaybeUndefined<MoneyInput>,
+    /// The name shown to shoppers, up to 100 characters.
+    name: MaybeUndefined<String>,
+    /// The code that shoppers enter, 1 to 64 characters in any letter case. Without one the discount is automatic,
+    /// unless `requiresCode` is true.
+    code: MaybeUndefined<String>,
+    /// True for a discount that has only generated codes.
+    requires_code: Option<bool>,
+    /// The first day, in the shop's time zone.
+    starts_on: MaybeUndefined<Date>,
+    /// The last day, in the shop's time zone.
+    ends_on: MaybeUndefined<Date>,
+    /// Up to 500 eligible products or single variants. Without products, groups and categories, every product is
+    /// eligible.
+    product_ids: MaybeUndefined<Vec<ID>>,
+    /// Up to 500 eligible products with all their variants.
+    product_group_ids: MaybeUndefined<Vec<ID>>,
+    /// Up to 500 eligible categories. Their subcategories are eligible too.
+    category_ids: MaybeUndefined<Vec<ID>>,
+    /// The minimum sum of the eligible line items.
+    min_subtotal: MaybeUndefined<MoneyInput>,
+    /// The minimum number of eligible units.
+    min_quantity: MaybeUndefined<i32>,
+    /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
+    usage_limit: MaybeUndefined<i32>,
+    /// The maximum number of orders per account or email address, including past ones.
+    per_customer_limit: MaybeUndefined<i32>,
+    /// Whether the discount applies together with others. A new discount does by default.
+    combinable: Option<bool>,
+    /// Among discounts with one target, lower numbers apply first. A new discount has 0 by default.
+    priority: Option<i32>,
+    /// True disables the discount, and false enables it.
+    disabled: Option<bool>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    pub idempotency_key: Option<String>,
+}
+
+impl UpdateDiscountInput {
+    /// Converts the input to the cart service's request.
+    pub fn changes(self) -> Result<UpdateDiscount, Error> {
+        Ok(UpdateDiscount {
+            target: self.target.map(Into::into),
+            percent: converted(&self.percent, percent)?,
+            amount: converted(&self.amount, |amount| amount.money("amount"))?,
+            name: self.name.into(),
+            code: self.code.into(),
+            requires_code: self.requires_code,
+            starts_on: self.starts_on.map_value(|day| day.0).into(),
+            ends_on: self.ends_on.map_value(|day| day.0).into(),
+            product_ids: changed_ids(&self.product_ids, "product_ids")?,
+            product_group_ids: changed_ids(&self.product_group_ids, "product_group_ids")?,
+            category_ids: changed_ids(&self.category_ids, "category_ids")?,
+            min_subtotal: converted(&self.min_subtotal, |amount| amount.money("min_subtotal"))?,
+            min_quantity: self.min_quantity.into(),
+            usage_limit: self.usage_limit.into(),
+            per_customer_limit: self.per_customer_limit.into(),
+            combinable: self.combinable,
+            priority: self.priority,
+            disabled: self.disabled,
+        })
+    }
+}
+
+fn percent(text: &Decimal) -> Result<Percent, Error> {
+    text.0.parse().map_err(|error: String| Error::invalid("percent", "invalid", error))
+}
+
+fn ids<T: FromStr>(ids: &[ID], field: &str) -> Result<Vec<T>, Error> {
+    ids.iter().map(|id| id_of(id, field)).collect()
+}
+
+/// Converts a list that may be absent. Null is an empty list.
+fn changed_ids<T: FromStr>(list: &MaybeUndefined<Vec<ID>>, field: &str) -> Result<Option<Vec<T>>, Error> {
+    Ok(converted(list, |list| ids::<T>(list, field))?.map(Option::unwrap_or_default))
+}

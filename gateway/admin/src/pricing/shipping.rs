@@ -1,0 +1,194 @@
+//! Mutations of shipping methods.
+
+use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::shipping::{CreateShippingMethod, ShippingApi, UpdateShippingMethod};
+use gateway_core::errors::{UserError, settle};
+use gateway_core::payload;
+use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_shop::pricing::destinations::region;
+use gateway_shop::pricing::shipping::ShippingMethod;
+use gateway_shop::scope::Scope;
+
+/// Input for `createShippingMethod`. All limits are inclusive.
+#[derive(Debug, InputObject)]
+pub struct CreateShippingMethodInput {
+    /// The zone's ISO 3166-1 alpha-2 country code. Omit it for the rest of the world.
+    country_code: Option<String>,
+    /// The name shown to the shopper, 1 to 100 characters.
+    name: String,
+    /// Whether the shopper collects the order; false by default.
+    pickup: Option<bool>,
+    /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
+    description: Option<String>,
+    /// The price. Its currency selects the zone.
+    price: MoneyInput,
+    /// The subtotal after discounts from which the method is free.
+    free_from: Option<MoneyInput>,
+    /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
+    min_weight_grams: Option<i32>,
+    /// The maximum weight of the shipped items, in grams.
+    max_weight_grams: Option<i32>,
+    /// The minimum subtotal after discounts.
+    min_subtotal: Option<MoneyInput>,
+    /// The maximum subtotal after discounts.
+    max_subtotal: Option<MoneyInput>,
+    /// The shortest estimated delivery time, 0 to 365 business days.
+    min_days: Option<i32>,
+    /// The longest estimated delivery time, 0 to 365 business days.
+    max_days: Option<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `updateShippingMethod`. An omitted field keeps its value, and null clears it.
+#[derive(Debug, InputObject)]
+pub struct UpdateShippingMethodInput {
+    /// The method's id.
+    id: ID,
+    /// The name shown to the shopper, up to 100 characters. Only that of a default method can be cleared.
+    name: MaybeUndefined<String>,
+    /// Whether the shopper collects the order.
+    pickup: Option<bool>,
+    /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
+    description: MaybeUndefined<String>,
+    /// The price, in the zone's currency.
+    price: Option<MoneyInput>,
+    /// The subtotal after discounts from which the method is free.
+    free_from: MaybeUndefined<MoneyInput>,
+    /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
+    min_weight_grams: MaybeUndefined<i32>,
+    /// The maximum weight of the shipped items, in grams.
+    max_weight_grams: MaybeUndefined<i32>,
+    /// The minimum subtotal after discounts.
+    min_subtotal: MaybeUndefined<MoneyInput>,
+    /// The maximum subtotal after discounts.
+    max_subtotal: MaybeUndefined<MoneyInput>,
+    /// The shortest estimated delivery time, 0 to 365 business days.
+    min_days: MaybeUndefined<i32>,
+    /// The longest estimated delivery time, 0 to 365 business days.
+    max_days: MaybeUndefined<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `deleteShippingMethod`.
+#[derive(Debug, InputObject)]
+pub struct DeleteShippingMethodInput {
+    /// The method's id.
+    id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `createShippingMethod`.
+    CreateShippingMethodPayload {
+        /// The new method; null if there are userErrors.
+        shipping_method: ShippingMethod
+    }
+}
+
+payload! {
+    /// The result of `updateShippingMethod`.
+    UpdateShippingMethodPayload {
+        /// The updated method; null if there are userErrors.
+        shipping_method: ShippingMethod
+    }
+}
+
+/// The result of `deleteShippingMethod`.
+#[derive(Debug, SimpleObject)]
+pub struct DeleteShippingMethodPayload {
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// Shipping method mutations.
+#[derive(Default)]
+pub struct ShippingMutations;
+
+#[Object]
+impl ShippingMutations {
+    /// Adds a shipping method to an existing shipping zone (SETTINGS_WRITE). A zone has at most 20 methods.
+    async fn create_shipping_method(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The method and its zone.")] input: CreateShippingMethodInput,
+    ) -> Result<CreateShippingMethodPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let create = async {
+            let caller = scope.caller_for(CartClient::CREATE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
+            let method = CreateShippingMethod {
+                country_code: region(input.country_code.as_deref())?,
+                name: input.name,
+                pickup: input.pickup.unwrap_or_default(),
+                description: input.description,
+                price: input.price.money("price")?,
+                free_from: money(input.free_from.as_ref(), "free_from")?,
+                min_weight_grams: input.min_weight_grams,
+                max_weight_grams: input.max_weight_grams,
+                min_subtotal: money(input.min_subtotal.as_ref(), "min_subtotal")?,
+                max_subtotal: money(input.max_subtotal.as_ref(), "max_subtotal")?,
+                min_days: input.min_days,
+                max_days: input.max_days,
+            };
+            scope.clients.cart.create_shipping_method(&caller, method).await
+        };
+        CreateShippingMethodPayload::new(create.await.map(ShippingMethod::from))
+    }
+
+    /// Changes a shipping method (SETTINGS_WRITE). Orders keep the method as it was at checkout.
+    async fn update_shipping_method(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The method and its changes.")] input: UpdateShippingMethodInput,
+    ) -> Result<UpdateShippingMethodPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let update = async {
+            let caller = scope.caller_for(CartClient::UPDATE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
+            let id = id_of(&input.id, "id")?;
+            let changes = UpdateShippingMethod {
+                name: input.name.into(),
+                pickup: input.pickup,
+                description: input.description.into(),
+                price: money(input.price.as_ref(), "price")?,
+                free_from: changed_money(&input.free_from, "free_from")?,
+                min_weight_grams: input.min_weight_grams.into(),
+                max_weight_grams: input.max_weight_grams.into(),
+                min_subtotal: changed_money(&input.min_subtotal, "min_subtotal")?,
+                max_subtotal: changed_money(&input.max_subtotal, "max_subtotal")?,
+                min_days: input.min_days.into(),
+                max_days: input.max_days.into(),
+            };
+            scope.clients.cart.update_shipping_method(&caller, id, changes).await
+        };
+        UpdateShippingMethodPayload::new(update.await.map(ShippingMethod::from))
+    }
+
+    /// Deletes a shipping method (SETTINGS_WRITE). A zone's default method is deleted only with its zone.
+    async fn delete_shipping_method(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The method to delete.")] input: DeleteShippingMethodInput,
+    ) -> Result<DeleteShippingMethodPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let delete = async {
+            let caller = scope.caller_for(CartClient::DELETE_SHIPPING_METHOD, input.idempotency_key.as_deref())?;
+            scope.clients.cart.delete_shipping_method(&caller, id_of(&input.id, "id")?).await
+        };
+        let (_, user_errors) = settle(delete.await)?;
+        Ok(DeleteShippingMethodPayload { user_errors })
+    }
+}
+
+fn money(input: Option<&MoneyInput>, field: &str) -> Result<Option<events::Money>, service::Error> {
+    input.map(|input| input.money(field)).transpose()
+}
+
+fn changed_money(
+    input: &MaybeUndefined<MoneyInput>,
+    field: &str,
+) -> Result<Option<Option<events::Money>>, service::Error> {
+    input.as_opt_ref().map(|input| money(input, field)).transpose()
+}

@@ -1,0 +1,8 @@
+//! The shop's settings and pages.
+
+pub mod checklist;
+pub mod demo;
+pub mod inputs;
+pub mod pages;
+pub mod setup;
+pub mod shop;

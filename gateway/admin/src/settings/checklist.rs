@@ -1,0 +1,203 @@
+//! The setup checklist, computed from the shop settings and one read at each service.
+
+use async_graphql::{Enum, SimpleObject};
+use cart_client::CartApi;
+use cart_client::pages::{PageKind, PagesApi};
+use gateway_shop::scope::Scope;
+use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
+use products_client::demo_data::DemoDataApi;
+use products_client::{ProductFilter, ProductsApi};
+use service::Error;
+use shop_settings::Shop;
+use users_client::setup::{SetupApi, SetupStatus};
+
+/// The pages that must be published. Whether a legal notice is needed depends on the country.
+const LEGAL_PAGES: [PageKind; 3] = [PageKind::Terms, PageKind::Privacy, PageKind::Returns];
+
+/// A step of the setup.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+pub enum SetupStepKind {
+    /// The shop has its own name, and the seller's address and email address.
+    ShopDetails,
+    /// At least one active product is not the demo's.
+    Products,
+    /// At least one shipping and tax zone exists.
+    Shipping,
+    /// Stripe or bank transfer is enabled.
+    Payments,
+    /// A mail server is configured.
+    Email,
+    /// Terms, a privacy policy and a returns policy are published.
+    LegalPages,
+    /// The shop is live.
+    GoLive,
+}
+
+/// A step of the setup, and its state.
+#[derive(Debug, Clone, Copy, SimpleObject)]
+pub struct SetupStep {
+    /// Which step this is.
+    kind: SetupStepKind,
+    /// Whether the step is complete; null if the service that knows did not respond.
+    done: Option<bool>,
+}
+
+/// A reason not to go live yet.
+#[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
+pub struct SetupWarning {
+    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, DEMO_PRODUCTS, NO_OWN_ADMIN or INCOMPLETE.
+    pub code: String,
+    /// A description in English.
+    pub message: String,
+}
+
+/// Stripe's configuration, without secrets.
+#[derive(Debug, Clone, Copy, SimpleObject)]
+pub struct StripeSetup {
+    /// Whether STRIPE_SECRET_KEY is a live key rather than a test key.
+    live_key: bool,
+    /// Whether STRIPE_WEBHOOK_SECRET is set.
+    webhook_secret: bool,
+    /// Whether SHOP_URL is set, to which Stripe sends shoppers back.
+    shop_url: bool,
+}
+
+/// The setup checklist.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct Setup {
+    /// The steps, in the suggested order.
+    steps: Vec<SetupStep>,
+    /// The warnings that `updateShop` would return when the shop goes live.
+    pub warnings: Vec<SetupWarning>,
+    /// Stripe's configuration; null without STRIPE_SECRET_KEY, or if the payments service did not respond.
+    stripe: Option<StripeSetup>,
+    /// Whether `removeDemoData` has anything to do.
+    has_demo_data: bool,
+    /// Whether the caller uses a demo login, which stops working when the shop goes live.
+    caller_is_demo: bool,
+    /// Whether every admin is a demo login, so that `createFirstAdmin` is needed.
+    needs_own_admin: bool,
+}
+
+/// The services' part of the checklist. A field is `None` if its service did not respond.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Facts {
+    accounts: Option<SetupStatus>,
+    active_variants: Option<i32>,
+    demo_variants: Option<i32>,
+    has_zones: Option<bool>,
+    provider: Option<ProviderStatus>,
+    has_legal_pages: Option<bool>,
+    is_demo_process: bool,
+}
+
+impl Facts {
+    /// Asks all services concurrently, as the scope's caller.
+    pub async fn gather(scope: &Scope) -> Facts {
+        let (clients, caller, all) =
+            (&scope.clients, scope.caller.with_idempotency_key(None), ProductFilter::default());
+        let (accounts, facets, demo, zones, provider, pages) = tokio::join!(
+            clients.users.setup_status(&caller),
+            clients.products.facets(&caller, &all),
+            clients.products.demo_data(&caller),
+            clients.cart.destinations(&caller),
+            clients.payments.provider_status(&caller),
+            clients.cart.list_pages(&caller),
+        );
+        Facts {
+            accounts: known(accounts),
+            active_variants: known(facets).map(|facets| facets.total_count),
+            demo_variants: known(demo).map(|demo| demo.variants),
+            has_zones: known(zones).map(|zones| !zones.is_empty()),
+            provider: known(provider),
+            has_legal_pages: known(pages).map(|pages| {
+                LEGAL_PAGES.iter().all(|kind| pages.items.iter().any(|page| page.published && page.kind == *kind))
+            }),
+            is_demo_process: scope.demo.is_some(),
+        }
+    }
+
+    /// Returns the checklist of a shop with these settings.
+    pub fn setup(&self, shop: &Shop) -> Setup {
+        let steps = self.steps(shop);
+        let stripe = self.provider.and_then(|provider| {
+            let shop_url = provider.return_url_set;
+            provider.stripe.map(|it| StripeSetup { live_key: it.live_key, webhook_secret: it.webhook_secret, shop_url })
+        });
+        let has_demo_products = self.demo_variants.is_some_and(|count| count > 0);
+        let needs_own_admin = self.accounts.is_some_and(|it| it.has_demo_logins && !it.has_own_admin);
+        let open = steps.iter().filter(|step| step.done == Some(false)).filter_map(|step| step.kind.warning());
+        let others = [
+            (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
+            (stripe.is_some_and(|stripe| !stripe.shop_url), NO_SHOP_URL),
+            (has_demo_products, DEMO_PRODUCTS),
+            (needs_own_admin, NO_OWN_ADMIN),
+            (self.provider.is_none() || steps.iter().any(|step| step.done.is_none()), INCOMPLETE),
+        ];
+        let warnings = open
+            .chain(others.into_iter().filter_map(|(applies, warning)| applies.then_some(warning)))
+            .map(|(code, message)| SetupWarning { code: code.to_owned(), message: message.to_owned() })
+            .collect();
+        Setup {
+            steps,
+            warnings,
+            stripe,
+            has_demo_data: has_demo_products
+                || self.accounts.is_some_and(|it| it.has_demo_logins)
+                || (self.is_demo_process && !shop.demo_removed),
+            caller_is_demo: self.accounts.is_some_and(|it| it.caller_is_demo),
+            needs_own_admin,
+        }
+    }
+
+    fn steps(&self, shop: &Shop) -> Vec<SetupStep> {
+        let seller = &shop.seller;
+        let has_details = shop.name != Shop::default().name
+            && [&seller.line1, &seller.country_code, &seller.email].iter().all(|part| part.is_some());
+        let takes_money =
+            if shop.bank_transfer.enabled { Some(true) } else { self.provider.map(|it| it.stripe.is_some()) };
+        let steps = [
+            (SetupStepKind::ShopDetails, Some(has_details)),
+            (SetupStepKind::Products, self.active_variants.zip(self.demo_variants).map(|(all, demo)| all > demo)),
+            (SetupStepKind::Shipping, self.has_zones),
+            (SetupStepKind::Payments, takes_money),
+            (SetupStepKind::Email, self.accounts.map(|it| it.sends_email)),
+            (SetupStepKind::LegalPages, self.has_legal_pages),
+            (SetupStepKind::GoLive, Some(shop.live)),
+        ];
+        steps.into_iter().map(|(kind, done)| SetupStep { kind, done }).collect()
+    }
+}
+
+fn known<T>(result: Result<T, Error>) -> Option<T> {
+    result.inspect_err(|error| tracing::warn!(?error, "a part of the setup checklist is unknown")).ok()
+}
+
+/// A warning's code and message.
+type Warning = (&'static str, &'static str);
+
+const STRIPE_TEST_KEY: Warning =
+    ("STRIPE_TEST_KEY", "STRIPE_SECRET_KEY is a Stripe test key, so test cards are accepted and no money is collected");
+
+const NO_SHOP_URL: Warning = ("NO_SHOP_URL", "SHOP_URL is not set, so shoppers cannot return from Stripe to the shop");
+const DEMO_PRODUCTS: Warning = ("DEMO_PRODUCTS", "the demo's products are still for sale");
+const NO_OWN_ADMIN: Warning = (
+    "NO_OWN_ADMIN",
+    "a live shop refuses the demo admin, and there is no other admin; create one with `prost users setup-link`",
+);
+const INCOMPLETE: Warning = ("INCOMPLETE", "a service did not respond, so some steps could not be checked");
+
+impl SetupStepKind {
+    /// The warning while this step is open.
+    fn warning(self) -> Option<Warning> {
+        Some(match self {
+            Self::ShopDetails => ("SHOP_DETAILS", "the shop's name, or the seller's address or email, is missing"),
+            Self::Products => ("PRODUCTS", "the shop has no active product of its own"),
+            Self::Shipping => ("SHIPPING", "there is no shipping zone, so orders ship worldwide, free and untaxed"),
+            Self::Payments => ("PAYMENTS", "shoppers cannot pay: set STRIPE_SECRET_KEY or enable bank transfer"),
+            Self::Email => ("EMAIL", "SMTP_URL is not set, so the shop sends no email"),
+            Self::LegalPages => ("LEGAL_PAGES", "the terms, privacy policy or returns policy is not published"),
+            Self::GoLive => return None,
+        })
+    }
+}

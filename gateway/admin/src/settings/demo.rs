@@ -1,0 +1,73 @@
+//! The demo mutation that sends a poison message, to demonstrate dead letters.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use events::OrderPlaced;
+use futures_util::FutureExt;
+use gateway_core::errors::{UserError, fault, settle};
+use gateway_shop::scope::Scope;
+use gateway_shop::settings::demo::{SendPoison, offered};
+use messaging::Transport;
+use service::{Error, Permission};
+
+/// Returns a [`SendPoison`] that publishes over `transport`.
+pub fn poison_over(transport: Transport) -> SendPoison {
+    Arc::new(move || {
+        let transport = transport.clone();
+        async move { transport.send_poison::<OrderPlaced>().await.map_err(Error::unavailable) }.boxed()
+    })
+}
+
+/// Input for `sendPoisonMessage`.
+#[derive(Debug, Default, InputObject)]
+pub struct SendPoisonMessageInput {
+    /// Idempotency key: repeating the mutation with the same key has no further effect, until this gateway restarts.
+    idempotency_key: Option<String>,
+}
+
+/// The result of `sendPoisonMessage`.
+#[derive(Default, SimpleObject)]
+pub struct SendPoisonMessagePayload {
+    /// The queue of the targeted service; null if there are userErrors.
+    queue: Option<String>,
+    /// All queues that received the message.
+    queues: Vec<String>,
+    /// The message's event id, for finding its dead letters; null if there are userErrors.
+    event_id: Option<ID>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// Demo mutations.
+#[derive(Default)]
+pub struct DemoMutations;
+
+#[Object]
+impl DemoMutations {
+    /// Publishes a message that no consumer can parse, so that it becomes a dead letter (SYSTEM_WRITE, demo shops
+    /// only). It has no other effect.
+    async fn send_poison_message(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<SendPoisonMessageInput>,
+    ) -> Result<SendPoisonMessagePayload> {
+        let scope = Scope::of_mutation(ctx);
+        scope.caller.require(Permission::SystemWrite).map_err(fault)?;
+        let key = input.and_then(|input| input.idempotency_key);
+        let send = async {
+            let caller = scope.caller_with_key(key.as_deref())?;
+            let demo = offered(scope)
+                .ok_or_else(|| Error::not_found("no_demo", "this mutation is available only in a demo shop"))?;
+            demo.poison(&caller).await
+        };
+        let (poison, user_errors) = settle(send.await)?;
+        let Some(poison) = poison else { return Ok(SendPoisonMessagePayload { user_errors, ..Default::default() }) };
+        Ok(SendPoisonMessagePayload {
+            queue: poison.queues.first().cloned(),
+            queues: poison.queues,
+            event_id: Some(poison.event_id.to_string().into()),
+            user_errors,
+        })
+    }
+}

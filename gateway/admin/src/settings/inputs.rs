@@ -1,0 +1,223 @@
+//! GraphQL inputs of `updateShop`.
+
+use std::str::FromStr;
+
+use async_graphql::{ID, InputObject, MaybeUndefined};
+use gateway_shop::settings::types::InvoiceTiming;
+use service::Error;
+use shop_settings::{BankTransferChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges};
+
+/// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
+#[derive(InputObject)]
+pub struct UpdateShopInput {
+    /// The shop's name, up to 100 characters.
+    name: Option<String>,
+    /// Whether the shop takes real money. A live shop refuses the test provider and the demo logins. Setting it to
+    /// false needs the ADMIN role.
+    live: Option<bool>,
+    /// The logo's URL: from `uploadPicture`, or starting with https://.
+    logo_url: MaybeUndefined<String>,
+    /// The accent colour, e.g. #1a7f5a. Pages and emails adjust it for contrast.
+    accent_color: MaybeUndefined<String>,
+    /// The business that runs the shop.
+    seller: Option<SellerInput>,
+    /// The default currency, as an ISO 4217 code. Existing prices and shipping zones keep their currency.
+    currency: Option<String>,
+    /// The languages of the storefront and emails: en, de or both. The first is the default.
+    languages: Option<Vec<String>>,
+    /// The locale for amounts and dates, e.g. en-US.
+    locale: MaybeUndefined<String>,
+    /// The IANA time zone of reports and emails, e.g. America/New_York.
+    time_zone: Option<String>,
+    /// The content of the home page.
+    home: Option<HomePageInput>,
+    /// The settings for payment by bank transfer.
+    bank_transfer: Option<BankTransferInput>,
+    /// Whether the storefront offers the withdrawal form.
+    withdrawal_form: Option<bool>,
+    /// The settings for returns.
+    returns: Option<ReturnSettingsInput>,
+    /// The settings for invoices and credit notes.
+    invoices: Option<InvoiceSettingsInput>,
+    /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
+    max_open_orders: Option<i32>,
+    /// The stock level at or below which the console lists a variant as low, 0 to 1,000,000.
+    low_stock_threshold: Option<i32>,
+    /// Up to 10 addresses that get an email for each new order and withdrawal.
+    notification_emails: Option<Vec<String>>,
+    /// The `Shop.revision` that the changes are based on. If it is outdated, the userError is SETTINGS_CHANGED.
+    expected_revision: Option<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    pub idempotency_key: Option<String>,
+}
+
+/// Changes to the seller's details, which are public.
+#[derive(InputObject)]
+struct SellerInput {
+    /// Legal name.
+    company: MaybeUndefined<String>,
+    /// Street and house number.
+    line1: MaybeUndefined<String>,
+    /// Second address line.
+    line2: MaybeUndefined<String>,
+    /// City or town.
+    city: MaybeUndefined<String>,
+    /// State or province, e.g. OR.
+    region_code: MaybeUndefined<String>,
+    /// Postal code.
+    postal_code: MaybeUndefined<String>,
+    /// ISO 3166-1 alpha-2 country code.
+    country_code: MaybeUndefined<String>,
+    /// Contact email address.
+    email: MaybeUndefined<String>,
+    /// Contact phone number.
+    phone: MaybeUndefined<String>,
+    /// VAT or tax number.
+    vat_id: MaybeUndefined<String>,
+    /// Entry in a company register.
+    registration: MaybeUndefined<String>,
+}
+
+/// Changes to the home page.
+#[derive(InputObject)]
+struct HomePageInput {
+    /// The headline, up to 120 characters.
+    headline: MaybeUndefined<String>,
+    /// The text below the headline, up to 500 characters.
+    text: MaybeUndefined<String>,
+    /// The image's URL: from `uploadPicture`, or starting with https://.
+    image_url: MaybeUndefined<String>,
+    /// The ids of up to 12 featured categories.
+    featured_category_ids: Option<Vec<ID>>,
+    /// The ids of up to 12 featured products.
+    featured_product_ids: Option<Vec<ID>>,
+}
+
+/// Changes to payment by bank transfer.
+#[derive(InputObject)]
+struct BankTransferInput {
+    /// Whether checkout offers bank transfer. This needs instructions.
+    enabled: Option<bool>,
+    /// The number of days that stock stays reserved for an unpaid order, 1 to 60.
+    days: Option<i32>,
+    /// The bank account and other instructions: plain text, up to 2,000 characters.
+    instructions: MaybeUndefined<String>,
+}
+
+/// Changes to the settings for returns.
+#[derive(InputObject)]
+struct ReturnSettingsInput {
+    /// The number of days in which a shopper can request a return, 0 to 365. 0 turns requests off.
+    days: Option<i32>,
+    /// Instructions for sending items back: plain text, up to 2,000 characters.
+    instructions: MaybeUndefined<String>,
+}
+
+/// Changes to the settings for invoices. Issued documents do not change.
+#[derive(InputObject)]
+struct InvoiceSettingsInput {
+    /// When an order gets its invoice.
+    timing: Option<InvoiceTiming>,
+    /// The start of invoice numbers: up to 12 capital letters, digits and inner hyphens. "" restores INV.
+    invoice_prefix: Option<String>,
+    /// The start of credit note numbers: up to 12 capital letters, digits and inner hyphens. "" restores CN.
+    credit_note_prefix: Option<String>,
+    /// The closing text of each document: plain text, up to 1,000 characters.
+    footer: MaybeUndefined<String>,
+}
+
+impl UpdateShopInput {
+    /// Converts the input. The cart service checks the values.
+    pub fn changes(self) -> Result<ShopChanges, Error> {
+        let currency = self.currency.map(|code| code.parse::<events::Currency>()).transpose();
+        Ok(ShopChanges {
+            expected_revision: self.expected_revision.map(i64::from),
+            name: self.name,
+            live: self.live,
+            demo_removed: None,
+            logo_url: text(self.logo_url),
+            accent_color: text(self.accent_color),
+            seller: self.seller.map(SellerInput::changes),
+            currency: currency.map_err(|error| Error::invalid("currency", "invalid", error.to_string()))?,
+            languages: self.languages,
+            locale: text(self.locale),
+            time_zone: self.time_zone,
+            home: self.home.map(HomePageInput::changes).transpose()?,
+            bank_transfer: self.bank_transfer.map(BankTransferInput::changes).transpose()?,
+            max_open_orders: count("max_open_orders", self.max_open_orders)?,
+            notification_emails: self.notification_emails,
+            low_stock_threshold: count("low_stock_threshold", self.low_stock_threshold)?,
+            withdrawal_form: self.withdrawal_form,
+            returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
+            invoices: self.invoices.map(InvoiceSettingsInput::changes),
+        })
+    }
+}
+
+impl SellerInput {
+    fn changes(self) -> SellerChanges {
+        SellerChanges {
+            company: text(self.company),
+            line1: text(self.line1),
+            line2: text(self.line2),
+            city: text(self.city),
+            region_code: text(self.region_code),
+            postal_code: text(self.postal_code),
+            country_code: text(self.country_code),
+            email: text(self.email),
+            phone: text(self.phone),
+            vat_id: text(self.vat_id),
+            registration: text(self.registration),
+        }
+    }
+}
+
+impl HomePageInput {
+    fn changes(self) -> Result<HomeChanges, Error> {
+        Ok(HomeChanges {
+            headline: text(self.headline),
+            text: text(self.text),
+            image_url: text(self.image_url),
+            featured_category_ids: ids("home.featured_category_ids", self.featured_category_ids)?,
+            featured_product_ids: ids("home.featured_product_ids", self.featured_product_ids)?,
+        })
+    }
+}
+
+impl BankTransferInput {
+    fn changes(self) -> Result<BankTransferChanges, Error> {
+        let days = count("bank_transfer.days", self.days)?;
+        Ok(BankTransferChanges { enabled: self.enabled, days, instructions: text(self.instructions) })
+    }
+}
+
+impl ReturnSettingsInput {
+    fn changes(self) -> Result<ReturnChanges, Error> {
+        Ok(ReturnChanges { days: count("returns.days", self.days)?, instructions: text(self.instructions) })
+    }
+}
+
+impl InvoiceSettingsInput {
+    fn changes(self) -> InvoiceChanges {
+        InvoiceChanges {
+            timing: self.timing.map(Into::into),
+            invoice_prefix: self.invoice_prefix,
+            credit_note_prefix: self.credit_note_prefix,
+            footer: text(self.footer),
+        }
+    }
+}
+
+/// Turns null into the empty text, which clears a setting.
+fn text(value: MaybeUndefined<String>) -> Option<String> {
+    Option::<Option<String>>::from(value).map(Option::unwrap_or_default)
+}
+
+fn count(field: &str, value: Option<i32>) -> Result<Option<u32>, Error> {
+    value.map(u32::try_from).transpose().map_err(|_| Error::invalid(field, "invalid", "must not be negative"))
+}
+
+fn ids<T: FromStr>(field: &str, ids: Option<Vec<ID>>) -> Result<Option<Vec<T>>, Error> {
+    let parse = |id: &ID| id.as_str().parse().map_err(|_| Error::invalid(field, "invalid", "must be a list of ids"));
+    ids.map(|ids| ids.iter().map(parse).collect()).transpose()
+}

@@ -1,0 +1,72 @@
+//! The mutation of the shop settings.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, Object, Result, SimpleObject};
+use gateway_core::errors::{UserError, settle};
+use gateway_shop::scope::Scope;
+use gateway_shop::settings::types::ShopType;
+use products_client::{PictureQuery, ProductsApi, UPLOADS, is_upload_name};
+use service::{Error, Found};
+use shop_settings::{SettingsApi, SettingsClient, ShopChanges};
+
+use crate::settings::checklist::Facts;
+use crate::settings::inputs::UpdateShopInput;
+
+/// The result of `updateShop`.
+#[derive(SimpleObject)]
+pub struct UpdateShopPayload {
+    /// The saved settings; null if there are userErrors.
+    shop: Option<ShopType>,
+    /// With `live: true`, the parts of the setup that are incomplete. The shop is live nevertheless.
+    warnings: Vec<String>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// Shop settings mutations.
+#[derive(Default)]
+pub struct ShopMutations;
+
+#[Object]
+impl ShopMutations {
+    /// Changes the given shop settings (SETTINGS_WRITE).
+    async fn update_shop(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The settings to change.")] input: UpdateShopInput,
+    ) -> Result<UpdateShopPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let update = async {
+            let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
+            let changes = input.changes()?;
+            check_uploads(scope, &changes).await?;
+            // Before the change, which revokes a demo admin's token.
+            let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
+            let shop = scope.clients.settings.update_shop(&caller, changes).await?;
+            scope.current_shop.set(shop.clone());
+            let warnings = facts.map(|facts| facts.setup(&shop).warnings).unwrap_or_default();
+            Ok((ShopType(Arc::new(shop)), warnings))
+        };
+        let (saved, user_errors) = settle(Box::pin(update).await)?;
+        let (shop, warnings) = saved.unzip();
+        let warnings = warnings.into_iter().flatten().map(|warning| warning.message).collect();
+        Ok(UpdateShopPayload { shop, warnings, user_errors })
+    }
+}
+
+/// Refuses a new image URL that names no upload, e.g. because it was unused for too long.
+async fn check_uploads(scope: &Scope, changes: &ShopChanges) -> Result<(), Error> {
+    let (current, products) = (scope.shop(), &scope.clients.products);
+    let home_image = changes.home.as_ref().and_then(|home| home.image_url.as_deref());
+    for (field, url) in [("logo_url", changes.logo_url.as_deref()), ("home.image_url", home_image)] {
+        let new = url.filter(|url| current.image_urls().all(|known| known != *url));
+        let Some(file) = new.and_then(|url| url.strip_prefix(UPLOADS)) else { continue };
+        let exists = is_upload_name(file)
+            && products.picture(&scope.caller, file, PictureQuery::default()).await.found()?.is_some();
+        if !exists {
+            return Err(Error::invalid(field, "invalid", "no such image; upload it again"));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,8 @@
+//! Queues, sagas, the audit log and search.
+
+pub mod merged;
+pub mod mutations;
+pub mod queries;
+pub mod search;
+pub mod trace;
+pub mod types;

@@ -1,0 +1,10 @@
+//! What all parts of the gateway share: clients, errors, scalars, pagination, sessions, the meter and live orders.
+
+pub mod clients;
+pub mod connections;
+pub mod errors;
+pub mod live;
+pub mod meter;
+pub mod order_view;
+pub mod scalars;
+pub mod session;

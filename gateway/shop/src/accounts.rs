@@ -1,0 +1,8 @@
+//! Accounts, sessions and access.
+
+mod export;
+pub mod mutations;
+pub mod permissions;
+pub mod session;
+pub mod totp;
+pub mod user;

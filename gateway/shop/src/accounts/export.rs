@@ -1,0 +1,106 @@
+//! Personal data export: collects a user's own data from all services.
+
+use cart_client::CartApi;
+use events::OrderId;
+use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
+use orders_client::invoices::{Invoice, InvoicesApi};
+use orders_client::returns::{Return, ReturnsApi};
+use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
+use orders_client::{Order, OrderFilter, OrdersApi, fulfillments, invoices, returns};
+use payments_client::{Payment, PaymentsApi};
+use serde::Serialize;
+use service::{Error, PageQuery, pagination};
+use users_client::UsersApi;
+
+use crate::scope::Scope;
+
+/// Maximum number of orders in an export. No real customer has more; one who did would get an error that says so.
+const MAX_ORDERS: usize = 10_000;
+
+#[derive(Serialize)]
+struct OwnData {
+    account: users_client::Export,
+    orders: Vec<Order>,
+    fulfillments: Vec<Fulfillment>,
+    payments: Vec<Payment>,
+    invoices: Vec<Invoice>,
+    returns: Vec<Return>,
+    withdrawals: Vec<Withdrawal>,
+    cart: Option<cart_client::Cart>,
+}
+
+/// Returns the caller's own data as JSON.
+///
+/// Errors: 401 for anonymous callers.
+pub async fn own_data(scope: &Scope) -> Result<String, Error> {
+    let own = scope.caller.user()?.user_id;
+    let orders = orders(scope, OrderFilter { user_id: Some(own), ..OrderFilter::default() }).await?;
+    let data = OwnData {
+        account: scope.clients.users.export(&scope.caller, own).await?,
+        payments: payments(scope, &orders).await?,
+        returns: returns_of(scope, &orders).await?,
+        fulfillments: parcels(scope, &orders).await?,
+        invoices: invoices_of(scope, &orders).await?,
+        orders,
+        withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
+        cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
+    };
+    serde_json::to_string_pretty(&data).map_err(Error::internal)
+}
+
+async fn parcels(scope: &Scope, orders: &[Order]) -> Result<Vec<Fulfillment>, Error> {
+    // An orders service of the previous release reports no fulfilment status, and lacks the route.
+    let ids: Vec<OrderId> =
+        orders.iter().filter(|order| order.fulfillment_status.is_some()).map(|order| order.id).collect();
+    let mut parcels = Vec::new();
+    for some in ids.chunks(fulfillments::MAX_ORDERS) {
+        parcels.extend(scope.clients.orders.fulfillments(&scope.caller, some).await?);
+    }
+    Ok(parcels)
+}
+
+async fn payments(scope: &Scope, orders: &[Order]) -> Result<Vec<Payment>, Error> {
+    let mut payments = Vec::with_capacity(orders.len());
+    for some in orders.chunks(payments_client::MAX_ORDERS) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        payments.extend(scope.clients.payments.payments_of_orders(&scope.caller, &ids).await?);
+    }
+    Ok(payments)
+}
+
+async fn invoices_of(scope: &Scope, orders: &[Order]) -> Result<Vec<Invoice>, Error> {
+    let mut all = Vec::new();
+    for some in orders.chunks(invoices::MAX_ORDERS) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        all.extend(scope.clients.orders.invoices_of_orders(&scope.caller, &ids).await?.items);
+    }
+    Ok(all)
+}
+
+async fn returns_of(scope: &Scope, orders: &[Order]) -> Result<Vec<Return>, Error> {
+    let mut all = Vec::new();
+    for some in orders.chunks(returns::MAX_ORDERS) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        let found = scope.clients.orders.returns_of_orders(&scope.caller, &ids).await?;
+        all.extend(found.into_iter().flat_map(|of_order| of_order.returns));
+    }
+    Ok(all)
+}
+
+async fn orders(scope: &Scope, filter: OrderFilter) -> Result<Vec<Order>, Error> {
+    let (mut orders, mut page) = (Vec::new(), PageQuery::first(pagination::MAX_LIMIT));
+    loop {
+        let next = scope.clients.orders.orders(&scope.caller, filter.clone(), page.clone()).await?;
+        orders.extend(next.items);
+        if orders.len() > MAX_ORDERS {
+            return Err(Error::unprocessable(
+                "too_much_data",
+                "the account has too many orders for one export; contact the shop to get your data",
+            ));
+        }
+        match next.next_cursor {
+            Some(cursor) => page.cursor = Some(cursor),
+            None => return Ok(orders),
+        }
+    }
+}

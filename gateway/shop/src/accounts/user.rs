@@ -1,0 +1,199 @@
+//! GraphQL types and queries for user accounts.
+
+use async_graphql::{Context, Enum, ID, Object, Result};
+use events::UserId;
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found, or_null};
+use gateway_core::meter::MAX_COMPLEXITY;
+use gateway_core::scalars::DateTime;
+use service::Caller;
+use users_client::totp::TotpApi;
+use users_client::{UserFilter, UsersApi, UsersClient};
+
+use crate::accounts::export;
+use crate::accounts::permissions::Permission;
+use crate::accounts::totp::TwoFactorStatus;
+use crate::checkout::cart::Cart;
+use crate::integrations::metadata;
+use crate::integrations::metadata::MetadataItem;
+use crate::orders::order::Order;
+use crate::scope::Scope;
+
+/// A user's role, which determines their permissions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "service::Role")]
+pub enum Role {
+    /// A customer, with access to their own carts, orders and profile.
+    User,
+    /// An administrator, who manages the shop.
+    Admin,
+}
+
+/// An account, with the caller whose permissions apply to its nested fields. After a login, that is the user who has
+/// just logged in.
+#[derive(Debug, Clone)]
+pub struct User {
+    user: users_client::User,
+    caller: Caller,
+}
+
+impl User {
+    /// Wraps an account for a caller who is authorised to see it.
+    pub fn new(user: users_client::User, caller: Caller) -> Self {
+        Self { user, caller }
+    }
+}
+
+/// A user account.
+#[Object]
+impl User {
+    /// The user's id.
+    async fn id(&self) -> ID {
+        self.user.id.to_string().into()
+    }
+
+    /// The email address, as the user entered it.
+    async fn email(&self) -> &str {
+        &self.user.email
+    }
+
+    /// The user's display name.
+    async fn username(&self) -> &str {
+        &self.user.username
+    }
+
+    /// The user's role; USER for staff.
+    async fn role(&self) -> Role {
+        self.user.role.into()
+    }
+
+    /// The user's permissions, including implied ones: all for an admin, those of their staff role for staff, and none
+    /// for a customer.
+    async fn permissions(&self) -> Vec<Permission> {
+        let permissions = match self.user.role {
+            service::Role::Admin => service::Permissions::ALL,
+            service::Role::User => self.user.permissions.effective(),
+        };
+        permissions.iter().map(Into::into).collect()
+    }
+
+    /// The state of two-factor authentication; null unless this is the caller's own account.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn two_factor(&self, ctx: &Context<'_>) -> Option<TwoFactorStatus> {
+        if self.caller.user_id() != Some(self.user.id) {
+            return None;
+        }
+        if !self.user.two_factor_enabled {
+            return Some(TwoFactorStatus::default());
+        }
+        let status = or_null(ctx, Scope::of(ctx).clients.users.two_factor_status(&self.caller).await)?;
+        Some(TwoFactorStatus { enabled: status.enabled, recovery_codes_left: status.recovery_codes_left })
+    }
+
+    /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
+    async fn is_guest(&self) -> bool {
+        self.user.is_guest
+    }
+
+    /// When the account was created.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.user.created_at)
+    }
+
+    /// Public metadata, sorted by key.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn metadata(&self, ctx: &Context<'_>) -> Result<Vec<MetadataItem>> {
+        let lists = Scope::of(ctx).loaders.customer_metadata(&self.caller, self.user.id).await.map_err(fault)?;
+        Ok(lists.map(|lists| metadata::items(&lists.metadata)).unwrap_or_default())
+    }
+
+    /// Private metadata, sorted by key (CUSTOMERS_READ).
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        or_null(ctx, self.caller.require(service::Permission::CustomersRead))?;
+        let lists = or_null(ctx, Scope::of(ctx).loaders.customer_metadata(&self.caller, self.user.id).await)?;
+        Some(metadata::items(&lists.and_then(|lists| lists.private_metadata).unwrap_or_default()))
+    }
+
+    /// The user's latest active cart; null if there is none. Another user's needs ORDERS_READ.
+    async fn cart(&self, ctx: &Context<'_>) -> Result<Option<Cart>> {
+        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, service::Permission::OrdersRead) {
+            return Ok(None);
+        }
+        let scope = Scope::of(ctx);
+        let cart = scope.loaders.active_cart(&self.caller, self.user.id).await;
+        Ok(or_null(ctx, cart).flatten().map(Cart))
+    }
+
+    /// The user's orders, newest first. Another user's list is empty without ORDERS_READ.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn orders(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+    ) -> Result<Connection<Order>> {
+        let scope = Scope::of(ctx);
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
+        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, service::Permission::OrdersRead) {
+            return Ok(page.nothing());
+        }
+        scope.loaders.orders_of_user(&self.caller, self.user.id, page).await.map_err(fault)
+    }
+}
+
+/// Account queries.
+#[derive(Default)]
+pub struct UserQueries;
+
+#[Object]
+impl UserQueries {
+    /// An account by id; null unless it is the caller's own or the caller has CUSTOMERS_READ.
+    async fn user(&self, ctx: &Context<'_>, #[graphql(desc = "The user's id.")] id: ID) -> Option<User> {
+        let Ok(id) = id.parse::<UserId>() else { return None };
+        profile(ctx, id).await
+    }
+
+    /// The caller's account; null for anonymous callers.
+    async fn me(&self, ctx: &Context<'_>) -> Option<User> {
+        profile(ctx, Scope::of(ctx).caller.user_id()?).await
+    }
+
+    /// Whether the shop sends password reset emails. If false, users must contact the shop to reset a password.
+    async fn password_reset_by_mail(&self, ctx: &Context<'_>) -> Result<bool> {
+        let scope = Scope::of(ctx);
+        scope.clients.users.reset_offer(&scope.caller).await.map(|offer| offer.by_mail).map_err(fault)
+    }
+
+    /// All accounts, newest first (CUSTOMERS_READ).
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn users(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Only accounts whose email address or username starts with this text, ignoring case.")]
+        q: Option<String>,
+        #[graphql(desc = "Only accounts with this role.")] role: Option<Role>,
+    ) -> Result<Connection<User>> {
+        let scope = Scope::of(ctx);
+        UsersClient::USERS.authorise(&scope.caller).map_err(fault)?;
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
+        let filter = UserFilter { q, role: role.map(Into::into) };
+        let users = scope.clients.users.users(&scope.caller, filter, page.query()).await.map_err(fault)?;
+        Ok(page.connection(users, |user| User::new(user, scope.caller.clone())))
+    }
+
+    /// Exports all data that the shop stores about the caller, as JSON: account, sessions, orders, payments and cart.
+    // The whole export is held in memory, so the complexity allows only one per request.
+    #[graphql(complexity = "MAX_COMPLEXITY / 2 + 1")]
+    async fn export_my_data(&self, ctx: &Context<'_>) -> Result<String> {
+        export::own_data(Scope::of(ctx)).await.map_err(fault)
+    }
+}
+
+async fn profile(ctx: &Context<'_>, id: UserId) -> Option<User> {
+    let scope = Scope::of(ctx);
+    let user = found(ctx, scope.clients.users.profile(&scope.caller, id).await);
+    user.map(|user| User::new(user, scope.caller.clone()))
+}

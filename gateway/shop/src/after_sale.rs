@@ -1,0 +1,8 @@
+//! Parcels, refunds, returns and withdrawals.
+
+pub mod fulfillments;
+pub mod quantities;
+pub mod refunds;
+pub mod return_mutations;
+pub mod returns;
+pub mod withdrawals;

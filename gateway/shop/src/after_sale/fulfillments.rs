@@ -1,0 +1,77 @@
+//! An order's fulfilments.
+
+use async_graphql::{Enum, ID, SimpleObject};
+use gateway_core::scalars::DateTime;
+use orders_client::fulfillments;
+
+use crate::orders::order::Tracking;
+
+/// How much of an order has been shipped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "orders_client::fulfillments::FulfillmentStatus")]
+pub enum FulfillmentStatus {
+    /// No unit has been shipped yet.
+    Unfulfilled,
+    /// Some units have been shipped, and others are still to come.
+    PartiallyFulfilled,
+    /// Every unit that was not cancelled has been shipped.
+    Fulfilled,
+    /// Every unit was cancelled, or the order failed or was cancelled.
+    NothingToShip,
+}
+
+impl FulfillmentStatus {
+    /// Derives the status from an order's status and line items.
+    pub fn of(status: events::OrderStatus, items: &[orders_client::OrderItem]) -> Self {
+        fulfillments::FulfillmentStatus::of(status, items).into()
+    }
+}
+
+/// One parcel of an order.
+#[derive(Debug, SimpleObject)]
+pub struct Fulfillment {
+    /// The fulfilment's id.
+    id: ID,
+    /// The position among the order's fulfilments, from 1.
+    number: u32,
+    /// The parcel's contents.
+    items: Vec<FulfillmentItem>,
+    /// The tracking details; null if none were given, and once they are erased.
+    tracking: Option<Tracking>,
+    /// When the parcel was shipped.
+    created_at: DateTime,
+    /// When the fulfilment was cancelled; null unless it was.
+    cancelled_at: Option<DateTime>,
+}
+
+/// The units of one line item in a parcel.
+#[derive(Debug, SimpleObject)]
+pub struct FulfillmentItem {
+    /// The id of the `OrderItem`.
+    item_id: ID,
+    /// The product's name when it was ordered.
+    name: String,
+    /// The product's SKU when it was ordered; null in older orders.
+    sku: Option<String>,
+    /// The number of units.
+    quantity: u32,
+}
+
+impl From<fulfillments::Fulfillment> for Fulfillment {
+    fn from(parcel: fulfillments::Fulfillment) -> Self {
+        let item = |item: fulfillments::FulfillmentItem| FulfillmentItem {
+            item_id: item.item_id.to_string().into(),
+            name: item.name,
+            sku: item.sku,
+            quantity: item.quantity,
+        };
+        Fulfillment {
+            id: parcel.id.to_string().into(),
+            number: parcel.number,
+            items: parcel.items.into_iter().map(item).collect(),
+            tracking: parcel.tracking.map(Tracking::from),
+            created_at: DateTime(parcel.created_at),
+            cancelled_at: parcel.cancelled_at.map(DateTime),
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! An order's refunds by line item.
+
+use async_graphql::{Enum, ID, SimpleObject};
+use gateway_core::scalars::{DateTime, Money};
+use orders_client::refunds;
+
+/// The status of an order's refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "orders_client::refunds::OrderRefundStatus")]
+pub enum RefundStatus {
+    /// Requested, and not yet completed.
+    Pending,
+    /// The money was returned to the customer.
+    Succeeded,
+    /// No money was returned.
+    Failed,
+}
+
+/// A line item's share of a refund.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct OrderRefundItem {
+    /// The line item's id.
+    item_id: ID,
+    /// The product's name when it was ordered.
+    name: String,
+    /// The number of units refunded; 0 for a share of a plain amount.
+    quantity: u32,
+    /// The amount, including tax.
+    amount: Money,
+    /// The tax included in `amount`.
+    tax: Money,
+}
+
+impl From<refunds::OrderRefundItem> for OrderRefundItem {
+    fn from(item: refunds::OrderRefundItem) -> Self {
+        OrderRefundItem {
+            item_id: item.item_id.to_string().into(),
+            name: item.name,
+            quantity: item.quantity,
+            amount: Money(item.amount),
+            tax: Money(item.tax),
+        }
+    }
+}
+
+/// A refund of an order, divided among its line items and shipping.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct OrderRefund {
+    /// The refund's id, which the payment's `Refund` has too.
+    id: ID,
+    /// The refund's status.
+    status: RefundStatus,
+    /// Whether staff chose the units; false for a plain amount, such as one of `refundPayment`.
+    by_item: bool,
+    /// The amount, including shipping and tax.
+    amount: Money,
+    /// The tax included in `amount`.
+    tax: Money,
+    /// The shipping cost included in `amount`, with its tax.
+    shipping: Money,
+    /// The shares of the line items.
+    items: Vec<OrderRefundItem>,
+    /// The reason for the refund; null without ORDERS_READ.
+    reason: Option<String>,
+    /// Why the refund failed; null without ORDERS_READ.
+    failure_reason: Option<String>,
+    /// The id of the return that it refunds, if any.
+    return_id: Option<ID>,
+    /// When the refund was requested.
+    created_at: DateTime,
+}
+
+impl From<refunds::OrderRefund> for OrderRefund {
+    fn from(refund: refunds::OrderRefund) -> Self {
+        OrderRefund {
+            id: refund.id.to_string().into(),
+            status: refund.status.into(),
+            by_item: refund.by_item,
+            amount: Money(refund.amount),
+            tax: Money(refund.tax),
+            shipping: Money(refund.shipping),
+            items: refund.items.into_iter().map(Into::into).collect(),
+            reason: refund.reason,
+            failure_reason: refund.failure_reason,
+            return_id: refund.return_id.map(|id| id.to_string().into()),
+            created_at: DateTime(refund.created_at),
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! The request of a return.
+
+use async_graphql::{Context, ID, InputObject, Object, Result};
+use gateway_core::payload;
+use gateway_core::scalars::id_of;
+use orders_client::returns::{RequestReturn, ReturnsApi};
+
+use crate::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
+use crate::after_sale::returns::{Return, ReturnReason};
+use crate::scope::Scope;
+
+/// Input for `requestReturn`.
+#[derive(InputObject)]
+pub struct RequestReturnInput {
+    /// The order's id.
+    order_id: ID,
+    /// The units to return: for each line item, at most its `returnableQuantity`.
+    items: Vec<OrderItemQuantityInput>,
+    /// Why they are returned.
+    reason: ReturnReason,
+    /// Details for staff, up to 1,000 characters.
+    comment: Option<String>,
+    /// The token of the link in the order's emails, instead of a login.
+    #[graphql(secret)]
+    token: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `requestReturn`.
+    RequestReturnPayload {
+        /// The return; null if there are userErrors.
+        r#return: Return
+    }
+}
+
+/// The request of a return.
+#[derive(Default)]
+pub struct ReturnRequestMutations;
+
+#[Object]
+impl ReturnRequestMutations {
+    /// Requests a return of shipped units, until `Order.returnableUntil`. The caller is the order's owner or has the
+    /// token of its link. The period does not apply to callers with ORDERS_WRITE. An order can have 20 returns.
+    async fn request_return(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order, the units and the reason.")] input: RequestReturnInput,
+    ) -> Result<RequestReturnPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let request = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let order = id_of(&input.order_id, "order_id")?;
+            let request = RequestReturn {
+                items: item_quantities(input.items, "items")?,
+                reason: input.reason.into(),
+                comment: input.comment,
+                token: input.token,
+            };
+            scope.clients.orders.request_return(&caller, order, request).await
+        };
+        RequestReturnPayload::new(request.await.map(Return::from))
+    }
+}

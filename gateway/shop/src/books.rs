@@ -1,0 +1,3 @@
+//! Invoices and reports.
+
+pub mod invoices;

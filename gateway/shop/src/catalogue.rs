@@ -1,0 +1,8 @@
+//! Products, variants, categories and stock.
+
+pub mod details;
+pub mod groups;
+pub mod list;
+pub mod queries;
+pub mod stock;
+pub mod types;

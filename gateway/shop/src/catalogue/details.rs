@@ -1,0 +1,89 @@
+//! Details of a variant: options, stock policy, net content and past prices.
+
+use async_graphql::{Enum, InputObject, SimpleObject};
+use gateway_core::scalars::{DateTime, Decimal, Money};
+use service::Error;
+
+/// Whether stock limits the sales of a variant.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::StockPolicy")]
+pub enum StockPolicy {
+    /// Stock is counted, and sales stop at zero.
+    Tracked,
+    /// Stock is not counted: orders neither need nor change it.
+    Untracked,
+    /// Stock is counted, and sales continue when it runs out.
+    Backorder,
+}
+
+/// A unit of net content.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::ContentUnit")]
+pub enum ContentUnit {
+    /// Grams.
+    G,
+    /// Kilograms.
+    Kg,
+    /// Millilitres.
+    Ml,
+    /// Litres.
+    L,
+    /// Metres.
+    M,
+    /// Square metres.
+    #[graphql(name = "M2")]
+    M2,
+    /// Items in a pack.
+    Item,
+}
+
+/// One choice that distinguishes a variant, such as Size: M.
+#[derive(Debug, SimpleObject, InputObject)]
+#[graphql(input_name = "ProductOptionInput")]
+pub struct ProductOption {
+    /// The option's name, 1 to 255 characters.
+    pub name: String,
+    /// The variant's value, 1 to 255 characters.
+    pub value: String,
+}
+
+/// Converts options to the products service's type.
+pub fn service_options(options: &[ProductOption]) -> Vec<products_client::ProductOption> {
+    options.iter().map(|option| products_client::ProductOption::new(&option.name, &option.value)).collect()
+}
+
+/// The quantity in one unit of a variant, such as 750 ml.
+#[derive(Debug, SimpleObject, InputObject)]
+#[graphql(input_name = "NetContentInput")]
+pub struct NetContent {
+    /// The amount, from 0.001 to 1,000,000.
+    pub amount: Decimal,
+    /// The unit of the amount.
+    pub unit: ContentUnit,
+}
+
+impl NetContent {
+    /// Converts the input. Errors: 422 if a quantity is invalid.
+    pub fn content(&self) -> Result<products_client::NetContent, Error> {
+        let invalid = |_| Error::invalid("net_content.amount", "invalid", "must be a decimal number");
+        Ok(products_client::NetContent { amount: self.amount.0.parse().map_err(invalid)?, unit: self.unit.into() })
+    }
+}
+
+/// The price per kilogram, litre, metre, square metre or item.
+#[derive(Debug, SimpleObject)]
+pub struct UnitPrice {
+    /// The price of one unit, rounded half up.
+    pub price: Money,
+    /// KG, L, M, M2 or ITEM.
+    pub unit: ContentUnit,
+}
+
+/// A price at which a variant was on sale.
+#[derive(Debug, SimpleObject)]
+pub struct PastPrice {
+    /// The price.
+    pub price: Money,
+    /// When the price was changed or the variant was unpublished.
+    pub ended_at: DateTime,
+}

@@ -1,0 +1,145 @@
+//! Product groups: their type and their query.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use gateway_core::errors::{fault, found, or_null};
+use gateway_core::scalars::Money;
+use products_client::GroupsApi;
+use service::Error;
+
+use crate::catalogue::types::Product;
+use crate::scope::Scope;
+
+/// A product with all its variants. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct ProductGroup(Arc<products_client::ProductGroup>);
+
+impl From<products_client::ProductGroup> for ProductGroup {
+    fn from(group: products_client::ProductGroup) -> Self {
+        Self(Arc::new(group))
+    }
+}
+
+/// A product with all its variants. A simple product has one variant and no options. Drafts are listed and counted only
+/// with CATALOGUE_READ.
+#[Object]
+impl ProductGroup {
+    /// The group's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The product's name, without options.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// Unique name for URLs.
+    async fn slug(&self) -> &str {
+        &self.0.slug
+    }
+
+    /// The description as sanitised HTML; null if there is only the plain text of Product.description.
+    async fn description_html(&self) -> Option<&str> {
+        self.0.description_html.as_deref()
+    }
+
+    /// The manufacturer's name and contact details, as plain text with line breaks.
+    async fn manufacturer(&self) -> Option<&str> {
+        self.0.manufacturer.as_deref()
+    }
+
+    /// Warnings and safety information, as plain text with line breaks.
+    async fn safety_information(&self) -> Option<&str> {
+        self.0.safety_information.as_deref()
+    }
+
+    /// The gallery: paths on this server, or https URLs.
+    async fn images(&self) -> &[String] {
+        &self.0.images
+    }
+
+    /// The options with their values; empty for a simple product.
+    async fn options(&self) -> Vec<GroupOption> {
+        let options = self.0.options.iter().cloned();
+        options.map(|option| GroupOption { name: option.name, values: option.values }).collect()
+    }
+
+    /// Number of variants.
+    async fn variant_count(&self) -> i32 {
+        self.0.variant_count
+    }
+
+    /// Number of variants that are drafts; 0 for shoppers.
+    async fn draft_count(&self) -> i32 {
+        self.0.draft_count
+    }
+
+    /// The price of the cheapest variant.
+    async fn min_price(&self) -> Money {
+        Money(self.0.min_price)
+    }
+
+    /// The price of the most expensive variant.
+    async fn max_price(&self) -> Money {
+        Money(self.0.max_price)
+    }
+
+    /// Whether any variant can be bought now.
+    async fn in_stock(&self) -> bool {
+        self.0.in_stock
+    }
+
+    /// Total stock of the variants whose stock is counted; null if all are untracked.
+    async fn stock_quantity(&self) -> Option<i32> {
+        self.0.stock_quantity
+    }
+
+    /// Increases with every change to the group as a whole; for updateProductGroup's expectedVersion.
+    async fn version(&self) -> Result<i32> {
+        Ok(i32::try_from(self.0.version)?)
+    }
+
+    /// All variants, oldest first; up to 2,048. Each one counts towards the query's cost, so ask for one group at a time.
+    #[graphql(complexity = "child_complexity.saturating_mul(150).saturating_add(1)")]
+    async fn variants(&self, ctx: &Context<'_>) -> Result<Vec<Product>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.variants(&scope.caller, self.0.id).await.map_err(fault)
+    }
+}
+
+/// An option of a product group.
+#[derive(SimpleObject)]
+pub struct GroupOption {
+    /// Its name, such as Size.
+    name: String,
+    /// The values in use, in the order of the variants.
+    values: Vec<String>,
+}
+
+/// Queries about product groups.
+#[derive(Default)]
+pub struct GroupQueries;
+
+#[Object]
+impl GroupQueries {
+    /// A product with all its variants, by id or by slug; null if there is none. Drafts need CATALOGUE_READ.
+    async fn product_group(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The group's id.")] id: Option<ID>,
+        #[graphql(desc = "The group's slug.")] slug: Option<String>,
+    ) -> Option<ProductGroup> {
+        let scope = Scope::of(ctx);
+        match (id, slug) {
+            (Some(id), None) => or_null(ctx, scope.loaders.group(&scope.caller, id.parse().ok()?).await).flatten(),
+            (None, Some(slug)) => {
+                found(ctx, scope.clients.products.group_by_slug(&scope.caller, &slug).await).map(ProductGroup::from)
+            }
+            (Some(_), Some(_)) | (None, None) => {
+                or_null(ctx, Err(Error::unprocessable("validation_failed", "give either id or slug")))
+            }
+        }
+    }
+}

@@ -1,0 +1,276 @@
+//! Product lists: filters, sort orders, counts and facets.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use events::CategoryId;
+use gateway_core::connections::{Connection, Edge, PageInfo};
+use gateway_core::errors::fault;
+use gateway_core::scalars::{Decimal, Money};
+use products_client::{AttributeFacets, CategoryCount};
+use service::Error;
+
+use crate::catalogue::details::{ProductOption, service_options};
+use crate::catalogue::types::{Category, Product};
+use crate::scope::Scope;
+
+/// Filters for a product list. A product must match all given filters.
+#[derive(Debug, Default, InputObject)]
+pub struct ProductFilter {
+    /// Only products in this category or its subcategories.
+    category_id: Option<ID>,
+    /// Only products in any of these categories or their subcategories; 100 at most.
+    category_ids: Option<Vec<ID>>,
+    /// Searches name, description, SKU, barcode, brand and tags. The last word may be a prefix. Supports "quoted
+    /// phrases", `or` and `-excluded` words. If there are very few results, similarly spelled words match too.
+    q: Option<String>,
+    /// Only products at this price or above.
+    min_price: Option<Decimal>,
+    /// Only products at this price or below.
+    max_price: Option<Decimal>,
+    /// ISO 4217 currency code of minPrice and maxPrice. Defaults to the shop's currency.
+    currency_code: Option<String>,
+    /// true: only products that can be bought now; false: only sold-out products.
+    in_stock: Option<bool>,
+    /// true: one row per product group, its cheapest matching variant. Counts and facets are of groups, too.
+    grouped: Option<bool>,
+    /// true: drafts as well as published products (CATALOGUE_READ).
+    include_drafts: Option<bool>,
+    /// true: only drafts (CATALOGUE_READ); false: only published products.
+    draft: Option<bool>,
+    /// Only products of any of these brands; 100 at most.
+    brands: Option<Vec<String>>,
+    /// Only products with any of these tags; 100 at most.
+    tags: Option<Vec<String>>,
+    /// Only variants that have, for each option named here, one of the values given for it; 100 values at most.
+    options: Option<Vec<ProductOption>>,
+    /// Only variants whose stock is counted and at most this.
+    max_stock: Option<i32>,
+}
+
+impl ProductFilter {
+    /// Converts the filter to the products service's type.
+    pub fn service_filter(self, sort: Option<ProductSort>) -> Result<products_client::ProductFilter, Error> {
+        // A malformed id matches no category.
+        let known = |ids: Vec<ID>| ids.iter().filter_map(|id| id.parse().ok()).collect();
+        let (category, categories) = match self.category_id.map(|id| id.parse()) {
+            None => (None, self.category_ids.map(known)),
+            Some(Ok(id)) => (Some(id), self.category_ids.map(known)),
+            Some(Err(_)) => (None, Some(Vec::new())),
+        };
+        let currency = self.currency_code.map(|code| code.parse()).transpose();
+        Ok(products_client::ProductFilter {
+            category,
+            categories,
+            q: self.q,
+            min_price: self.min_price.map(|price| price.0),
+            max_price: self.max_price.map(|price| price.0),
+            currency: currency.map_err(|error: events::MoneyError| {
+                Error::invalid("filter.currency_code", "invalid", error.to_string())
+            })?,
+            in_stock: self.in_stock,
+            sort: sort.map(Into::into),
+            grouped: self.grouped,
+            include_drafts: self.include_drafts,
+            draft: self.draft,
+            brands: self.brands,
+            tags: self.tags,
+            options: self.options.as_deref().map(service_options),
+            max_stock: self.max_stock,
+        })
+    }
+}
+
+/// The sort order of a product list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::ProductSort")]
+pub enum ProductSort {
+    /// Newest first. The default without a search.
+    Newest,
+    /// Alphabetically by name.
+    Name,
+    /// Price: low to high.
+    PriceAsc,
+    /// Price: high to low.
+    PriceDesc,
+    /// Best match first. The default with a search.
+    Relevance,
+}
+
+/// One page of a product list, with the counts and facets of the whole list.
+pub struct ProductConnection {
+    page: Connection<Product>,
+    source: ListSource,
+}
+
+/// The product list that a page belongs to.
+pub enum ListSource {
+    /// The products that match a filter.
+    Filter(Box<products_client::ProductFilter>),
+    /// The products of a category.
+    Category(CategoryId),
+}
+
+impl ProductConnection {
+    /// Creates a connection for one page of a list.
+    pub fn new(page: Connection<Product>, source: ListSource) -> Self {
+        Self { page, source }
+    }
+
+    /// Loads the list's counts and facets, once for all fields that need them.
+    async fn load_facets(&self, ctx: &Context<'_>) -> Result<Arc<products_client::ProductFacets>> {
+        let scope = Scope::of(ctx);
+        let loaded = match &self.source {
+            ListSource::Filter(filter) => scope.loaders.facets(&scope.caller, filter).await,
+            ListSource::Category(id) => scope.loaders.facets_of_category(&scope.caller, *id).await,
+        };
+        loaded.map_err(fault)
+    }
+}
+
+/// One page of a product list, with the counts and facets of the whole list.
+#[Object]
+impl ProductConnection {
+    /// The products on this page, in list order.
+    async fn edges(&self) -> &[Edge<Product>] {
+        &self.page.edges
+    }
+
+    /// Pagination details for this page.
+    async fn page_info(&self) -> &PageInfo {
+        &self.page.page_info
+    }
+
+    /// The number of products on all pages. Counting stops at 10,000.
+    async fn total_count(&self, ctx: &Context<'_>) -> Result<i32> {
+        Ok(self.load_facets(ctx).await?.total_count)
+    }
+
+    /// false if there are more products than totalCount.
+    async fn total_count_is_exact(&self, ctx: &Context<'_>) -> Result<bool> {
+        Ok(self.load_facets(ctx).await?.total_count_is_exact)
+    }
+
+    /// Counts and price range for building filter controls.
+    async fn facets(&self, ctx: &Context<'_>) -> Result<ProductFacets> {
+        let filter = match &self.source {
+            ListSource::Filter(filter) => products_client::ProductFilter::clone(filter),
+            ListSource::Category(id) => products_client::ProductFilter { category: Some(*id), ..Default::default() },
+        };
+        Ok(ProductFacets(self.load_facets(ctx).await?, filter))
+    }
+}
+
+/// The facets of a product list, with the list's filter.
+pub struct ProductFacets(Arc<products_client::ProductFacets>, products_client::ProductFilter);
+
+impl ProductFacets {
+    async fn attributes(&self, ctx: &Context<'_>) -> Result<Arc<AttributeFacets>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.attribute_facets(&scope.caller, &self.1).await.map_err(fault)
+    }
+}
+
+/// The facets of a product list. Each facet applies all filters except its own. If more than 10,000 products match,
+/// only the newest are counted; the price range covers all of them.
+#[Object]
+impl ProductFacets {
+    /// The 50 most frequent brands.
+    async fn brands(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
+        Ok(value_counts(&self.attributes(ctx).await?.brands))
+    }
+
+    /// The 50 most frequent tags.
+    async fn tags(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
+        Ok(value_counts(&self.attributes(ctx).await?.tags))
+    }
+
+    /// The 10 most frequent options, each with its 50 most frequent values.
+    async fn options(&self, ctx: &Context<'_>) -> Result<Vec<OptionFacet>> {
+        let attributes = self.attributes(ctx).await?;
+        let options = attributes.options.iter();
+        Ok(options
+            .map(|option| OptionFacet { name: option.name.clone(), values: value_counts(&option.values) })
+            .collect())
+    }
+
+    /// Categories with matching products, highest count first. A product counts in all its categories and their
+    /// ancestors.
+    #[graphql(complexity = "1 + 20 * child_complexity")]
+    async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<CategoryFacet>> {
+        let scope = Scope::of(ctx);
+        let facet = async |counted: &CategoryCount| {
+            let category = scope.loaders.category(&scope.caller, counted.category_id).await?;
+            Ok(category.map(|category| CategoryFacet { category, count: counted.count }))
+        };
+        let facets = futures_util::future::try_join_all(self.0.categories.iter().map(facet)).await.map_err(fault)?;
+        Ok(facets.into_iter().flatten().collect())
+    }
+
+    /// false if the category counts may be too low. Categories that are not listed may then have matching products too.
+    async fn categories_are_exact(&self) -> bool {
+        self.0.categories_are_exact
+    }
+
+    /// The number of products that can be bought now.
+    async fn in_stock(&self) -> i32 {
+        self.0.in_stock
+    }
+
+    /// The number of sold-out products.
+    async fn sold_out(&self) -> i32 {
+        self.0.sold_out
+    }
+
+    /// false if the inStock and soldOut counts may be too low.
+    async fn stock_is_exact(&self) -> bool {
+        self.0.stock_is_exact
+    }
+
+    /// ISO 4217 currency code of the price range: the filter's currency, or else the shop's, even if the catalogue is
+    /// empty.
+    async fn currency_code(&self) -> &str {
+        self.0.currency.code()
+    }
+
+    /// The lowest price; null if no product matches.
+    async fn min_price(&self) -> Option<Money> {
+        self.0.min_price.map(Money)
+    }
+
+    /// The highest price; null if no product matches.
+    async fn max_price(&self) -> Option<Money> {
+        self.0.max_price.map(Money)
+    }
+}
+
+/// A category with its number of matching products.
+#[derive(async_graphql::SimpleObject)]
+pub struct CategoryFacet {
+    /// The category.
+    category: Category,
+    /// The number of matching products in the category.
+    count: i32,
+}
+
+/// A value of a facet.
+#[derive(async_graphql::SimpleObject)]
+pub struct ValueCount {
+    /// The value.
+    value: String,
+    /// Number of products that have it.
+    count: i32,
+}
+
+fn value_counts(values: &[products_client::ValueCount]) -> Vec<ValueCount> {
+    values.iter().map(|counted| ValueCount { value: counted.value.clone(), count: counted.count }).collect()
+}
+
+/// The values of one option among the products of a list.
+#[derive(async_graphql::SimpleObject)]
+pub struct OptionFacet {
+    /// The option's name.
+    name: String,
+    /// Its values, most frequent first.
+    values: Vec<ValueCount>,
+}

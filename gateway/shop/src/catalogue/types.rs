@@ -1,0 +1,302 @@
+//! GraphQL types for products and categories.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, ID, Object, Result};
+use futures_util::future::try_join_all;
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, or_null};
+use gateway_core::scalars::{DateTime, Decimal, Money};
+use service::Permission;
+
+use crate::catalogue::details::{NetContent, PastPrice, ProductOption, StockPolicy, UnitPrice};
+use crate::catalogue::groups::ProductGroup;
+use crate::catalogue::list::{ListSource, ProductConnection};
+use crate::catalogue::stock::StockChange;
+use crate::integrations::metadata::{MetadataItem, items};
+use crate::scope::Scope;
+
+/// A product of the catalogue. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct Product(Arc<products_client::Product>);
+
+impl From<products_client::Product> for Product {
+    fn from(product: products_client::Product) -> Self {
+        Self(Arc::new(product))
+    }
+}
+
+/// One variant of a product: the thing that has a SKU, a price and stock, and goes into a cart.
+#[Object]
+impl Product {
+    /// The product's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The name, including the values of its options.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// The description as plain text; see also ProductGroup.descriptionHtml.
+    async fn description(&self) -> Option<&str> {
+        self.0.description.as_deref()
+    }
+
+    /// Stock keeping unit, unique in the catalogue.
+    async fn sku(&self) -> &str {
+        &self.0.sku
+    }
+
+    /// The price per unit.
+    async fn price(&self) -> Money {
+        Money(self.0.price)
+    }
+
+    /// Units in stock that are not reserved; never negative. It limits sales only if stockPolicy is TRACKED.
+    async fn stock_quantity(&self) -> i32 {
+        self.0.stock_quantity
+    }
+
+    /// Whether at least one unit can be bought now.
+    async fn in_stock(&self) -> bool {
+        self.0.in_stock
+    }
+
+    /// The main image: a path on this server, or an https URL.
+    async fn image_url(&self) -> Option<&str> {
+        self.0.image_url.as_deref()
+    }
+
+    /// All images of the product, starting with imageUrl.
+    async fn images(&self) -> &[String] {
+        &self.0.images
+    }
+
+    /// Increases with every change to the product except stock movements. Pass it to `updateProduct` as
+    /// `expectedVersion`.
+    async fn version(&self) -> Result<i32> {
+        Ok(i32::try_from(self.0.version)?)
+    }
+
+    /// The id of the group that it shares with its other variants.
+    async fn group_id(&self) -> ID {
+        self.0.group_id.to_string().into()
+    }
+
+    /// The group that it shares with its other variants. Every product has one, unless it was deleted.
+    async fn group(&self, ctx: &Context<'_>) -> Option<ProductGroup> {
+        let scope = Scope::of(ctx);
+        or_null(ctx, scope.loaders.group(&scope.caller, self.0.group_id).await).flatten()
+    }
+
+    /// The choices that distinguish it within its group; empty for a simple product.
+    async fn options(&self) -> Vec<ProductOption> {
+        let options = self.0.options.iter().cloned();
+        options.map(|option| ProductOption { name: option.name, value: option.value }).collect()
+    }
+
+    /// Whether the product is a draft. Shoppers cannot list, find or buy a draft.
+    async fn draft(&self) -> bool {
+        self.0.draft
+    }
+
+    /// The struck-out price; always higher than the price.
+    async fn compare_at_price(&self) -> Option<Money> {
+        self.0.compare_at_price.map(Money)
+    }
+
+    /// The lowest price of the 30 days before the current price began, which EU shops must show beside a reduction. Null
+    /// without a compare-at price, or if the price has never changed.
+    async fn lowest_prior_price(&self) -> Option<Money> {
+        self.0.lowest_prior_price.map(Money)
+    }
+
+    /// Its last 100 prices before the current one, newest first (CATALOGUE_READ).
+    #[graphql(complexity = "1 + 20 * child_complexity")]
+    async fn price_history(&self, ctx: &Context<'_>) -> Option<Vec<PastPrice>> {
+        let scope = Scope::of(ctx);
+        let prices = or_null(ctx, scope.loaders.past_prices(&scope.caller, self.0.id).await)?;
+        Some(
+            prices
+                .iter()
+                .map(|past| PastPrice { price: Money(past.price), ended_at: DateTime(past.ended_at) })
+                .collect(),
+        )
+    }
+
+    /// The quantity in one unit, such as 750 ml.
+    async fn net_content(&self) -> Option<NetContent> {
+        let content = self.0.net_content?;
+        Some(NetContent { amount: Decimal(content.amount.to_string()), unit: content.unit.into() })
+    }
+
+    /// The price per kilogram, litre, metre, square metre or item; null without a net content.
+    async fn unit_price(&self) -> Option<UnitPrice> {
+        let (price, unit) = self.0.net_content?.unit_price(self.0.price)?;
+        Some(UnitPrice { price: Money(price), unit: unit.into() })
+    }
+
+    /// Whether stock limits its sales.
+    async fn stock_policy(&self) -> StockPolicy {
+        self.0.stock_policy.into()
+    }
+
+    /// Units sold beyond the stock.
+    async fn backordered_quantity(&self) -> i32 {
+        self.0.backordered_quantity
+    }
+
+    /// Shipping weight in grams.
+    async fn weight_grams(&self) -> Option<i32> {
+        self.0.weight_grams
+    }
+
+    /// Tax class, which selects the tax rate. Null is the standard class.
+    async fn tax_class(&self) -> Option<&str> {
+        self.0.tax_class.as_deref()
+    }
+
+    /// False for a product that is not shipped, such as a download.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
+    }
+
+    /// GTIN, ISBN or another barcode.
+    async fn barcode(&self) -> Option<&str> {
+        self.0.barcode.as_deref()
+    }
+
+    /// Brand or vendor.
+    async fn brand(&self) -> Option<&str> {
+        self.0.brand.as_deref()
+    }
+
+    /// Tags for search and filters.
+    async fn tags(&self) -> &[String] {
+        &self.0.tags
+    }
+
+    /// Public metadata, sorted by key.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        items(&self.0.metadata)
+    }
+
+    /// Private metadata, sorted by key (CATALOGUE_READ).
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        let scope = Scope::of(ctx);
+        let load = async {
+            scope.caller.require(Permission::CatalogueRead)?;
+            scope.loaders.private_product_metadata(&scope.caller, self.0.id).await
+        };
+        or_null(ctx, load.await).as_ref().map(items)
+    }
+
+    /// All its categories, the main one first.
+    #[graphql(complexity = "1 + 4 * child_complexity")]
+    async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
+        let scope = Scope::of(ctx);
+        let loads = self.0.category_ids.iter().map(|id| scope.loaders.category(&scope.caller, *id));
+        Ok(try_join_all(loads).await.map_err(fault)?.into_iter().flatten().collect())
+    }
+
+    /// Its main category, if it has one.
+    async fn category(&self, ctx: &Context<'_>) -> Result<Option<Category>> {
+        let Some(id) = self.0.category_id else { return Ok(None) };
+        let scope = Scope::of(ctx);
+        Ok(or_null(ctx, scope.loaders.category(&scope.caller, id).await).flatten())
+    }
+
+    /// Other products of its main category, one variant of each, in stock first.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn related(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 4, desc = "Maximum number of products, 1 to 24.")] first: Option<i32>,
+    ) -> Result<Vec<Product>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.related(&scope.caller, self.0.id, first.map(i64::from)).await.map_err(fault)
+    }
+
+    /// The product's manual stock adjustments, newest first (CATALOGUE_READ).
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn stock_history(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+    ) -> Result<Option<Connection<StockChange>>> {
+        let scope = Scope::of(ctx);
+        let history = async {
+            scope.caller.require(Permission::CatalogueRead)?;
+            let page = PageArguments::new(ctx, first, after)?;
+            scope.loaders.stock_history(&scope.caller, self.0.id, page).await
+        };
+        Ok(or_null(ctx, history.await))
+    }
+
+    /// When the product was created.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+
+    /// When the product was last changed.
+    async fn updated_at(&self) -> DateTime {
+        DateTime(self.0.updated_at)
+    }
+}
+
+/// A category of the catalogue. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct Category(Arc<products_client::Category>);
+
+impl From<products_client::Category> for Category {
+    fn from(category: products_client::Category) -> Self {
+        Self(Arc::new(category))
+    }
+}
+
+/// A category of the catalogue.
+#[Object]
+impl Category {
+    /// The category's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The id of the parent category; null at the top level.
+    async fn parent_id(&self) -> Option<ID> {
+        self.0.parent_id.map(|id| id.to_string().into())
+    }
+
+    /// The parent category; null at the top level.
+    async fn parent(&self, ctx: &Context<'_>) -> Option<Category> {
+        let scope = Scope::of(ctx);
+        or_null(ctx, scope.loaders.category(&scope.caller, self.0.parent_id?).await).flatten()
+    }
+
+    /// The category's name, unique among its siblings, ignoring case.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// A short description of the category.
+    async fn description(&self) -> Option<&str> {
+        self.0.description.as_deref()
+    }
+
+    /// The products in this category and its subcategories, sorted by name.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn products(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+    ) -> Result<ProductConnection> {
+        let scope = Scope::of(ctx);
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
+        let products = scope.loaders.products_of_category(&scope.caller, self.0.id, page);
+        Ok(ProductConnection::new(products.await.map_err(fault)?, ListSource::Category(self.0.id)))
+    }
+}

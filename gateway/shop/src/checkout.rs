@@ -1,0 +1,4 @@
+//! Carts and addresses.
+
+pub mod address;
+pub mod cart;

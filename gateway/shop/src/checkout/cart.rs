@@ -1,0 +1,446 @@
+//! GraphQL types, queries and mutations for carts.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use cart_client::metadata::{CartMetadataApi, CreateCart};
+use cart_client::quotes::CartPrice;
+use cart_client::{AddItem, CartApi, Region, SendTo, UpdateItem};
+use events::{CartId, CartItemId, ProductId};
+use gateway_core::errors::{fault, found, or_null};
+use gateway_core::payload;
+use gateway_core::scalars::{Money, id_of};
+use service::Error;
+
+use crate::catalogue::types::Product;
+use crate::integrations::metadata;
+use crate::integrations::metadata::{MetadataInput, MetadataItem};
+use crate::pricing::destinations::region;
+use crate::pricing::prices::AppliedDiscount;
+use crate::pricing::quotes::{CartDiscountCode, Charges, ShippingOption};
+use crate::scope::Scope;
+
+/// The status of a cart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "cart_client::CartStatus")]
+pub enum CartStatus {
+    /// Open for changes and checkout.
+    Active,
+    /// Locked while its order is being processed.
+    CheckingOut,
+    /// Checked out successfully.
+    Ordered,
+    /// Unchanged for a long time. Any change makes it active again.
+    Abandoned,
+}
+
+/// A shopping cart with its line items.
+#[derive(Debug)]
+pub struct Cart(pub cart_client::Cart);
+
+/// A shopping cart with its line items.
+#[Object]
+impl Cart {
+    /// The cart's id. Anyone who knows the id of an anonymous cart can use that cart.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The cart's status.
+    async fn status(&self) -> CartStatus {
+        self.0.status.into()
+    }
+
+    /// The line items, in the order in which they were first added.
+    async fn items(&self) -> Vec<CartItem<'_>> {
+        self.0.items.iter().map(|item| CartItem(item, self.0.id)).collect()
+    }
+
+    /// The sum of the line totals before discounts, without shipping or added tax.
+    async fn total(&self) -> Money {
+        Money(self.0.total)
+    }
+
+    /// Public metadata, sorted by key. Checkout copies it to the order.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        metadata::items(&self.0.metadata)
+    }
+
+    /// Private metadata, sorted by key (ORDERS_READ).
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        let scope = Scope::of(ctx);
+        let lists = or_null(ctx, scope.loaders.private_cart_metadata(&scope.caller, self.0.id).await)?;
+        Some(metadata::items(&lists.entries))
+    }
+
+    /// The total quantity of all line items.
+    async fn item_count(&self) -> i64 {
+        self.0.item_count
+    }
+
+    /// The sum of the product and order discounts.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn discount_total(&self, ctx: &Context<'_>) -> Result<Money> {
+        Ok(Money(self.price(ctx).await?.discount_total))
+    }
+
+    /// The sum of the line totals after discounts, without shipping or added tax.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn subtotal(&self, ctx: &Context<'_>) -> Result<Money> {
+        Ok(Money(self.price(ctx).await?.subtotal))
+    }
+
+    /// The product and order discounts, in the order in which they apply. Shipping discounts are in `charges`.
+    #[graphql(complexity = "5 + 2 * child_complexity")]
+    async fn discounts(&self, ctx: &Context<'_>) -> Result<Vec<AppliedDiscount>> {
+        Ok(self.price(ctx).await?.discounts.iter().cloned().map(AppliedDiscount::from).collect())
+    }
+
+    /// The discount codes on the cart, in the order in which they were entered; at most 5.
+    #[graphql(complexity = "5 + 2 * child_complexity")]
+    async fn discount_codes(&self, ctx: &Context<'_>) -> Result<Vec<CartDiscountCode>> {
+        Ok(self.price(ctx).await?.discount_codes.iter().cloned().map(CartDiscountCode::from).collect())
+    }
+
+    /// Whether any line item is shipped; true for an empty cart. If false, the cart has no shipping cost.
+    #[graphql(complexity = 5)]
+    async fn requires_shipping(&self, ctx: &Context<'_>) -> Result<bool> {
+        Ok(self.price(ctx).await?.requires_shipping)
+    }
+
+    /// Discounts, shipping, tax and total for delivering this cart to an address. Null if the shop does not ship to the
+    /// country, or if the shipping method is unavailable. Tax rates may depend on each part of the address.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn charges(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+        #[graphql(desc = "The state or province, up to 100 characters.")] region_code: Option<String>,
+        #[graphql(desc = "The postal code, up to 20 characters.")] postal_code: Option<String>,
+        #[graphql(desc = "The city, up to 100 characters.")] city: Option<String>,
+        #[graphql(desc = "The shipping method; by default the zone's default method.")] shipping_method_id: Option<ID>,
+    ) -> Result<Option<Charges>> {
+        let scope = Scope::of(ctx);
+        let country_code = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
+        let shipping_method_id =
+            shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose().map_err(fault)?;
+        let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id };
+        // Checked here, so that one invalid address does not fail the other quotes of its batch.
+        to.place().map_err(fault)?;
+        let quote = scope.loaders.quote(&scope.caller, self.0.id, to).await;
+        Ok(or_null(ctx, quote).flatten().map(|quote| Charges { quote, cart_total: self.0.total }))
+    }
+
+    /// The shipping methods of a country with their prices for this cart, the default first. Empty if the shop has no
+    /// zone for the country, or if nothing is shipped.
+    #[graphql(complexity = "50 + 5 * child_complexity")]
+    async fn shipping_options(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+    ) -> Result<Vec<ShippingOption>> {
+        let scope = Scope::of(ctx);
+        let region = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
+        let options = scope.loaders.shipping_options(&scope.caller, self.0.id, region).await.map_err(fault)?;
+        Ok(options.into_iter().map(ShippingOption::from).collect())
+    }
+}
+
+impl Cart {
+    async fn price(&self, ctx: &Context<'_>) -> Result<Arc<CartPrice>> {
+        let scope = Scope::of(ctx);
+        let price = scope.loaders.cart_price(&scope.caller, self.0.id).await.map_err(fault)?;
+        price.ok_or_else(|| fault(Error::not_found("cart_not_found", "cart not found")))
+    }
+}
+
+/// A line item, with the id of its cart.
+pub struct CartItem<'a>(&'a cart_client::CartItem, CartId);
+
+/// A line item of a cart.
+#[Object]
+impl CartItem<'_> {
+    /// The line item's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The product; null if it is no longer in the catalogue.
+    async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
+        let scope = Scope::of(ctx);
+        Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
+    }
+
+    /// The product's name, as last synchronised to the cart.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// The number of units.
+    async fn quantity(&self) -> i32 {
+        self.0.quantity
+    }
+
+    /// Public metadata, sorted by key. Checkout copies it to the order item.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        metadata::items(&self.0.metadata)
+    }
+
+    /// Private metadata, sorted by key (ORDERS_READ).
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        let scope = Scope::of(ctx);
+        let lists = or_null(ctx, scope.loaders.private_cart_metadata(&scope.caller, self.1).await)?;
+        Some(lists.line(self.0.product_id).map(metadata::items).unwrap_or_default())
+    }
+
+    /// The price per unit that the shopper was shown and will pay.
+    async fn unit_price(&self) -> Money {
+        Money(self.0.unit_price)
+    }
+
+    /// The unit price multiplied by the quantity.
+    async fn line_total(&self) -> Money {
+        Money(self.0.line_total)
+    }
+}
+
+/// Cart queries.
+#[derive(Default)]
+pub struct CartQueries;
+
+#[Object]
+impl CartQueries {
+    /// A cart by id; null unless it is anonymous or belongs to the caller.
+    async fn cart(&self, ctx: &Context<'_>, #[graphql(desc = "The cart's id.")] id: ID) -> Option<Cart> {
+        let Ok(id) = id.parse::<CartId>() else { return None };
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.cart.get(&scope.caller, id).await).map(Cart)
+    }
+}
+
+/// Input for `createCart`.
+#[derive(Debug, Default, InputObject)]
+pub struct CreateCartInput {
+    /// Public metadata of the cart, such as a gift note.
+    metadata: Option<Vec<MetadataInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `addToCart`.
+#[derive(Debug, InputObject)]
+pub struct AddToCartInput {
+    /// The cart to add to. If omitted, a new cart is always created.
+    cart_id: Option<ID>,
+    /// The id of the product to add.
+    product_id: ID,
+    /// The number of units to add, 1 to 999.
+    #[graphql(default = 1)]
+    quantity: i32,
+    /// Public metadata of the line, such as an engraving. If the cart already has the product with other metadata, the
+    /// userError is LINE_METADATA_CONFLICT.
+    metadata: Option<Vec<MetadataInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
+    /// caller is anonymous and gives no cartId.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `updateCartItem`.
+#[derive(Debug, InputObject)]
+pub struct UpdateCartItemInput {
+    /// The line item's id.
+    item_id: ID,
+    /// The new quantity, 1 to 999.
+    quantity: i32,
+    /// true updates the line item to the product's current price. By default it keeps the price that the shopper was
+    /// shown.
+    take_present_price: Option<bool>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `removeFromCart`.
+#[derive(Debug, InputObject)]
+pub struct RemoveFromCartInput {
+    /// The id of the line item to remove.
+    item_id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `clearCart`.
+#[derive(Debug, InputObject)]
+pub struct ClearCartInput {
+    /// The id of the cart to empty.
+    cart_id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `mergeCart`.
+#[derive(Debug, InputObject)]
+pub struct MergeCartInput {
+    /// The id of the cart whose items move to the caller's latest active cart.
+    cart_id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `createCart`.
+    CreateCartPayload {
+        /// The new cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `addToCart`.
+    AddToCartPayload {
+        /// The updated cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `updateCartItem`.
+    UpdateCartItemPayload {
+        /// The updated cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `removeFromCart`.
+    RemoveFromCartPayload {
+        /// The updated cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `clearCart`.
+    ClearCartPayload {
+        /// The emptied cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `mergeCart`.
+    MergeCartPayload {
+        /// The merged cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+/// Cart mutations. None of them checks stock: the stock reservation at checkout does.
+#[derive(Default)]
+pub struct CartMutations;
+
+#[Object]
+impl CartMutations {
+    /// Creates an empty cart. It belongs to the caller, or is anonymous if the caller is not logged in.
+    async fn create_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "Optional metadata and idempotency key.")] input: Option<CreateCartInput>,
+    ) -> Result<CreateCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let create = async {
+            let input = input.unwrap_or_default();
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let metadata = metadata::changes(input.metadata);
+            if metadata.is_empty() {
+                return scope.clients.cart.create(&caller).await;
+            }
+            scope.clients.cart.create_with_metadata(&caller, CreateCart { metadata }).await
+        };
+        CreateCartPayload::new(create.await.map(Cart))
+    }
+
+    /// Adds a product to a cart, or increases its quantity. Creates a cart if no cartId is given.
+    async fn add_to_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The product, quantity and cart.")] input: AddToCartInput,
+    ) -> Result<AddToCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let add = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let item = AddItem {
+                cart_id: input.cart_id.map(|id| id_of::<CartId>(&id, "cart_id")).transpose()?,
+                product_id: id_of::<ProductId>(&input.product_id, "product_id")?,
+                quantity: input.quantity,
+                metadata: metadata::changes(input.metadata),
+            };
+            scope.clients.cart.add_item(&caller, item).await
+        };
+        AddToCartPayload::new(add.await.map(Cart))
+    }
+
+    /// Sets the quantity of a line item.
+    async fn update_cart_item(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The line item and its new quantity.")] input: UpdateCartItemInput,
+    ) -> Result<UpdateCartItemPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let update = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let item: CartItemId = id_of(&input.item_id, "item_id")?;
+            let take_present_price = input.take_present_price.unwrap_or_default();
+            let wanted = UpdateItem { quantity: input.quantity, take_present_price };
+            scope.clients.cart.update_item(&caller, item, wanted).await
+        };
+        UpdateCartItemPayload::new(update.await.map(Cart))
+    }
+
+    /// Removes a line item from its cart.
+    async fn remove_from_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The line item to remove.")] input: RemoveFromCartInput,
+    ) -> Result<RemoveFromCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let remove = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            scope.clients.cart.remove_item(&caller, id_of(&input.item_id, "item_id")?).await
+        };
+        RemoveFromCartPayload::new(remove.await.map(Cart))
+    }
+
+    /// Removes all line items from a cart.
+    async fn clear_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The cart to empty.")] input: ClearCartInput,
+    ) -> Result<ClearCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let clear = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            scope.clients.cart.clear(&caller, id_of(&input.cart_id, "cart_id")?).await
+        };
+        ClearCartPayload::new(clear.await.map(Cart))
+    }
+
+    /// Merges a cart into the caller's latest active cart. A user has two active carts when an unsuccessful order
+    /// reopens its cart after they have started another. If the carts do not fit into one, both stay as they are, and
+    /// the userError is CART_FULL, QUANTITY_TOO_LARGE, CURRENCY_MISMATCH, LINE_METADATA_CONFLICT or
+    /// CART_METADATA_CONFLICT.
+    async fn merge_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The cart to merge.")] input: MergeCartInput,
+    ) -> Result<MergeCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let merge = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            scope.clients.cart.adopt(&caller, id_of(&input.cart_id, "cart_id")?).await
+        };
+        MergeCartPayload::new(merge.await.map(Cart))
+    }
+}

@@ -1,0 +1,4 @@
+//! Data for other systems.
+
+pub mod metadata;
+pub mod metadata_mutations;

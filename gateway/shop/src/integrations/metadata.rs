@@ -1,0 +1,38 @@
+//! GraphQL types for metadata.
+
+use async_graphql::{InputObject, SimpleObject};
+use events::{Metadata, MetadataChange, UpdateMetadata};
+
+/// One metadata entry.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct MetadataItem {
+    /// The key, which is unique in its list.
+    key: String,
+    /// The value, as plain text.
+    value: String,
+}
+
+/// A change to one metadata entry. A list holds at most 50 entries and 8,192 bytes of keys and values; the list of a
+/// cart line or an order item holds 2,048 bytes.
+#[derive(Debug, Clone, InputObject)]
+pub struct MetadataInput {
+    /// The key: 1 to 100 characters.
+    key: String,
+    /// The new value, at most 2,000 characters. Null or absent removes the key.
+    value: Option<String>,
+}
+
+/// Converts a list for a response.
+pub fn items(metadata: &Metadata) -> Vec<MetadataItem> {
+    metadata.items().iter().map(|item| MetadataItem { key: item.key.clone(), value: item.value.clone() }).collect()
+}
+
+/// Converts an optional input list. An absent list changes nothing.
+pub fn changes(input: Option<Vec<MetadataInput>>) -> Vec<MetadataChange> {
+    input.into_iter().flatten().map(|MetadataInput { key, value }| MetadataChange { key, value }).collect()
+}
+
+/// Converts the two input lists of a metadata mutation.
+pub fn update(public: Option<Vec<MetadataInput>>, private: Option<Vec<MetadataInput>>) -> UpdateMetadata {
+    UpdateMetadata { metadata: changes(public), private_metadata: changes(private) }
+}

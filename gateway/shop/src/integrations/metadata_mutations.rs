@@ -1,0 +1,150 @@
+//! GraphQL mutations for the metadata of carts, orders and customers.
+
+use async_graphql::{Context, ID, InputObject, Object, Result};
+use cart_client::metadata::{CartMetadataApi, UpdateCartMetadata};
+use events::UserId;
+use gateway_core::payload;
+use gateway_core::scalars::id_of;
+use orders_client::OrdersClient;
+use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
+use users_client::UsersApi;
+use users_client::metadata::CustomerMetadataApi;
+
+use crate::accounts::user::User;
+use crate::checkout::cart::Cart;
+use crate::integrations::metadata::{MetadataInput, changes, update};
+use crate::orders::order::Order;
+use crate::scope::Scope;
+
+/// Input for `updateCartMetadata`.
+#[derive(Debug, InputObject)]
+pub struct UpdateCartMetadataInput {
+    /// The cart's id.
+    cart_id: ID,
+    /// The product whose line to change. If omitted, the cart's own lists are changed.
+    product_id: Option<ID>,
+    /// Changes to the public list. Keys that are not named keep their values.
+    metadata: Option<Vec<MetadataInput>>,
+    /// Changes to the private list (ORDERS_WRITE). Keys that are not named keep their values.
+    private_metadata: Option<Vec<MetadataInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `updateOrderMetadata`.
+#[derive(Debug, InputObject)]
+pub struct UpdateOrderMetadataInput {
+    /// The order's id.
+    order_id: ID,
+    /// The line item to change. If omitted, the order's own lists are changed.
+    item_id: Option<ID>,
+    /// Changes to the public list. Keys that are not named keep their values.
+    metadata: Option<Vec<MetadataInput>>,
+    /// Changes to the private list (ORDERS_WRITE). Keys that are not named keep their values.
+    private_metadata: Option<Vec<MetadataInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `updateCustomerMetadata`.
+#[derive(Debug, InputObject)]
+pub struct UpdateCustomerMetadataInput {
+    /// The user's id.
+    id: ID,
+    /// Changes to the public list. Keys that are not named keep their values.
+    metadata: Option<Vec<MetadataInput>>,
+    /// Changes to the private list (CUSTOMERS_WRITE). Keys that are not named keep their values.
+    private_metadata: Option<Vec<MetadataInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `updateCartMetadata`.
+    UpdateCartMetadataPayload {
+        /// The updated cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
+payload! {
+    /// The result of `updateOrderMetadata`.
+    UpdateOrderMetadataPayload {
+        /// The updated order; null if there are userErrors.
+        order: Order
+    }
+}
+
+payload! {
+    /// The result of `updateCustomerMetadata`.
+    UpdateCustomerMetadataPayload {
+        /// The updated account; null if there are userErrors.
+        user: User
+    }
+}
+
+/// Metadata mutations.
+#[derive(Default)]
+pub struct MetadataMutations;
+
+#[Object]
+impl MetadataMutations {
+    /// Changes the metadata of a cart or of one line, until checkout copies it to the order. The private list, and
+    /// another user's cart, need ORDERS_WRITE.
+    async fn update_cart_metadata(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The cart and the changes.")] input: UpdateCartMetadataInput,
+    ) -> Result<UpdateCartMetadataPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let change = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let id = id_of(&input.cart_id, "cart_id")?;
+            let wanted = UpdateCartMetadata {
+                product_id: input.product_id.map(|id| id_of(&id, "product_id")).transpose()?,
+                metadata: changes(input.metadata),
+                private_metadata: changes(input.private_metadata),
+            };
+            scope.clients.cart.update_metadata(&caller, id, wanted).await
+        };
+        UpdateCartMetadataPayload::new(change.await.map(Cart))
+    }
+
+    /// Changes the metadata of an order or of one line item (ORDERS_WRITE).
+    async fn update_order_metadata(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and the changes.")] input: UpdateOrderMetadataInput,
+    ) -> Result<UpdateOrderMetadataPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let change = async {
+            let caller = scope.caller_for(OrdersClient::UPDATE_METADATA, input.idempotency_key.as_deref())?;
+            let id = id_of(&input.order_id, "order_id")?;
+            let wanted = UpdateOrderMetadata {
+                item_id: input.item_id.map(|id| id_of(&id, "item_id")).transpose()?,
+                metadata: changes(input.metadata),
+                private_metadata: changes(input.private_metadata),
+            };
+            scope.clients.orders.update_metadata(&caller, id, wanted).await
+        };
+        UpdateOrderMetadataPayload::new(change.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+
+    /// Changes the metadata of an account. The private list, and another customer's account, need CUSTOMERS_WRITE.
+    async fn update_customer_metadata(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The account and the changes.")] input: UpdateCustomerMetadataInput,
+    ) -> Result<UpdateCustomerMetadataPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let change = async {
+            scope.caller.authenticated()?;
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let id: UserId = id_of(&input.id, "id")?;
+            let wanted = update(input.metadata, input.private_metadata);
+            scope.clients.users.update_metadata(&caller, id, wanted).await?;
+            scope.clients.users.profile(&scope.caller, id).await
+        };
+        UpdateCustomerMetadataPayload::new(change.await.map(|user| User::new(user, scope.caller.clone())))
+    }
+}

@@ -1,0 +1,13 @@
+//! The shoppers' part of the GraphQL schema, and the types that it shares with the admin part.
+
+pub mod accounts;
+pub mod after_sale;
+pub mod books;
+pub mod catalogue;
+pub mod checkout;
+pub mod integrations;
+pub mod loaders;
+pub mod orders;
+pub mod pricing;
+pub mod scope;
+pub mod settings;

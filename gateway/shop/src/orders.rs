@@ -1,0 +1,11 @@
+//! Orders and their payments.
+
+mod by_address;
+pub mod hosted_payments;
+pub mod links;
+pub mod mutations;
+pub mod notes;
+pub mod order;
+pub mod payments;
+pub mod subscription;
+pub mod waiting;

@@ -1,0 +1,212 @@
+//! GraphQL query for the signed links in order emails.
+
+use async_graphql::{Context, ID, Object};
+use events::OrderId;
+use gateway_core::errors::found;
+use gateway_core::scalars::{DateTime, Money};
+use orders_client::{OpenLink, OrderLinksApi};
+
+use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
+use crate::after_sale::refunds::OrderRefund;
+use crate::after_sale::returns::Return;
+use crate::books::invoices::Invoice;
+use crate::checkout::address::Address;
+use crate::integrations::metadata;
+use crate::integrations::metadata::MetadataItem;
+use crate::orders::order::{OrderItem, OrderStatus, Tracking, or_zero};
+use crate::orders::waiting::BankTransferInstructions;
+use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+use crate::scope::Scope;
+
+/// Order link queries.
+#[derive(Default)]
+pub struct OrderLinkQueries;
+
+#[Object]
+impl OrderLinkQueries {
+    /// The order that the link in an order email opens; needs no login. Null if the token is invalid or older than 90
+    /// days, or if the customer's account has since been closed or has another email address. Use POST, which keeps the
+    /// token out of access logs.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn linked_order(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order's id, from the path of the link.")] id: ID,
+        #[graphql(desc = "The token in the fragment of the link.", secret)] token: String,
+    ) -> Option<LinkedOrder> {
+        let Ok(id) = id.parse::<OrderId>() else { return None };
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.orders.open(&scope.caller, id, OpenLink { token }).await).map(LinkedOrder)
+    }
+}
+
+/// The part of an order that the link in its emails shows.
+pub struct LinkedOrder(orders_client::LinkedOrder);
+
+/// The part of an order that the link in its emails shows.
+#[Object]
+impl LinkedOrder {
+    /// The order's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The order's unique number, e.g. P-100001.
+    async fn number(&self) -> &str {
+        &self.0.number
+    }
+
+    /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with `terms`.
+    async fn terms_version(&self) -> Option<ID> {
+        self.0.terms_version.map(|version| version.to_string().into())
+    }
+
+    /// The order's status.
+    async fn status(&self) -> OrderStatus {
+        self.0.status.into()
+    }
+
+    /// How much of the order has been shipped.
+    async fn fulfillment_status(&self) -> FulfillmentStatus {
+        FulfillmentStatus::of(self.0.status, &self.0.items)
+    }
+
+    /// The order's parcels, oldest first, including cancelled ones.
+    async fn fulfillments(&self) -> Vec<Fulfillment> {
+        self.0.fulfillments.iter().cloned().map(Fulfillment::from).collect()
+    }
+
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED.
+    async fn failure_code(&self) -> Option<&str> {
+        self.0.failure_code.as_deref()
+    }
+
+    /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
+    async fn awaiting_payment(&self) -> bool {
+        self.0.payment_due_at.is_some()
+    }
+
+    /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
+    async fn payment_due_at(&self) -> Option<DateTime> {
+        self.0.payment_due_at.map(DateTime)
+    }
+
+    /// How to pay; null unless a bank transfer is awaited.
+    async fn bank_transfer(&self) -> Option<BankTransferInstructions> {
+        self.0.bank_transfer.clone().map(Into::into)
+    }
+
+    /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        metadata::items(&self.0.metadata)
+    }
+
+    /// The order's line items.
+    #[graphql(complexity = "1 + 5 * child_complexity")]
+    async fn items(&self) -> Vec<OrderItem<'_>> {
+        self.0.items.iter().map(|item| OrderItem(item, self.0.id)).collect()
+    }
+
+    /// The sum of the line totals, before discounts.
+    async fn items_total(&self) -> Money {
+        Money(self.0.items_total.unwrap_or(self.0.subtotal))
+    }
+
+    /// The sum of the product and order discounts.
+    async fn discount_total(&self) -> Money {
+        or_zero(self.0.discount_total, self.0.total.currency())
+    }
+
+    /// The sum of the shipping discounts, which `shippingTotal` already reflects.
+    async fn shipping_discount(&self) -> Money {
+        or_zero(self.0.shipping_discount, self.0.total.currency())
+    }
+
+    /// The discounts, in the order in which they were applied.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn discounts(&self) -> Vec<AppliedDiscount> {
+        self.0.discounts.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The tax per category and rate, highest rate first; empty if no rate was recorded.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn tax_lines(&self) -> Vec<TaxLine> {
+        self.0.tax_lines.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
+    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+        self.0.shipping_method.clone().map(Into::into)
+    }
+
+    /// Whether any line item is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
+    }
+
+    /// The sum of the line totals, after product and order discounts.
+    async fn subtotal(&self) -> Money {
+        Money(self.0.subtotal)
+    }
+
+    /// The shipping cost after discounts; zero if shipping was free.
+    async fn shipping_total(&self) -> Money {
+        Money(self.0.shipping_total)
+    }
+
+    /// Tax added on top of the prices; zero if prices include tax.
+    async fn tax_total(&self) -> Money {
+        Money(self.0.tax_total)
+    }
+
+    /// Tax included in the prices; zero if tax was added on top.
+    async fn included_tax(&self) -> Money {
+        Money(self.0.included_tax)
+    }
+
+    /// The amount to pay: subtotal, shipping and added tax.
+    async fn total(&self) -> Money {
+        Money(self.0.total)
+    }
+
+    /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
+    async fn refunds(&self) -> Vec<OrderRefund> {
+        self.0.refunds.iter().cloned().map(OrderRefund::from).collect()
+    }
+
+    /// The shipping address; null once it is erased.
+    async fn shipping_address(&self) -> Option<Address> {
+        self.0.shipping_address.clone().map(Address::from)
+    }
+
+    /// The order's returns, oldest first.
+    async fn returns(&self) -> Vec<Return> {
+        self.0.returns.iter().cloned().map(Return::from).collect()
+    }
+
+    /// The end of the return period; null unless the shopper can request a return now.
+    async fn returnable_until(&self) -> Option<DateTime> {
+        self.0.returnable_until.map(DateTime)
+    }
+
+    /// The billing address; null if the shopper gave none, or once it is erased.
+    async fn billing_address(&self) -> Option<Address> {
+        self.0.billing_address.clone().map(Address::from)
+    }
+
+    /// The newest parcel's tracking details; null if none were given, and once they are erased.
+    async fn tracking(&self) -> Option<Tracking> {
+        self.0.tracking.clone().map(Tracking::from)
+    }
+
+    /// The order's invoice and credit notes, oldest first.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn invoices(&self) -> Vec<Invoice> {
+        self.0.invoices.iter().cloned().map(Invoice::from).collect()
+    }
+
+    /// When the order was placed.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+}

@@ -1,0 +1,160 @@
+//! Mutations for checkout, cancellation and address corrections.
+
+use async_graphql::{Context, ID, InputObject, Object, Result};
+use events::OrderId;
+use gateway_core::payload;
+use gateway_core::scalars::{MoneyInput, id_of};
+use orders_client::{CancelOrder, CorrectAddress, OrdersApi, PlaceOrder};
+use service::Permission;
+
+use crate::checkout::address::Address;
+use crate::orders::order::Order;
+use crate::scope::Scope;
+
+/// Input for `checkout`.
+#[derive(Debug, InputObject)]
+pub struct CheckoutInput {
+    /// The id of the cart to check out.
+    cart_id: ID,
+    /// The payment method: hosted, bank_transfer, none (for a total of 0.00), or a card token such as pm_card_visa. If
+    /// the shop does not accept it, the userError is PAYMENT_METHOD_UNAVAILABLE. A shopper who already has
+    /// `Shop.maxOpenOrders` unpaid hosted and bank transfer orders gets TOO_MANY_OPEN_ORDERS for another.
+    payment_method: String,
+    /// The shipping address.
+    shipping_address: Address,
+    /// The billing address, if it differs from the shipping address.
+    billing_address: Option<Address>,
+    /// The id of a `ShippingOption`; by default the zone's default method. If the method does not apply to this cart and
+    /// address, no order is placed and the userError is SHIPPING_METHOD_UNAVAILABLE. Ignored if nothing is shipped.
+    shipping_method_id: Option<ID>,
+    /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
+    /// the userError is CART_CHANGED, also if the cart is already being checked out for another total. The order never
+    /// costs more; it costs less if a price has fallen.
+    expected_total: Option<MoneyInput>,
+    /// The `Page.version` of the terms that the shopper accepted, which the order stores. If it is not the current
+    /// version of the published terms, no order is placed and the userError is TERMS_CHANGED.
+    terms_version: Option<ID>,
+    /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
+    /// Defaults to the best supported match for the request's Accept-Language header.
+    language: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `cancelOrder`.
+#[derive(Debug, InputObject)]
+pub struct CancelOrderInput {
+    /// The order's id.
+    id: ID,
+    /// The reason for cancelling, up to 500 characters.
+    reason: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `correctOrderAddress`.
+#[derive(Debug, InputObject)]
+pub struct CorrectOrderAddressInput {
+    /// The order's id.
+    id: ID,
+    /// The new shipping address.
+    shipping_address: Address,
+    /// The new billing address. If omitted, the billing address is unchanged.
+    billing_address: Option<Address>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `checkout`.
+    CheckoutPayload {
+        /// The new order, which the `order` query can return immediately; null if there are userErrors.
+        order: Order
+    }
+}
+
+payload! {
+    /// The result of `cancelOrder`.
+    CancelOrderPayload {
+        /// The order being cancelled; null if there are userErrors.
+        order: Order
+    }
+}
+
+payload! {
+    /// The result of `correctOrderAddress`.
+    CorrectOrderAddressPayload {
+        /// The order with its new address; null if there are userErrors.
+        order: Order
+    }
+}
+
+/// Mutations of a shopper's own orders.
+#[derive(Default)]
+pub struct OrderMutations;
+
+#[Object]
+impl OrderMutations {
+    /// Places an order from a cart and starts processing it. Requires a login; a cart can be ordered only once. Stock
+    /// is reserved and payment is taken after this returns: subscribe to `orderStatus` for the outcome.
+    async fn checkout(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The cart, payment method and shipping address.")] input: CheckoutInput,
+    ) -> Result<CheckoutPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let place = async {
+            scope.caller.user()?;
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let order = PlaceOrder {
+                cart_id: id_of(&input.cart_id, "cart_id")?,
+                payment_method: input.payment_method,
+                shipping_address: input.shipping_address.into(),
+                billing_address: input.billing_address.map(Into::into),
+                expected_total: input.expected_total.map(|total| total.money("expected_total")).transpose()?,
+                language: scope.language(input.language)?,
+                terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
+                shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
+            };
+            scope.clients.orders.place(&caller, order).await
+        };
+        CheckoutPayload::new(place.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+
+    /// Cancels an order that has no parcel. The order is CANCELLING until all completed steps are reversed, then
+    /// CANCELLED. Cancelling another customer's order needs REFUNDS_WRITE.
+    async fn cancel_order(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order to cancel, and the reason.")] input: CancelOrderInput,
+    ) -> Result<CancelOrderPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let cancel = async {
+            scope.caller.owner_filter(Permission::RefundsWrite)?;
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let id: OrderId = id_of(&input.id, "id")?;
+            scope.clients.orders.cancel(&caller, id, CancelOrder { reason: input.reason }).await
+        };
+        CancelOrderPayload::new(cancel.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+
+    /// Changes the addresses of an order that still has units to ship. The change appears in the order's
+    /// timeline. Changing another customer's order needs ORDERS_WRITE.
+    async fn correct_order_address(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and its new shipping address.")] input: CorrectOrderAddressInput,
+    ) -> Result<CorrectOrderAddressPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let correct = async {
+            scope.caller.owner_filter(Permission::OrdersWrite)?;
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let address = CorrectAddress {
+                shipping_address: input.shipping_address.into(),
+                billing_address: input.billing_address.map(Into::into),
+            };
+            scope.clients.orders.correct_address(&caller, id_of(&input.id, "id")?, address).await
+        };
+        CorrectOrderAddressPayload::new(correct.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+}

@@ -1,0 +1,596 @@
+//! GraphQL types and queries for orders.
+
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use events::{Currency, OrderId, OrderItemId};
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found, or_null};
+use gateway_core::scalars::{DateTime, Decimal, Money};
+use orders_client::{OrderFilter, OrdersApi};
+use service::{Caller, Error, Page, PageQuery, Permission};
+
+use crate::accounts::permissions::is_own_or;
+use crate::accounts::user::User;
+use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
+use crate::after_sale::refunds::OrderRefund;
+use crate::after_sale::returns::Return;
+use crate::books::invoices::Invoice;
+use crate::catalogue::types::Product;
+use crate::checkout::address::Address;
+use crate::integrations::metadata;
+use crate::integrations::metadata::MetadataItem;
+use crate::orders::by_address;
+use crate::orders::notes::OrderNote;
+use crate::orders::payments::Payment;
+use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
+use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+use crate::scope::Scope;
+
+/// The status of an order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "events::OrderStatus")]
+pub enum OrderStatus {
+    /// Placed and not yet processed.
+    Pending,
+    /// The cart is validated, and stock is being reserved.
+    CartValidated,
+    /// Stock is reserved for all line items, and payment is in progress or awaited.
+    InventoryReserved,
+    /// Paid. A transient status that becomes CONFIRMED immediately.
+    PaymentProcessed,
+    /// Paid and confirmed; ready to ship.
+    Confirmed,
+    /// Shipped to the customer.
+    Shipped,
+    /// Delivered to the customer.
+    Delivered,
+    /// A step failed, and the completed steps are being reversed.
+    Failed,
+    /// Failed, and all completed steps have been reversed.
+    Compensated,
+    /// Cancelled, and the completed steps are being reversed.
+    Cancelling,
+    /// Cancelled, and all completed steps have been reversed.
+    Cancelled,
+}
+
+/// An order, with the caller whose permissions apply to its nested fields.
+#[derive(Debug, Clone)]
+pub struct Order {
+    order: orders_client::Order,
+    caller: Caller,
+}
+
+impl Order {
+    /// Wraps an order for a caller who is authorised to see it.
+    pub fn new(order: orders_client::Order, caller: Caller) -> Self {
+        Self { order, caller }
+    }
+}
+
+/// An order.
+#[Object]
+impl Order {
+    /// The order's id.
+    async fn id(&self) -> ID {
+        self.order.id.to_string().into()
+    }
+
+    /// The order's unique number, for people to quote, e.g. P-100001. Older orders have one like 420BB03E.
+    async fn number(&self) -> String {
+        self.order.number_or_short()
+    }
+
+    /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with `terms`.
+    async fn terms_version(&self) -> Option<ID> {
+        self.order.terms_version.map(|version| version.to_string().into())
+    }
+
+    /// The order's status.
+    async fn status(&self) -> OrderStatus {
+        self.order.status.into()
+    }
+
+    /// How much of the order has been shipped.
+    async fn fulfillment_status(&self) -> FulfillmentStatus {
+        FulfillmentStatus::of(self.order.status, &self.order.items)
+    }
+
+    /// The order's parcels, oldest first, including cancelled ones.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn fulfillments(&self, ctx: &Context<'_>) -> Result<Vec<Fulfillment>> {
+        let parcels = Scope::of(ctx).loaders.fulfillments(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(parcels.into_iter().map(Fulfillment::from).collect())
+    }
+
+    /// The staff notes on the order, oldest first (ORDERS_READ).
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn notes(&self, ctx: &Context<'_>) -> Option<Vec<OrderNote>> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
+        let notes = Scope::of(ctx).loaders.notes(&self.caller, self.order.id).await;
+        or_null(ctx, notes).map(|notes| notes.into_iter().map(OrderNote::from).collect())
+    }
+
+    /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        metadata::items(&self.order.metadata)
+    }
+
+    /// Private metadata, sorted by key (ORDERS_READ).
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        let scope = Scope::of(ctx);
+        let lists = or_null(ctx, scope.loaders.private_order_metadata(&self.caller, self.order.id).await)?;
+        Some(metadata::items(&lists.entries))
+    }
+
+    /// The order's line items.
+    #[graphql(complexity = "1 + 5 * child_complexity")]
+    async fn items(&self) -> Vec<OrderItem<'_>> {
+        self.order.items.iter().map(|item| OrderItem(item, self.order.id)).collect()
+    }
+
+    /// The sum of the line totals, before discounts.
+    async fn items_total(&self) -> Money {
+        Money(self.order.items_total.unwrap_or(self.order.subtotal))
+    }
+
+    /// The sum of the product and order discounts.
+    async fn discount_total(&self) -> Money {
+        or_zero(self.order.discount_total, self.order.total.currency())
+    }
+
+    /// The sum of the shipping discounts, which `shippingTotal` already reflects.
+    async fn shipping_discount(&self) -> Money {
+        or_zero(self.order.shipping_discount, self.order.total.currency())
+    }
+
+    /// The discounts, in the order in which they were applied.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn discounts(&self) -> Vec<AppliedDiscount> {
+        self.order.discounts.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The tax per category and rate, highest rate first; empty if no rate was recorded.
+    #[graphql(complexity = "1 + 2 * child_complexity")]
+    async fn tax_lines(&self) -> Vec<TaxLine> {
+        self.order.tax_lines.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
+    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+        self.order.shipping_method.clone().map(Into::into)
+    }
+
+    /// Whether any line item is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.order.requires_shipping
+    }
+
+    /// The sum of the line totals, after product and order discounts.
+    async fn subtotal(&self) -> Money {
+        Money(self.order.subtotal)
+    }
+
+    /// The shipping cost after discounts; zero if shipping was free.
+    async fn shipping_total(&self) -> Money {
+        Money(self.order.shipping_total)
+    }
+
+    /// Tax added on top of the prices; zero if prices include tax.
+    async fn tax_total(&self) -> Money {
+        Money(self.order.tax_total)
+    }
+
+    /// Tax included in the prices; zero if tax was added on top.
+    async fn included_tax(&self) -> Money {
+        Money(self.order.included_tax.unwrap_or_else(|| events::Money::zero(self.order.total.currency())))
+    }
+
+    /// The amount to pay: subtotal, shipping and added tax.
+    async fn total(&self) -> Money {
+        Money(self.order.total)
+    }
+
+    /// The shipping address.
+    async fn shipping_address(&self) -> Option<Address> {
+        self.order.shipping_address.clone().map(Address::from)
+    }
+
+    /// The billing address; null if the shopper gave none, or once it is erased.
+    async fn billing_address(&self) -> Option<Address> {
+        self.order.billing_address.clone().map(Address::from)
+    }
+
+    /// A fingerprint of the shipping address. Pass it to `shipOrder` as `expectedAddressStamp` to detect a changed
+    /// address.
+    async fn address_stamp(&self) -> Option<&str> {
+        self.order.address_stamp.as_deref()
+    }
+
+    /// The correlation id of the order's saga, which appears in every event and log line about the order.
+    async fn correlation_id(&self) -> ID {
+        self.order.correlation_id.to_string().into()
+    }
+
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED or EXPIRED.
+    async fn failure_code(&self) -> Option<&str> {
+        self.order.failure_code.as_deref()
+    }
+
+    /// Why the order failed, in words for the shopper.
+    async fn failure_reason(&self) -> Option<&str> {
+        self.order.failure_reason.as_deref()
+    }
+
+    /// Whether the order can still be cancelled; false once a parcel has left.
+    async fn cancellable(&self) -> bool {
+        self.order.cancellable
+    }
+
+    /// The kind of payment method chosen at checkout.
+    async fn payment_method_kind(&self) -> PaymentMethodKind {
+        self.order.payment_method_kind.into()
+    }
+
+    /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
+    async fn awaiting_payment(&self) -> bool {
+        self.order.awaiting_payment
+    }
+
+    /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
+    async fn payment_due_at(&self) -> Option<DateTime> {
+        self.order.payment_due_at.map(DateTime)
+    }
+
+    /// How to pay; null unless a bank transfer is awaited.
+    async fn bank_transfer(&self) -> Option<BankTransferInstructions> {
+        self.order.bank_transfer.clone().map(Into::into)
+    }
+
+    /// The customer. Null unless the caller is that customer or has CUSTOMERS_READ, and null once the account is
+    /// closed.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn customer(&self, ctx: &Context<'_>) -> Result<Option<User>> {
+        if !is_own_or(&self.caller, self.order.user_id, Permission::CustomersRead) {
+            return Ok(None);
+        }
+        let scope = Scope::of(ctx);
+        let user = scope.loaders.user(&self.caller, self.order.user_id).await;
+        Ok(or_null(ctx, user).flatten().map(|user| User::new(user, self.caller.clone())))
+    }
+
+    /// The order's payments with their refunds. Empty until payment is requested; null if the payments service is
+    /// unavailable.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn payments(&self, ctx: &Context<'_>) -> Result<Option<Vec<Payment>>> {
+        let scope = Scope::of(ctx);
+        let payments = scope.loaders.payments(&self.caller, self.order.id).await;
+        Ok(or_null(ctx, payments).map(|payments| payments.into_iter().map(Payment).collect()))
+    }
+
+    /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn refunds(&self, ctx: &Context<'_>) -> Result<Vec<OrderRefund>> {
+        let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(refunds.into_iter().map(OrderRefund::from).collect())
+    }
+
+    /// The order's returns, oldest first.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn returns(&self, ctx: &Context<'_>) -> Result<Vec<Return>> {
+        let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(found.into_iter().flat_map(|found| found.returns).map(Return::from).collect())
+    }
+
+    /// The end of the return period; null unless the shopper can request a return now.
+    async fn returnable_until(&self, ctx: &Context<'_>) -> Result<Option<DateTime>> {
+        let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(found.and_then(|found| found.returnable_until).map(DateTime))
+    }
+
+    /// The URL of the page on which the shopper pays, while a hosted payment is open. It appears shortly after the stock
+    /// is reserved, without a change of status. The test provider's URL is relative to the gateway.
+    #[graphql(complexity = 5)]
+    async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
+        if self.order.status != events::OrderStatus::InventoryReserved {
+            return None;
+        }
+        let payments = Scope::of(ctx).loaders.payments(&self.caller, self.order.id).await;
+        or_null(ctx, payments)?.into_iter().find_map(|payment| payment.payment_url)
+    }
+
+    /// When the order was placed.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.order.created_at)
+    }
+
+    /// When the order last changed.
+    async fn updated_at(&self) -> DateTime {
+        DateTime(self.order.updated_at)
+    }
+
+    /// When the order became SHIPPED, with no unit left to ship.
+    async fn shipped_at(&self) -> Option<DateTime> {
+        self.order.shipped_at.map(DateTime)
+    }
+
+    /// The tracking details of the newest parcel, if any were given.
+    async fn tracking(&self) -> Option<Tracking> {
+        self.order.tracking.clone().map(Tracking::from)
+    }
+
+    /// When the order was delivered.
+    async fn delivered_at(&self) -> Option<DateTime> {
+        self.order.delivered_at.map(DateTime)
+    }
+
+    /// The order's invoice and credit notes, oldest first.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn invoices(&self, ctx: &Context<'_>) -> Result<Vec<Invoice>> {
+        Scope::of(ctx).loaders.invoices(&self.caller, self.order.id).await.map_err(fault)
+    }
+
+    /// The order's history across services, oldest first.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn timeline(&self, ctx: &Context<'_>) -> Result<Vec<TimelineEntry>> {
+        let scope = Scope::of(ctx);
+        let timeline = scope.loaders.timeline(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(timeline.into_iter().map(TimelineEntry::from).collect())
+    }
+}
+
+/// Returns an amount that responses from the previous release lack.
+pub fn or_zero(amount: Option<events::Money>, currency: Currency) -> Money {
+    Money(amount.unwrap_or_else(|| events::Money::zero(currency)))
+}
+
+/// A line item, with the id of its order.
+pub struct OrderItem<'a>(pub(crate) &'a orders_client::OrderItem, pub(crate) OrderId);
+
+/// A line item of an order.
+#[Object]
+impl OrderItem<'_> {
+    /// The line item's id.
+    async fn id(&self) -> ID {
+        self.0.id.unwrap_or_else(|| OrderItemId::of(self.1, self.0.product_id)).to_string().into()
+    }
+
+    /// The product's id, even if the product is no longer in the catalogue.
+    async fn product_id(&self) -> ID {
+        self.0.product_id.to_string().into()
+    }
+
+    /// The product; null if it is no longer in the catalogue.
+    async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
+        let scope = Scope::of(ctx);
+        Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
+    }
+
+    /// The product's name when it was ordered.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// The product's SKU when it was ordered; null in older orders.
+    async fn sku(&self) -> Option<&str> {
+        self.0.sku.as_deref()
+    }
+
+    /// The number of units.
+    async fn quantity(&self) -> u32 {
+        self.0.quantity
+    }
+
+    /// Public metadata, sorted by key; at first that of the cart line. Erased with the address.
+    async fn metadata(&self) -> Vec<MetadataItem> {
+        metadata::items(&self.0.metadata)
+    }
+
+    /// Private metadata, sorted by key (ORDERS_READ).
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
+        let scope = Scope::of(ctx);
+        let lists = or_null(ctx, scope.loaders.private_order_metadata(&scope.caller, self.1).await)?;
+        Some(lists.line(self.0.product_id).map(metadata::items).unwrap_or_default())
+    }
+
+    /// The number of units in fulfilments that are not cancelled.
+    async fn shipped_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().shipped
+    }
+
+    /// The number of units that can be shipped now; 0 until the order is confirmed.
+    async fn unshipped_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().unshipped
+    }
+
+    /// The number of units that were cancelled by line before they shipped.
+    async fn cancelled_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().cancelled
+    }
+
+    /// The number of units that were received back.
+    async fn returned_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().returned
+    }
+
+    /// The number of units that were refunded by line, including pending refunds.
+    async fn refunded_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().refunded
+    }
+
+    /// The number of units that `refundOrderItems` can refund now.
+    async fn refundable_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().refundable
+    }
+
+    /// The number of units that a new return can include.
+    async fn returnable_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().returnable
+    }
+
+    /// The number of units whose refund failed and has not been repeated.
+    async fn refund_failed_quantity(&self) -> u32 {
+        self.0.units.unwrap_or_default().refund_failed
+    }
+
+    /// The price per unit when the order was placed.
+    async fn unit_price(&self) -> Money {
+        Money(self.0.unit_price)
+    }
+
+    /// The unit price multiplied by the quantity, before discounts.
+    async fn line_total(&self) -> Money {
+        Money(self.0.line_total)
+    }
+
+    /// The line's share of the product and order discounts.
+    async fn discount(&self) -> Money {
+        or_zero(self.0.discount, self.0.line_total.currency())
+    }
+
+    /// The tax in `total`.
+    async fn tax(&self) -> Money {
+        or_zero(self.0.tax, self.0.line_total.currency())
+    }
+
+    /// The amount paid for the line: after discounts, including tax.
+    async fn total(&self) -> Money {
+        Money(self.0.total.unwrap_or(self.0.line_total))
+    }
+
+    /// The line's tax rate in percent, e.g. "19"; null if no rate was recorded.
+    async fn tax_percent(&self) -> Option<Decimal> {
+        self.0.tax_rate.as_ref().map(|rate| Decimal(rate.percent.to_string()))
+    }
+
+    /// Whether the product is shipped or picked up.
+    async fn requires_shipping(&self) -> bool {
+        self.0.requires_shipping
+    }
+}
+
+/// An entry in an order's history.
+#[derive(Debug, SimpleObject)]
+pub struct TimelineEntry {
+    /// The event's type, e.g. StockReserved.
+    event: String,
+    /// When the event happened.
+    at: DateTime,
+    /// The service that reported the event.
+    service: String,
+    /// Further details, if any.
+    detail: Option<String>,
+}
+
+impl From<orders_client::TimelineEntry> for TimelineEntry {
+    fn from(entry: orders_client::TimelineEntry) -> Self {
+        Self { event: entry.event, at: DateTime(entry.at), service: entry.service, detail: entry.detail }
+    }
+}
+
+/// The tracking details of a shipment.
+#[derive(Debug, Clone, SimpleObject, InputObject)]
+#[graphql(name = "Tracking", input_name = "TrackingInput")]
+pub struct Tracking {
+    /// The carrier's name, e.g. DHL.
+    carrier: String,
+    /// The tracking number.
+    number: String,
+    /// The https URL of the carrier's tracking page.
+    url: Option<String>,
+}
+
+impl From<events::Tracking> for Tracking {
+    fn from(tracking: events::Tracking) -> Self {
+        let events::Tracking { carrier, number, url } = tracking;
+        Self { carrier, number, url }
+    }
+}
+
+impl From<Tracking> for events::Tracking {
+    fn from(tracking: Tracking) -> Self {
+        let Tracking { carrier, number, url } = tracking;
+        Self { carrier, number, url }
+    }
+}
+
+/// Order queries.
+#[derive(Default)]
+pub struct OrderQueries;
+
+#[Object]
+impl OrderQueries {
+    /// The caller's orders, newest first. With ORDERS_READ, the orders of all customers.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    #[expect(clippy::too_many_arguments, reason = "they are the GraphQL field's arguments")]
+    async fn orders(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Only orders with this status.")] status: Option<OrderStatus>,
+        #[graphql(
+            desc = "Finds an order by its number, its id, its correlation id, or the id of an event that changed it. \
+                    Eight hexadecimal digits find every order whose id ends in them. With ORDERS_READ, it can be the \
+                    recipient's name: each word must start a word of that name, ignoring case and accents. With \
+                    CUSTOMERS_READ too, it can be an exact email address."
+        )]
+        q: Option<String>,
+        #[graphql(desc = "Only orders placed at or after this time.")] from: Option<DateTime>,
+        #[graphql(desc = "Only orders placed before this time.")] to: Option<DateTime>,
+        #[graphql(desc = "Only orders that wait for a hosted payment or a bank transfer; if false, only the others.")]
+        awaiting_payment: Option<bool>,
+        #[graphql(desc = "If true, only the caller's own orders, even with ORDERS_READ.")] own: Option<bool>,
+    ) -> Result<Connection<Order>> {
+        let scope = Scope::of(ctx);
+        scope.caller.authenticated().map_err(fault)?;
+        let user_id = if own == Some(true) { Some(scope.caller.user().map_err(fault)?.user_id) } else { None };
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
+        let filter = OrderFilter {
+            status: status.map(Into::into),
+            awaiting_payment,
+            user_id,
+            from: from.map(|DateTime(at)| at),
+            to: to.map(|DateTime(at)| at),
+            ..OrderFilter::default()
+        };
+        let orders = match q.as_deref().map(str::trim).filter(|text| !text.is_empty()) {
+            None => scope.clients.orders.orders(&scope.caller, filter, page.query()).await,
+            Some(text) => searched(scope, filter, text, page.query()).await,
+        };
+        let orders = orders.map_err(fault)?;
+        Ok(page.connection(orders, |order| Order::new(order, scope.caller.clone())))
+    }
+
+    /// The number of orders that wait for a hosted payment or a bank transfer (ORDERS_READ).
+    #[graphql(complexity = 10)]
+    async fn awaiting_payment_count(&self, ctx: &Context<'_>) -> Result<i64> {
+        let scope = Scope::of(ctx);
+        Ok(scope.clients.orders.count_awaiting_payment(&scope.caller).await.map_err(fault)?.count)
+    }
+
+    /// An order by id; null unless it belongs to the caller or the caller has ORDERS_READ.
+    async fn order(&self, ctx: &Context<'_>, #[graphql(desc = "The order's id.")] id: ID) -> Option<Order> {
+        let Ok(id) = id.parse::<OrderId>() else { return None };
+        let scope = Scope::of(ctx);
+        let order = found(ctx, scope.clients.orders.order(&scope.caller, id).await);
+        order.map(|order| Order::new(order, scope.caller.clone()))
+    }
+}
+
+/// Finds orders by an id, an order number, a customer's email address or the recipient's name.
+async fn searched(
+    scope: &Scope,
+    filter: OrderFilter,
+    text: &str,
+    page: PageQuery,
+) -> Result<Page<orders_client::Order>, Error> {
+    let filter = match (text.parse(), text.parse()) {
+        (Ok(about), _) => OrderFilter { about: Some(about), ..filter },
+        (_, Ok(number)) => OrderFilter { number: Some(number), ..filter },
+        _ if text.contains('@') => return by_address::orders(scope, &filter, text, page).await,
+        _ => OrderFilter { recipient: Some(text.to_owned()), ..filter },
+    };
+    scope.clients.orders.orders(&scope.caller, filter, page).await
+}

@@ -1,0 +1,226 @@
+//! GraphQL types for payments and refunds.
+
+use async_graphql::{Enum, ID, Object, SimpleObject};
+use gateway_core::scalars::{DateTime, Money};
+
+/// The status of a payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::PaymentStatus")]
+pub enum PaymentStatus {
+    /// Requested; the provider's response is not known yet.
+    Pending,
+    /// Authorised by the provider and not yet captured.
+    Authorized,
+    /// Captured: the customer has been charged.
+    Captured,
+    /// Definitively declined by the provider.
+    Declined,
+    /// Ended without a charge, for a reason other than a decline.
+    Failed,
+    /// Refunded in full.
+    Refunded,
+    /// Refunded in part.
+    PartiallyRefunded,
+}
+
+/// A reason for staff to review a payment before its order ships.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::PaymentFlag")]
+pub enum PaymentFlag {
+    /// A dispute is undecided or lost.
+    Disputed,
+    /// Money was refunded at the provider, without a request from this shop.
+    RefundedAtProvider,
+    /// The outcome of a refund is still unknown after several attempts.
+    RefundStalled,
+}
+
+/// Where a refund started.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::RefundOrigin")]
+pub enum RefundOrigin {
+    /// Requested or recorded in this shop.
+    Shop,
+    /// Found at the provider, e.g. made in Stripe's dashboard.
+    Provider,
+    /// A chargeback: the customer's bank withdrew the money in a dispute.
+    Dispute,
+}
+
+/// The status of a dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::DisputeStatus")]
+pub enum DisputeStatus {
+    /// The bank asks for information. No money has been withdrawn.
+    Inquiry,
+    /// Ended without a chargeback.
+    Closed,
+    /// The money is withdrawn, and the bank has not decided yet.
+    Open,
+    /// The customer keeps the money.
+    Lost,
+    /// The money was returned to the shop.
+    Won,
+}
+
+/// A customer's dispute of a payment with their bank.
+#[derive(SimpleObject)]
+pub struct Dispute {
+    /// The provider's id for the dispute.
+    reference: String,
+    /// The disputed amount.
+    amount: Money,
+    /// The dispute's status.
+    status: DisputeStatus,
+    /// The provider's code for the customer's reason, e.g. product_not_received.
+    reason: String,
+    /// When the dispute was opened.
+    created_at: DateTime,
+}
+
+/// The payment of an order.
+#[derive(Debug, Clone)]
+pub struct Payment(pub payments_client::Payment);
+
+/// The payment of an order.
+#[Object]
+impl Payment {
+    /// The payment's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The id of the payment's order.
+    async fn order_id(&self) -> ID {
+        self.0.order_id.to_string().into()
+    }
+
+    /// The number of the payment's order; only set for hosted payments and bank transfers.
+    async fn order_number(&self) -> Option<&str> {
+        self.0.order_number.as_deref()
+    }
+
+    /// The payment's status.
+    async fn status(&self) -> PaymentStatus {
+        self.0.status.into()
+    }
+
+    /// The amount requested.
+    async fn amount(&self) -> Money {
+        Money(self.0.amount)
+    }
+
+    /// The amount captured.
+    async fn captured(&self) -> Money {
+        Money(self.0.captured)
+    }
+
+    /// The amount refunded.
+    async fn refunded(&self) -> Money {
+        Money(self.0.refunded)
+    }
+
+    /// The payment method, e.g. pm_card_visa.
+    async fn method(&self) -> &str {
+        &self.0.payment_method
+    }
+
+    /// Whether this is a bank transfer. `refundPayment` then only records a refund that staff made by hand.
+    async fn manual(&self) -> bool {
+        self.0.is_manual()
+    }
+
+    /// The amount that staff must send back by hand, because the order of a bank transfer was cancelled or has expired.
+    async fn refund_due(&self) -> Option<Money> {
+        self.0.refund_due.map(Money)
+    }
+
+    /// Machine-readable reason why the payment failed, e.g. PAYMENT_DECLINED.
+    async fn failure_code(&self) -> Option<&str> {
+        self.0.failure_code.as_deref()
+    }
+
+    /// Why the payment failed, in words for the shopper.
+    async fn failure_reason(&self) -> Option<&str> {
+        self.0.failure_reason.as_deref()
+    }
+
+    /// The payment's refunds, including pending ones, oldest first.
+    async fn refunds(&self) -> Vec<Refund<'_>> {
+        self.0.refunds.iter().map(Refund).collect()
+    }
+
+    /// The payment's disputes, oldest first. Money that a dispute withdrew is also listed in `refunds`.
+    async fn disputes(&self) -> Vec<Dispute> {
+        let shown = |dispute: &payments_client::Dispute| Dispute {
+            reference: dispute.reference.clone(),
+            amount: Money(dispute.amount),
+            status: dispute.status.into(),
+            reason: dispute.reason.clone(),
+            created_at: DateTime(dispute.created_at),
+        };
+        self.0.disputes.iter().map(shown).collect()
+    }
+
+    /// Reasons to review the payment before shipping its order; usually empty. `shipOrder` does not check them.
+    async fn flags(&self) -> Vec<PaymentFlag> {
+        self.0.flags().into_iter().map(Into::into).collect()
+    }
+
+    /// When the payment was requested.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+}
+
+/// A refund of a payment.
+pub struct Refund<'a>(&'a payments_client::Refund);
+
+/// A refund of a payment.
+#[Object]
+impl Refund<'_> {
+    /// The refund's id.
+    async fn id(&self) -> ID {
+        self.0.id.to_string().into()
+    }
+
+    /// The refund's amount.
+    async fn amount(&self) -> Money {
+        Money(self.0.amount)
+    }
+
+    /// PENDING until the provider has completed the refund, then SUCCEEDED; FAILED if nothing was refunded.
+    async fn status(&self) -> String {
+        self.0.status.as_str().to_uppercase()
+    }
+
+    /// The reason for the refund.
+    async fn reason(&self) -> Option<&str> {
+        Some(self.0.reason.as_str())
+    }
+
+    /// Why the refund failed.
+    async fn failure_reason(&self) -> Option<&str> {
+        self.0.failure_reason.as_deref()
+    }
+
+    /// Whether an admin recorded this refund as made outside the shop. `takeBackRefund` can reverse such a refund.
+    async fn returned_elsewhere(&self) -> bool {
+        self.0.returned_elsewhere
+    }
+
+    /// Where the refund started.
+    async fn origin(&self) -> RefundOrigin {
+        self.0.origin.into()
+    }
+
+    /// Whether the refund's outcome is still unknown after several attempts. `resolveRefund` can resend or abandon it.
+    async fn stalled(&self) -> bool {
+        self.0.stalled
+    }
+
+    /// When the refund was requested.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+}

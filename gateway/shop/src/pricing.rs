@@ -1,0 +1,7 @@
+//! Prices, discounts, shipping and tax.
+
+pub mod destinations;
+pub mod discount_mutations;
+pub mod prices;
+pub mod quotes;
+pub mod shipping;

@@ -1,0 +1,91 @@
+//! Shipping zones (`Destination` in the API): shipping rate and tax per country.
+
+use async_graphql::{Context, Enum, Object, Result};
+use cart_client::{CartApi, Percent, Region};
+use gateway_core::errors::fault;
+use gateway_core::scalars::{DateTime, Decimal, Money};
+use service::Error;
+
+use crate::scope::Scope;
+
+/// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
+#[derive(Debug)]
+pub struct Destination(pub cart_client::Destination);
+
+/// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
+#[Object]
+impl Destination {
+    /// ISO 3166-1 alpha-2 country code, e.g. DE; null for the rest of the world.
+    async fn country_code(&self) -> Option<String> {
+        let region = self.0.country_code;
+        (region != Region::Elsewhere).then(|| region.to_string())
+    }
+
+    /// The shipping rate. The zone applies to carts in this currency.
+    async fn shipping(&self) -> Money {
+        Money(self.0.rate.shipping)
+    }
+
+    /// The minimum subtotal for free shipping; null if there is no such threshold.
+    async fn free_from(&self) -> Option<Money> {
+        self.0.rate.free_from.map(Money)
+    }
+
+    /// The tax rate in percent, e.g. "19".
+    async fn tax_percent(&self) -> Decimal {
+        Decimal(self.0.rate.tax_percent.to_string())
+    }
+
+    /// Whether `taxPercent`, or a tax rate that applies somewhere in the zone, is above 0.
+    async fn charges_tax(&self) -> bool {
+        self.0.rate.tax_percent != Percent::ZERO || self.0.taxed_by_rates
+    }
+
+    /// Whether prices include tax. If false, tax is added to the prices and to shipping.
+    async fn tax_included(&self) -> bool {
+        self.0.rate.tax_included
+    }
+
+    /// How shipping is taxed.
+    async fn shipping_tax(&self) -> ShippingTax {
+        self.0.rate.shipping_tax.unwrap_or_default().into()
+    }
+
+    /// When the zone was last updated.
+    async fn updated_at(&self) -> DateTime {
+        DateTime(self.0.updated_at)
+    }
+}
+
+/// How a shipping zone taxes shipping.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "cart_client::ShippingTax")]
+pub enum ShippingTax {
+    /// Shipping is split among the goods' tax rates, by their net amounts.
+    Proportional,
+    /// All shipping has the highest rate in the cart.
+    HighestRate,
+    /// Shipping is not taxed.
+    Untaxed,
+}
+
+/// Shipping zone queries.
+#[derive(Default)]
+pub struct DestinationQueries;
+
+#[Object]
+impl DestinationQueries {
+    /// All shipping zones, sorted by country, with the rest of the world last. If there are none, the shop ships
+    /// everywhere for free and charges no tax.
+    async fn destinations(&self, ctx: &Context<'_>) -> Result<Vec<Destination>> {
+        let scope = Scope::of(ctx);
+        let found = scope.clients.cart.destinations(&scope.caller).await.map_err(fault)?;
+        Ok(found.into_iter().map(Destination).collect())
+    }
+}
+
+/// Parses a country code argument. `None` means the rest of the world.
+pub fn region(country_code: Option<&str>) -> Result<Region, Error> {
+    let invalid = |error: String| Error::invalid("country_code", "invalid", error);
+    country_code.map_or(Ok(Region::Elsewhere), |code| code.parse().map_err(invalid))
+}

@@ -1,0 +1,120 @@
+//! GraphQL types of a price breakdown, shared by carts and orders.
+
+use async_graphql::{Enum, ID, SimpleObject};
+use gateway_core::scalars::{Decimal, Money};
+
+/// The amount that a discount reduces.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "events::DiscountTarget")]
+pub enum DiscountTarget {
+    /// The eligible line items. These discounts apply first.
+    Product,
+    /// The eligible line items, after product discounts.
+    Order,
+    /// The shipping cost.
+    Shipping,
+}
+
+/// A VAT category of EN 16931. Only STANDARD has a rate above zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "events::TaxCategory")]
+pub enum TaxCategory {
+    /// Taxed at a standard or reduced rate.
+    Standard,
+    /// Taxed at 0 %.
+    Zero,
+    /// Exempt from tax.
+    Exempt,
+    /// Exported without tax.
+    Export,
+}
+
+/// A discount that lowered the price of a cart or order.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct AppliedDiscount {
+    /// The discount's id.
+    discount_id: ID,
+    /// The name shown to the shopper; null if the shop gave none.
+    name: Option<String>,
+    /// The code that the shopper entered; null for an automatic discount.
+    code: Option<String>,
+    /// The amount that the discount reduces.
+    target: DiscountTarget,
+    /// The percentage, e.g. "10"; null for a fixed amount.
+    percent: Option<Decimal>,
+    /// The amount saved.
+    amount: Money,
+}
+
+impl From<events::AppliedDiscount> for AppliedDiscount {
+    fn from(discount: events::AppliedDiscount) -> Self {
+        AppliedDiscount {
+            discount_id: discount.id.to_string().into(),
+            name: discount.name,
+            code: discount.code,
+            target: discount.target.into(),
+            percent: discount.percent.map(|percent| Decimal(percent.to_string())),
+            amount: Money(discount.amount),
+        }
+    }
+}
+
+/// The tax on all goods and shipping with one category and rate.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct TaxLine {
+    /// The rate in percent, e.g. "19".
+    percent: Decimal,
+    /// The name of the tax, e.g. VAT; null if the shop gave none.
+    name: Option<String>,
+    /// The VAT category.
+    category: TaxCategory,
+    /// The legal reason for an exemption.
+    exemption_reason: Option<String>,
+    /// The taxed amount, without tax.
+    net: Money,
+    /// The tax.
+    amount: Money,
+}
+
+impl From<events::TaxLine> for TaxLine {
+    fn from(line: events::TaxLine) -> Self {
+        TaxLine {
+            percent: Decimal(line.rate.percent.to_string()),
+            name: line.rate.name,
+            category: line.rate.category.into(),
+            exemption_reason: line.rate.exemption_reason,
+            net: Money(line.net),
+            amount: Money(line.amount),
+        }
+    }
+}
+
+/// The shipping method of a quote or order, as the shopper saw it.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct ChosenShippingMethod {
+    /// The method's id.
+    method_id: ID,
+    /// The method's name; null for a zone's default method that has none.
+    name: Option<String>,
+    /// Whether the shopper collects the order.
+    pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    description: Option<String>,
+    /// The shortest estimated delivery time, in business days.
+    min_days: Option<i32>,
+    /// The longest estimated delivery time, in business days.
+    max_days: Option<i32>,
+}
+
+impl From<events::ChosenShipping> for ChosenShippingMethod {
+    fn from(method: events::ChosenShipping) -> Self {
+        ChosenShippingMethod {
+            method_id: method.id.to_string().into(),
+            name: method.name,
+            pickup: method.pickup,
+            description: method.description,
+            min_days: method.min_days.map(i32::from),
+            max_days: method.max_days.map(i32::from),
+        }
+    }
+}

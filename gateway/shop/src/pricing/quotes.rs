@@ -1,0 +1,209 @@
+//! GraphQL types for the prices of a cart: its charges, discount codes and shipping options.
+
+use async_graphql::{Enum, ID, Object, SimpleObject};
+use cart_client::quotes;
+use cart_client::quotes::CodeStatus;
+use events::{CartItemId, PriceBreakdown, PricedLine};
+use gateway_core::scalars::Money;
+
+use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+
+/// The discounts, shipping, tax and total of a cart.
+#[derive(Debug)]
+pub struct Charges {
+    /// The quote. It has no breakdown while the cart service runs an earlier release, which has no discounts.
+    pub quote: cart_client::Quote,
+    /// The cart's total, which stands in for the sums of a missing breakdown.
+    pub cart_total: events::Money,
+}
+
+impl Charges {
+    fn amount(&self, of: impl FnOnce(&PriceBreakdown) -> events::Money, otherwise: events::Money) -> Money {
+        Money(self.quote.breakdown.as_ref().map_or(otherwise, of))
+    }
+
+    fn zero(&self) -> events::Money {
+        events::Money::zero(self.cart_total.currency())
+    }
+}
+
+/// The discounts, shipping, tax and total of a cart.
+#[Object]
+impl Charges {
+    /// The sum of the line items before discounts.
+    async fn items_total(&self) -> Money {
+        self.amount(|breakdown| breakdown.items_total, self.cart_total)
+    }
+
+    /// The sum of the product and order discounts.
+    async fn discount_total(&self) -> Money {
+        self.amount(|breakdown| breakdown.discount_total, self.zero())
+    }
+
+    /// The sum of the line items after discounts: itemsTotal minus discountTotal.
+    async fn subtotal(&self) -> Money {
+        self.amount(|breakdown| breakdown.subtotal, self.cart_total)
+    }
+
+    /// The sum of the shipping discounts.
+    async fn shipping_discount(&self) -> Money {
+        self.amount(|breakdown| breakdown.shipping_discount, self.zero())
+    }
+
+    /// The shipping cost after shipping discounts; zero if shipping is free.
+    async fn shipping_total(&self) -> Money {
+        Money(self.quote.charges.shipping_total)
+    }
+
+    /// Tax added on top of the prices; zero if prices include tax.
+    async fn tax_total(&self) -> Money {
+        Money(self.quote.charges.tax_total)
+    }
+
+    /// Tax included in the prices; zero if tax is added on top.
+    async fn included_tax(&self) -> Money {
+        Money(self.quote.charges.included_tax)
+    }
+
+    /// The amount to pay: subtotal, shipping and added tax. Pass it to `checkout` as `expectedTotal`.
+    async fn total(&self) -> Money {
+        Money(self.quote.total)
+    }
+
+    /// The discounts, in the order in which they apply.
+    async fn discounts(&self) -> Vec<AppliedDiscount> {
+        self.quote.breakdown.iter().flat_map(|it| &it.discounts).cloned().map(AppliedDiscount::from).collect()
+    }
+
+    /// The tax per rate, highest rate first; empty if the shop has no shipping zones.
+    async fn tax_lines(&self) -> Vec<TaxLine> {
+        self.quote.breakdown.iter().flat_map(|it| &it.tax_lines).cloned().map(TaxLine::from).collect()
+    }
+
+    /// The shipping method; null if nothing is shipped, or for a default method without a name or other details.
+    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+        self.quote.breakdown.as_ref().and_then(|it| it.shipping_method.clone()).map(ChosenShippingMethod::from)
+    }
+
+    /// The price of each line item, in the cart's order.
+    async fn lines(&self) -> Vec<ChargedLine> {
+        let lines = self.quote.breakdown.iter().flat_map(|it| &it.lines);
+        self.quote.item_ids.iter().zip(lines).map(|(id, line)| ChargedLine::new(*id, line)).collect()
+    }
+}
+
+/// The price of a cart's line item for an address.
+#[derive(Debug, SimpleObject)]
+pub struct ChargedLine {
+    /// The id of the line item.
+    item_id: ID,
+    /// The line's share of all product and order discounts.
+    discount: Money,
+    /// The tax in total.
+    tax: Money,
+    /// The amount to pay for the line, after discounts and including tax.
+    total: Money,
+}
+
+impl ChargedLine {
+    fn new(item_id: CartItemId, line: &PricedLine) -> ChargedLine {
+        ChargedLine {
+            item_id: item_id.to_string().into(),
+            discount: Money(line.discount),
+            tax: Money(line.tax),
+            total: Money(line.gross),
+        }
+    }
+}
+
+/// A discount code on a cart, and its effect.
+#[derive(Debug, SimpleObject)]
+pub struct CartDiscountCode {
+    /// The code.
+    code: String,
+    /// Whether the code applies. A shipping code applies if its conditions hold, whatever shipping will cost.
+    applied: bool,
+    /// Whether the code must be removed before checkout, for example because it has expired.
+    blocks_checkout: bool,
+    /// Why the code does not apply, as an error code such as DISCOUNT_EXPIRED; null if it applies.
+    problem_code: Option<String>,
+    /// Why the code does not apply, in English; null if it applies.
+    problem: Option<String>,
+    /// The minimum subtotal, if the cart misses it.
+    min_subtotal: Option<Money>,
+    /// The minimum quantity, if the cart misses it.
+    min_quantity: Option<u32>,
+}
+
+impl From<CodeStatus> for CartDiscountCode {
+    fn from(status: CodeStatus) -> Self {
+        CartDiscountCode {
+            code: status.code,
+            applied: status.problem_code.is_none(),
+            blocks_checkout: status.blocks_checkout,
+            problem_code: status.problem_code.map(|code| code.to_uppercase()),
+            problem: status.problem,
+            min_subtotal: status.min_subtotal.map(Money),
+            min_quantity: status.min_quantity,
+        }
+    }
+}
+
+/// The limit of a shipping method that a cart violates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "cart_client::quotes::ShippingLimit")]
+pub enum ShippingLimit {
+    /// The cart is too light.
+    MinWeight,
+    /// The cart is too heavy.
+    MaxWeight,
+    /// The subtotal after discounts is too low.
+    MinSubtotal,
+    /// The subtotal after discounts is too high.
+    MaxSubtotal,
+}
+
+/// A shipping method with its price for a cart.
+#[derive(Debug, SimpleObject)]
+pub struct ShippingOption {
+    /// The method's id. Pass it to `Cart.charges` and `checkout` as `shippingMethodId`.
+    id: ID,
+    /// Whether the method applies if a checkout names none.
+    is_default: bool,
+    /// The method's name; null for a default method that has none.
+    name: Option<String>,
+    /// Whether the shopper collects the order.
+    pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    description: Option<String>,
+    /// The shortest estimated delivery time, in business days.
+    min_days: Option<i32>,
+    /// The longest estimated delivery time, in business days.
+    max_days: Option<i32>,
+    /// The price for this cart, after the free shipping threshold and shipping discounts.
+    price: Money,
+    /// The subtotal after discounts from which the method is free.
+    free_from: Option<Money>,
+    /// Whether the cart is within the method's limits.
+    available: bool,
+    /// The limit that the cart violates; null if the method is available.
+    unavailable_reason: Option<ShippingLimit>,
+}
+
+impl From<quotes::ShippingOption> for ShippingOption {
+    fn from(quotes::ShippingOption { method, price, unavailable_reason }: quotes::ShippingOption) -> Self {
+        ShippingOption {
+            id: method.id.to_string().into(),
+            is_default: method.is_default,
+            name: method.terms.name,
+            pickup: method.terms.pickup,
+            description: method.terms.description,
+            min_days: method.terms.min_days,
+            max_days: method.terms.max_days,
+            price: Money(price),
+            free_from: method.terms.free_from.map(Money),
+            available: unavailable_reason.is_none(),
+            unavailable_reason: unavailable_reason.map(ShippingLimit::from),
+        }
+    }
+}

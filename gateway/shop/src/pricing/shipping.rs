@@ -1,0 +1,78 @@
+//! Shipping methods.
+
+use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use cart_client::shipping::ShippingApi;
+use cart_client::{Region, shipping};
+use gateway_core::errors::fault;
+use gateway_core::scalars::Money;
+
+use crate::scope::Scope;
+
+/// A shipping method of a shipping zone. All limits are inclusive.
+#[derive(Debug, SimpleObject)]
+pub struct ShippingMethod {
+    /// The method's id.
+    id: ID,
+    /// The zone's ISO 3166-1 alpha-2 country code; null for the rest of the world.
+    country_code: Option<String>,
+    /// Whether the method applies if a checkout names none. Its price is the zone's shipping rate.
+    is_default: bool,
+    /// The name shown to the shopper; null for a default method that has none.
+    name: Option<String>,
+    /// Whether the shopper collects the order.
+    pickup: bool,
+    /// Text for the shopper, such as the pickup address and opening hours.
+    description: Option<String>,
+    /// The price, in the zone's currency.
+    price: Money,
+    /// The subtotal after discounts from which the method is free.
+    free_from: Option<Money>,
+    /// The minimum weight of the shipped items, in grams.
+    min_weight_grams: Option<i32>,
+    /// The maximum weight of the shipped items, in grams.
+    max_weight_grams: Option<i32>,
+    /// The minimum subtotal after discounts.
+    min_subtotal: Option<Money>,
+    /// The maximum subtotal after discounts.
+    max_subtotal: Option<Money>,
+    /// The shortest estimated delivery time, in business days.
+    min_days: Option<i32>,
+    /// The longest estimated delivery time, in business days.
+    max_days: Option<i32>,
+}
+
+impl From<shipping::ShippingMethod> for ShippingMethod {
+    fn from(shipping::ShippingMethod { id, country_code, is_default, terms }: shipping::ShippingMethod) -> Self {
+        ShippingMethod {
+            id: id.to_string().into(),
+            country_code: (country_code != Region::Elsewhere).then(|| country_code.to_string()),
+            is_default,
+            name: terms.name,
+            pickup: terms.pickup,
+            description: terms.description,
+            price: Money(terms.price),
+            free_from: terms.free_from.map(Money),
+            min_weight_grams: terms.min_weight_grams,
+            max_weight_grams: terms.max_weight_grams,
+            min_subtotal: terms.min_subtotal.map(Money),
+            max_subtotal: terms.max_subtotal.map(Money),
+            min_days: terms.min_days,
+            max_days: terms.max_days,
+        }
+    }
+}
+
+/// Shipping method queries.
+#[derive(Default)]
+pub struct ShippingQueries;
+
+#[Object]
+impl ShippingQueries {
+    /// The shipping methods of all zones, sorted like `destinations`. Each zone's default comes first.
+    #[graphql(complexity = "100 + 20 * child_complexity")]
+    async fn shipping_methods(&self, ctx: &Context<'_>) -> Result<Vec<ShippingMethod>> {
+        let scope = Scope::of(ctx);
+        let found = scope.clients.cart.shipping_methods(&scope.caller).await.map_err(fault)?;
+        Ok(found.into_iter().map(ShippingMethod::from).collect())
+    }
+}

@@ -1,0 +1,73 @@
+//! The per-request context of resolvers: caller, session, service clients and loaders.
+
+use std::sync::Arc;
+
+use async_graphql::Context;
+use events::Language;
+use gateway_core::clients::Clients;
+use gateway_core::live::LiveOrders;
+use gateway_core::session::Session;
+use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
+use shop_settings::{CurrentShop, Shop};
+
+use crate::loaders::Loaders;
+use crate::settings::demo::Demo;
+
+/// The context of one request.
+pub struct Scope {
+    /// The caller.
+    pub caller: Caller,
+    /// The calling browser's session.
+    pub session: Arc<Session>,
+    /// The service clients.
+    pub clients: Arc<Clients>,
+    /// Verifies the token that a registration or login has just issued.
+    pub keys: TokenKeys,
+    /// The demo features; `None` unless the shop has demo data.
+    pub demo: Option<Arc<Demo>>,
+    /// This process's copy of the shop settings.
+    pub current_shop: CurrentShop,
+    /// Live order updates.
+    pub live: LiveOrders,
+    /// Batches and caches the loads of nested fields.
+    pub loaders: Loaders,
+}
+
+impl Scope {
+    /// Returns the scope that the endpoint added to the request.
+    pub fn of<'a>(ctx: &Context<'a>) -> &'a Arc<Scope> {
+        ctx.data_unchecked::<Arc<Scope>>()
+    }
+
+    /// Returns the scope for a mutation, and clears the loaders because the mutation may make their results stale.
+    pub fn of_mutation<'a>(ctx: &Context<'a>) -> &'a Arc<Scope> {
+        let scope = Scope::of(ctx);
+        scope.loaders.clear();
+        scope
+    }
+
+    /// Returns the shop settings.
+    pub fn shop(&self) -> Arc<Shop> {
+        self.current_shop.get()
+    }
+
+    /// Returns the caller with the idempotency key from a mutation's input. The HTTP request's key is ignored, because
+    /// a document can contain several mutations.
+    pub fn caller_with_key(&self, key: Option<&str>) -> Result<Caller, Error> {
+        let key = key.map(IdempotencyKey::new).transpose()?;
+        Ok(self.caller.with_idempotency_key(key))
+    }
+
+    /// Returns the language from a mutation's input, or else the browser's preferred language.
+    pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
+        let named = tag.map(Language::try_from).transpose();
+        Ok(named.map_err(|error| Error::invalid("language", "too_long", error))?.or(self.session.language()))
+    }
+
+    /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns
+    /// nothing about the input.
+    pub fn caller_for(&self, endpoint: &Endpoint, key: Option<&str>) -> Result<Caller, Error> {
+        endpoint.authorise(&self.caller)?;
+        self.caller_with_key(key)
+    }
+}

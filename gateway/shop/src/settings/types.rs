@@ -1,0 +1,315 @@
+//! GraphQL types of the shop settings.
+
+use std::sync::Arc;
+
+use async_graphql::{Context, Enum, ID, Object};
+use gateway_core::errors::or_null;
+use service::Permission;
+use shop_settings::{BankTransfer, Home, ReturnSettings, Seller, Shop};
+
+use crate::scope::Scope;
+
+/// The shop's settings.
+pub struct ShopType(pub Arc<Shop>);
+
+/// The shop's settings.
+#[Object(name = "Shop")]
+impl ShopType {
+    /// A constant id, for client caches.
+    async fn id(&self) -> ID {
+        ID::from("shop")
+    }
+
+    /// The number of changes so far. Pass it to `updateShop` as `expectedRevision`.
+    async fn revision(&self) -> i64 {
+        self.0.revision
+    }
+
+    /// The shop's name.
+    async fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// Whether the shop takes real money. A live shop refuses the test provider and the demo logins.
+    async fn live(&self) -> bool {
+        self.0.live
+    }
+
+    /// Whether this is a demo shop that is not live and still has its demo data.
+    async fn demo(&self, ctx: &Context<'_>) -> bool {
+        Scope::of(ctx).demo.is_some() && !self.0.live && !self.0.demo_removed
+    }
+
+    /// The logo's URL.
+    async fn logo_url(&self) -> Option<&str> {
+        self.0.logo_url.as_deref()
+    }
+
+    /// The accent colour, e.g. #1a7f5a.
+    async fn accent_color(&self) -> Option<&str> {
+        self.0.accent_color.as_deref()
+    }
+
+    /// The business that runs the shop.
+    async fn seller(&self) -> SellerType<'_> {
+        SellerType(&self.0.seller)
+    }
+
+    /// The default currency, as an ISO 4217 code. Products in other currencies still sell.
+    async fn currency(&self) -> &str {
+        self.0.currency.code()
+    }
+
+    /// The languages of the storefront and emails. The first is the default.
+    async fn languages(&self) -> Vec<&str> {
+        self.0.languages.iter().map(|language| language.as_str()).collect()
+    }
+
+    /// The locale for amounts and dates, e.g. en-US; null to follow the shopper's language.
+    async fn locale(&self) -> Option<&str> {
+        self.0.locale.as_deref()
+    }
+
+    /// The IANA time zone of reports and emails, e.g. America/New_York.
+    async fn time_zone(&self) -> &str {
+        self.0.time_zone.name()
+    }
+
+    /// The content of the home page.
+    async fn home(&self) -> HomeType<'_> {
+        HomeType(&self.0.home)
+    }
+
+    /// The settings for payment by bank transfer.
+    async fn bank_transfer(&self) -> BankTransferType<'_> {
+        BankTransferType(&self.0.bank_transfer)
+    }
+
+    /// Whether the storefront offers the withdrawal form.
+    async fn withdrawal_form(&self) -> bool {
+        self.0.withdrawal_form
+    }
+
+    /// The settings for returns.
+    async fn returns(&self) -> ReturnSettingsType<'_> {
+        ReturnSettingsType(&self.0.returns)
+    }
+
+    /// The settings for invoices and credit notes.
+    async fn invoices(&self) -> InvoiceSettingsType<'_> {
+        InvoiceSettingsType(&self.0)
+    }
+
+    /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
+    async fn max_open_orders(&self) -> u32 {
+        self.0.max_open_orders
+    }
+
+    /// The stock level at or below which the console lists a variant as low.
+    async fn low_stock_threshold(&self) -> u32 {
+        self.0.low_stock_threshold
+    }
+
+    /// The addresses that get an email for each new order and withdrawal (SETTINGS_READ). If empty, the seller's is
+    /// used.
+    async fn notification_emails(&self, ctx: &Context<'_>) -> Option<&Vec<String>> {
+        or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead).map(|_| &self.0.notification_emails))
+    }
+}
+
+/// The business that runs the shop.
+pub struct SellerType<'a>(&'a Seller);
+
+/// The business that runs the shop.
+#[Object(name = "Seller")]
+impl SellerType<'_> {
+    /// Legal name.
+    async fn company(&self) -> Option<&str> {
+        self.0.company.as_deref()
+    }
+
+    /// Street and house number.
+    async fn line1(&self) -> Option<&str> {
+        self.0.line1.as_deref()
+    }
+
+    /// Second address line.
+    async fn line2(&self) -> Option<&str> {
+        self.0.line2.as_deref()
+    }
+
+    /// City or town.
+    async fn city(&self) -> Option<&str> {
+        self.0.city.as_deref()
+    }
+
+    /// State or province, e.g. OR.
+    async fn region_code(&self) -> Option<&str> {
+        self.0.region_code.as_deref()
+    }
+
+    /// Postal code.
+    async fn postal_code(&self) -> Option<&str> {
+        self.0.postal_code.as_deref()
+    }
+
+    /// ISO 3166-1 alpha-2 country code.
+    async fn country_code(&self) -> Option<&str> {
+        self.0.country_code.as_deref()
+    }
+
+    /// The legal name and the address in its country's layout, without the country's name.
+    async fn formatted(&self) -> Vec<String> {
+        addresses::format(&addresses::Parts {
+            name: "",
+            company: self.0.company.as_deref().unwrap_or_default(),
+            line1: self.0.line1.as_deref().unwrap_or_default(),
+            line2: self.0.line2.as_deref().unwrap_or_default(),
+            city: self.0.city.as_deref().unwrap_or_default(),
+            region_code: self.0.region_code.as_deref().unwrap_or_default(),
+            postal_code: self.0.postal_code.as_deref().unwrap_or_default(),
+            country_code: self.0.country_code.as_deref().unwrap_or_default(),
+        })
+    }
+
+    /// Contact email address.
+    async fn email(&self) -> Option<&str> {
+        self.0.email.as_deref()
+    }
+
+    /// Contact phone number.
+    async fn phone(&self) -> Option<&str> {
+        self.0.phone.as_deref()
+    }
+
+    /// VAT or tax number.
+    async fn vat_id(&self) -> Option<&str> {
+        self.0.vat_id.as_deref()
+    }
+
+    /// Entry in a company register.
+    async fn registration(&self) -> Option<&str> {
+        self.0.registration.as_deref()
+    }
+}
+
+/// The content of the home page.
+pub struct HomeType<'a>(&'a Home);
+
+/// The content of the home page.
+#[Object(name = "HomePage")]
+impl HomeType<'_> {
+    /// The headline.
+    async fn headline(&self) -> Option<&str> {
+        self.0.headline.as_deref()
+    }
+
+    /// The text below the headline.
+    async fn text(&self) -> Option<&str> {
+        self.0.text.as_deref()
+    }
+
+    /// The image's URL.
+    async fn image_url(&self) -> Option<&str> {
+        self.0.image_url.as_deref()
+    }
+
+    /// The ids of the featured categories, in order. They may include deleted ones.
+    async fn featured_category_ids(&self) -> Vec<ID> {
+        self.0.featured_category_ids.iter().map(ID::from).collect()
+    }
+
+    /// The ids of the featured products, in order. They may include deleted ones.
+    async fn featured_product_ids(&self) -> Vec<ID> {
+        self.0.featured_product_ids.iter().map(ID::from).collect()
+    }
+}
+
+/// The settings for payment by bank transfer.
+pub struct BankTransferType<'a>(&'a BankTransfer);
+
+/// The settings for payment by bank transfer.
+#[Object(name = "BankTransferSettings")]
+impl BankTransferType<'_> {
+    /// Whether checkout offers bank transfer.
+    async fn enabled(&self) -> bool {
+        self.0.enabled
+    }
+
+    /// The number of days that stock stays reserved for an unpaid order.
+    async fn days(&self) -> u32 {
+        self.0.days
+    }
+
+    /// The bank account and other instructions (SETTINGS_READ). Shoppers see them on their order.
+    async fn instructions(&self, ctx: &Context<'_>) -> Option<&str> {
+        or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead).map(|_| self.0.instructions.as_str()))
+    }
+}
+
+/// The settings for returns.
+pub struct ReturnSettingsType<'a>(&'a ReturnSettings);
+
+/// The settings for returns.
+#[Object(name = "ReturnSettings")]
+impl ReturnSettingsType<'_> {
+    /// The number of days after delivery, or else after the last parcel, in which a shopper can request a return.
+    /// 0 turns requests off.
+    async fn days(&self) -> u32 {
+        self.0.days
+    }
+
+    /// Instructions for sending items back. The approval email includes this text.
+    async fn instructions(&self) -> &str {
+        &self.0.instructions
+    }
+}
+
+/// When an order gets its invoice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "shop_settings::InvoiceTiming")]
+pub enum InvoiceTiming {
+    /// When it is paid and confirmed.
+    Confirmation,
+    /// When its first parcel ships.
+    Shipment,
+    /// Never. Refunds of invoiced orders still get credit notes.
+    Never,
+}
+
+/// The settings for invoices and credit notes.
+pub struct InvoiceSettingsType<'a>(&'a Shop);
+
+/// The settings for invoices and credit notes.
+#[Object(name = "InvoiceSettings")]
+impl InvoiceSettingsType<'_> {
+    /// When an order gets its invoice.
+    async fn timing(&self) -> InvoiceTiming {
+        self.0.invoices.timing.into()
+    }
+
+    /// The start of invoice numbers, e.g. INV for INV-2026-000001.
+    async fn invoice_prefix(&self) -> &str {
+        &self.0.invoices.invoice_prefix
+    }
+
+    /// The start of credit note numbers, e.g. CN for CN-2026-000001.
+    async fn credit_note_prefix(&self) -> &str {
+        &self.0.invoices.credit_note_prefix
+    }
+
+    /// The closing text of each document.
+    async fn footer(&self) -> Option<&str> {
+        self.0.invoices.footer.as_deref()
+    }
+
+    /// Whether new orders get an invoice: no seller field is missing, and `timing` is not NEVER.
+    async fn active(&self) -> bool {
+        self.0.issues_invoices()
+    }
+
+    /// The fields of `Seller` that invoices need and that are not set: company, line1, city, countryCode or vatId.
+    async fn missing_seller_fields(&self) -> Vec<&str> {
+        self.0.seller.missing_for_invoices()
+    }
+}

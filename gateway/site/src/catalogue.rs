@@ -1,0 +1,85 @@
+//! Catalogue reads and product attributes that the pages, the sitemap and the feed share.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use events::CorrelationId;
+use gateway_core::clients::Clients;
+use products_client::{GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi, StockPolicy};
+use service::{Caller, Error, Page, PageQuery};
+
+/// Returns the caller of all reads. It ignores the request's token, so drafts never reach a cache.
+pub fn visitor() -> Caller {
+    Caller::anonymous(CorrelationId::new())
+}
+
+/// A published variant with its product.
+pub struct Listed {
+    /// The variant.
+    pub variant: Product,
+    /// Its product.
+    pub group: Arc<ProductGroup>,
+}
+
+/// Reads one page of published variants with their products.
+pub async fn listed(clients: &Clients, filter: &ProductFilter, query: &PageQuery) -> Result<Page<Listed>, Error> {
+    let caller = visitor();
+    let page = clients.products.products(&caller, filter, query).await?;
+    let mut ids: Vec<_> = page.items.iter().map(|variant| variant.group_id).collect();
+    ids.sort_unstable_by_key(|id| id.0);
+    ids.dedup();
+    let groups = if ids.is_empty() { Vec::new() } else { clients.products.groups_by_ids(&caller, &ids).await? };
+    let groups: HashMap<_, _> = groups.into_iter().map(|group| (group.id, Arc::new(group))).collect();
+    // A product may have been deleted between the two reads.
+    let with_group = |variant: Product| Some(Listed { group: groups.get(&variant.group_id)?.clone(), variant });
+    let items = page.items.into_iter().filter_map(with_group).collect();
+    Ok(Page { items, next_cursor: page.next_cursor, cursors: Vec::new() })
+}
+
+/// Whether a variant can be bought, as the storefront shows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Availability {
+    /// It can be shipped now.
+    InStock,
+    /// It can be ordered, but is not in stock.
+    Backorder,
+    /// It cannot be ordered.
+    OutOfStock,
+}
+
+impl Availability {
+    /// Returns the availability of a variant.
+    pub fn of(variant: &Product) -> Availability {
+        match variant.stock_policy {
+            StockPolicy::Untracked => Availability::InStock,
+            _ if variant.stock_quantity > 0 => Availability::InStock,
+            StockPolicy::Backorder => Availability::Backorder,
+            StockPolicy::Tracked => Availability::OutOfStock,
+        }
+    }
+}
+
+/// Returns the name that schema.org and Google have for an option, if they have one.
+pub fn property_of(option: &str) -> Option<&'static str> {
+    match option.to_lowercase().as_str() {
+        "color" | "colour" | "farbe" => Some("color"),
+        "size" | "größe" => Some("size"),
+        "material" => Some("material"),
+        "pattern" | "muster" => Some("pattern"),
+        _ => None,
+    }
+}
+
+/// Returns a variant's barcode if it is a GTIN with a correct check digit.
+pub fn gtin(variant: &Product) -> Option<String> {
+    let code = variant.barcode.as_deref()?.replace([' ', '-'], "");
+    let digits: Vec<u32> = code.chars().map(|digit| digit.to_digit(10)).collect::<Option<_>>()?;
+    let sum: u32 = digits.iter().rev().zip([1_u32, 3].into_iter().cycle()).map(|(digit, weight)| digit * weight).sum();
+    (matches!(digits.len(), 8 | 12..=14) && sum.is_multiple_of(10)).then_some(code)
+}
+
+/// Returns the text on one line, cut to at most `max_chars` characters with an ellipsis.
+pub fn shortened(text: &str, max_chars: usize) -> String {
+    let line = text.split_whitespace().take(max_chars).collect::<Vec<_>>().join(" ");
+    if line.chars().count() <= max_chars { line } else { line.chars().take(max_chars - 1).chain(['…']).collect() }
+}

@@ -1,0 +1,287 @@
+//! Page content for clients without JavaScript: reads what a route shows, and describes it.
+
+use cart_client::pages::PagesApi;
+use events::{Language, Money, ProductId};
+use gateway_core::clients::Clients;
+use products_client::{Category, GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
+use serde::Serialize;
+use serde_json::{Value, json};
+use service::pagination::MAX_LIMIT;
+use service::{Error, PageQuery};
+use shop_settings::Shop;
+
+use crate::address::{Origin, Route, category_path, page_path, product_path, variant_path};
+use crate::catalogue::{Availability, gtin, listed, property_of, shortened, visitor};
+
+/// Number of products that a list links to, as on the app's first page. The sitemap has the rest.
+const LISTED_PRODUCTS: u16 = 24;
+/// Maximum number of variants that a product page describes.
+const MAX_VARIANTS: usize = 100;
+/// Maximum length of a description in JSON-LD, in characters.
+const MAX_DESCRIPTION_CHARS: usize = 5_000;
+
+/// The content of a page. All of it is plain text, except `html`.
+#[derive(Debug, Default, Serialize)]
+pub struct Content {
+    /// The heading; `None` for the shop's name.
+    pub title: Option<String>,
+    /// The canonical URL.
+    pub url: Option<String>,
+    /// The main text, with blank lines between paragraphs. Its start is the page's description.
+    #[serde(skip)]
+    pub text: String,
+    /// Sanitised HTML that is shown in place of `text`.
+    pub html: Option<String>,
+    /// The absolute URL of the preview image.
+    pub image: Option<String>,
+    /// A product's image as it is stored. A path loads from whichever host served the page.
+    pub image_src: Option<String>,
+    /// A product's price: amount and currency code.
+    pub price: Option<(String, &'static str)>,
+    /// Links to categories, products, variants and pages.
+    pub links: Vec<Link>,
+    /// The schema.org description.
+    #[serde(skip)]
+    pub json_ld: Option<Value>,
+}
+
+/// A link in a page's text.
+#[derive(Debug, Serialize)]
+pub struct Link {
+    path: String,
+    name: String,
+    note: Option<String>,
+}
+
+/// Describes the pages of one shop at one origin.
+pub struct Describer<'a> {
+    /// The shop's settings.
+    pub shop: &'a Shop,
+    /// The origin of absolute URLs.
+    pub origin: &'a Origin,
+}
+
+impl Describer<'_> {
+    /// Reads the content of a route. Errors: 404 if it does not exist or is not published.
+    pub async fn read(&self, clients: &Clients, route: &Route) -> Result<Content, Error> {
+        match route {
+            Route::Home => {
+                let (links, pages) = tokio::join!(self.catalogue_links(clients, None), page_links(clients));
+                // The home page needs only the settings, so it does without the links of a service that is down.
+                let found = [links, pages].into_iter().filter_map(|links| {
+                    links.inspect_err(|error| tracing::debug!(%error, "home page served without some links")).ok()
+                });
+                Ok(Content { links: found.flatten().collect(), ..self.home() })
+            }
+            Route::Products => {
+                let links = self.catalogue_links(clients, None).await?;
+                Ok(Content { links, ..self.plain("CollectionPage", "/products", self.products_title(), "") })
+            }
+            Route::Category(id) => {
+                let category = clients.products.category(&visitor(), *id).await?;
+                let links = self.catalogue_links(clients, Some(&category)).await?;
+                let text = category.description.as_deref().unwrap_or_default();
+                Ok(Content { links, ..self.plain("CollectionPage", &category_path(*id), &category.name, text) })
+            }
+            Route::Product(slug, chosen) => {
+                let (group, named) = find_product(clients, slug).await?;
+                let variants = clients.products.variants(&visitor(), group.id).await?;
+                self.product(&group, &variants, named.or(*chosen)).ok_or_else(missing)
+            }
+            Route::Page(slug) => {
+                let page = clients.cart.get_page(&visitor(), slug).await?;
+                let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
+                Ok(Content { html: Some(page.html), ..content })
+            }
+            Route::Missing => Err(missing()),
+            Route::Unlisted => Ok(Content::default()),
+        }
+    }
+
+    /// Returns the title of the product list.
+    pub fn products_title(&self) -> &'static str {
+        self.translated("Products", "Produkte")
+    }
+
+    /// Returns the content of a 404 page.
+    pub fn not_found(&self) -> Content {
+        let title = self.translated("Page not found", "Seite nicht gefunden");
+        Content { title: Some(title.to_owned()), ..Content::default() }
+    }
+
+    fn translated(&self, english: &'static str, german: &'static str) -> &'static str {
+        match self.shop.language(None) {
+            Language::English => english,
+            Language::German => german,
+        }
+    }
+
+    fn money(&self, money: Money) -> String {
+        format!("{} {}", money.amount().replace('.', self.translated(".", ",")), money.currency().code())
+    }
+
+    fn shop_image(&self) -> Option<String> {
+        self.shop.home.image_url.as_deref().or(self.shop.logo_url.as_deref()).map(|url| self.origin.url(url))
+    }
+
+    fn home(&self) -> Content {
+        let home = &self.shop.home;
+        let content = self.plain("WebSite", "/", &self.shop.name, home.text.as_deref().unwrap_or_default());
+        Content { title: home.headline.clone(), ..content }
+    }
+
+    /// Describes a page that is not a product. `kind` is its schema.org type.
+    fn plain(&self, kind: &str, path: &str, title: &str, text: &str) -> Content {
+        let url = self.origin.url(path);
+        let json_ld = json!({"@type": kind, "name": title, "url": url, "description": description(text)});
+        Content {
+            title: Some(title.to_owned()),
+            url: Some(url),
+            text: text.to_owned(),
+            image: self.shop_image(),
+            json_ld: Some(with_context(json_ld)),
+            ..Content::default()
+        }
+    }
+
+    /// Returns links to the subcategories and first products of a category, or of the whole catalogue.
+    async fn catalogue_links(&self, clients: &Clients, category: Option<&Category>) -> Result<Vec<Link>, Error> {
+        let parent = category.map(|category| category.id);
+        let filter = ProductFilter { category: parent, grouped: Some(true), ..ProductFilter::default() };
+        let (caller, some, many) = (visitor(), PageQuery::first(LISTED_PRODUCTS), PageQuery::first(MAX_LIMIT));
+        let (categories, products) =
+            tokio::try_join!(clients.products.categories(&caller, &many), listed(clients, &filter, &some))?;
+        let children = categories.items.into_iter().filter(|category| category.parent_id == parent);
+        let children = children.map(|child| Link { path: category_path(child.id), name: child.name, note: None });
+        let products = products.items.into_iter().map(|item| Link {
+            path: product_path(&item.group),
+            name: item.group.name.clone(),
+            note: Some(self.money(item.variant.price)),
+        });
+        Ok(children.chain(products).collect())
+    }
+
+    /// Describes a product, with the price and image of the chosen variant. `None` if it has no variants.
+    pub fn product(&self, group: &ProductGroup, variants: &[Product], chosen: Option<ProductId>) -> Option<Content> {
+        let named = variants.iter().find(|variant| Some(variant.id) == chosen);
+        let shown = named.or_else(|| variants.iter().find(|variant| variant.in_stock)).or(variants.first())?;
+        let others = variants.iter().filter(|variant| variant.id != shown.id);
+        let described: Vec<&Product> = std::iter::once(shown).chain(others).take(MAX_VARIANTS).collect();
+        let image = shown.image_url.as_ref().or(group.images.first());
+        Some(Content {
+            title: Some(group.name.clone()),
+            url: Some(self.origin.url(&product_path(group))),
+            text: shown.description.clone().unwrap_or_default(),
+            html: None,
+            image: image.map(|url| self.origin.url(url)),
+            image_src: image.cloned(),
+            price: Some((shown.price.amount(), shown.price.currency().code())),
+            links: described.iter().map(|variant| self.variant_link(group, variant)).collect(),
+            json_ld: Some(with_context(self.structured_product(group, shown, &described))),
+        })
+    }
+
+    fn variant_link(&self, group: &ProductGroup, variant: &Product) -> Link {
+        let availability = match Availability::of(variant) {
+            Availability::InStock => self.translated("In stock", "Auf Lager"),
+            Availability::Backorder => self.translated("On backorder", "Im Lieferrückstand"),
+            Availability::OutOfStock => self.translated("Out of stock", "Ausverkauft"),
+        };
+        let note = format!("{} · {availability}", self.money(variant.price));
+        Link { path: variant_path(group, variant), name: variant.name.clone(), note: Some(note) }
+    }
+
+    /// Returns a `ProductGroup` if the product has options, and otherwise a `Product`, as the app does.
+    fn structured_product(&self, group: &ProductGroup, shown: &Product, variants: &[&Product]) -> Value {
+        let mut product = if group.options.is_empty() {
+            self.structured_variant(group, shown)
+        } else {
+            let properties = group.options.iter().filter_map(|option| property_of(&option.name));
+            let varies_by: Vec<String> = properties.map(|name| format!("https://schema.org/{name}")).collect();
+            let variants: Vec<Value> = variants.iter().map(|variant| self.structured_variant(group, variant)).collect();
+            json!({"@type": "ProductGroup", "productGroupID": group.id, "variesBy": varies_by, "hasVariant": variants})
+        };
+        let images: Vec<String> = group.images.iter().map(|url| self.origin.url(url)).collect();
+        if !images.is_empty() {
+            product["image"] = json!(images);
+        }
+        product["name"] = json!(group.name);
+        product["url"] = json!(self.origin.url(&product_path(group)));
+        product["description"] = json!(shown.description.as_deref().and_then(description));
+        if let Some(name) = &shown.brand {
+            product["brand"] = json!({"@type": "Brand", "name": name});
+        }
+        product
+    }
+
+    fn structured_variant(&self, group: &ProductGroup, variant: &Product) -> Value {
+        let availability = match Availability::of(variant) {
+            Availability::InStock => "https://schema.org/InStock",
+            Availability::Backorder => "https://schema.org/BackOrder",
+            Availability::OutOfStock => "https://schema.org/OutOfStock",
+        };
+        let image = variant.image_url.as_deref().map(|url| self.origin.url(url));
+        let mut product = json!({
+            "@type": "Product",
+            "name": variant.name,
+            "sku": variant.sku,
+            "gtin": gtin(variant),
+            "image": image,
+            "offers": {
+                "@type": "Offer",
+                "url": self.origin.url(&variant_path(group, variant)),
+                "price": variant.price.amount(),
+                "priceCurrency": variant.price.currency().code(),
+                "availability": availability,
+                "itemCondition": "https://schema.org/NewCondition",
+            },
+        });
+        for option in &variant.options {
+            if let Some(property) = property_of(&option.name) {
+                product[property] = json!(option.value);
+            }
+        }
+        without_nulls(product)
+    }
+}
+
+async fn page_links(clients: &Clients) -> Result<Vec<Link>, Error> {
+    let pages = clients.cart.list_pages(&visitor()).await?;
+    Ok(pages.items.into_iter().map(|page| Link { path: page_path(&page.slug), name: page.title, note: None }).collect())
+}
+
+/// Finds a product by the id of a variant, which is then returned too, or else by its slug.
+async fn find_product(clients: &Clients, slug: &str) -> Result<(ProductGroup, Option<ProductId>), Error> {
+    let caller = visitor();
+    if let Ok(id) = slug.parse::<ProductId>() {
+        match clients.products.product(&caller, id).await {
+            Ok(variant) => {
+                let mut groups = clients.products.groups_by_ids(&caller, &[variant.group_id]).await?;
+                return Ok((groups.pop().ok_or_else(missing)?, Some(id)));
+            }
+            Err(error) if error.is_not_found() => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok((clients.products.group_by_slug(&caller, slug).await?, None))
+}
+
+fn missing() -> Error {
+    crate::assets::path_not_found()
+}
+
+fn description(text: &str) -> Option<String> {
+    Some(shortened(text, MAX_DESCRIPTION_CHARS)).filter(|text| !text.is_empty())
+}
+
+fn with_context(mut object: Value) -> Value {
+    object["@context"] = json!("https://schema.org");
+    without_nulls(object)
+}
+
+fn without_nulls(mut object: Value) -> Value {
+    if let Some(fields) = object.as_object_mut() {
+        fields.retain(|_, value| !value.is_null());
+    }
+    object
+}

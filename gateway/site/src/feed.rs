@@ -1,0 +1,142 @@
+//! The product feed for Google Merchant Center: RSS 2.0 with one item per published variant.
+//!
+//! Specification: <https://support.google.com/merchants/answer/7052112>.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::response::{IntoResponse, Response};
+use events::Money;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use gateway_core::clients::Clients;
+use products_client::ProductFilter;
+use serde_json::json;
+use service::pagination::MAX_LIMIT;
+use service::{Error, PageQuery};
+use shop_settings::Shop;
+use tokio::sync::OwnedSemaphorePermit;
+
+use crate::address::{Origin, variant_path};
+use crate::catalogue::{Availability, Listed, gtin, listed, property_of, shortened};
+use crate::templates::render;
+use crate::{Site, XML};
+
+/// Maximum number of concurrent downloads.
+pub const MAX_DOWNLOADS: usize = 4;
+/// Maximum duration of a download.
+const MAX_DURATION: Duration = Duration::from_secs(15 * 60);
+/// The end of the document.
+pub const END: &str = "\n</channel>\n</rss>\n";
+
+// Limits of the specification.
+const MAX_ID_CHARS: usize = 50;
+const MAX_TITLE_CHARS: usize = 150;
+const MAX_DESCRIPTION_CHARS: usize = 5_000;
+const MAX_BRAND_CHARS: usize = 70;
+const MAX_OPTION_CHARS: usize = 100;
+const MAX_ADDITIONAL_IMAGES: usize = 10;
+
+/// `GET /feeds/google.xml`. Streams the catalogue, so only one page of it is in memory.
+///
+/// A failure after the first page breaks the connection: Google would remove the products that a shortened feed lacks.
+pub async fn google(State(site): State<Arc<Site>>, headers: HeaderMap) -> Result<Response, Error> {
+    let busy = |_| Error::too_many_requests("too many feed downloads are in progress", Duration::from_secs(60));
+    let permit = site.feed_downloads.clone().try_acquire_owned().map_err(busy)?;
+    let origin = site.origin(&headers);
+    let opening = start(&site.shop.get(), &origin)?;
+    let mut download = Download {
+        clients: site.clients.clone(),
+        origin,
+        next: Some(PageQuery::first(MAX_LIMIT)),
+        started: Instant::now(),
+        _permit: permit,
+    };
+    let first = download.chunk().await?.unwrap_or_default();
+    let rest = stream::try_unfold(download, |mut download| async move {
+        let chunk = download.chunk().await?;
+        Ok::<_, Error>(chunk.map(|chunk| (chunk, download)))
+    });
+    let chunks = stream::iter([Ok::<String, Error>(opening), Ok(first)]).chain(rest).map_err(|error| {
+        tracing::warn!(%error, "product feed aborted");
+        std::io::Error::other(error.to_string())
+    });
+    Ok(([(CONTENT_TYPE, XML), (CACHE_CONTROL, "no-cache")], Body::from_stream(chunks)).into_response())
+}
+
+struct Download {
+    clients: Arc<Clients>,
+    origin: Origin,
+    /// `None` after the last page.
+    next: Option<PageQuery>,
+    started: Instant,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl Download {
+    /// Renders the next page of variants; `None` after the last.
+    async fn chunk(&mut self) -> Result<Option<String>, Error> {
+        let Some(query) = self.next.take() else { return Ok(None) };
+        if self.started.elapsed() > MAX_DURATION {
+            return Err(Error::unavailable("the download took too long"));
+        }
+        let page = listed(&self.clients, &ProductFilter::default(), &query).await?;
+        let mut xml = items(&page.items, &self.origin)?;
+        match page.next_cursor {
+            Some(cursor) => self.next = Some(PageQuery { cursor: Some(cursor), ..query }),
+            None => xml.push_str(END),
+        }
+        Ok(Some(xml))
+    }
+}
+
+/// Renders the document up to its first item.
+pub fn start(shop: &Shop, origin: &Origin) -> Result<String, Error> {
+    let description = shop.home.text.as_ref().unwrap_or(&shop.name);
+    render("feed_start.xml", &json!({"title": shop.name, "link": origin.url("/"), "description": description}))
+}
+
+/// Renders an item for each variant.
+pub fn items(variants: &[Listed], origin: &Origin) -> Result<String, Error> {
+    let variants: Vec<_> = variants.iter().map(|item| attributes(item, origin)).collect();
+    render("feed_items.xml", &json!({"variants": variants}))
+}
+
+fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'static str, String)> {
+    let price = |money: Money| format!("{} {}", money.amount(), money.currency().code());
+    let is_sku_usable = variant.sku.len() <= MAX_ID_CHARS && variant.sku.bytes().all(|byte| byte.is_ascii_graphic());
+    let description = variant.description.as_ref().filter(|text| !text.trim().is_empty()).unwrap_or(&variant.name);
+    let availability = match Availability::of(variant) {
+        Availability::InStock => "in_stock",
+        Availability::Backorder => "backorder",
+        Availability::OutOfStock => "out_of_stock",
+    };
+    let gtin = gtin(variant);
+    let image = variant.image_url.as_ref().or(group.images.first());
+    let single = [
+        ("id", Some(if is_sku_usable { variant.sku.clone() } else { variant.id.to_string() })),
+        ("title", Some(shortened(&variant.name, MAX_TITLE_CHARS))),
+        ("description", Some(shortened(description, MAX_DESCRIPTION_CHARS))),
+        ("link", Some(origin.url(&variant_path(group, variant)))),
+        ("image_link", image.map(|url| origin.url(url))),
+        ("availability", Some(availability.to_owned())),
+        ("condition", Some("new".to_owned())),
+        ("price", Some(price(variant.compare_at_price.unwrap_or(variant.price)))),
+        ("sale_price", variant.compare_at_price.map(|_| price(variant.price))),
+        ("brand", variant.brand.as_deref().map(|brand| shortened(brand, MAX_BRAND_CHARS))),
+        ("identifier_exists", (gtin.is_none() && variant.brand.is_none()).then(|| "no".to_owned())),
+        ("gtin", gtin),
+        ("item_group_id", (!group.options.is_empty()).then(|| group.id.to_string())),
+        ("shipping_weight", variant.weight_grams.filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
+    ];
+    let mut all: Vec<_> = single.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();
+    for option in &variant.options {
+        all.extend(property_of(&option.name).map(|name| (name, shortened(&option.value, MAX_OPTION_CHARS))));
+    }
+    let others = group.images.iter().filter(|url| Some(*url) != image).take(MAX_ADDITIONAL_IMAGES);
+    all.extend(others.map(|url| ("additional_image_link", origin.url(url))));
+    all
+}

@@ -1,0 +1,171 @@
+use std::sync::Arc;
+
+use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use events::{CategoryId, Currency, Language, Money, ProductId};
+use products_client::{Product, ProductGroup, ProductOption, StockPolicy};
+use scraper::{Html, Selector};
+use serde_json::{Value, json};
+use shop_settings::Shop;
+
+use crate::address::{Origin, Route};
+use crate::catalogue::Listed;
+use crate::content::Describer;
+use crate::page::{Outcome, fill};
+use crate::{feed, sitemap};
+
+const SHELL: &str = include_str!("../../../web/shop/index.html");
+const MARKUP: &str = "</script></title><!-- \"a\" & 'b' <img src=x> ]]> {{ shop }} &#x2f;";
+const URL: &str = "https://shop.test/products/gr%C3%BCn";
+
+fn origin() -> Origin {
+    Origin::of(Some("https://shop.test/"), &HeaderMap::new())
+}
+
+/// A product whose texts are all markup. Size S is on sale, and size M is on backorder.
+fn shirt() -> (ProductGroup, Vec<Product>) {
+    let eur = |amount: &str| Money::parse(amount, Currency::EUR).unwrap();
+    let variant = |size: &str| Product {
+        description: Some(MARKUP.to_owned()),
+        options: vec![ProductOption::new("Size", size)],
+        ..Product::new(ProductId::new(), MARKUP, format!("SHIRT-{size}"), eur("19.90"))
+    };
+    let barcode = Some("4006381333931".to_owned());
+    let small =
+        Product { stock_quantity: 1, in_stock: true, compare_at_price: Some(eur("25")), barcode, ..variant("S") };
+    let medium = Product { stock_policy: StockPolicy::Backorder, barcode: Some("12345678".to_owned()), ..variant("M") };
+    let group = json!({
+        "id": small.group_id, "name": MARKUP, "slug": "grün", "images": ["/pictures/a.jpg", "https://cdn.test/b?x&y"],
+        "options": [{"name": "Size", "values": ["S", "M"]}], "variant_count": 2, "draft_count": 0,
+        "min_price": small.price, "max_price": small.price, "in_stock": true, "version": 1,
+    });
+    (serde_json::from_value(group).unwrap(), vec![small, medium])
+}
+
+fn parsed(describer: &Describer<'_>, outcome: Outcome) -> (StatusCode, Html) {
+    let page = fill(SHELL, describer, outcome).unwrap();
+    (page.status, Html::parse_document(std::str::from_utf8(&page.html).unwrap()))
+}
+
+/// Returns an attribute of each matching element, or its text if it has no such attribute.
+fn select(page: &Html, selector: &str, attribute: &str) -> Vec<String> {
+    let selector = Selector::parse(selector).unwrap();
+    let found = page.select(&selector);
+    found.map(|element| element.attr(attribute).map_or_else(|| element.text().collect(), str::to_owned)).collect()
+}
+
+fn texts(xml: &str, name: &str) -> Vec<String> {
+    let document = roxmltree::Document::parse(xml).unwrap();
+    let found = document.descendants().filter(|node| node.tag_name().name() == name);
+    found.map(|node| node.text().unwrap_or_default().to_owned()).collect()
+}
+
+#[test]
+fn a_product_page_keeps_markup_as_text() {
+    let shop = Shop { name: MARKUP.to_owned(), languages: vec![Language::German], ..Shop::default() };
+    let origin = origin();
+    let describer = Describer { shop: &shop, origin: &origin };
+    let (group, variants) = shirt();
+    let content = describer.product(&group, &variants, None).unwrap();
+    let (status, page) = parsed(&describer, Outcome::Found(Box::new(content)));
+    assert_eq!(status, StatusCode::OK);
+    assert_eq!(select(&page, "html", "lang"), ["de"]);
+    assert_eq!(select(&page, "title", ""), [format!("{MARKUP} · {MARKUP}")]);
+    for selector in ["meta[name=description]", "meta[property='og:title']", "#app h1", "#app p"] {
+        assert_eq!(select(&page, selector, "content"), [MARKUP], "{selector}");
+    }
+    assert_eq!(select(&page, "link[rel=canonical]", "href"), [URL]);
+    assert_eq!(select(&page, "img", "src"), ["/pictures/a.jpg"]);
+    assert!(select(&page, "li", "")[0].ends_with("19,90 EUR · Auf Lager"));
+    assert!(select(&page, "meta[name=robots]", "").is_empty());
+
+    let data: Value = serde_json::from_str(&select(&page, "script[type='application/ld+json']", "").concat()).unwrap();
+    assert_eq!((&data["@type"], &data["name"]), (&json!("ProductGroup"), &json!(MARKUP)));
+    assert_eq!(data["hasVariant"][0]["offers"]["price"], "19.90");
+    assert_eq!(data["hasVariant"][1]["offers"]["availability"], "https://schema.org/BackOrder");
+}
+
+#[test]
+fn only_missing_and_private_pages_are_noindex() {
+    let (shop, origin) = (Shop { name: "Teahouse".to_owned(), ..Shop::default() }, origin());
+    for (outcome, expected, noindex) in
+        [(Outcome::NotFound, 404, 1), (Outcome::Unlisted, 200, 1), (Outcome::Unavailable, 200, 0)]
+    {
+        let (status, page) = parsed(&Describer { shop: &shop, origin: &origin }, outcome);
+        assert_eq!((status.as_u16(), select(&page, "meta[name=robots]", "").len()), (expected, noindex));
+        assert!(select(&page, "title", "").concat().ends_with("Teahouse"));
+        assert!(select(&page, "link[rel=canonical]", "").is_empty());
+    }
+}
+
+#[test]
+fn urls_have_routes() {
+    let (category, variant) = (CategoryId::new(), ProductId::new());
+    for (url, route) in [
+        ("/?utm_source=x", Route::Home),
+        ("/products/?category=", Route::Products),
+        (format!("/products?sort=name&category={category}").as_str(), Route::Category(category)),
+        (format!("/products/gr%C3%BCn?variant={variant}").as_str(), Route::Product("grün".to_owned(), Some(variant))),
+        ("/pages/terms/", Route::Page("terms".to_owned())),
+        ("/products?category=tea", Route::Missing),
+        ("/products/%00", Route::Missing),
+        ("/products/%ff", Route::Missing),
+        ("/pages/a/b", Route::Missing),
+        ("/products?q=tea", Route::Unlisted),
+        ("/orders/1", Route::Unlisted),
+    ] {
+        assert_eq!(Route::of(&url.parse().unwrap()), route, "{url}");
+    }
+}
+
+#[test]
+fn the_origin_is_the_shop_url_or_a_well_formed_host() {
+    for (host, expected) in [
+        ("Shop.test:8080", "http://shop.test:8080/"),
+        ("[::1]:80", "http://[::1]:80/"),
+        ("[::1]", "http://[::1]/"),
+        ("a@b.test", "http://localhost/"),
+        ("a.test/\"><b>", "http://localhost/"),
+        ("", "http://localhost/"),
+    ] {
+        let mut headers = HeaderMap::new();
+        headers.insert("host", HeaderValue::from_static(host));
+        assert_eq!(Origin::of(None, &headers).url("/"), expected);
+        assert_eq!(Origin::of(Some("https://shop.test"), &headers), origin());
+    }
+}
+
+#[test]
+fn a_large_sitemap_is_an_index() {
+    let paths: Vec<String> = (0..10_001).map(|number| format!("/products/{number}")).collect();
+    let file = |paths: &[String], page| sitemap::document(paths, page, &origin()).map(|xml| texts(&xml, "loc"));
+    assert_eq!(file(&paths[..1], None).unwrap(), ["https://shop.test/products/0"]);
+    let index = ["https://shop.test/sitemap.xml?page=1", "https://shop.test/sitemap.xml?page=2"];
+    assert_eq!(file(&paths, None).unwrap(), index);
+    assert_eq!(file(&paths, Some(2)).unwrap(), ["https://shop.test/products/10000"]);
+    for page in [0, 3, usize::MAX] {
+        assert!(file(&paths, Some(page)).unwrap_err().is_not_found());
+    }
+}
+
+#[test]
+fn the_feed_has_an_item_for_each_variant() {
+    let (group, mut variants) = shirt();
+    variants[1].name = "Bell\u{7}".to_owned();
+    variants[1].sku = "x".repeat(51);
+    let ids: Vec<String> = variants.iter().map(|variant| variant.id.to_string()).collect();
+    let group = Arc::new(group);
+    let listed: Vec<Listed> = variants.into_iter().map(|variant| Listed { variant, group: group.clone() }).collect();
+    let (start, items) = (feed::start(&Shop::default(), &origin()).unwrap(), feed::items(&listed, &origin()).unwrap());
+    let xml = format!("{start}{items}{}", feed::END);
+    assert_eq!(texts(&xml, "id"), ["SHIRT-S", ids[1].as_str()]);
+    assert_eq!(texts(&xml, "title"), ["Prost", MARKUP, "Bell"]);
+    assert_eq!(texts(&xml, "link")[2], format!("{URL}?variant={}", ids[1]));
+    assert_eq!(texts(&xml, "price"), ["25.00 EUR", "19.90 EUR"]);
+    assert_eq!(texts(&xml, "sale_price"), ["19.90 EUR"]);
+    assert_eq!(texts(&xml, "availability"), ["in_stock", "backorder"]);
+    assert_eq!(texts(&xml, "item_group_id"), [group.id.to_string(), group.id.to_string()]);
+    assert_eq!(texts(&xml, "size"), ["S", "M"]);
+    assert_eq!(texts(&xml, "gtin"), ["4006381333931"]);
+    assert_eq!(texts(&xml, "identifier_exists"), ["no"]);
+    assert_eq!(texts(&xml, "additional_image_link")[0], "https://cdn.test/b?x&y");
+}

@@ -1,0 +1,31 @@
+//! The routes for files and for other servers, which forward to the services.
+
+mod archive;
+pub mod books;
+mod callers;
+mod invoices;
+mod pictures;
+mod stripe_webhook;
+mod test_payments;
+mod uploads;
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::routing::{get, post, put};
+
+use crate::Gateway;
+
+/// Returns these routes. `openapi.json` describes them.
+pub fn router() -> Router<Arc<Gateway>> {
+    Router::new()
+        .route("/downloads/books/{file}", get(books::file))
+        .route("/downloads/invoices/{file}", get(invoices::download))
+        .route("/images/{file}", get(pictures::of_demo))
+        .route("/pictures", post(pictures::upload))
+        .route("/pictures/{file}", get(pictures::uploaded))
+        .route("/imports/{id}/chunks/{number}", put(uploads::upload_chunk))
+        .route("/tax-rate-imports", post(uploads::import_file))
+        .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
+        .route("/webhooks/stripe", post(stripe_webhook::stripe))
+}

@@ -1,0 +1,22 @@
+//! Stripe's webhook, forwarded unchanged to the payments service because the gateway is the only public entry point.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode};
+use payments_client::{PaymentsApi, STRIPE_SIGNATURE};
+use service::{Binary, Caller, Error};
+
+use crate::Gateway;
+
+/// `POST /webhooks/stripe`
+pub async fn stripe(
+    State(gateway): State<Arc<Gateway>>,
+    caller: Caller,
+    headers: HeaderMap,
+    Binary(event): Binary,
+) -> Result<StatusCode, Error> {
+    let signature = headers.get(STRIPE_SIGNATURE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    gateway.clients.payments.hear_stripe(&caller, signature, event).await?;
+    Ok(StatusCode::OK)
+}

@@ -1,0 +1,222 @@
+//! The test provider's payment page: plain HTML without scripts. It stands in for Stripe's page in a shop that is not
+//! live. The token in its URL is the only credential.
+
+use std::sync::Arc;
+
+use axum::Form;
+use axum::extract::State;
+use axum::extract::rejection::FormRejection;
+use axum::http::header::CONTENT_SECURITY_POLICY;
+use axum::http::{StatusCode, Uri};
+use axum::response::{Html, IntoResponse, Redirect, Response};
+use events::Language;
+use payments_client::hosted::{HostedPaymentsApi, TestPage, TestPageStatus, back_path, return_path, test_page_path};
+use serde::Deserialize;
+use service::{Caller, Error, Path};
+use shop_settings::Shop;
+
+use crate::Gateway;
+
+/// The only inline content is this module's stylesheet.
+const POLICY: &str =
+    "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+const STYLE: &str = "\
+    :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}\
+    main{max-width:26rem;margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}\
+    h1{font-size:1.5rem;margin-bottom:0}\
+    .test,[role=alert]{padding:.75rem 1rem;border-radius:.5rem;background:#fef3c7;color:#713f12}\
+    [role=alert]{background:#fee2e2;color:#7f1d1d}\
+    .amount{font-size:2rem;font-weight:700;margin:.5rem 0 1.5rem}\
+    button{display:block;width:100%;min-height:3rem;margin:.75rem 0;border:1px solid #6b7280;border-radius:.5rem;\
+    font:inherit;font-weight:600;background:Canvas;color:CanvasText;cursor:pointer}\
+    button[value=pay]{background:#1d4ed8;border-color:#1d4ed8;color:#fff}\
+    a{display:inline-block;padding:.75rem 0}";
+
+/// The page's texts in one language.
+struct Texts {
+    title: &'static str,
+    notice: &'static str,
+    order: &'static str,
+    pay: &'static str,
+    decline: &'static str,
+    declined: &'static str,
+    paid: &'static str,
+    expired: &'static str,
+    missing: &'static str,
+    unavailable: &'static str,
+    back: &'static str,
+    decimal_separator: &'static str,
+}
+
+const ENGLISH: Texts = Texts {
+    title: "Test payment",
+    notice: "This is a test. No money is charged.",
+    order: "Order",
+    pay: "Pay",
+    decline: "Simulate a declined card",
+    declined: "The card was declined. You can try again.",
+    paid: "This order has been paid.",
+    expired: "This payment page has expired. You have not been charged.",
+    missing: "This payment page does not exist.",
+    unavailable: "Payments are unavailable at the moment. Reload this page to try again.",
+    back: "Back to the shop",
+    decimal_separator: ".",
+};
+
+const GERMAN: Texts = Texts {
+    title: "Testzahlung",
+    notice: "Dies ist ein Test. Es wird kein Geld abgebucht.",
+    order: "Bestellung",
+    pay: "Bezahlen",
+    decline: "Abgelehnte Karte simulieren",
+    declined: "Die Karte wurde abgelehnt. Sie können es erneut versuchen.",
+    paid: "Diese Bestellung ist bezahlt.",
+    expired: "Diese Zahlungsseite ist abgelaufen. Es wurde nichts abgebucht.",
+    missing: "Diese Zahlungsseite gibt es nicht.",
+    unavailable: "Zahlungen sind gerade nicht möglich. Laden Sie die Seite neu, um es erneut zu versuchen.",
+    back: "Zurück zum Shop",
+    decimal_separator: ",",
+};
+
+/// The page's form.
+#[derive(Deserialize)]
+pub struct Choice {
+    outcome: Outcome,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Outcome {
+    Pay,
+    Decline,
+}
+
+/// `GET /test-payments/{token}`
+pub async fn show(
+    State(gateway): State<Arc<Gateway>>,
+    caller: Caller,
+    Path(token): Path<String>,
+    uri: Uri,
+) -> Response {
+    let shop = gateway.config.shop.get();
+    let page = match gateway.clients.payments.test_page(&caller, &token).await {
+        Ok(page) => page,
+        Err(error) => return failure(&shop, &error),
+    };
+    let language = shop.language(page.language.as_deref().and_then(Language::spoken));
+    let texts = texts(language);
+    let alert = (uri.query() == Some("declined")).then_some(texts.declined);
+    document(StatusCode::OK, &shop, language, &content(&page, texts, alert))
+}
+
+/// `POST /test-payments/{token}`
+pub async fn submit(
+    State(gateway): State<Arc<Gateway>>,
+    caller: Caller,
+    Path(token): Path<String>,
+    form: Result<Form<Choice>, FormRejection>,
+) -> Response {
+    let Ok(Form(Choice { outcome })) = form else {
+        return Error::invalid("outcome", "invalid", "send a form whose outcome is pay or decline").into_response();
+    };
+    let payments = &gateway.clients.payments;
+    let page = match outcome {
+        Outcome::Pay => payments.pay_test_page(&caller, &token).await,
+        Outcome::Decline => payments.test_page(&caller, &token).await,
+    };
+    let target = match page {
+        Ok(page) if page.status == TestPageStatus::Paid => return_path(page.order_id),
+        Ok(page) if page.status == TestPageStatus::Open => format!("{}?declined", test_page_path(&token)),
+        Ok(_) => test_page_path(&token),
+        Err(error) => return failure(&gateway.config.shop.get(), &error),
+    };
+    Redirect::to(&target).into_response()
+}
+
+fn texts(language: Language) -> &'static Texts {
+    match language {
+        Language::English => &ENGLISH,
+        Language::German => &GERMAN,
+    }
+}
+
+fn content(page: &TestPage, texts: &Texts, alert: Option<&str>) -> String {
+    let Texts { notice, order, pay, decline, back, .. } = texts;
+    let (state, link) = match page.status {
+        TestPageStatus::Open => {
+            let alert = alert.map(|text| format!(r#"<p role="alert">{text}</p>"#)).unwrap_or_default();
+            let buttons = format!(
+                r#"<button name="outcome" value="pay">{pay}</button><button name="outcome" value="decline">{decline}</button>"#
+            );
+            (format!(r#"{alert}<form method="post">{buttons}</form>"#), back_path(page.order_id))
+        }
+        TestPageStatus::Paid => (format!("<p>{}</p>", texts.paid), return_path(page.order_id)),
+        TestPageStatus::Expired => (format!("<p>{}</p>", texts.expired), back_path(page.order_id)),
+    };
+    let number = escape(page.order_number.as_deref().unwrap_or_default());
+    let amount = page.amount.amount().replace('.', texts.decimal_separator);
+    let currency = page.amount.currency().code();
+    format!(
+        r#"<p class="test">{notice}</p><p>{order} {number}</p><p class="amount">{amount} {currency}</p>{state}<a href="{link}">{back}</a>"#
+    )
+}
+
+fn failure(shop: &Shop, error: &Error) -> Response {
+    let language = shop.language(None);
+    let Texts { missing, unavailable, back, .. } = texts(language);
+    let (status, text) = if error.status == StatusCode::NOT_FOUND {
+        (StatusCode::NOT_FOUND, missing)
+    } else {
+        tracing::warn!(?error, "a test payment page is unavailable");
+        (StatusCode::SERVICE_UNAVAILABLE, unavailable)
+    };
+    document(status, shop, language, &format!(r#"<p>{text}</p><a href="/">{back}</a>"#))
+}
+
+fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) -> Response {
+    let (tag, title, name) = (language.as_str(), texts(language).title, escape(&shop.name));
+    let html = format!(
+        r#"<!doctype html>
+<html lang="{tag}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="robots" content="noindex">
+<title>{title} · {name}</title>
+<style>{STYLE}</style>
+</head>
+<body><main><h1>{title}</h1><p>{name}</p>{content}</main></body>
+</html>
+"#
+    );
+    (status, [(CONTENT_SECURITY_POLICY, POLICY)], Html(html)).into_response()
+}
+
+/// Escapes text for an element's content.
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+#[cfg(test)]
+mod tests {
+    use events::{Currency, Money, OrderId};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn names_are_escaped_and_only_an_open_page_has_a_form() {
+        let shop = Shop { name: "Tea <b>& Co".to_owned(), ..Shop::default() };
+        for status in [TestPageStatus::Open, TestPageStatus::Paid, TestPageStatus::Expired] {
+            let amount = Money::parse("12.50", Currency::EUR).unwrap();
+            let order_number = Some("<b>1".to_owned());
+            let page = TestPage { order_id: OrderId::new(), order_number, language: None, amount, status };
+            let response = document(StatusCode::OK, &shop, Language::German, &content(&page, &GERMAN, None));
+            let html = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap();
+            let html = String::from_utf8_lossy(&html);
+            assert!(html.contains("Tea &lt;b&gt;&amp; Co") && !html.contains("<b>"), "{html}");
+            assert!(html.contains("12,50 EUR"), "{html}");
+            assert_eq!(html.contains("<form"), status == TestPageStatus::Open, "{html}");
+        }
+    }
+}
