@@ -21,7 +21,7 @@ export default typescript.config(
       },
     },
     rules: {
-      // Every word that a visitor reads or hears comes from the texts.
+      // All visible and spoken text must be translated.
       '@intlify/vue-i18n/no-raw-text': [
         'error',
         {
@@ -31,7 +31,7 @@ export default typescript.config(
       ],
       '@intlify/vue-i18n/no-missing-keys': 'error',
       '@intlify/vue-i18n/no-dynamic-keys': 'off',
-      // HTML that comes from data is somebody else's script.
+      // HTML from data can contain scripts.
       'vue/no-v-html': 'error',
       'vue/component-api-style': ['error', ['script-setup']],
       'vue/block-lang': ['error', { script: { lang: 'ts' } }],
@@ -40,7 +40,7 @@ export default typescript.config(
       'vue/no-undef-components': ['error', { ignorePatterns: ['^U[A-Z]'] }],
       'vue/no-unused-refs': 'error',
       'vue/prefer-true-attribute-shorthand': 'error',
-      // Formatting is left to whoever writes; these fight with readable templates.
+      // These formatting rules make templates harder to read.
       'vue/max-attributes-per-line': 'off',
       'vue/singleline-html-element-content-newline': 'off',
       'vue/html-self-closing': ['error', { html: { void: 'always' } }],

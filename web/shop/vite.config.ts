@@ -10,7 +10,7 @@ import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
-/** Where a shop runs that development and preview ask: `PROST_URL=http://127.0.0.1:9100 npm run dev`. */
+/** The shop that the dev and preview servers proxy to: `PROST_URL=http://127.0.0.1:9100 npm run dev`. */
 const shop = process.env.PROST_URL ?? 'http://127.0.0.1:8080'
 const proxy = Object.fromEntries(
   ['/graphql', '/downloads', '/images', '/pictures', '/imports', '/tax-rate-imports', '/test-payments'].map((path) => [path, { target: shop, ws: path === '/graphql' }]),
@@ -19,9 +19,9 @@ const proxy = Object.fromEntries(
 const isOneOf = (files: string[]) => (id: string) => files.some((file) => id.endsWith(file))
 
 /**
- * What a visit to the catalogue takes, with all that is imported, in three files: over HTTP/1.1, six requests at a time
- * fetch fifty small ones slowly. What runs first, and what helps every file to load others; the shell and the home
- * page; the catalogue's other pages, which the first one fetches where they are wanted at once.
+ * The three chunks of a catalogue visit, each with its imports: the head start and Vite's preload helper; the shell and
+ * the home page; and the other catalogue pages. HTTP/1.1 allows six requests at a time, so fifty small files would be
+ * slow.
  */
 const GROUPS = [
   { name: 'headStart', test: isOneOf(['/src/app/headStart.ts', 'vite/preload-helper.js']), priority: 2 },
@@ -38,7 +38,7 @@ export default defineConfig({
   resolve: {
     alias: [
       { find: /^@\//, replacement: `${here('./src')}/` },
-      // Nuxt UI asks for icons over the network; this one never does.
+      // Nuxt UI fetches unknown icons over the network. This replacement never does.
       { find: /^@iconify\/vue$/, replacement: here('./src/ui/iconify.ts') },
     ],
   },
@@ -82,10 +82,10 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         codeSplitting: { groups: GROUPS },
-        // The first visit's file lists all others: their names would be longer than many a page.
+        // The first chunk lists all others, so short names keep it small.
         chunkFileNames: ({ name }) => `assets/${GROUPS.some((group) => group.name === name) ? '[name]-' : ''}[hash].js`,
       },
-      // How long each plugin took is of no use to who builds the shop to open it.
+      // Plugin timings are noise for someone who only wants to start the shop.
       checks: { bundlerTimings: false },
     },
   },

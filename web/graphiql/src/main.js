@@ -26,7 +26,7 @@ query FirstProducts {
 }
 `
 
-// Headers go along as payload of connection_init, too: so a subscription is authorised by the same token.
+// The headers are also the payload of connection_init, so that subscriptions use the same token.
 const scheme = location.protocol === 'https:' ? 'wss:' : 'ws:'
 const fetcher = createGraphiQLFetcher({
   url: '/graphql',

@@ -1,4 +1,4 @@
-// Before the first paint, and therefore not part of the application: otherwise a dark page would flash white.
+// Runs before the first paint, outside the app, so that a dark page does not flash white.
 // src/app/theme/useTheme.ts reads and writes the same key.
 ;(() => {
   for (const name of ['localStorage', 'sessionStorage']) standInFor(name)
@@ -6,7 +6,7 @@
   const dark = stored === 'dark' || (stored !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
   document.documentElement.classList.add(dark ? 'dark' : 'light')
 
-  /** A browser that blocks storage throws whenever it is touched. The shop then remembers for as long as the page lives. */
+  /** A browser that blocks storage throws on every access. Replace it with storage in memory. */
   function standInFor(name) {
     try {
       window[name].getItem('')

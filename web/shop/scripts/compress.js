@@ -6,12 +6,12 @@ import { brotliCompress, gzip } from 'node:zlib'
 const FORMS = { br: promisify(brotliCompress), gz: promisify(gzip) }
 const TEXT = /\.(js|css|html|svg)$/
 
-/** Below this a compressed answer takes as many packets as a plain one. */
+/** Smaller responses need the same number of packets with or without compression. */
 const WORTHWHILE_BYTES = 1024
 
 /**
- * A part of Vite's build: puts compressed forms beside every text that was built. The gateway sends the best one that a
- * browser takes.
+ * Vite plugin that writes Brotli and gzip versions of each text file. The gateway sends the best one that the browser
+ * accepts.
  *
  * @returns {import('vite').Plugin}
  */

@@ -5,8 +5,8 @@ import { icons as lucide } from '@iconify-json/lucide'
 const MODULE = 'virtual:console-icons'
 
 /**
- * The icons that the operator console uses, as a module of its own: Nuxt UI puts those of all other pages into one, which
- * comes with a shopper's first visit.
+ * Vite plugin that bundles the console's icons separately. Nuxt UI puts all other icons into one module, which is part
+ * of a shopper's first visit.
  *
  * @returns {import('vite').Plugin}
  */

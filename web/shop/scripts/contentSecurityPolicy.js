@@ -1,6 +1,6 @@
 /**
- * What the gateway sends with every page; `npm run preview` sends it too, so that a breach shows before a shop is built.
- * A test holds it against the gateway's.
+ * The policy that the gateway sends with every page. `npm run preview` sends it too, so that violations show early. A
+ * test compares it with the gateway's.
  */
 export const contentSecurityPolicy = [
   "default-src 'none'",

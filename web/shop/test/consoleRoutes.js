@@ -1,5 +1,5 @@
-// Every page of the console, as an admin sees it, in a shop with an order and a dead letter. Those that `need` something
-// broken, a stuck order or an unsent event, say where it shows: screenshots of a shop without it leave them out.
+// Every console page, as an admin sees it in a shop with an order and a dead letter. `needs` locates the stuck order or
+// unsent event that a route requires. Screenshots skip the route if the shop has none.
 import { adminToken, ask } from './shopper.js'
 
 const opens = (link, heading) => async (page) => {
@@ -16,7 +16,7 @@ const opensOrder = (path = '/console/orders') => ({
   },
 })
 
-/** A page, and then the dialog behind one of its buttons. */
+/** A route that also opens the dialog behind a button. */
 const asks = ({ path, prepare }, button) => ({
   path,
   prepare: async (page) => {
@@ -71,7 +71,7 @@ const afterSale = {
   },
 }
 
-/** The dialog that looks ahead before anything happens to dead letters. */
+/** The dialog that previews replaying or discarding dead letters. */
 const looksAhead = (button) => {
   const { prepare, ...dialog } = asks({ path: '/console/messages/dead' }, button)
   return {
@@ -256,7 +256,7 @@ export const consoleRoutes = [
   { name: 'console-audit', path: '/console/messages/audit' },
 ]
 
-/** Some destinations: the answer is changed on its way, since they would hold for everybody who shops here. */
+/** Mocks shipping zones, because real ones would affect every shopper. */
 async function showDestinations(page) {
   const to = (countryCode, shipping, freeFrom, taxPercent, taxIncluded) => ({
     __typename: 'Destination',
@@ -330,7 +330,7 @@ async function showAfterSale(page) {
   await page.getByRole('heading', { name: 'Parcel 1' }).waitFor()
 }
 
-/** Two who change the same product: the page's save comes second. */
+/** Changes a product through the API while the page edits it, and then saves the page. */
 async function editAtOnce(page) {
   const token = await adminToken(page)
   const sku = 'TEST-CONFLICT'

@@ -1,4 +1,4 @@
-// The pictures in the project's README: the home page, an order's life, and the same order as its operator sees it.
+// Screenshots for the project's README: the home page, an order in progress, and the same order in the console.
 //
 //   SHOP=http://127.0.0.1:8080 npm run pictures      → docs/pictures/*.webp
 import { Buffer } from 'node:buffer'
@@ -33,7 +33,7 @@ const PICTURES = {
   },
 }
 
-/** Playwright writes no WebP, but a browser does. */
+/** Playwright cannot write WebP, but the browser can. */
 async function toWebp(png) {
   const page = await browser.newPage()
   const base64 = await page.evaluate(async (source) => {

@@ -1,10 +1,10 @@
 import { becomeCustomer, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
 
-/** An id that nothing has. */
+/** An id that does not exist. */
 const NOWHERE = '01a1f86a-0000-7000-8000-000000000000'
 
-// Every page that has a look of its own, for the screenshots and the checks of accessibility.
-// `prepare` brings a page into the state that is meant: it gets the page, already at its path.
+// Every distinct storefront page, for screenshots and accessibility checks. `prepare` gets the page at its path, and
+// brings it into the state to check.
 export const routes = [
   { name: 'home', path: '/' },
   { name: 'products', path: '/products' },
@@ -215,7 +215,7 @@ async function showCart(page) {
   await page.getByRole('link', { name: 'Check out' }).waitFor()
 }
 
-/** A cart whose line is dearer than it was, and sold out: the answer is changed on its way, since others shop here too. */
+/** Mocks a cart line whose price has risen and which is sold out, because other tests share the shop. */
 async function showTroubledCart(page) {
   await fillCart(page, { token: await becomeCustomer(page) })
   await page.route('**/graphql', async (route) => {

@@ -1,11 +1,10 @@
-// Pictures of every page, for a designer's eye: each route, light and dark, on a desktop and on a phone. The console's
-// are made with the demo's operator login.
+// Screenshots of every route, light and dark, on a desktop and a phone. Console pages use the demo's admin login.
 //
 //   SHOP=http://127.0.0.1:8080 npm run screenshots [part of a name…]
 //
-// SHOP is any running shop, or `npm run preview` in front of one. They lie in screenshots/, which git ignores.
-// It also fails on what a visitor never sees: errors in the console, breaches of the content security policy,
-// requests that leave the origin, and pages wider than the screen.
+// SHOP is any running shop, or `npm run preview` in front of one. The files go to screenshots/, which git ignores. The
+// run also fails on console errors, content security policy violations, requests to other origins and horizontal
+// overflow.
 import { mkdirSync } from 'node:fs'
 import { argv, env, exit } from 'node:process'
 import { fileURLToPath } from 'node:url'
@@ -39,7 +38,7 @@ async function photograph(browser, device, theme, complaints) {
     const { protocol, origin } = new URL(request.url())
     if (!['data:', 'blob:'].includes(protocol) && origin !== shop) complaints.push(`asked for ${request.url()}`)
   })
-  // A page of its own for each: what one has entered, or cut off, is nothing to the next.
+  // A new page for each route, so that entered data and mocks do not carry over.
   const inNewPage = async (look) => {
     const page = await context.newPage()
     await look(page)
@@ -61,7 +60,7 @@ async function photographPage(page, device, theme, { name, path, needs, prepare 
   await page.goto(path, { waitUntil: 'networkidle' })
   if (needs && !(await isThere(needs(page)))) return console.error(`${name}: nothing here to be shown`)
   await prepare?.(page)
-  // Pictures load when they come into view; a full page shows them all.
+  // Images load lazily, and a full-page screenshot shows them all.
   await page.evaluate(() => document.querySelectorAll('img').forEach((image) => (image.loading = 'eager')))
   await page.waitForLoadState('networkidle')
   const isTooWide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth)

@@ -1,4 +1,4 @@
-// What tests and screenshots do before they look: things that a shopper could do by hand, mostly done through the API.
+// Shopper actions that set up tests and screenshots, mostly through the API.
 import { randomUUID } from 'node:crypto'
 
 export const ADDRESS = { fullName: 'Ada Lovelace', line1: 'Hauptstraße 1', postalCode: '10115', city: 'Berlin' }
@@ -13,7 +13,7 @@ export async function ask(page, query, variables = {}, token = null) {
   return data
 }
 
-/** Opens an account of one's own; the browser is logged in from the next load on. Answers its token. */
+/** Registers a customer and returns the token. The browser is logged in from the next page load. */
 export async function becomeCustomer(page, email) {
   const name = `ada-${randomUUID()}`
   const input = { email: email ?? `${name}@prost.example`, username: name, password: 'correct-horse' }
@@ -25,7 +25,7 @@ export async function becomeCustomer(page, email) {
   return registerUser.token
 }
 
-/** Someone who runs the shop: a token that the browser does not keep. */
+/** Returns an admin's token without changing the browser's session. */
 export async function adminToken(page) {
   const query = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { token } }'
   const input = { email: 'admin@prost.example', password: 'admin-password' }
@@ -39,7 +39,7 @@ export async function adminToken(page) {
   )
 }
 
-/** A product of which there is enough. */
+/** A product with enough stock. */
 export async function anyProduct(page) {
   const { products } = await ask(
     page,
@@ -61,7 +61,7 @@ export async function fillCart(page, { product, quantity = 1, token = null } = {
   return addToCart.cart.id
 }
 
-/** A customer with something in the cart, at the checkout's first step. */
+/** Registers a customer, fills the cart, and opens the checkout's first step. */
 export async function beginCheckout(page, options = {}) {
   const token = await becomeCustomer(page)
   await fillCart(page, { ...options, token })
@@ -70,7 +70,7 @@ export async function beginCheckout(page, options = {}) {
   return token
 }
 
-/** Enters the address and the way to pay; ends at the review. */
+/** Enters the address and payment method, and ends at the review step. */
 export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByLabel('Full name').fill(ADDRESS.fullName)
   await page.getByLabel('Street and house number').fill(ADDRESS.line1)
@@ -85,7 +85,7 @@ export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByRole('heading', { name: 'Review your order' }).waitFor()
 }
 
-/** Buys, and waits until the shop has decided. */
+/** Places an order, and waits for its outcome. */
 export async function buy(page, method, outcome = 'Order confirmed') {
   await beginCheckout(page)
   await enterDetails(page, method)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One matter of the account: what it is on the left, what to do about it on the right. */
+/** A section of the account page: its title on the left, its controls on the right. */
 defineProps<{ title: string; text: string }>()
 </script>
 

@@ -20,7 +20,7 @@ const { adopt } = useSession()
 const { run, userErrors, fault, pending } = useAction(DeleteAccountMutation)
 const form = reactive({ typed: '', password: '' })
 
-/** There is no way back, so it takes more than a click. A guest has no password. */
+/** Deletion is permanent, so it needs a typed confirmation. A guest has no password. */
 const isConfirmed = computed(() => isSameEmail(form.typed, props.user.email) && (props.user.isGuest || form.password !== ''))
 
 async function submit() {

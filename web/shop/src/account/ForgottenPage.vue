@@ -16,10 +16,10 @@ const { locale } = useI18n()
 const { data, error, executeQuery } = useQuery({ query: ResetOfferQuery })
 const { run, pending, userErrors, fault } = useAction(RequestResetMutation)
 const rulesOf = useAccountRules()
-// The letter's link opens another tab; this one goes on to where its reader came from.
+// The email's link opens another tab. This one returns to the page that the visitor came from.
 useWayOn()
 const form = reactive({ email: '' })
-/** Where the letter went, if there is an account. */
+/** The address that the email was sent to, if it has an account. */
 const askedFor = ref('')
 
 async function submit() {

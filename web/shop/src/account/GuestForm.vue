@@ -9,7 +9,7 @@ import { GuestMutation } from './documents'
 import { useAccountRules } from './useAccountRules'
 import { useEntry } from './useAdmission'
 
-/** The way to an order for who wants no account. */
+/** Checkout without an account. */
 const { tryWith, pending, errors, fault } = useEntry(GuestMutation)
 const cartId = useCartId()
 const rulesOf = useAccountRules()

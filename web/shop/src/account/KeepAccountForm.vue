@@ -9,7 +9,7 @@ import { KeepAccountMutation } from './documents'
 import { useAccountRules } from './useAccountRules'
 import { useEntry } from './useAdmission'
 
-/** What a guest's account lacks. With it, it is one like any other, and the form is gone. */
+/** Converts a guest to a full account by adding a username and password. */
 defineProps<{ user: Account }>()
 
 const { tryWith, pending, errors, fault } = useEntry(KeepAccountMutation)
@@ -17,7 +17,7 @@ const rulesOf = useAccountRules()
 const form = reactive({ username: '', password: '' })
 const submit = () => tryWith({ username: form.username.trim(), password: form.password })
 
-/** About the address, which is no field here. */
+/** An error about the email address, which has no field here. */
 const isOfNoField = () =>
   generalErrors(errors.value.map((error) => (error.field?.[0] === 'email' ? { ...error, field: null, code: 'GUEST_EMAIL_TAKEN' } : error)))
 </script>
@@ -30,7 +30,7 @@ const isOfNoField = () =>
     :rules="() => rulesOf(form)"
     @submit="submit"
   >
-    <!-- What password managers file the password under. -->
+    <!-- The username for password managers. -->
     <input type="email" name="email" :value="user.email" autocomplete="username" readonly hidden />
     <TextField v-model="form.username" name="username" :label="$t('account.username')" autocomplete="nickname" />
     <TextField

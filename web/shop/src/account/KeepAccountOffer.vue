@@ -2,7 +2,7 @@
 import KeepAccountForm from './KeepAccountForm.vue'
 import { useSession } from './useSession'
 
-/** Offers a guest who has ordered to keep the account; who took it reads so in the same place. */
+/** Offers a guest an account after ordering, and then shows the confirmation in the same place. */
 const { user } = useSession()
 </script>
 

@@ -17,7 +17,7 @@ const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 useWayOn()
 const form = reactive({ email: '', password: '' })
 const isToOrder = computed(() => String(route.query.next).startsWith('/checkout'))
-/** As a letter's link leads there: on another device, for a guest in vain. */
+/** The visitor came from an order link in an email, where a guest on another device cannot log in. */
 const isToAnOrder = computed(() => String(route.query.next).startsWith('/orders/'))
 const enter = ({ email, password }: { email: string; password: string }) => logIn(email.trim(), password, totpCode.value)
 </script>

@@ -31,7 +31,7 @@ async function submit() {
 <template>
   <FieldForm :state="form" domain="account" :errors="userErrors" :rules="() => rulesOf(form)" @submit="submit">
     <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
-    <!-- A guest's name is made up, and told to nobody. -->
+    <!-- A guest's username is generated and never shown. -->
     <TextField
       v-if="!user.isGuest"
       v-model="form.username"

@@ -22,13 +22,13 @@ const rulesOf = useAccountRules()
 const cartId = useCartId()
 const form = reactive({ newPassword: '' })
 
-/** Behind the #, which browsers send to nobody. */
+/** In the URL's fragment, which browsers never send. */
 const tokenOf = (hash: string) => new URLSearchParams(hash.slice(1)).get('token') ?? ''
 
 async function submit() {
   const input = { token: tokenOf(route.hash), newPassword: form.newPassword, language: locale.value }
   const isDone = await tryWith({ ...input, totpCode: totpCode.value, cartId: cartId.value })
-  // The link leaves the history with its page: it has no more use.
+  // Replaced, so that the used token leaves the history.
   if (isDone) await router.replace({ name: 'account' })
 }
 </script>

@@ -1,4 +1,4 @@
-/** What an account's fields may be, as the server has it; checked here so that the answer stands beside the field at once. */
+/** The server's rules for account fields, repeated here so that errors appear at once. */
 const EMAIL = /^[^\s@.]+(\.[^\s@.]+)*@[^\s@]+$/
 const MIN_PASSWORD_CHARS = 8
 const MAX_PASSWORD_BYTES = 72
@@ -7,7 +7,7 @@ const MAX_EMAIL_CHARS = 254
 
 export type AccountField = 'email' | 'username' | 'password' | 'newPassword'
 
-/** Keys of the texts below `account.errors`, by field; empty if all is well. */
+/** Keys below `account.errors`, by field; empty if all fields are valid. */
 export function faultsOf(fields: Partial<Record<AccountField, string>>): { name: AccountField; key: string }[] {
   const rules: Record<AccountField, (value: string) => boolean> = {
     email: (value) => EMAIL.test(visible(value)) && visible(value).length <= MAX_EMAIL_CHARS,

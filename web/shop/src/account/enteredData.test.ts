@@ -3,7 +3,7 @@ import type { Grant } from '@/graphql/session'
 import { grant, onSession } from '@/graphql/testSession'
 import { forgetWithAccount } from './enteredData'
 
-/** Loads the tab: the cookie says who it is. */
+/** Loads the tab with the session that the cookie restores. */
 async function loadTab(who: Grant | null) {
   const { session } = onSession(() => Promise.resolve(who))
   forgetWithAccount(session)
@@ -14,25 +14,25 @@ async function loadTab(who: Grant | null) {
 const enter = () => sessionStorage.setItem('prost.checkout', 'an address')
 const isKept = () => sessionStorage.getItem('prost.checkout') !== null
 
-describe('what was entered in a tab', () => {
+describe('data entered in a tab', () => {
   beforeEach(async () => {
     sessionStorage.clear()
     await loadTab(grant('ada'))
     enter()
   })
 
-  it('stays over a reload', async () => {
+  it('survives a reload', async () => {
     await loadTab(grant('ada'))
     expect(isKept()).toBe(true)
   })
 
-  it('goes with the logout', async () => {
+  it('is cleared on logout', async () => {
     const session = await loadTab(grant('ada'))
     session.adopt(null)
     expect(isKept()).toBe(false)
   })
 
-  it('is not there for another account, whoever changed it', async () => {
+  it('is cleared when the account changes, also in another tab', async () => {
     await loadTab(grant('bob'))
     expect(isKept()).toBe(false)
     enter()

@@ -4,7 +4,7 @@ import { refreshByCookie } from './refresh'
 
 const user = { id: 'u', email: 'ada@prost.example', username: 'Ada', role: 'USER' as const, permissions: [], isGuest: false }
 
-/** The gateway's next answer, and what failed beside it; the mutation's variables that it was asked with. */
+/** Mocks the gateway's next response, with optional errors, and records the mutation's variables. */
 function answers(refreshSession: object | null, errors = refreshSession ? undefined : [{ message: 'down' }]) {
   const body = { data: refreshSession ? { refreshSession } : undefined, errors }
   const asked = vi.fn((_: string, init: RequestInit) => {
@@ -15,23 +15,23 @@ function answers(refreshSession: object | null, errors = refreshSession ? undefi
   return asked
 }
 
-describe('the refresh by cookie', () => {
+describe('session refresh', () => {
   beforeEach(() => void (useCartId().value = 'guest-cart'))
 
-  it('brings the session back, and hands the cart of a guest over', async () => {
+  it('restores the session and hands over the guest cart', async () => {
     const asked = answers({ user, token: 't', userErrors: [] })
     expect(await refreshByCookie()).toEqual({ user, token: 't' })
     expect(asked.variables).toEqual({ input: { cartId: 'guest-cart' } })
     expect(useCartId().value).toBeNull()
   })
 
-  it('is nobody without a session, and leaves the cart where it is', async () => {
+  it('returns no session without a cookie, and keeps the guest cart', async () => {
     answers({ user: null, token: null, userErrors: [] })
     expect(await refreshByCookie()).toBeNull()
     expect(useCartId().value).toBe('guest-cart')
   })
 
-  it('keeps a cart that could not be taken over yet, and forgets one that never can be', async () => {
+  it('keeps the guest cart after a temporary failure, and forgets it after a permanent one', async () => {
     answers({ user, token: 't', userErrors: [] }, [{ message: 'the cart service is down' }])
     expect(await refreshByCookie()).toEqual({ user, token: 't' })
     expect(useCartId().value).toBe('guest-cart')
@@ -40,7 +40,7 @@ describe('the refresh by cookie', () => {
     expect(useCartId().value).toBeNull()
   })
 
-  it('does not take an outage for a logout', async () => {
+  it('does not treat an outage as a logout', async () => {
     answers(null)
     await expect(refreshByCookie()).rejects.toThrow()
   })

@@ -11,8 +11,8 @@ interface Answer {
 }
 
 /**
- * Asks for a new access token by the HttpOnly cookie, which goes with every request to the gateway and is seen by it
- * alone. Null if there is no session; throws if that could not be found out. Several tabs may ask at once.
+ * Requests a new access token with the HttpOnly refresh cookie. Returns null if there is no session, and throws if the
+ * request fails. Several tabs may call this at once.
  */
 export const refreshByCookie: Refresh = async (): Promise<Grant | null> => {
   const response = await fetch('/graphql', {

@@ -4,7 +4,7 @@ type News = 'login' | 'logout'
 
 const channel = openChannel()
 
-/** A browser that blocks storage may refuse this, too: then each tab finds out by itself. */
+/** A browser that blocks storage may block this too. Each tab then notices on its next request. */
 function openChannel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel('prost.session')
@@ -13,17 +13,17 @@ function openChannel(): BroadcastChannel | null {
   }
 }
 
-/** Tells the browser's other tabs that somebody came or went here. */
+/** Notifies the other tabs of a login or logout. */
 export function tellTabs(news: News) {
   channel?.postMessage(news)
 }
 
-/** Follows the other tabs: they share the cookie, so they share who is logged in. */
+/** Applies logins and logouts from other tabs, which share the cookie. */
 export function followTabs(session: Session) {
   if (!channel) return
   channel.onmessage = ({ data }: MessageEvent<News>) => {
     if (data === 'logout') return session.adopt(null)
-    // Without a connection this tab stays who it is; its next request finds out.
+    // Without a connection the session stays as it is until the next request.
     session.refresh().catch(() => undefined)
   }
 }

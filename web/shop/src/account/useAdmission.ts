@@ -7,23 +7,20 @@ import { forgetGuestCart } from './handover'
 import { tellTabs } from './sessionTabs'
 import { useSession } from './useSession'
 
-/** What the gateway answers to whoever wants to come in. */
+/** The payload of a mutation that starts a session. */
 export interface Entry {
   user: Account | null
   token: string | null
   userErrors: readonly UserError[]
 }
 
-/** Lets somebody in who has been given an account and a token, and says why if not. */
+/** Starts the session from a payload with an account and a token, or else exposes its errors. */
 export function useAdmission() {
   const { adopt } = useSession()
   const errors = shallowRef<readonly UserError[]>([])
   const fault = shallowRef<CombinedError>()
 
-  /**
-   * Whoever has an account is in, whatever was refused or failed beside it: that is about the guest's cart, if it was
-   * `offered`.
-   */
+  /** A payload with an account logs in despite any errors, which concern only the guest cart, if one was `offered`. */
   function enter(payload: Entry | undefined, failure: CombinedError | undefined, offered = true): boolean {
     const { user, token, userErrors = [] } = payload ?? {}
     errors.value = user ? [] : userErrors
@@ -38,7 +35,7 @@ export function useAdmission() {
   return { enter, errors, fault }
 }
 
-/** An act that lets somebody in: as a guest, with an account of their own, with a new password. */
+/** A mutation that starts a session: guest checkout, account creation or password reset. */
 export function useEntry<Data extends Record<string, Entry>, Input extends object>(
   document: TypedDocumentNode<Data, { input: Input & { idempotencyKey?: string | null } }>,
 ) {

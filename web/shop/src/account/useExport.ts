@@ -3,7 +3,7 @@ import type { CombinedError } from '@urql/core'
 import { shallowRef } from 'vue'
 import { ExportQuery } from './documents'
 
-/** Everything that the shop keeps about the visitor, as a file. */
+/** Downloads all of the visitor's personal data. */
 export function useExport() {
   const { client } = useClientHandle()
   const fault = shallowRef<CombinedError>()

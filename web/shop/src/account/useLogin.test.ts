@@ -11,7 +11,7 @@ const isTaken = { code: 'EMAIL_ALREADY_EXISTS', field: ['email'], message: 'ther
 const isGone = { code: 'CART_NOT_FOUND', field: ['cart_id'], message: 'there is no such cart' }
 const refused = { user: null, token: null, userErrors: [isTaken] }
 
-/** A guest with a cart, in front of a gateway that answers this to whoever wants to come in. */
+/** A guest with a cart, and a mock gateway that returns this response to every login or registration. */
 function guest(answer: unknown) {
   const { session, plugin } = onSession(() => Promise.resolve(null))
   const { used } = onTestPage(useLogin, () => answer, [plugin])
@@ -20,29 +20,29 @@ function guest(answer: unknown) {
 
 beforeEach(() => void (useCartId().value = 'guest-cart'))
 
-describe('who opens an account', () => {
-  it('is told at the field what was refused', async () => {
+describe('registration', () => {
+  it('shows a rejection at its field', async () => {
     const { register, errors, user } = guest({ registerUser: refused })
     expect(await register(ADA)).toBe(false)
     expect(errors.value).toEqual([isTaken])
     expect([user.value, useCartId().value]).toEqual([null, 'guest-cart'])
   })
 
-  it('is logged in, even if the cart they had is gone', async () => {
+  it('logs in even if the guest cart no longer exists', async () => {
     const { register, errors, user } = guest({ registerUser: { ...grant('ada'), userErrors: [isGone] } })
     expect(await register(ADA)).toBe(true)
     expect([user.value?.id, errors.value, useCartId().value]).toEqual(['ada', [], null])
   })
 })
 
-describe('who was sent to the login', () => {
-  /** Went from the cart towards the checkout, and is somebody now. */
+describe('the redirect after login', () => {
+  /** Navigates from the cart towards the checkout, and logs in. */
   async function comeIn(next: string) {
     const routes = [{ path: '/:page*', component: { render: () => null } }]
     const router = createRouter({ history: createMemoryHistory(), routes })
     await router.push('/')
     await router.push('/cart')
-    // A browser's history knows the page before; the one for tests has to be told.
+    // Unlike a browser's history, the memory history does not record the previous page.
     await router.push({ path: '/login', query: { next }, state: { back: '/cart' } })
     const { session, plugin } = onSession(() => Promise.resolve(null))
     const use = () => {
@@ -56,7 +56,7 @@ describe('who was sent to the login', () => {
     return router
   }
 
-  it('goes on where they wanted to, and back past the login', async () => {
+  it('opens the requested page, and Back skips the login', async () => {
     const router = await comeIn('/checkout')
     expect(router.currentRoute.value.path).toBe('/checkout')
     router.back()
@@ -64,7 +64,7 @@ describe('who was sent to the login', () => {
     expect(router.currentRoute.value.path).toBe('/cart')
   })
 
-  it('is back on the page they came from, and goes back from there at once', async () => {
+  it('returns to the previous page without a duplicate history entry', async () => {
     const router = await comeIn('/cart')
     expect(router.currentRoute.value.path).toBe('/cart')
     router.back()
@@ -72,14 +72,14 @@ describe('who was sent to the login', () => {
     expect(router.currentRoute.value.path).toBe('/')
   })
 
-  it('is never led to another site', async () => {
+  it('never leads to another site', async () => {
     for (const next of ['//evil.example', '/\\evil.example', 'https://evil.example']) {
       expect((await comeIn(next)).currentRoute.value.fullPath).toBe('/')
     }
   })
 })
 
-describe('who comes in while the cart service is down', () => {
+describe('a login while the cart service is down', () => {
   const entry = { ...grant('ada'), userErrors: [] }
 
   it.each([

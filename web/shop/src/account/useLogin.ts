@@ -8,7 +8,7 @@ import { tellTabs } from './sessionTabs'
 import { useAdmission } from './useAdmission'
 import { useSession } from './useSession'
 
-/** Ways in and out. Whoever comes in brings the guest's cart along. */
+/** Login, registration and logout. A login hands over the guest cart. */
 export function useLogin() {
   const { adopt } = useSession()
   const cartId = useCartId()
@@ -32,7 +32,7 @@ export function useLogin() {
     return enter(registration.answer.value, registration.fault.value)
   }
 
-  /** False if the shop could not be reached: then the browser still has its session. */
+  /** Returns false if the request failed, in which case the session still exists. */
   async function logOut(): Promise<boolean> {
     const { data } = await exit.executeMutation({})
     if (!data?.logout.done) return false
@@ -45,9 +45,9 @@ export function useLogin() {
 }
 
 /**
- * A login leads back to the page that asked for it, which is always one of ours. So does one in another tab, or one that
- * the browser still had. The form gives its place in the history away: who goes back has no more use for it. Where the
- * page is the one before, the way there is back: a second entry of it would make the next Back do nothing.
+ * After a login, also one in another tab or a restored one, goes to the requested page on this origin. That page
+ * replaces the form in the history. If it is the previous entry, this goes back instead, because a duplicate entry
+ * would make the next Back do nothing.
  */
 export function useWayOn() {
   const { user } = useSession()

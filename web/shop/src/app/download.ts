@@ -8,7 +8,7 @@ export interface DownloadFailure {
   detail?: string
 }
 
-/** Hands a file to the browser to save. */
+/** Makes the browser save a file. */
 export function saveFile(name: string, content: Blob) {
   const url = URL.createObjectURL(content)
   Object.assign(document.createElement('a'), { href: url, download: name }).click()

@@ -1,14 +1,14 @@
 declare module 'virtual:nuxt-ui-icons' {
   import type { IconifyIcon } from '@iconify/vue'
 
-  /** Hands over every icon that the build found in use. */
+  /** Registers every icon that the build found in use. */
   export function init(add: (name: string, icon: IconifyIcon) => void): void
 }
 
 declare module 'virtual:console-icons' {
   import type { IconifyIcon } from '@iconify/vue'
 
-  /** By their names at Lucide; see scripts/consoleIcons.js. */
+  /** By Lucide name; see scripts/consoleIcons.js. */
   const icons: Record<string, IconifyIcon>
   export default icons
 }

@@ -1,6 +1,5 @@
-// A small file of its own, which runs while the application is still being loaded. It asks for what the page will show,
-// for the first pictures of it, and for the parts of the application that only this page needs: all at once instead of
-// one after the other. Over a slow network that is a second less of waiting.
+// A small chunk that runs while the app is still loading. It requests the page's data, first images and code in
+// parallel, which saves a second on a slow network.
 import { firstQuestions } from '@/catalog/firstQuestions'
 import { listPage, productPage } from '@/catalog/pages'
 import { askAhead } from '@/graphql/headStart'
@@ -13,7 +12,7 @@ import { preferredLocale, shellTexts } from './i18n/preferred'
 // The gateway's text for clients without JavaScript, which the style sheet has hidden until now.
 document.querySelector('.without-script')?.remove()
 
-// Whatever fails here is asked for again by who needs it, who also says so.
+// After a failure here, the page repeats the request and reports the error.
 const ignore = () => undefined
 
 shellTexts[preferredLocale()]().catch(ignore)
@@ -38,12 +37,12 @@ function ask(shop?: Shop) {
   }
 }
 
-// The first one takes the browser longest: a phone 50 ms, which it has now, and not when it shows prices.
+// Creating the first number format takes a phone 50 ms. Spend that now, while waiting for the network.
 numberFormat(regionOf(preferredLocale()))
 
 /**
- * Into the browser's cache, where the page finds it; not ahead of the application. The content security policy allows
- * `fetch` only for the shop's own images.
+ * Fetches images into the browser's cache, at a lower priority than the app. The content security policy allows `fetch`
+ * only for the shop's own images.
  */
 function fetchPicture(address: string) {
   const srcset = srcsetOf(address)

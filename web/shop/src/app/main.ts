@@ -33,17 +33,17 @@ app.provide(sessionKey, session)
 app.provide(liveKey, live)
 app.use(i18n).use(router).use(urql, client)
 
-/** Rather a moment later and whole than grey first: to render a page twice takes a phone longer than this. */
+/** How long to wait for preloaded data. Rendering a skeleton first and then the page takes a phone longer. */
 const ANSWER_WAIT_MS = 100
 
-// Not awaited: the first page lies in the same file, and would wait for this module to end.
+// Not awaited: the first page is in the same chunk, and would wait for this module to finish.
 void Promise.all([restored, router.isReady(), answeredAhead(ANSWER_WAIT_MS)]).then(() => {
   know(firstAnswers())
   app.mount('#app')
   setTimeout(loadCatalog, QUIET_AFTER_MS)
 })
 
-/** Time enough for the first page's pictures; the pages that are likely next come after them. */
+/** Delays prefetching likely next pages until the first page's images have loaded. */
 const QUIET_AFTER_MS = 2_000
 function loadCatalog() {
   for (const page of [listPage, productPage]) page().catch(() => undefined)

@@ -3,7 +3,7 @@ import { defineComponent } from 'vue'
 import { onSession } from '@/graphql/testSession'
 import { createShopRouter } from './router'
 
-/** Fails as the build's imports do: Vite tells of it before the router hears it. */
+/** Fails like a dynamic import of the build: Vite emits its event before the router gets the error. */
 function failToLoad() {
   const error = new TypeError('Failed to fetch dynamically imported module')
   window.dispatchEvent(Object.assign(new Event('vite:preloadError'), { payload: error }))
@@ -12,7 +12,7 @@ function failToLoad() {
 
 const EmptyPage = defineComponent(() => () => null)
 
-/** A tab on the home page, with a link to a page whose file may be there again later. */
+/** A tab on the home page, with a link to a page whose chunk is missing until the test restores it. */
 async function openTab() {
   const file = { load: failToLoad as () => Promise<typeof EmptyPage> }
   const router = createShopRouter(onSession(() => Promise.resolve(null)).session)
@@ -23,7 +23,7 @@ async function openTab() {
   return { router, file, click }
 }
 
-describe('a link to a page whose files a release took away', () => {
+describe('a link to a page whose chunk a release removed', () => {
   const assign = vi.fn()
   const complain = vi.fn()
 
@@ -38,13 +38,13 @@ describe('a link to a page whose files a release took away', () => {
     complain.mockReset()
   })
 
-  it('makes the browser open that page', async () => {
+  it('causes a full page load', async () => {
     const { click } = await openTab()
     await click('/old?page=2')
     expect(assign.mock.calls).toEqual([[`${window.location.origin}/old?page=2`]])
   })
 
-  it('does so once, until the page has appeared', async () => {
+  it('causes only one full load until the page has rendered', async () => {
     await (await openTab()).click('/old')
     const { file, click, router } = await openTab()
     await click('/old')
@@ -58,13 +58,13 @@ describe('a link to a page whose files a release took away', () => {
     expect(assign).toHaveBeenCalledTimes(2)
   })
 
-  it('leaves the visitor where they are without a connection', async () => {
+  it('stays on the current page while offline', async () => {
     vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false)
     await (await openTab()).click('/old')
     expect(assign).not.toHaveBeenCalled()
   })
 
-  it('is not what any other failure is taken for', async () => {
+  it('causes no full load for other errors', async () => {
     const { file, click } = await openTab()
     const mistake = new TypeError('undefined is not a function')
     file.load = () => Promise.reject(mistake)

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 
 const read = (file: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../..', file), 'utf8'))
 
-/** What "latest" means changes without us; from then on `npm ci` finds the lock file wrong, and nobody can build the shop. */
-it('takes no package by a tag that moves', () => {
+/** When the "latest" tag moves, `npm ci` rejects the lock file and the build fails. */
+it('no dependency is specified by a dist-tag', () => {
   const { packages } = read('package-lock.json') as { packages: Record<string, { dependencies?: Record<string, string> }> }
   const { overrides } = read('package.json') as { overrides: Record<string, string> }
   const byTag = Object.values(packages)

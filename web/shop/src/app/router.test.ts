@@ -8,7 +8,7 @@ import { createShopRouter, detour } from './router'
 
 type Texts = { [key: string]: string | Texts }
 
-// As they are written: the build turns them into compiled messages.
+// Read raw, because the build compiles them.
 const written = import.meta.glob<string>('../**/i18n/en.json', { eager: true, import: 'default', query: '?raw' })
 const texts: Texts = Object.assign({}, ...Object.values(written).map((text) => JSON.parse(text)))
 const textOf = (key: string) =>
@@ -21,12 +21,12 @@ for (const route of consoleRoutes) router.addRoute(route)
 const pages = router.getRoutes().filter(({ children, redirect }) => children.length === 0 && !redirect)
 
 describe('the title of a page', () => {
-  it.each(pages.map(({ name, meta }) => [name, meta.title]))('is a text before its data is known: %s', (_, title) => {
+  it.each(pages.map(({ name, meta }) => [name, meta.title]))('has a translation to show before its data loads: %s', (_, title) => {
     expect(textOf(title ?? '')).toEqual(expect.any(String))
   })
 })
 
-describe('who comes', () => {
+describe('navigation', () => {
   const at = (path: string) => router.resolve(path) as RouteLocationNormalizedLoaded
 
   it.each([
@@ -37,7 +37,7 @@ describe('who comes', () => {
     ['/products?q=tea', '/products?q=tea&sort=name', false],
     ['/console/orders?after=25', '/console/orders', true],
     ['/console/orders', '/console/orders?q=a', false],
-  ])('from %s to %s begins at the top: %s', (from, to, isAtTop) => {
+  ])('from %s to %s scrolls to the top: %s', (from, to, isAtTop) => {
     const position = router.options.scrollBehavior?.(at(to), at(from), null)
     expect(position).toEqual(isAtTop ? { top: 0 } : false)
   })

@@ -20,7 +20,7 @@ declare module 'vue-router' {
   interface RouteMeta {
     /** Key of the page's title; a page whose title comes from data calls `usePageTitle` besides. */
     title?: string
-    /** Who may see the page; others are sent to the login and come back. */
+    /** Who may open the page. Others are redirected to the login and back. */
     requires?: 'login' | 'staff'
     /** The permission that a console page needs. The navigation lists a page only for those who have it. */
     permission?: Permission
@@ -53,7 +53,7 @@ export function createShopRouter(session: Session) {
   const router = createRouter({
     history: createWebHistory(),
     routes,
-    // Another page of a list is read from its beginning; other changes of a page leave the reader where they are.
+    // Paging scrolls to the top. Other changes within a page keep the scroll position.
     scrollBehavior: (to, from, saved) =>
       saved ?? (isNewPage(to, from) || to.query.after !== from.query.after ? { top: 0 } : false),
   })
@@ -71,7 +71,7 @@ export function createShopRouter(session: Session) {
     if (to) void router.push(to)
   })
 
-  // A title is a text: where the first page is quicker than the texts, it waits for them.
+  // The title is translated, so wait for the translations.
   router.beforeResolve(() => restored)
   showTitles(() => {
     const { title } = router.currentRoute.value.meta
@@ -100,13 +100,13 @@ export function detour({ name, meta, matched, fullPath }: RouteLocationNormalize
   return start ? { name: start.name } : { name: 'console-denied', query: { next: fullPath } }
 }
 
-/** So is another search or department of the shop. The console's lists are searched while one types, and stay the same page. */
+/** A new search or category also counts as a new page. Console lists search while typing, and do not. */
 function isNewPage(to: RouteLocationNormalized, from: RouteLocationNormalized): boolean {
   if (to.path !== from.path) return true
   return to.name === 'products' && (to.query.q !== from.query.q || to.query.category !== from.query.category)
 }
 
-/** A new page is read out from its heading, and the keyboard begins there. */
+/** Focuses a new page's heading, for screen readers and the keyboard. */
 async function focusPage(to: RouteLocationNormalized) {
   await nextTick()
   if (to.hash) return

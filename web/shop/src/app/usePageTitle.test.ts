@@ -6,7 +6,7 @@ import { showTitles, usePageTitle } from './usePageTitle'
 
 setShop({ name: 'Acme' })
 
-it('the title is what the page calls itself, else what its route is called', async () => {
+it('uses the page’s own title, or else the route’s', async () => {
   const route = ref('Products')
   const name = ref<string>()
   showTitles(() => route.value)
@@ -17,7 +17,7 @@ it('the title is what the page calls itself, else what its route is called', asy
   await nextTick()
   expect(document.title).toBe('Riesling · Acme')
 
-  // As with another page of the same list, or another language.
+  // Like paging through a list or switching the language.
   route.value = 'Produkte'
   await nextTick()
   expect(document.title).toBe('Riesling · Acme')
@@ -32,7 +32,7 @@ it('the title is what the page calls itself, else what its route is called', asy
   expect(document.title).toBe('Produkte · Acme')
 })
 
-it('a page that goes takes no title away from the one that came', async () => {
+it('unmounting a page keeps the next page’s title', async () => {
   showTitles(() => 'Home')
   const gone = mount(defineComponent(() => (usePageTitle(() => 'Riesling'), () => null)))
   mount(defineComponent(() => (usePageTitle(() => 'Cart'), () => null)))

@@ -3,12 +3,12 @@ import { useShop } from '@/shop/useShop'
 
 type Title = () => string | undefined
 
-/** What the page in view calls itself. */
+/** The current page's own title. */
 const own = shallowRef<Title>()
 
 /**
- * The document's title, for a page that is named by its data: `usePageTitle(() => product.value?.name)`. Until that is
- * known, its route's title stands.
+ * Sets the document's title from data: `usePageTitle(() => product.value?.name)`. The route's title shows until the
+ * data has loaded.
  */
 export function usePageTitle(title: Title) {
   own.value = title
@@ -17,7 +17,7 @@ export function usePageTitle(title: Title) {
   })
 }
 
-/** Keeps the document's title right, whatever changes: the page, its data, the language. */
+/** Updates the document's title when the page, its data or the language changes. */
 export function showTitles(ofRoute: Title) {
   watchEffect(() => {
     const title = own.value?.() ?? ofRoute()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/account/useSession'
 
-/** An empty cart, and the way to fill it; or to what was in it, for who has just ordered and went back. */
+/** An empty cart, with links to the products and, for a shopper who has just ordered, to the orders. */
 defineEmits<{ leave: [] }>()
 const { user } = useSession()
 </script>

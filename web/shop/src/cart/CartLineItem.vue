@@ -10,7 +10,7 @@ import QuantityStepper from '@/ui/QuantityStepper.vue'
 import { loweredPrice, warningsOf } from './lineWarnings'
 import type { CartLine } from './useCart'
 
-/** One line: what it is, how many, what it costs, and what has changed since it was chosen. */
+/** A cart line: product, quantity, price, and changes since it was added. */
 const props = defineProps<{ line: CartLine; quantity: number; busy: boolean }>()
 defineEmits<{ choose: [quantity: number]; remove: []; takePrice: [] }>()
 

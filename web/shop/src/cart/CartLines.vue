@@ -7,14 +7,14 @@ import CartLineItem from './CartLineItem.vue'
 import type { Cart } from './useCart'
 import { useCartEdits } from './useCartEdits'
 
-/** The lines of a cart, to be changed in place; what was removed can be put back. */
+/** A cart's editable lines. A removed line can be restored. */
 defineProps<{ cart: Cart }>()
 const settling = defineModel<boolean>('settling', { default: false })
 
 const { setQuantity, shownQuantity, remove, undo, removed, takePrice, isSettling, errors, fault } = useCartEdits()
 watch(isSettling, (value) => (settling.value = value))
 
-// The button that was pressed is gone with its line; the keyboard goes on at the way back.
+// The pressed button disappears with its line, so focus the Undo button.
 const undoButton = useTemplateRef<ComponentPublicInstance>('undoButton')
 watch(removed, async (line) => {
   if (!line) return

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 
-/** Says that the cart this tab knew was ordered meanwhile, in another tab perhaps. */
+/** Says that this tab's cart was ordered meanwhile, for example in another tab. */
 </script>
 
 <template>

@@ -27,12 +27,12 @@ function line(quantity: number, product: Given | null): CartLine {
   }
 }
 
-describe('a line of the cart', () => {
-  it('is quiet while nothing has changed', () => {
+describe('a cart line', () => {
+  it('has no warning if nothing has changed', () => {
     expect(warningsOf(line(3, { stockQuantity: 3 }))).toEqual([])
   })
 
-  it('warns when there is less than wanted, and when there is nothing left', () => {
+  it('warns of insufficient stock and of a sold-out product', () => {
     expect(warningsOf(line(3, { stockQuantity: 2 }))).toEqual([{ kind: 'short', available: 2 }])
     expect(warningsOf(line(1, { stockQuantity: 0 }))).toEqual([{ kind: 'soldOut' }])
   })
@@ -51,7 +51,7 @@ describe('a line of the cart', () => {
     expect([warningsOf(lower), loweredPrice(lower)]).toEqual([[], euros('9.99')])
   })
 
-  it('warns of both, and of a product that is gone of that alone', () => {
+  it('combines stock and price warnings, but reports only the removal of a deleted product', () => {
     expect(warningsOf(line(2, { stockQuantity: 1, price: '13.00' })).map(({ kind }) => kind)).toEqual(['short', 'price'])
     expect(warningsOf(line(2, null))).toEqual([{ kind: 'gone' }])
   })

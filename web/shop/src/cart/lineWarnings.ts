@@ -1,7 +1,7 @@
 import type { Money } from '@/ui/useFormat'
 import type { CartLine } from './useCart'
 
-/** What has changed since a line was put into the cart. Only the checkout decides; this tells beforehand. */
+/** Changes since a line was added. These are warnings: only the checkout decides. */
 export type LineWarning =
   | { kind: 'gone' }
   | { kind: 'soldOut' }

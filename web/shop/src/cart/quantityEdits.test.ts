@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { createQuantityEdits } from './quantityEdits'
 import type { SendQuantity } from './quantityEdits'
 
-/** A server whose answers are given by hand. */
+/** A server that responds when the test says so. */
 function server() {
   const answers: ((isTaken: boolean) => void)[] = []
   const send = vi.fn<SendQuantity>(() => new Promise((resolve) => answers.push(resolve)))
@@ -13,8 +13,8 @@ function server() {
   return { send, answer }
 }
 
-describe('quantities on their way', () => {
-  it('show at once, and settle with the answer', async () => {
+describe('quantity edits', () => {
+  it('show at once, and are confirmed by the response', async () => {
     const { send, answer } = server()
     const edits = createQuantityEdits(send)
     const done = edits.choose('line', 3)
@@ -26,7 +26,7 @@ describe('quantities on their way', () => {
     expect(edits.isSettling.value).toBe(false)
   })
 
-  it('become one request when they come faster than answers', async () => {
+  it('are combined while a request is in flight', async () => {
     const { send, answer } = server()
     const edits = createQuantityEdits(send)
     void edits.choose('line', 2)
@@ -44,7 +44,7 @@ describe('quantities on their way', () => {
     expect(edits.isSettling.value).toBe(false)
   })
 
-  it('fall back when the server refuses', async () => {
+  it('are reverted if the server rejects them', async () => {
     const { send, answer } = server()
     const edits = createQuantityEdits(send)
     const done = edits.choose('line', 500)
@@ -53,7 +53,7 @@ describe('quantities on their way', () => {
     expect(edits.shown('line', 2)).toBe(2)
   })
 
-  it('of different lines go one after the other', async () => {
+  it('of different lines are sent in sequence', async () => {
     const { send, answer } = server()
     const edits = createQuantityEdits(send)
     void edits.choose('one', 2)

@@ -1,11 +1,11 @@
 import { computed, shallowReactive } from 'vue'
 
-/** Sends a quantity; false if the server did not take it. */
+/** Sends a quantity, and returns whether the server accepted it. */
 export type SendQuantity = (lineId: string, quantity: number) => Promise<boolean>
 
 /**
- * Quantities on their way to the server. A line shows what was chosen at once; clicks that come faster than answers
- * become one request with the last of them; what is refused falls back to what the server knows.
+ * Optimistic quantity edits. A line shows the new quantity at once. Clicks during a request are combined into one more
+ * request, and a rejected quantity reverts to the server's.
  */
 export function createQuantityEdits(send: SendQuantity) {
   const wanted = shallowReactive(new Map<string, number>())
@@ -26,9 +26,9 @@ export function createQuantityEdits(send: SendQuantity) {
 
   return {
     choose,
-    /** What a line shows: what is on its way, or what the server said. */
+    /** The pending quantity of a line, or else the server's. */
     shown: (lineId: string, known: number) => wanted.get(lineId) ?? known,
-    /** Sums are those of the server, and not yet right while this is true. */
+    /** Totals come from the server, and are outdated while this is true. */
     isSettling: computed(() => wanted.size > 0),
   }
 }

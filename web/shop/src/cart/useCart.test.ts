@@ -9,7 +9,7 @@ import { useCartId } from './useCartId'
 const WINE = { productId: 'wine', quantity: 1 }
 const NEW_CART = 'new-cart'
 
-/** A shop: the account's present cart, carts that are ordered or gone, and what it was asked, a line for each. */
+/** Mock shop state: the account's current cart, ordered or deleted carts, and a log of requests. */
 function shop(own: string | null = null) {
   return {
     own,
@@ -23,7 +23,7 @@ function shop(own: string | null = null) {
   }
 }
 
-/** A page of the visitor who turns out to be `who`, with `tell`, in front of that shop. */
+/** Mounts `useCart` against the mock shop. `resolveSession` decides who the visitor is. */
 function visiting(state: ReturnType<typeof shop>) {
   let tell: (who: Grant | null) => void = () => undefined
   const { session, plugin } = onSession(() => new Promise((resolve) => (tell = resolve)))
@@ -61,8 +61,8 @@ beforeEach(() => {
   sessionStorage.clear()
 })
 
-describe('what a guest adds', () => {
-  it('goes into the cart of before the reload, though that has not been read', async () => {
+describe('adding an item as a guest', () => {
+  it('uses the stored cart without loading it first', async () => {
     useCartId().value = 'guest-cart'
     const state = shop()
     state.isUnreadable = true
@@ -74,7 +74,7 @@ describe('what a guest adds', () => {
     expect(useCartId().value).toBe('guest-cart')
   })
 
-  it('begins a cart where there is none, or none any more', async () => {
+  it('creates a cart if there is none, or it no longer exists', async () => {
     for (const before of [null, 'lost-cart']) {
       useCartId().value = before
       const state = shop()
@@ -87,8 +87,8 @@ describe('what a guest adds', () => {
   })
 })
 
-describe('what a customer adds', () => {
-  it('goes into the cart that waits in the account, which is read once', async () => {
+describe('adding an item as a customer', () => {
+  it('uses the account’s cart, which is loaded once', async () => {
     const state = shop('own-cart')
     const { addAll, tell } = visiting(state)
     const adding = addAll([WINE])
@@ -98,7 +98,7 @@ describe('what a customer adds', () => {
     expect(state.asked).toEqual(['read', 'add to own-cart', 'add to own-cart'])
   })
 
-  it('waits, and says why, while nobody knows whether there is a cart', async () => {
+  it('fails with a reason while the account’s cart cannot be loaded', async () => {
     const state = shop('own-cart')
     state.isUnreadable = true
     const { addAll, addFault, tell } = visiting(state)
@@ -111,7 +111,7 @@ describe('what a customer adds', () => {
     expect([addFault.value, state.asked.at(-1)]).toEqual([undefined, 'add to own-cart'])
   })
 
-  it('goes into the cart that another tab began after the order', async () => {
+  it('uses the cart that another tab created after the order', async () => {
     const state = shop('ordered-cart')
     const { addAll, wasReplaced, tell } = visiting(state)
     tell(grant('ada'))
@@ -123,7 +123,7 @@ describe('what a customer adds', () => {
     expect(wasReplaced.value).toBe(true)
   })
 
-  it('goes into the cart that came back from an order meanwhile', async () => {
+  it('uses a cart that a failed order has reopened', async () => {
     const state = shop()
     const { addAll, tell } = visiting(state)
     tell(grant('ada'))
@@ -133,7 +133,7 @@ describe('what a customer adds', () => {
     expect(state.asked).toContain('add to returned-cart')
   })
 
-  it('is not doubled after a lost answer, though the cart that it began is known by now', async () => {
+  it('is not duplicated after a lost response, even once the new cart is known', async () => {
     const state = shop()
     state.losesAnswers = true
     const { addAll, refresh, tell } = visiting(state)
@@ -147,7 +147,7 @@ describe('what a customer adds', () => {
     expect(state.keys[2]).not.toBe(state.keys[0])
   })
 
-  it('begins a cart when the only one is ordered', async () => {
+  it('creates a cart if the only one is already ordered', async () => {
     const state = shop('ordered-cart')
     const { addAll, tell } = visiting(state)
     tell(grant('ada'))
@@ -158,8 +158,8 @@ describe('what a customer adds', () => {
   })
 })
 
-describe('a cart that comes back from an order', () => {
-  /** The page of a customer for whom the shop names another cart than before. */
+describe('a cart reopened by its order', () => {
+  /** Mounts a customer's page, and then changes the account's current cart. */
   async function returning(before: string | null) {
     const state = shop(before)
     const { refresh, tell } = visiting(state)
@@ -176,16 +176,16 @@ describe('a cart that comes back from an order', () => {
     return joins()
   }
 
-  it('is joined with the one that was begun meanwhile', async () => {
+  it('is merged with a cart that was created meanwhile', async () => {
     expect(await joined('next-cart')).toEqual(['join next-cart'])
   })
 
-  it('stays alone where there is no other', async () => {
+  it('is not merged if there is no other cart', async () => {
     expect(await joined(null)).toEqual([])
     expect(await joined('returned-cart')).toEqual([])
   })
 
-  it('is joined later when that failed, even after a reload', async () => {
+  it('is merged later after a failure, even across a reload', async () => {
     const { state, refresh, joins } = await returning('next-cart')
     state.joinsNothing = true
     await refresh()
@@ -197,7 +197,7 @@ describe('a cart that comes back from an order', () => {
     expect(reloaded.joins()).toEqual(['join next-cart'])
   })
 
-  it('waits while an order has no answer, which may be that of the other cart', async () => {
+  it('is not merged while a checkout has no response', async () => {
     const { refresh, joins } = await returning('next-cart')
     sessionStorage.setItem('prost.checkout.attempt', '{}')
     await refresh()
@@ -208,11 +208,11 @@ describe('a cart that comes back from an order', () => {
   })
 })
 
-describe('a cart that does not fit into that of the account', () => {
+describe('a cart that does not fit into the account’s cart', () => {
   it.each([
     ['the guest', () => (useCartId().value = 'other-cart')],
     ['an earlier order', () => sessionStorage.setItem('prost.cart.hidden', 'other-cart')],
-  ])('is shown, and merged once there is room: that of %s', async (_, leave) => {
+  ])('is shown, and merged once there is room: the cart of %s', async (_, leave) => {
     leave()
     const state = shop('own-cart')
     state.refuses['other-cart'] = 'CART_FULL'
@@ -230,11 +230,11 @@ describe('a cart that does not fit into that of the account', () => {
   })
 })
 
-describe('the cart that was seen last', () => {
+describe('the last loaded cart', () => {
   it.each([
     ['a guest', null],
     ['a customer', grant('ada')],
-  ])('stays while it cannot be read: that of %s', async (_, who) => {
+  ])('is kept while it cannot be reloaded: the cart of %s', async (_, who) => {
     for (const outage of [{ isUnreadable: true }, { isCartDown: true }]) {
       useCartId().value = who ? null : 'guest-cart'
       const state = shop('own-cart')
@@ -248,7 +248,7 @@ describe('the cart that was seen last', () => {
     }
   })
 
-  it('goes when the shop says that there is none any more', async () => {
+  it('is dropped when the server returns no cart', async () => {
     const state = shop('own-cart')
     const { cart, refresh, tell } = visiting(state)
     tell(grant('ada'))
@@ -273,7 +273,7 @@ describe('the cart that was seen last', () => {
     }
   })
 
-  it('is not that of a guest who has another one by now', async () => {
+  it('is dropped when the guest’s cart id changes', async () => {
     useCartId().value = 'guest-cart'
     const state = shop()
     const { cart, tell } = visiting(state)

@@ -17,44 +17,44 @@ import { useCartId } from './useCartId'
 export type Cart = ResultOf<typeof CartFields>
 export type CartLine = Cart['items'][number]
 
-/** What somebody would like to have, and how many. */
+/** A product and quantity to add. */
 export interface Wanted {
   productId: string
   quantity: number
   metadata?: MetadataItem[]
 }
 
-/** Where things go: into the cart with this id, into a new one without; nowhere if that could not be found out. */
+/** The cart to add to: the one with this id, or a new one if there is no id. Null if the lookup failed. */
 interface Target {
   id?: string
   fault?: CombinedError
 }
 
-/** A refusal that says: this cart is no longer one to shop with. */
+/** Whether an error means that the cart is no longer active. */
 export const isOver = ({ code }: UserError) => code === 'CART_NOT_ACTIVE' || code === 'CART_ALREADY_ORDERED'
 
-/** The same, or: there is no such cart any more. */
+/** Whether an error means that the cart is no longer active or does not exist. */
 const isLost = (refusal: UserError) => isOver(refusal) || refusal.code === 'CART_NOT_FOUND'
 
-/** Whether a cart of this tab turned out to be ordered already, in another tab perhaps, so that a new one was begun. */
+/** Whether this tab's cart was already ordered, for example in another tab, and a new one was created. */
 const wasReplaced = ref(false)
 
 /**
- * Where the id of a cart is kept that another one hides, until the shop has joined them. What lies in session storage
- * outlives a reload, and goes with the account.
+ * The storage key for the id of a cart that a newer one hides, until they are merged. Session storage survives a
+ * reload, and is cleared when the account changes.
  */
 const HIDDEN_KEY = 'prost.cart.hidden'
 
 /** A cart that does not fit into the account's, and why. The shop keeps it, and every refresh tries again. */
 const unmerged = ref<{ cartId: string; reason: UserError } | null>(null)
 
-/** A cart as it was last seen, and whose it is: an account's id, or for a guest the cart's own. */
+/** The last loaded cart and its owner: an account's id, or for a guest the cart's id. */
 interface Seen {
   owner: string | null
   cart: Cart | null
 }
 
-/** The owner's cart in an answer, which may still be that to the visitor before. */
+/** The owner's cart in a response, which may still be the previous visitor's response. */
 function cartOf(owner: string | null, answer: ResultOf<typeof CurrentCartQuery> | undefined): Cart | null {
   const { me, cart } = answer ?? {}
   if (me && me.id === owner) return me.cart
@@ -69,7 +69,7 @@ function useCurrentCart() {
   void restored.then(() => (isKnown.value = true))
 
   const isGuest = computed(() => user.value === null)
-  /** Nothing to ask for: it is not known who the visitor is, or a guest has no cart yet. */
+  /** No query is needed while the session is unknown, or for a guest without a cart. */
   const isNowhere = computed(() => !isKnown.value || (isGuest.value && guestId.value === null))
   const { data, error, fetching, executeQuery } = useQuery({
     query: CurrentCartQuery,
@@ -79,21 +79,21 @@ function useCurrentCart() {
   const seen = computed<Seen>((last) => {
     const owner = user.value?.id ?? guestId.value
     const cart = cartOf(owner, data.value)
-    // What cannot be read is still there; but nobody sees what another visitor left.
+    // Keeps the last cart if loading fails, but never shows it to another visitor.
     return !cart && error.value && last?.owner === owner ? last : { owner, cart }
   })
   const cart = computed(() => seen.value.cart)
   const { run: merge, answer: merged } = useAction(MergeCartMutation)
 
   /**
-   * Asks the shop anew: prices and stock move, and carts come back from orders that failed. Answers the cart as it is, or
-   * as it was last seen if the shop cannot be asked.
+   * Reloads the cart, because prices and stock change and failed orders reopen carts. Returns the last loaded cart if
+   * the request fails.
    */
   async function refresh(): Promise<Cart | null> {
     await restored
     const before = cart.value
     if (!isNowhere.value) await executeQuery({ requestPolicy: 'network-only' })
-    // One that came back from an order hides the one begun meanwhile.
+    // A reopened cart hides the one that was created meanwhile.
     const isAnother = before !== null && cart.value !== null && before.id !== cart.value.id
     if (isAnother && before.itemCount > 0 && !isGuest.value) sessionStorage.setItem(HIDDEN_KEY, before.id)
     await joinHidden()
@@ -101,8 +101,8 @@ function useCurrentCart() {
   }
 
   /**
-   * Has the shop join the hidden cart with the present one, unless that is ordered by now. What fails is tried again with
-   * the next refresh. An order without an answer comes first: its cart may be the hidden one, and would be gone.
+   * Merges the hidden cart into the current one, unless it is ordered by now. The next refresh retries a failure. Waits
+   * while a checkout has no response, because merging could delete that checkout's cart.
    */
   async function joinHidden() {
     const hidden = sessionStorage.getItem(HIDDEN_KEY)
@@ -119,39 +119,39 @@ function useCurrentCart() {
     else guestId.value = null
   }
 
-  /** Finds the cart to put things into; after one was refused, another: a second tab may have begun it. */
+  /** Finds the cart to add to. After a rejection, looks for another, which a second tab may have created. */
   async function findTarget(refused?: string): Promise<Target> {
     const unlessRefused = (id: string | null | undefined) => (id && id !== refused ? id : undefined)
     await restored
-    // A guest's needs no reading: whoever has its id may fill it.
+    // A guest cart needs no lookup: its id is enough.
     if (isGuest.value) return { id: unlessRefused(guestId.value) }
-    // An account's is asked for in the turn after the session is known, and again when something about it changes.
+    // An account's cart is queried one tick after the session is known, and again when it changes.
     await nextTick()
     while (fetching.value) await until(fetching).toBe(false)
-    // Where none is known, one may have come back from an order.
+    // If none is known, a failed order may have reopened one.
     if (refused || !cart.value) await refresh()
     const id = unlessRefused(cart.value?.id)
-    // A new cart would hide the one that merely could not be read.
+    // A new cart would hide the one that failed to load.
     return id ? { id } : { fault: error.value }
   }
 
   return { cart, error, fetching: computed(() => !isKnown.value || fetching.value), refresh, joinHidden, findTarget, isGuest, guestId }
 }
 
-/** The visitor's cart, and the way to fill it. */
+/** The visitor's cart, and functions to add to it. */
 export function useCart() {
   const { cart, error, fetching, refresh, joinHidden, findTarget, isGuest, guestId } = useCurrentCart()
   const unanswered = ref<Attempt | null>(null)
   const add = useAction(AddToCartMutation, unanswered)
   const addingProduct = ref<string | null>(null)
 
-  /** Where a line went whose answer was lost. Repeated there it doubles nothing, whatever cart is known by now. */
+  /** The cart of an addition whose response was lost. Retrying on the same cart cannot duplicate the line. */
   function targetBefore({ productId, quantity }: Wanted): Target | null {
     const sent = unanswered.value && (JSON.parse(unanswered.value.input) as Wanted & { cartId?: string })
     return sent?.productId === productId && sent.quantity === quantity ? { id: sent.cartId } : null
   }
 
-  /** Puts one line into a cart, and answers into which; null if that did not happen. */
+  /** Adds one line, and returns the cart's id, or null on failure. */
   async function put(line: Wanted, { id, fault }: Target): Promise<string | null> {
     if (fault) {
       add.userErrors.value = []
@@ -163,8 +163,8 @@ export function useCart() {
   }
 
   /**
-   * Puts products into the cart, one after the other, and shows it. Answers what is left: the first that was refused, for
-   * which `addErrors` or `addFault` say why, and all after it. Trying again with those doubles nothing.
+   * Adds products in order, and opens the drawer. Returns those that were not added: the first that failed (see
+   * `addErrors` and `addFault`) and all after it. Retrying with them duplicates nothing.
    */
   async function addAll(lines: readonly Wanted[]): Promise<readonly Wanted[]> {
     wasReplaced.value = false
@@ -177,7 +177,7 @@ export function useCart() {
       addingProduct.value = line.productId
       let cartId = await put(line, into)
       if (!cartId && add.userErrors.value.some(isLost)) {
-        // Who has not seen the old one yet misses nothing.
+        // No notice is needed if the old cart was never shown.
         if (cart.value) wasReplaced.value = true
         cartId = await put(line, await findTarget(into.id))
       }
@@ -194,12 +194,12 @@ export function useCart() {
     return lines.slice(added)
   }
 
-  /** Puts a product into the cart and shows it. `addErrors` or `addFault` say why it did not happen. */
+  /** Adds a product and opens the drawer. `addErrors` or `addFault` explain a failure. */
   const addToCart = async (productId: string, quantity = 1) => (await addAll([{ productId, quantity }])).length === 0
 
   return {
     cart,
-    /** How many things are in the cart. */
+    /** The number of units in the cart. */
     count: computed(() => cart.value?.itemCount ?? 0),
     error,
     fetching,

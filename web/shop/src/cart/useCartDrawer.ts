@@ -2,7 +2,7 @@ import { ref } from 'vue'
 
 const isOpen = ref(false)
 
-/** The drawer that shows the cart beside any page. It opens by itself when something was put into the cart. */
+/** The cart drawer's state. It opens when a product is added. */
 export function useCartDrawer() {
   return { isOpen }
 }

@@ -6,7 +6,7 @@ import { useCartEdits } from './useCartEdits'
 
 const line = { id: 'line', quantity: 2 } as CartLine
 
-it('a new price is accepted in one step, which a lost answer does not double', async () => {
+it('accepts a new price in one request, which is safe to retry after a lost response', async () => {
   const asked: Record<string, unknown>[] = []
   const { plugin } = onSession(() => Promise.resolve(null))
   const { used } = onTestPage(

@@ -7,7 +7,7 @@ import { createQuantityEdits } from './quantityEdits'
 import { isOver, useCart } from './useCart'
 import type { CartLine } from './useCart'
 
-/** Changes of the cart's lines. Each says at the cart what became of it: `errors`, `fault`, `removed`. */
+/** Edits to cart lines, with their results in `errors`, `fault` and `removed`. */
 export function useCartEdits() {
   const { cart, refresh, wasReplaced } = useCart()
   const update = useAction(UpdateCartItemMutation)
@@ -16,7 +16,7 @@ export function useCartEdits() {
   const failed = shallowRef<Pick<typeof update, 'userErrors' | 'fault'>>()
   const removed = shallowRef<CartLine | null>(null)
 
-  /** Notes why an act failed. A cart that was ordered elsewhere is no failure: it makes place for the next one. */
+  /** Records why an edit failed. A cart that was ordered elsewhere is replaced, without an error. */
   function judge<T>(payload: T | null, action: { userErrors: typeof update.userErrors; fault: typeof update.fault }) {
     failed.value = payload ? undefined : action
     if (action.userErrors.value.some(isOver)) {
@@ -26,7 +26,7 @@ export function useCartEdits() {
     return payload !== null
   }
 
-  /** Lines that take the present price with their next quantity. */
+  /** Lines whose next quantity update also accepts the current price. */
   const repriced = new Set<string>()
   const quantities = createQuantityEdits(async (itemId, quantity) =>
     judge(await update.run({ itemId, quantity, takePresentPrice: repriced.delete(itemId) }), update),
@@ -37,7 +37,7 @@ export function useCartEdits() {
     if (isGone) removed.value = line.product ? line : null
   }
 
-  /** Puts the line that was removed last back. */
+  /** Restores the last removed line. */
   async function undo() {
     const line = removed.value
     if (!line?.product || !cart.value) return
@@ -46,7 +46,7 @@ export function useCartEdits() {
     if (isBack) removed.value = null
   }
 
-  /** Goes on with what the product costs now. */
+  /** Accepts the product's current price. */
   function takePrice(line: CartLine) {
     repriced.add(line.id)
     return quantities.choose(line.id, line.quantity)

@@ -3,7 +3,7 @@ import type { RemovableRef } from '@vueuse/core'
 
 const cartId = useLocalStorage<string | null>('prost.cart', null, { writeDefaults: false })
 
-/** The cart of a guest, kept in this browser; whoever holds the id may use the cart. A login takes it over. */
+/** The id of this browser's guest cart. The id alone grants access. A login hands the cart over to the account. */
 export function useCartId(): RemovableRef<string | null> {
   return cartId
 }

@@ -5,7 +5,7 @@ import { useFormat } from '@/ui/useFormat'
 import { facetsOf } from './facets'
 import type { ListState } from './listState'
 
-/** The filters that are on, each to be taken off with one press. The department is plain to see beside the list. */
+/** The active filters, each with a remove button. The category is shown beside the list instead. */
 const props = defineProps<{ state: ListState; currency: string | undefined }>()
 const emit = defineEmits<{ change: [changes: Partial<ListState>] }>()
 const { t } = useI18n()

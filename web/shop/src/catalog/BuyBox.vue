@@ -9,13 +9,13 @@ import NamedText from './NamedText.vue'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import type { Variant } from './useProduct'
 
-/** How many of it, and into the basket. On a phone the button stays within reach of the thumb. */
+/** The quantity and the add-to-cart button, which is sticky on a phone. */
 const props = defineProps<{ variant: Variant }>()
 
 const { addToCart, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
 const quantity = ref(1)
-/** How many the last press put into the basket, to be told. */
+/** The quantity that was just added, for the status message. */
 const added = ref(0)
 const isAdding = computed(() => addingProduct.value === props.variant.id)
 const isForSale = computed(() => props.variant.inStock && !props.variant.draft)

@@ -29,7 +29,7 @@ const LONGEST_LEVEL = 13
 const AWAITED_ROWS = 9
 
 const counts = computed(() => new Map(props.facets?.categories.map(({ category, count }) => [category.id, count])))
-/** Undefined before the answer is there, and where there is too much to be counted. */
+/** Undefined while loading, and if there are too many results to count. */
 const countOf = (id: string) => (props.facets?.categoriesAreExact ? (counts.value.get(id) ?? 0) : undefined)
 
 const isExpanded = ref(false)

@@ -21,7 +21,7 @@ const home = computed(() => shop.value.home)
 /** Fewer than three product images would leave gaps in the composition. */
 const singleImage = computed(() => home.value.imageUrl ?? (props.products.length < 3 ? props.products[0]?.imageUrl : null))
 
-/** Where each picture stands in the composition, and how it is cut. */
+/** The position and crop of each image. */
 const PLACES = [
   'col-span-4 row-span-2 aspect-[4/5] md:aspect-auto',
   'col-span-2 md:aspect-square',

@@ -33,7 +33,7 @@ watchEffect(() => {
   <HomeHero :products="pictures" :cropped="evening.length > 0" :waiting="fetching" :empty="isEmpty" />
 
   <div v-if="error" class="page py-16"><FaultNotice :fault="error" @retry="retry" /></div>
-  <!-- As high as the screen: what stands below stays out of sight until there is something to stand above it. -->
+  <!-- Fills the screen, so that the footer stays out of view until the content has loaded. -->
   <div v-else-if="!isEmpty" class="min-h-dvh">
     <template v-if="!fetching">
       <LaterPart><DepartmentIndex :departments="departments" :featured-ids="shop.home.featuredCategoryIds ?? []" /></LaterPart>

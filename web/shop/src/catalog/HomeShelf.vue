@@ -2,7 +2,7 @@
 import ProductCard from './ProductCard.vue'
 import type { ProductSummary } from './useCatalog'
 
-/** A few products that belong together, and why. */
+/** A titled row of related products. */
 defineProps<{ title: string; text: string; products: readonly ProductSummary[]; mirrored?: boolean }>()
 </script>
 

@@ -31,7 +31,7 @@ function shown(isExact: boolean) {
   return { departments, stock: page.get('label:has([type=checkbox])').text(), price: page.get('legend').text() }
 }
 
-it('says how much each choice would show', () => {
+it('shows the number of results for each filter value', () => {
   expect(shown(true)).toEqual({
     departments: ['All categories', 'Tea7', 'Coffee0'],
     stock: 'In stock only (5)',
@@ -39,6 +39,6 @@ it('says how much each choice would show', () => {
   })
 })
 
-it('shows no numbers where there is too much to be counted', () => {
+it('shows no numbers if there are too many results to count', () => {
   expect(shown(false)).toMatchObject({ departments: ['All categories', 'Tea', 'Coffee'], stock: 'In stock only' })
 })

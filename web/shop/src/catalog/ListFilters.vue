@@ -8,7 +8,7 @@ import FacetValues from './FacetValues.vue'
 import type { ListState } from './listState'
 import type { Category, Facets } from './useCatalog'
 
-/** What the list can be narrowed by, and how much each choice would show. */
+/** The list's filters, with the number of results for each value. */
 const props = defineProps<{
   state: ListState
   categories: readonly Category[]

@@ -13,7 +13,7 @@ const messages = {
 it.each([
   ['de', '2 × „The Long Breakfast“ im Korb', 'en'],
   ['en', '2 × The Long Breakfast added', undefined],
-])('marks a name of the catalogue where the shop speaks %s', (locale, text, lang) => {
+])('marks the language of a catalogue name on a page in %s', (locale, text, lang) => {
   const props = { message: 'added', name: 'The Long Breakfast', values: { n: 2 } }
   const wrapper = mount(() => h('p', h(NamedText, props)), { global: { plugins: [createI18n({ legacy: false, locale, messages })] } })
   expect(wrapper.text()).toBe(text)

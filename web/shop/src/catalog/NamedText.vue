@@ -3,12 +3,12 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from './useCatalogLanguage'
 
-/** A text of the shop that names something of the catalogue: the name is marked with the catalogue's language. */
+/** A translated sentence that contains a catalogue name, which is marked with the catalogue's language. */
 const props = defineProps<{ message: string; name: string; values?: Record<string, unknown> }>()
 const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
 
-/** Stands where the name will be; nobody writes it. */
+/** A placeholder for the name that no translation contains. */
 const GAP = '\u0000'
 const around = computed(() => t(props.message, { ...props.values, name: GAP }).split(GAP))
 </script>

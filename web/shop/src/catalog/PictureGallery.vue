@@ -39,7 +39,7 @@ watch(
   { flush: 'post' },
 )
 
-/** On a phone a picture is pushed aside with the thumb. */
+/** Swiping changes the image. */
 const touchedAt = ref(0)
 const SWIPE_PX = 40
 function swiped(event: TouchEvent) {

@@ -5,10 +5,10 @@ import ProductCard from './ProductCard.vue'
 import { SEEN } from './screen'
 import type { ProductSummary } from './useCatalog'
 
-/** Cards in rows. While `waiting` for a whole page of them, grey ones. */
+/** A grid of product cards, with skeletons while `waiting`. */
 const props = withDefaults(defineProps<{ products: readonly ProductSummary[]; waiting?: boolean; eager?: number }>(), { eager: 0 })
 
-/** What is not seen at first comes right after it, so many at a time. */
+/** Off-screen cards render afterwards, in batches of this size. */
 const PART = 6
 
 const first = computed(() => props.products.slice(0, SEEN))

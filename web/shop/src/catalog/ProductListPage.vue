@@ -30,13 +30,13 @@ const { departmentText, departmentLang } = useDepartmentText()
 
 const path = computed(() => pathTo(categories.value, state.value.category))
 const category = computed(() => path.value.at(-1))
-/** A department's page, headed by the catalogue's own words. */
+/** A category's page uses the category's name as its heading. */
 const isDepartment = computed(() => category.value !== undefined && state.value.q === '')
 const title = computed(() => {
   if (state.value.q) return t('catalog.list.results', { q: state.value.q })
   return category.value ? departmentText(category.value.name) : t('catalog.list.title')
 })
-/** Whoever searches for "coffee" may mean all of it. */
+/** A search for "coffee" may mean the whole category. */
 const named = useNamedDepartments(categories, () => state.value.q)
 const isEmpty = computed(() => !fetching.value && products.value.length === 0)
 const sorts = computed(() =>
@@ -85,7 +85,7 @@ usePageTitle(() => title.value)
 
       <div>
         <p class="sr-only" role="status">{{ fetching ? $t('catalog.list.loading') : '' }}</p>
-        <!-- There from the start: what stands below may not jump when the number is known. -->
+        <!-- Always rendered, so that the content below does not shift when the count loads. -->
         <div class="mb-5 flex items-center gap-3">
           <p v-if="total" class="text-muted">
             {{ $t(isTotalExact ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(total) }, total) }}

@@ -13,9 +13,9 @@ const listId = useId()
 
 const text = ref('')
 const isOpen = ref(false)
-/** A text that came with the address is not being typed, and needs no suggestions. */
+/** A search text from the URL needs no suggestions. */
 const isTyped = ref(false)
-/** Which suggestion the arrow keys stand on; -1: on the text itself. */
+/** The index of the highlighted suggestion, or -1 for none. */
 const at = ref(-1)
 
 const typing = () => (isTyped.value ? text.value : '')

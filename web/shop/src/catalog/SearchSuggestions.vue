@@ -1,5 +1,5 @@
 <script lang="ts">
-/** A department or a product. */
+/** A category or a product. */
 export type Choice = { id: string } & (
   | { department: NamedDepartment; product?: undefined }
   | { product: ProductSummary; department?: undefined }
@@ -14,7 +14,7 @@ import type { ProductSummary } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import { useDepartmentText } from './useDepartmentText'
 
-/** What a search might mean, below its field. The field keeps the focus and says where the keys stand. */
+/** Suggestions below the search field. The field keeps the focus and names the highlighted one. */
 defineProps<{ choices: readonly Choice[]; at: number; optionId: (index: number) => string }>()
 defineEmits<{ choose: [choice: Choice] }>()
 const catalogLanguage = useCatalogLanguage()

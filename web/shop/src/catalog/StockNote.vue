@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { stockLevel } from './stockLevel'
 import type { Stock } from './stockLevel'
 
-/** Whether there is enough of it, in words and a sign; the colour only underlines it. */
+/** Stock status as text and an icon, not by colour alone. */
 const props = defineProps<{ stock: Stock }>()
 const level = computed(() => stockLevel(props.stock))
 </script>

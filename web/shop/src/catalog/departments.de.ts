@@ -1,6 +1,6 @@
 /**
- * What the demonstration's catalogue says of its departments, in German. By its own words: where an operator writes
- * others, the shop shows those.
+ * German translations of the demo's category texts, keyed by the English text. Texts that a merchant has changed are
+ * shown untranslated.
  */
 export const departments = {
   'Alcohol-free': 'Alkoholfrei',

@@ -12,7 +12,7 @@ const DOCUMENTS = {
 }
 const isKnown = (name: string): name is keyof typeof DOCUMENTS => name in DOCUMENTS
 
-/** What was asked ahead and is here already, by the key of the page's own request. */
+/** The preloaded responses that have arrived, by the key of the page's own request. */
 export function firstAnswers(): SSRData {
   const answers = takeAnswers().flatMap(({ question: { operationName, variables }, data }) =>
     isKnown(operationName) ? [{ key: createRequest(DOCUMENTS[operationName], variables as never).key, data }] : [],

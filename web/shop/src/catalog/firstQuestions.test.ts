@@ -12,7 +12,7 @@ import { homeVariables } from './shelves'
 const ID = '01a1f86a-0000-7000-8000-000000000000'
 const answered = () => Promise.resolve(Response.json({ errors: [{ message: 'of no matter here' }] }))
 
-/** What the application sends. */
+/** The request that the app sends. */
 async function sent(query: DocumentInput, variables: object) {
   const fetched = vi.fn(answered)
   const client = new Client({
@@ -26,11 +26,11 @@ async function sent(query: DocumentInput, variables: object) {
   return init.body
 }
 
-/** What is asked ahead at an address. */
+/** The query that is preloaded for a URL. */
 const askedAhead = (pathname: string, search = '') => firstQuestions({ pathname, search }).map(bodyOf)
 
-describe('what is asked ahead', () => {
-  it('are the texts of the documents: else run `npm run generate`', async () => {
+describe('preloaded queries', () => {
+  it('match the texts of the documents (if not, run `npm run generate`)', async () => {
     const text = (document: DocumentInput) => JSON.stringify(stringifyDocument(formatDocument(document as never)))
     const queries = { Home: HomeQuery, Products: ProductsQuery, Product: ProductQuery, ProductSlug: ProductSlugQuery, Categories: CategoriesQuery }
     const lines = Object.entries(queries).map(([name, document]) => `  ${name}: ${text(document)},\n`)
@@ -38,7 +38,7 @@ describe('what is asked ahead', () => {
     await expect(file).toMatchFileSnapshot('../graphql/generated/firstQueries.ts')
   })
 
-  it('is, to the letter, what the page asks', async () => {
+  it('equal the page’s own requests exactly', async () => {
     expect(askedAhead('/')).toEqual([await sent(HomeQuery, homeVariables(false))])
     const ofDemo = firstQuestions({ pathname: '/', search: '' }, { demo: true, home: {} })
     expect(ofDemo.map(bodyOf)).toEqual([await sent(HomeQuery, homeVariables(true))])
@@ -52,13 +52,13 @@ describe('what is asked ahead', () => {
     ])
   })
 
-  it('is nothing where a page asks on behalf of somebody, or nothing', () => {
+  it('are not sent for pages that need a login or have no query', () => {
     for (const path of ['/cart', '/orders', '/console/products', '/products/%E0', '/login']) {
       expect(askedAhead(path)).toEqual([])
     }
   })
 
-  it('names the pictures that are seen first', () => {
+  it('name the images that are visible first', () => {
     const edges = ['/a.svg', null, '/b.svg'].map((imageUrl) => ({ node: { imageUrl } }))
     const picturesAt = (pathname: string, data: object) => firstQuestions({ pathname, search: '' })[0]?.pictures(data)
     expect(picturesAt('/products', { products: { edges } })).toEqual(['/a.svg', '/b.svg'])
@@ -70,12 +70,12 @@ describe('what is asked ahead', () => {
   })
 })
 
-describe('an answer that was asked for ahead', () => {
+describe('a preloaded response', () => {
   afterEach(() => vi.unstubAllGlobals())
   const question = { operationName: 'Any', query: 'query Any { products }', variables: {} }
   const request = { method: 'POST', body: bodyOf(question) }
 
-  it('is taken once', async () => {
+  it('is used once', async () => {
     const fetched = vi.fn(answered)
     vi.stubGlobal('fetch', fetched)
     await askAhead(question)
@@ -85,7 +85,7 @@ describe('an answer that was asked for ahead', () => {
     expect(fetched).toHaveBeenCalledTimes(2)
   })
 
-  it('is there as soon as the page asks, by the page’s own request', async () => {
+  it('is in the cache under the key of the page’s request', async () => {
     vi.stubGlobal('fetch', vi.fn(() => Promise.resolve(Response.json({ data: { categories: [] } }))))
     const [, categories] = firstQuestions({ pathname: '/products', search: '' })
     if (categories) await askAhead(categories)
@@ -94,7 +94,7 @@ describe('an answer that was asked for ahead', () => {
     expect(client.readQuery(CategoriesQuery, {})?.data).toEqual({ categories: [] })
   })
 
-  it('is asked for again if it got lost', async () => {
+  it('is requested again if it failed', async () => {
     const fetched = vi.fn(answered).mockRejectedValueOnce(new TypeError('offline'))
     vi.stubGlobal('fetch', fetched)
     await expect(askAhead(question)).rejects.toThrow('offline')

@@ -8,7 +8,7 @@ import { chosenVariant, isId } from './productLink'
 import { FIRST_ROW } from './screen'
 import { heroProducts, homeVariables } from './shelves'
 
-/** What a page will ask the gateway, and which pictures of the answer are seen first. */
+/** A page's first query, and the images of its response that are visible first. */
 export interface FirstQuestion extends Question {
   operationName: keyof typeof FIRST_QUERIES
   pictures: (data: unknown) => string[]
@@ -16,10 +16,7 @@ export interface FirstQuestion extends Question {
 
 type Picture = { imageUrl: string | null }
 
-/**
- * What a page of the catalogue asks first, as far as its address tells. The page itself asks the very same a moment
- * later: `firstQuestions.test.ts` holds the two together.
- */
+/** The first queries of a catalogue page, derived from its URL. A test checks that the page sends the same ones. */
 export function firstQuestions(
   { pathname, search }: Pick<Location, 'pathname' | 'search'>,
   shop?: Pick<Shop, 'demo' | 'home'>,
@@ -45,7 +42,7 @@ function slugIn(pathname: string): string | undefined {
   try {
     return decodeURIComponent(/^\/products\/([^/]+)$/.exec(pathname)?.[1] ?? '')
   } catch {
-    // Not valid percent-encoding: the page asks for itself.
+    // Invalid percent-encoding: leave the query to the page.
     return undefined
   }
 }

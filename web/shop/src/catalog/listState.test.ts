@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readListState, toVariables, writeListState } from './listState'
 
 describe('the state of the product list', () => {
-  it('survives the way through the URL', () => {
+  it('round-trips through the URL', () => {
     const query = { q: 'riesling', category: 'c1', min: '5', max: '19.90', stock: 'in', sort: 'price_asc', after: 'x' }
     expect(writeListState(readListState(query))).toEqual(query)
   })
@@ -22,14 +22,14 @@ describe('the state of the product list', () => {
     expect(writeListState(readListState({ q: 'tea', sort: 'relevance' }))).toEqual({ q: 'tea' })
   })
 
-  it('takes nothing from the URL that the server would refuse', () => {
+  it('ignores URL values that the server would reject', () => {
     const state = readListState({ min: 'cheap', max: '-1', sort: 'RELEVANCE', stock: 'maybe', q: ['a', 'b'] })
     expect(state).toMatchObject({ min: '', max: '', sort: 'NEWEST', inStock: false, q: '' })
     const facets = readListState({ brand: [' ', null], tag: 'x'.repeat(256), 'option.': 'M', 'option.Size': '' })
     expect(facets).toMatchObject({ brands: [], tags: [], options: [] })
   })
 
-  it('asks the server only for what was chosen', () => {
+  it('sends only the chosen filters', () => {
     const { filter, sort } = toVariables(readListState({ q: 'tea' }))
     expect(sort).toBe('RELEVANCE')
     expect(Object.entries(filter ?? {}).filter(([, value]) => value !== null)).toEqual([['q', 'tea'], ['grouped', true]])

@@ -5,7 +5,7 @@ import type { ProductsQuery } from './documents'
 export const SORTS = ['RELEVANCE', 'NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 export type Sort = (typeof SORTS)[number]
 
-/** What the product list shows. It lives in the URL alone: a link, a reload and the back button keep it. */
+/** The product list's state. It is kept only in the URL, so it survives links, reloads and Back. */
 export interface ListState {
   q: string
   category: string
@@ -49,7 +49,7 @@ export function readListState(query: LocationQuery): ListState {
   }
 }
 
-/** The URL's query of a state, without what is the default anyway. */
+/** The URL query for a state, without default values. */
 export function writeListState(state: ListState): LocationQueryRaw {
   const { q, category, min, max, inStock, brands, tags, options, sort, after } = state
   const valuesOf = (name: string) => options.filter((option) => option.name === name).map(({ value }) => value)
@@ -89,7 +89,7 @@ export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery>
   }
 }
 
-/** A search is sorted by how well it matches, everything else by age. */
+/** Search results are sorted by relevance, and other lists by age. */
 export function defaultSort(q: string): Sort {
   return q ? 'RELEVANCE' : 'NEWEST'
 }

@@ -11,6 +11,6 @@ it.each([
   ['Coffee', 'c', false],
   ['Coffee', '  ', false],
   ['–', 'tea', false],
-])('the department %j by the search %j: %j', (name, search, is) => {
+])('category %j matches the search %j: %j', (name, search, is) => {
   expect(isNamed(name, search)).toBe(is)
 })

@@ -3,7 +3,7 @@ import type { MaybeRefOrGetter } from 'vue'
 import type { Category } from './useCatalog'
 import { useDepartmentText } from './useDepartmentText'
 
-/** A text that is too short names nothing. */
+/** Shorter texts match no category. */
 const SHORTEST = 2
 const MOST_NAMED = 3
 
@@ -20,17 +20,14 @@ const plain = (text: string) =>
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim()
 
-/** Does a search name this? By its beginning, among other words, or at the end of one: "cof", "coffee beans", "Rotwein". */
+/** Whether a search matches a name as a prefix, a word or a word's suffix: "cof", "coffee beans", "Rotwein". */
 export function isNamed(name: string, search: string): boolean {
   const [sought, known] = [plain(search), plain(name)]
   if (sought.length < SHORTEST || known === '') return false
   return known.startsWith(sought) || `${sought} `.includes(`${known} `)
 }
 
-/**
- * The departments that a search names, in the catalogue's words or in those of the shop's language, which the catalogue
- * itself does not know.
- */
+/** The categories that a search matches, by their own names or by translations, which the server does not have. */
 export function useNamedDepartments(categories: MaybeRefOrGetter<readonly Category[]>, search: MaybeRefOrGetter<string>) {
   const { departmentText } = useDepartmentText()
   return computed((): NamedDepartment[] => {

@@ -1,7 +1,7 @@
 const isPhone = window.innerWidth < 640
 
-/** How many cards stand in the first row, at most: their pictures come first. */
+/** The most cards in the first row. Their images load first. */
 export const FIRST_ROW = isPhone ? 2 : 4
 
-/** As many cards as a screen shows at first. */
+/** The number of cards on the first screen. */
 export const SEEN = isPhone ? 4 : 12

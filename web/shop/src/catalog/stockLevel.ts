@@ -1,4 +1,4 @@
-/** From how many on a shopper need not hurry. */
+/** The threshold for low stock. */
 const PLENTY = 6
 
 export interface Stock {
@@ -6,7 +6,7 @@ export interface Stock {
   stockPolicy: 'TRACKED' | 'UNTRACKED' | 'BACKORDER'
 }
 
-/** How many there are, as a shopper thinks of it. Only tracked stock can run low or out. */
+/** The stock level that shoppers see. Only tracked stock can run low or out. */
 export function stockLevel({ stockQuantity, stockPolicy }: Stock, wanted = 1): 'plenty' | 'low' | 'out' | 'backorder' {
   if (stockPolicy === 'UNTRACKED') return 'plenty'
   if (stockPolicy === 'BACKORDER') return stockQuantity < wanted ? 'backorder' : 'plenty'

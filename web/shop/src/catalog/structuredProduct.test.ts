@@ -30,7 +30,7 @@ const product: Product = {
   variants: [variant],
 }
 
-it('tells machines the exact price, where the product is, and that there is none left', () => {
+it('states the exact price, the URL and that the product is sold out', () => {
   expect(structuredProduct(product, null, ORIGIN)).toEqual({
     '@type': 'Product',
     name: 'A Riesling',
@@ -66,6 +66,6 @@ it('describes each published variant with its own offer', () => {
   })
 })
 
-it('says nothing of a draft', () => {
+it('omits a draft', () => {
   expect(structuredProduct({ ...product, variants: [{ ...variant, draft: true }] }, null, ORIGIN)).toBeUndefined()
 })

@@ -12,8 +12,8 @@ const PROPERTIES = new Map([
 const propertyOf = (option: string) => [...PROPERTIES].find(([, names]) => names.test(option))?.[0]
 
 /**
- * A product as schema.org describes one: a `ProductGroup` if it has options, else a `Product`. Drafts are left out.
- * `origin` makes its addresses complete.
+ * A product in schema.org's terms: a `ProductGroup` if it has options, else a `Product`. Drafts are left out. `origin`
+ * makes its URLs absolute.
  */
 export function structuredProduct(product: Product, description: string | null | undefined, origin: string): object | undefined {
   const variants = product.variants.filter(({ draft }) => !draft)

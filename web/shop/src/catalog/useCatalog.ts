@@ -57,12 +57,12 @@ export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof Produ
   }
 }
 
-/** A text that is too short suggests nothing. */
+/** Shorter texts get no suggestions. */
 const SHORTEST_SEARCH = 2
-/** Nobody wants an answer for each letter of a fast typist. */
+/** Debounces suggestions while typing. */
 const TYPING_PAUSE_MS = 150
 
-/** What a search that is being typed might mean. The last answer stays until the next one is there. */
+/** Suggestions for a search text. The last result stays until the next one arrives. */
 export function useSuggestions(text: MaybeRefOrGetter<string>) {
   const q = refDebounced(
     computed(() => toValue(text).trim()),

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { createI18n } from 'vue-i18n'
 import { useDepartmentText } from './useDepartmentText'
 
-/** What a page in a language makes of a text. */
+/** Renders a category text in a language. */
 function shown(locale: string, text: string | null) {
   let seen: { text: string; lang: string | undefined } | undefined
   const messages = { de: { departments: { Beer: 'Bier' } }, en: {} }

@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from './useCatalogLanguage'
 
-/** What the catalogue says of a department, translated where the shop knows the words; else marked as what it is. */
+/** A category's texts: translated if a translation exists, or else marked with the catalogue's language. */
 export function useDepartmentText() {
   const { locale, getLocaleMessage } = useI18n()
   const catalogLanguage = useCatalogLanguage()
@@ -11,9 +11,9 @@ export function useDepartmentText() {
   )
   const isKnown = (text: string | null | undefined): text is string => typeof text === 'string' && Object.hasOwn(known.value, text)
   return {
-    /** A department's name or description. */
+    /** A category's name or description. */
     departmentText: (text: string | null | undefined) => (isKnown(text) ? known.value[text] : text) ?? '',
-    /** The `lang` of that. */
+    /** The `lang` attribute for that text. */
     departmentLang: (text: string | null | undefined) => (isKnown(text) ? undefined : catalogLanguage.value),
   }
 }

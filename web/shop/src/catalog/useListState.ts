@@ -9,7 +9,7 @@ export function useListState() {
   const router = useRouter()
   const state = computed(() => readListState(route.query))
 
-  /** Any change but that of the page begins at the first page again. */
+  /** Any change except paging returns to the first page. */
   async function change(changes: Partial<ListState>) {
     const next = { ...state.value, after: '', ...changes }
     if (changes.q !== undefined && changes.sort === undefined) next.sort = defaultSort(changes.q)

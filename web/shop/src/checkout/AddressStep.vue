@@ -15,13 +15,13 @@ const props = defineProps<{ reach: Reach; errors: readonly UserError[] }>()
 const emit = defineEmits<{ done: [] }>()
 const entered = defineModel<AddressForm | null>({ required: true })
 const enteredBilling = defineModel<AddressForm | null>('billing')
-/** What is chosen in the form already, for who tells what it costs to send something there. */
+/** The form's current address, for the shipping quote. */
 const country = defineModel<string>('country', { required: true })
 
 const DemoAddress = defineAsyncComponent(() => import('@/demo/DemoAddress.vue'))
 
 const lastAddress = useLastAddress()
-/** What is being typed, so that a reload does not lose it; done only when it is sent off. */
+/** A draft that survives a reload. The step is complete only once the form is submitted. */
 const draft = useSessionStorage<AddressForm | null>('prost.checkout.draft', null, { serializer: StorageSerializers.object })
 const billingDraft = useSessionStorage<AddressForm | null>('prost.checkout.billingDraft', null, { serializer: StorageSerializers.object })
 const earlierBilling = draft.value ? billingDraft.value : enteredBilling.value

@@ -55,7 +55,7 @@ watchEffect(() => {
   entered.value.paymentMethod = methods.value.includes('none') ? 'none' : null
 })
 
-// What is bought stands beside every step; where there is no room for that, before the button that buys it.
+// The summary is beside every step, or on a narrow screen above the pay button.
 const hasRoom = useMediaQuery('(min-width: 64rem)')
 const isBeforeButton = computed(() => !hasRoom.value && step.value === 'review')
 

@@ -3,7 +3,7 @@ import { RouterLink } from 'vue-router'
 import { STEPS } from './steps'
 import type { Step } from './steps'
 
-/** Where one is, and the ways that are open. */
+/** The checkout's steps, with links to those that are unlocked. */
 defineProps<{ step: Step; open: readonly Step[] }>()
 </script>
 

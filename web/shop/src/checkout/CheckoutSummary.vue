@@ -12,7 +12,7 @@ import PriceBreakdown from './PriceBreakdown.vue'
 import type { Charges } from './useCharges'
 import type { CartCode } from './useDiscountCodes'
 
-/** What is bought, and what it costs where it goes. */
+/** The order summary: items, and prices for the chosen address. */
 defineProps<{
   cart: Cart
   prices: Prices
@@ -42,7 +42,7 @@ const { money } = useFormat()
       </ul>
       <DiscountCodes :cart-id="cart.id" :codes="codes" :disabled="locked" class="mt-5 border-t border-default pt-4" />
       <PriceBreakdown :prices="prices" :busy="charges === undefined" :expected-tax="taxKind" class="mt-5 border-t border-default pt-4" />
-      <!-- Another country is another total: who only listens is told. -->
+      <!-- Announces the new total to screen readers when the country changes. -->
       <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.told', { total: money(charges.total) }) : '' }}</p>
     </div>
   </aside>

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { countryOptions } from './countries'
 
-/** A country, as a native list, in a `UFormField` that names it. The one that is chosen is always among them. */
+/** A native country select for a labelled `UFormField`. The chosen country is always listed. */
 const props = defineProps<{ countries: readonly string[] }>()
 const chosen = defineModel<string>({ required: true })
 const { locale } = useI18n()

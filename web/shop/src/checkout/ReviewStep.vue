@@ -16,11 +16,11 @@ import ShippingMethodText from './ShippingMethodText.vue'
 import type { Entered } from './steps'
 import { isDiscountError } from './useDiscountCodes'
 
-/** Everything once more, and the button that buys. */
+/** The order review and the pay button. */
 const props = defineProps<{
   entered: Entered
   cart: Cart | null
-  /** What is paid; undefined while that is reckoned. */
+  /** The total; undefined while it loads. */
   total?: Money
   shippingMethod?: ChosenShipping | null
   hasShippingChoice: boolean
@@ -39,7 +39,7 @@ const { user } = useSession()
 const isLocked = computed(() => props.pending || props.unanswered)
 const needsALook = computed(() => props.cart?.items.some((line) => warningsOf(line).length > 0) ?? false)
 const isCheaper = computed(() => props.cart?.items.some(loweredPrice) ?? false)
-/** The button waits for the total, unless it has to be asked for once more. */
+/** The button waits for the total, unless it resends a checkout. */
 const isReckoning = computed(() => props.cart !== null && !props.total && !props.fault && !props.shippingUnavailable)
 const isBlocked = computed(() => !isLocked.value && (props.codeBlocks || props.shippingUnavailable))
 const shownErrors = computed(() => props.errors.filter((error) => !(props.codeBlocks && isDiscountError(error))))
@@ -131,7 +131,7 @@ const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none
     </div>
     <ActionErrors v-else :errors="shownErrors" :fault="fault" domain="checkout" class="mt-6" />
 
-    <!-- It asks by itself, too, and a button that is busy every few seconds would lose the focus. -->
+    <!-- The page also resends by itself. A button that is busy every few seconds would lose the focus. -->
     <UButton
       size="xl"
       class="mt-8 max-sm:w-full max-sm:justify-center"

@@ -2,7 +2,7 @@
 import MoneyText from '@/ui/MoneyText.vue'
 import type { Money } from '@/ui/useFormat'
 
-/** A sum. While it is reckoned, undefined, it has its place already; null is none. */
+/** An amount. Undefined shows a placeholder while it loads, and null means none. */
 defineProps<{ value: Money | null | undefined }>()
 </script>
 

@@ -26,16 +26,16 @@ const ada = { ...emptyAddress(), fullName: ' Ada Lovelace ', line1: 'Hauptstr. 1
 const namesOf = (address: typeof ada, rules?: CountryRules) => faultsOf(address, undefined, rules).map(({ name }) => name)
 
 describe('an address', () => {
-  it('is good when everything needed is there', () => {
+  it('is valid with all required fields', () => {
     expect(faultsOf(ada)).toEqual([])
   })
 
-  it('names what is missing, in the order of the form', () => {
+  it('reports missing fields in form order', () => {
     expect(namesOf(emptyAddress(), AMERICA)).toEqual(['fullName', 'line1', 'postalCode', 'city', 'regionCode'])
     expect(namesOf({ ...ada, city: '   ' }, QATAR)).toEqual(['city'])
   })
 
-  it('names what is longer than the server takes', () => {
+  it('reports fields that exceed the server’s limits', () => {
     expect(namesOf({ ...ada, phone: '1'.repeat(41), postalCode: '1'.repeat(21) })).toEqual(['postalCode', 'phone'])
   })
 
@@ -60,12 +60,12 @@ describe('an address', () => {
     expect(homeCountry(shop)).toBe('US')
   })
 
-  it('begins with a country that is served', () => {
+  it('starts with a country that the shop ships to', () => {
     expect(emptyAddress({ countries: ['AT', 'DE'] }).countryCode).toBe('DE')
     expect(emptyAddress({ countries: ['AT', 'CH'] }).countryCode).toBe('AT')
   })
 
-  it('is to blame for a country that is not served, whatever field the server names', () => {
+  it('shows an unserved country at the country field, whichever field the server names', () => {
     const refusal = (field: string[] | null) => ({ code: 'DESTINATION_NOT_SERVED', field, message: '' })
     for (const field of [null, ['shippingAddress', 'countryCode']]) {
       expect(ofAddress([refusal(field)])).toEqual([refusal(['countryCode'])])
@@ -73,7 +73,7 @@ describe('an address', () => {
     expect(ofAddress([{ code: 'CART_CHANGED', field: null, message: '' }])).toEqual([])
   })
 
-  it('goes to the server tidily, and comes back the same', () => {
+  it('is trimmed for the server, and round-trips', () => {
     const sent = toInput(ada)
     expect(sent).toMatchObject({ fullName: 'Ada Lovelace', line2: null, phone: null, countryCode: 'DE' })
     expect(toInput(toForm(sent))).toEqual(sent)

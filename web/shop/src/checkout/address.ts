@@ -7,7 +7,7 @@ import type { CountryRules } from './countryRules'
 import type { Reach } from './destinations'
 import type { AddressFields } from './documents'
 
-/** An address as a form has it: every field is text, empty where there is nothing. */
+/** An address in a form: every field is a string, possibly empty. */
 export interface AddressForm {
   fullName: string
   company: string
@@ -23,7 +23,7 @@ export interface AddressForm {
 export type Address = ResultOf<typeof AddressFields>
 export type AddressField = keyof AddressForm
 
-/** The refusal that says: nothing is sent to this country. */
+/** The error code for a country that the shop does not ship to. */
 export const NOT_SERVED = 'DESTINATION_NOT_SERVED'
 
 const LONGEST: Record<AddressField, number> = {
@@ -87,7 +87,7 @@ export const ofAddress = (errors: readonly UserError[]): UserError[] =>
     return error.field?.[0] === 'shippingAddress' ? { ...error, field: error.field.slice(1) } : []
   })
 
-/** As the server takes it: no blanks around, nothing instead of an empty extra. */
+/** The address as an input: trimmed, with null for empty optional fields. */
 export function toInput(form: AddressForm): Omit<Address, 'formatted'> {
   const { company, line2, regionCode, phone, ...rest } = trimmed(form)
   return { ...rest, company: company || null, line2: line2 || null, regionCode: regionCode || null, phone: phone || null }

@@ -16,15 +16,15 @@ const to = (countryCode: string | null, changes: Partial<Destination> = {}): Des
 
 const IN_FRANCS = to('CH', { shipping: { amount: '9.00', currencyCode: 'CHF' } })
 
-describe('a cart goes', () => {
-  it('everywhere as long as nothing is set', () => {
+describe('a cart ships', () => {
+  it('everywhere if there are no zones', () => {
     const { countries, isServed } = reachOf([], 'EUR')
     expect(countries).toContain('DE')
     expect(countries).toContain('AU')
     expect(isServed('AU')).toBe(true)
   })
 
-  it('where the shop says, in the currency of the cart', () => {
+  it('to the zones in its currency', () => {
     const { countries, isServed } = reachOf([to('AT'), to('DE'), IN_FRANCS], 'EUR')
     expect(countries).toEqual(['AT', 'DE'])
     const stored = reachOf([to('UK'), to('XX')], 'EUR')
@@ -32,27 +32,27 @@ describe('a cart goes', () => {
     expect(['AT', 'CH', 'FR'].map(isServed)).toEqual([true, false, false])
   })
 
-  it('everywhere, where there is a price for everywhere else', () => {
+  it('everywhere if there is a rest-of-world zone', () => {
     const { countries, isServed } = reachOf([to('DE'), to(null)], 'EUR')
     expect(countries).toHaveLength(252)
     expect(isServed('AU')).toBe(true)
   })
 
-  it('on the terms of its country, before those of everywhere else', () => {
+  it('on its country’s terms rather than the rest of the world’s', () => {
     const [home, elsewhere] = [to('DE'), to(null, { shipping: euros('30.00') })]
     expect(destinationOf([home, elsewhere], 'EUR', 'DE')).toBe(home)
     expect(destinationOf([home, elsewhere], 'EUR', 'US')).toBe(elsewhere)
   })
 })
 
-describe('the tax of', () => {
-  it('a destination is in the price, on top, or none', () => {
+describe('tax', () => {
+  it('of a zone is included, added or absent', () => {
     const kinds = [to('DE'), to('US', { taxIncluded: false }), to('AE', { chargesTax: false }), undefined].map(taxKindOf)
     expect(kinds).toEqual(['included', 'added', null, null])
   })
 })
 
-describe('a cart says of shipping', () => {
+describe('a cart’s shipping note', () => {
   const free = to('DE', { shipping: euros('0.00') })
   const freeFrom = (amount: string) => to('AT', { freeFrom: euros(amount) })
   const missing = (amount: string) => ({ missing: euros(amount) })
@@ -70,7 +70,7 @@ describe('a cart says of shipping', () => {
     expect(outlookOf(destinations, euros('20.50'), countryCode)?.shipping).toEqual(shipping)
   })
 
-  it('and of tax, if some comes on top', () => {
+  it('mentions tax that will be added', () => {
     const taxed = to('US', { taxPercent: '0', taxIncluded: false })
     expect(outlookOf([free, taxed], euros('20.50'))?.isTaxAdded).toBe(true)
     expect(outlookOf([free, taxed], euros('20.50'), 'DE')?.isTaxAdded).toBe(false)

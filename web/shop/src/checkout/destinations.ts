@@ -6,18 +6,18 @@ import type { DestinationFields } from './documents'
 
 export type Destination = ResultOf<typeof DestinationFields>
 
-/** Each of these is for carts in one currency. */
+/** Each zone applies to carts in one currency. */
 const inCurrency = (destinations: readonly Destination[], currencyCode: string) =>
   destinations.filter(({ shipping }) => shipping.currencyCode === currencyCode)
 
-/** What holds for a country: its own terms, or those of everywhere else. */
+/** A country's own zone, or else the rest-of-world zone. */
 export function destinationOf(destinations: readonly Destination[], currencyCode: string, countryCode: string) {
   const usable = inCurrency(destinations, currencyCode)
   const to = (code: string | null) => usable.find((one) => one.countryCode === code)
   return to(countryCode) ?? (countryCode === 'GB' ? to('UK') : undefined) ?? to(null)
 }
 
-/** Where a cart can go. */
+/** The countries that a cart can ship to. */
 export interface Reach {
   /** The countries to choose from. */
   countries: readonly string[]
@@ -36,7 +36,7 @@ export function reachOf(destinations: readonly Destination[], currencyCode: stri
   }
 }
 
-/** Which tax a sum tells of. Of none, it says nothing. */
+/** Whether tax is included in a total, added to it, or not charged. */
 export type TaxKind = 'added' | 'included' | null
 
 export function taxKindOf(destination: Destination | undefined): TaxKind {
@@ -44,15 +44,15 @@ export function taxKindOf(destination: Destination | undefined): TaxKind {
   return destination.taxIncluded ? 'included' : 'added'
 }
 
-/** What a cart can say of shipping and tax before it is known for sure where it goes. */
+/** What the cart can state about shipping and tax before the address is known. */
 export interface CartOutlook {
   shipping: 'free' | 'extra' | { missing: Money }
   isTaxAdded: boolean
 }
 
 /**
- * What is true wherever the cart may go: to this country, or, if none is known, to any that is served. Null if nothing is
- * sent there; that is for the checkout to say.
+ * The terms that hold for this country or, without one, for every served country. Null if the shop does not ship there,
+ * which the checkout reports.
  */
 export function outlookOf(destinations: readonly Destination[], subtotal: Money, countryCode?: string): CartOutlook | null {
   if (destinations.length === 0) return { shipping: 'free', isTaxAdded: false }
@@ -67,9 +67,9 @@ export function outlookOf(destinations: readonly Destination[], subtotal: Money,
   return { shipping: isZero(missing) ? 'free' : { missing: { amount: missing, currencyCode } }, isTaxAdded }
 }
 
-/** How much more has to be in the cart for free shipping; null if it is never free. */
+/** The amount missing for free shipping; null if shipping is never free. */
 function missingOf({ shipping, freeFrom }: Destination, subtotal: Money): string | null {
-  // What costs nothing is free from nothing on.
+  // Shipping that costs nothing has a threshold of zero.
   const from = isZero(shipping.amount) ? shipping : freeFrom
   return from && remaining(from.amount, subtotal.amount)
 }

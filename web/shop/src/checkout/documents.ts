@@ -39,7 +39,7 @@ export const CountryQuery = graphql(`
   }
 `)
 
-/** Where the last order went: the next one often goes there, too. */
+/** The last order's address, as the default for the next one. */
 export const LastAddressQuery = graphql(
   `
     query LastAddress {
@@ -61,7 +61,7 @@ export const LastAddressQuery = graphql(
   [AddressFields],
 )
 
-/** What an order costs, part by part. */
+/** An order's price breakdown. */
 export const OrderSumFields = graphql(`
   fragment OrderSumFields on Order @_unmask {
     subtotal {

@@ -15,7 +15,7 @@ export interface Entered {
   paymentMethod: string | null
 }
 
-/** The steps that can be gone to: all that are done, and the first that is not. */
+/** The unlocked steps: the completed ones and the first incomplete one. */
 export function openSteps({ address, paymentMethod }: Entered, isServed?: Reach['isServed']): readonly Step[] {
   if (!address || faultsOf(address, isServed).length > 0) return ['address']
   return paymentMethod ? STEPS : ['address', 'payment']

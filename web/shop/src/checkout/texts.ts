@@ -1,4 +1,4 @@
-/** The texts of this part, loaded with its routes. */
+/** This domain's translations, loaded with its routes. */
 export const checkoutTexts = {
   en: () => import('./i18n/en.json'),
   de: () => import('./i18n/de.json'),

@@ -3,9 +3,9 @@ import type { Attempt } from '@/graphql/useAction'
 
 const KEY = 'prost.checkout.attempt'
 
-/** An order that was sent and has no answer yet. It is kept for this tab, over a reload. */
+/** A checkout that was sent and has no response yet. It is kept in this tab, across reloads. */
 export const useAttempt = () =>
   useSessionStorage<Attempt | null>(KEY, null, { serializer: StorageSerializers.object })
 
-/** Whether there is one. The storage itself is asked: a logout clears it behind the back of every ref. */
+/** Whether there is one. Reads the storage directly, because a logout clears it without updating refs. */
 export const isOrderUnanswered = () => sessionStorage.getItem(KEY) !== null

@@ -24,14 +24,14 @@ const cartOf = (id: string | null = 'a-cart') => id && { id, items: [], itemCoun
 const WITH_SHIPPING = { amount: '16.90', currencyCode: 'EUR' }
 const inGermany = { countryCode: 'DE', shipping: { amount: '4.90', currencyCode: 'EUR' }, freeFrom: null, taxPercent: '0' }
 
-/** What a shop tells of a cart, as far as it matters here. */
+/** The mock shop's response to the queries of the checkout. */
 function told(operationName: string, cart: object | string | null) {
   if (operationName === 'CurrentCart') return { me: { id: 'ada', cart } }
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
 }
 
-/** The checkout of a customer with something in the cart, in front of a shop that may lose answers, or be slow. */
+/** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
 async function checkingOut(shop: { losesAnswers: boolean; takesMs?: number; cartId?: string | null }) {
   const keys: string[] = []
   const router = createRouter({ history: createMemoryHistory(), routes })
@@ -49,12 +49,12 @@ async function checkingOut(shop: { losesAnswers: boolean; takesMs?: number; cart
     },
     [plugin, router],
   )
-  // The cart comes first, and then what it costs.
+  // The cart loads first, and then its quote.
   await vi.advanceTimersByTimeAsync(2 * (shop.takesMs ?? 0) + 1)
   return { ...used, keys, opened, path: () => router.currentRoute.value.path }
 }
 
-describe('an order whose answer is lost', () => {
+describe('a checkout whose response is lost', () => {
   beforeEach(() => {
     vi.useFakeTimers()
     sessionStorage.clear()
@@ -62,7 +62,7 @@ describe('an order whose answer is lost', () => {
   })
   afterEach(() => void vi.useRealTimers())
 
-  it('is asked for by itself until there is an answer, always under its key', async () => {
+  it('is resent with the same idempotency key until a response arrives', async () => {
     const shop = { losesAnswers: true }
     const { placeOrder, isUnanswered, keys, path } = await checkingOut(shop)
     void placeOrder()
@@ -77,7 +77,7 @@ describe('an order whose answer is lost', () => {
     expect(keys.length).toBeLessThan(6)
   })
 
-  it('is heard of even if the shop is slower than the questions', async () => {
+  it('completes even if responses take longer than the retry interval', async () => {
     const shop = { losesAnswers: true, takesMs: 7_000 }
     const { placeOrder, path } = await checkingOut(shop)
     void placeOrder()
@@ -106,7 +106,7 @@ describe('an order whose answer is lost', () => {
     ['stays at the checkout with its cart', 'a-cart', '/checkout/review'],
     ['leads to the orders when its cart is gone', null, '/orders'],
     ['leads to the orders when another cart is there', 'next-cart', '/orders'],
-  ])('is not sent again when nobody knows how old it is, and %s', async (_, cartId, path) => {
+  ])('is not resent if its age is unknown, and %s', async (_, cartId, path) => {
     const attempt = { key: 'a-key', input: JSON.stringify({ cartId: 'a-cart' }) }
     sessionStorage.setItem('prost.checkout.attempt', JSON.stringify(attempt))
     sessionStorage.setItem('prost.checkout.confirmed', JSON.stringify(Object.values(TOTAL)))
@@ -145,7 +145,7 @@ describe('an order', () => {
     expect(asked.Checkout).toMatchObject({ input: { shippingMethodId: 'express', expectedTotal: WITH_SHIPPING } })
   })
 
-  it('that nothing is sent for any more leads back to the address, with the countries of now', async () => {
+  it('to a country that is no longer served returns to the address step, with the current countries', async () => {
     const inputs: object[] = []
     let countryCode = 'DE'
     const router = createRouter({ history: createMemoryHistory(), routes })

@@ -21,21 +21,20 @@ type Input = Omit<VariablesOf<typeof CheckoutMutation>['input'], 'idempotencyKey
 
 const METHOD_UNAVAILABLE = 'SHIPPING_METHOD_UNAVAILABLE'
 
-/** How often the shop is asked what became of an order whose answer was lost. */
+/** The interval for resending a checkout whose response was lost. */
 const ASK_AGAIN_MS = 5_000
 
-/** How long after it was confirmed an order may still be sent. A tab can be restored days later. */
+/** How long after confirmation a checkout may still be resent. A tab can be restored days later. */
 const CONFIRMED_FOR_MS = 10 * 60_000
 
 /**
- * The checkout: what was entered, and the one act that makes an order of it.
+ * The checkout's entered data, and the mutation that places the order.
  *
- * What was entered is personal, so it is kept for this tab alone (session storage): neither a reload nor a declined
- * payment loses it, the next order begins with the review, and it is gone with the logout or the tab. An order that was
- * sent and not answered is kept there, too: it is sent again and again, with the same key, until there is a connection.
- * The shop then answers what became of it; it never makes a second one. It is forgotten when that takes long, or when it
- * never arrived and the cart is another by now: nobody has confirmed that today, or that cart. Where its cart is gone, the
- * list of orders then tells whether it arrived.
+ * The data is personal, so it is kept in session storage: it survives a reload or a declined payment, lets the next
+ * order start at the review, and is cleared on logout or with the tab. A checkout without a response is stored there
+ * too, and resent with the same idempotency key, so it never creates a second order. It is dropped once it is too old,
+ * or if it never arrived and the cart has changed, because the shopper has not confirmed that. If its cart is gone, the
+ * order list shows whether it succeeded.
  */
 export function useCheckout() {
   const router = useRouter()
@@ -43,10 +42,10 @@ export function useCheckout() {
   const attempt = useAttempt()
   const confirmed = useSessionStorage<string | null>('prost.checkout.confirmed', null)
   const { run, pending, userErrors, fault } = useAction(CheckoutMutation, attempt)
-  /** An order was sent, and nobody knows whether it arrived. That stays so while it is asked. */
+  /** A checkout was sent and its outcome is unknown. This stays true while it is resent. */
   const isUnanswered = ref(attempt.value !== null)
 
-  /** What has just been ordered. The page stays as it is until that of the order is there. */
+  /** What was just ordered, which keeps this page unchanged until the order page has loaded. */
   const ordered = shallowRef<{ cart: Cart | null } | null>(null)
   const shownCart = computed(() => (ordered.value ? ordered.value.cart : cart.value))
   const isPending = computed(() => pending.value || ordered.value !== null)
@@ -55,7 +54,7 @@ export function useCheckout() {
   const { entered, goTo, charges, codes, shipping, isGone, refreshTerms } = steps
   const blocking = computed(() => blockingCodes(codes.value, userErrors.value))
 
-  // Why something was refused says nothing about what is entered after it.
+  // Editing clears earlier errors.
   watch([entered, codeChanges], () => (userErrors.value = []), { deep: true })
 
   watch(isGone, (gone) => void (gone && refresh()))
@@ -80,7 +79,7 @@ export function useCheckout() {
   async function placeOrder(termsVersion?: string) {
     const { address, billing, paymentMethod } = entered.value
     if (!cart.value || !address || !paymentMethod) return
-    // Nobody confirms a total that is not shown.
+    // The shopper must see the total before confirming it.
     if (!charges.value) return void refreshTerms()
     confirmed.value = contentOf(cart.value)
     const { amount, currencyCode } = charges.value.total
@@ -95,11 +94,11 @@ export function useCheckout() {
     const input = JSON.parse(sent) as Input
     const present = await refresh()
     const isAnother = present?.id === input.cartId && contentOf(present) !== confirmed.value
-    // False for an attempt that was stored without a time, too: it may be of any age.
+    // Also false for an attempt stored without a time, whose age is unknown.
     const isRecent = Date.now() - at < CONFIRMED_FOR_MS
     if (!isAnother && isRecent) return send(input)
     attempt.value = null
-    // Until the list is there the page stays as it is: it would say that there is nothing in the cart.
+    // Keeps the page until the order list has loaded. Otherwise it would show an empty cart.
     try {
       if (present?.id !== input.cartId) await router.replace({ name: 'orders' })
     } finally {
@@ -108,7 +107,7 @@ export function useCheckout() {
   }
 
   let asking: Promise<void> | undefined
-  /** Asks what became of an order whose answer was lost: once at a time, since the shop may be slow. */
+  /** Resends a checkout whose response was lost, one request at a time. */
   function resume() {
     if (!isUnanswered.value || !attempt.value) return
     asking ??= sendAgain(attempt.value).finally(() => (asking = undefined))
@@ -118,16 +117,16 @@ export function useCheckout() {
   return { ...steps, cart: shownCart, blocking, placeOrder, resume, pending: isPending, isUnanswered, isUnderWay, userErrors, fault }
 }
 
-/** Where something was entered that is refused. */
+/** The step that contains the rejected input. */
 function blamedStep(refusals: readonly UserError[]): Step | null {
   if (ofAddress(refusals).length > 0) return 'address'
   return refusals.some(({ code, field }) => code === METHOD_UNAVAILABLE || field?.[0] === 'paymentMethod') ? 'payment' : null
 }
 
-/** A refusal that says: what the page shows is not so any more. */
+/** Errors that mean that the page is outdated. */
 const isOfChange = (error: UserError) => ['CART_CHANGED', NOT_SERVED, METHOD_UNAVAILABLE].includes(error.code) || isDiscountError(error)
 
-/** Where the last order went; null if there is none. */
+/** The last order's address; null if there is none. */
 export function useLastAddress() {
   const { data } = useQuery({ query: LastAddressQuery, requestPolicy: 'cache-and-network' })
   return computed(() => {

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Destination } from './destinations'
 import { DestinationsQuery } from './documents'
 
-/** Where the shop sends to; undefined until that is known. */
+/** The shipping zones; undefined until they are loaded. */
 export function useDestinations() {
   const { data, error, executeQuery } = useQuery({ query: DestinationsQuery, requestPolicy: 'cache-and-network' })
   return {

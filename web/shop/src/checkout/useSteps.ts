@@ -11,7 +11,7 @@ import { useDestinations } from './useDestinations'
 import { useEntered } from './useEntered'
 import { useShippingChoice } from './useShippingChoice'
 
-/** Where one is in the checkout, where the cart can go, and what that costs. */
+/** The current checkout step, the countries that the cart can ship to, and the charges. */
 export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   const route = useRoute()
   const router = useRouter()
@@ -19,15 +19,15 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   const { destinations, error: destinationsError, refresh: refreshDestinations } = useDestinations()
 
   const currencyCode = computed(() => cart.value?.total.currencyCode ?? '')
-  /** Whether a country is served is not asked before the cart is there, by whose currency that is decided. */
+  /** Served countries depend on the cart's currency, so they are not checked before the cart has loaded. */
   const usable = computed(() => (currencyCode.value && destinations.value) || [])
   const reach = computed(() => reachOf(usable.value, currencyCode.value))
-  /** An order that is under way stays where it is, whatever the shop decides meanwhile. */
+  /** A checkout in progress stays on its step, even if the zones change. */
   const open = computed(() => openSteps(entered.value, isUnderWay.value ? undefined : reach.value.isServed))
   const step = computed(() => stepOf(String(route.params.step), open.value))
   const goTo = (next: Step) => router.push({ name: 'checkout', params: { step: next } })
 
-  /** The country that is being chosen: what it costs to send something there shows at once. */
+  /** The country in the form, so that its charges show at once. */
   const chosenCountry = ref('')
   const countryCode = computed(() =>
     step.value === 'address' ? chosenCountry.value : (entered.value.address?.countryCode ?? ''),
@@ -46,7 +46,7 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   })
   const { charges, prices, codes, currentOptions, isGone, error: chargesError, refresh: refreshCharges } = useCharges(cart, delivery)
   const shipping = useShippingChoice(entered, countryCode, currentOptions, isUnderWay)
-  // What nothing is sent to stood in an old list.
+  // A country without a quote means that the zones are outdated.
   watch(charges, (told) => void (told === null && refreshDestinations()))
 
   return {
@@ -55,7 +55,7 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
     step,
     goTo,
     reach,
-    /** Has the shop told where it sends to? */
+    /** Whether the shipping zones have loaded. */
     isReachKnown: computed(() => destinations.value !== undefined),
     chosenCountry,
     charges,

@@ -12,7 +12,7 @@ const mayOpen = useMayOpen()
 const { deadLetters, failedEvents, stuck } = useHealth()
 const { openReturns } = useOpenReturns()
 
-/** What needs an operator's eye stands as a number at its page. */
+/** Counts of items that need attention, shown beside their page. */
 const allPages = computed(() => [
   { name: 'console', text: 'console.overview', icon: 'i-lucide-house', count: 0 },
   { name: 'console-orders', text: 'console.orders', icon: 'i-lucide-receipt-text', count: 0 },
@@ -43,7 +43,7 @@ const allPages = computed(() => [
 
 const pages = computed(() => allPages.value.filter(({ name }) => mayOpen({ name })))
 
-/** A page is current on all pages below it, too. */
+/** A link is also current on its subpages. */
 function isCurrent(name: string): boolean {
   if (name === 'console') return route.name === 'console'
   const path = pages.value.find((page) => page.name === name)?.name.replace('console-', '/console/') ?? ''
@@ -51,7 +51,7 @@ function isCurrent(name: string): boolean {
 }
 
 const nav = useTemplateRef('nav')
-// A number that comes later pushes its page's name aside.
+// A count that loads later changes the link's width.
 useCurrentInView(nav, () => [route.path, pages.value])
 </script>
 

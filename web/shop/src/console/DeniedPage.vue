@@ -6,7 +6,7 @@ import { useSession } from '@/account/useSession'
 const route = useRoute()
 const { user, isStaff } = useSession()
 
-/** Where an operator wanted to go, after a login with the right account. */
+/** The page to open after logging in with another account. */
 const next = computed(() => (typeof route.query.next === 'string' ? route.query.next : '/console'))
 </script>
 

@@ -1,6 +1,6 @@
 import { graphql } from '@/graphql/tada'
 
-/** What needs an operator's eye, in numbers: asked again every few seconds while the console is open. */
+/** Counts of items that need attention, polled while the console is open. */
 export const HealthQuery = graphql(`
   query Health {
     queues {
@@ -27,7 +27,7 @@ export const HealthQuery = graphql(`
   }
 `)
 
-/** Who an operator is, by the id that the audit trail keeps. */
+/** The account behind an actor id of the audit log. */
 export const OperatorQuery = graphql(`
   query Operator($id: ID!) {
     user(id: $id) {

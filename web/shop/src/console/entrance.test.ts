@@ -29,13 +29,13 @@ beforeEach(() => {
 
 const place = () => [router.currentRoute.value.name, router.currentRoute.value.fullPath]
 
-it('leads to the very page that a link names', async () => {
+it('opens the console page that a link names', async () => {
   await router.push('/console/orders/7?tab=events#last')
   expect(place()).toEqual(['console-order', '/console/orders/7?tab=events#last'])
   expect(router.currentRoute.value.params).toEqual({ id: '7' })
 })
 
-it('has a name for whoever links to the console, before and after', async () => {
+it('resolves the route name before and after the console has loaded', async () => {
   await router.push('/')
   await router.push({ name: 'console' })
   expect(place()).toEqual(['console', '/console'])
@@ -44,18 +44,18 @@ it('has a name for whoever links to the console, before and after', async () => 
   expect(place()).toEqual(['console', '/console'])
 })
 
-it('leaves a page that the console does not have to the shop', async () => {
+it('leaves unknown console paths to the storefront', async () => {
   await router.push('/console/nowhere')
   expect(place()).toEqual(['shop', '/console/nowhere'])
 })
 
-it('opens once for who knocks twice', async () => {
+it('registers the routes once for two concurrent navigations', async () => {
   await Promise.all([router.push('/console'), router.push('/console')])
   expect(place()).toEqual(['console', '/console'])
   expect(router.currentRoute.value.matched).toHaveLength(2)
 })
 
-it('calls nobody back who has gone on meanwhile', async () => {
+it('does not redirect a visitor who has navigated elsewhere meanwhile', async () => {
   await Promise.all([router.push('/console'), router.push('/cart')])
   await flushPromises()
   expect(place()).toEqual(['shop', '/cart'])
@@ -68,14 +68,14 @@ async function back() {
   return place()
 }
 
-it('lies between the pages before it and behind it', async () => {
+it('keeps the history entries before and after it', async () => {
   await router.push('/cart')
   await router.push('/console')
   expect(await back()).toEqual(['shop', '/cart'])
 })
 
-it('adds nothing to the history of who comes back into it', async () => {
-  // A tab that was loaded anew, on the shop's page behind the console's.
+it('adds no history entry when Back returns to the console', async () => {
+  // A reloaded tab on the storefront page that follows the console in the history.
   for (const path of ['/console', '/later']) history.push(path)
   await router.replace('/later')
   const push = vi.spyOn(history, 'push')

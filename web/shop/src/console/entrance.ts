@@ -1,8 +1,8 @@
 import type { Router } from 'vue-router'
 
 /**
- * Stands where the operator console will be: its pages are known to the router once somebody goes there, so that a
- * shopper's first visit loads no list of them. Until then they have no names, only paths; the console's own is `console`.
+ * A placeholder route that registers the console's routes on the first visit, which keeps them out of a shopper's
+ * download. Until then, only the route name `console` exists, and other console pages need paths.
  */
 export function addConsoleEntrance(router: Router) {
   let latest: unknown
@@ -15,12 +15,12 @@ export function addConsoleEntrance(router: Router) {
     children: [],
     beforeEnter: async (to) => {
       const { consoleRoutes } = await import('./routes')
-      // Who has gone on meanwhile, stays there: the router drops this navigation itself, but would follow a redirect.
+      // The user has navigated elsewhere meanwhile. The router drops this navigation, but would follow a redirect.
       if (latest !== to) return
       router.removeRoute('console')
       for (const route of consoleRoutes) router.addRoute(route)
       const { path, query, hash, fullPath } = to
-      // Whoever comes by the browser's buttons is there already: another entry of the history would end the way forward.
+      // After Back or Forward the history entry exists already. Adding another would remove the forward entries.
       return { path, query, hash, replace: router.options.history.location === fullPath }
     },
   })

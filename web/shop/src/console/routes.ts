@@ -14,7 +14,7 @@ const consoleTexts = {
 // Order pages show the storefront's price breakdown.
 const loadTexts = async () => void (await Promise.all([addBundle(consoleTexts), addBundle(checkoutTexts)]))
 
-/** The operator console: a tree of its own, with layout and texts that no shopper loads. `entrance.ts` adds it. */
+/** The console's routes, with a layout and translations that shoppers never load. `entrance.ts` registers them. */
 export const consoleRoutes: RouteRecordRaw[] = [
   {
     path: '/console/denied',

@@ -6,13 +6,13 @@ import { usePolledQuery } from './parts/usePolledQuery'
 
 const POLL_EVERY_MS = 5_000
 
-/** So many readings are remembered: five minutes. */
+/** The number of readings to keep: five minutes' worth. */
 const READINGS = 60
 
-/** An unsent event of this age is being held up. */
+/** An unsent event of this age counts as delayed. */
 const DELAYED_S = 30
 
-/** The numbers of one reading, to draw how they went. */
+/** One reading, for the trend lines. */
 export interface Reading {
   waiting: number
   pendingEvents: number
@@ -22,7 +22,7 @@ export interface Reading {
 
 const sum = (numbers: (number | null)[]) => numbers.reduce<number>((total, number) => total + (number ?? 0), 0)
 
-/** Queues, outboxes and stuck orders as they stand now; all who show them share one poll. */
+/** The current state of queues, outboxes and stuck orders. All components share one poll. */
 export const useHealth = createSharedComposable(() => {
   const pause = useLacks('SYSTEM_READ')
   const { data, error, latestError, fetching, readAt, refresh } = usePolledQuery({ query: HealthQuery, variables: {}, pause }, POLL_EVERY_MS)
@@ -62,7 +62,7 @@ export const useHealth = createSharedComposable(() => {
     failedEvents: computed(() => sum(outboxes.value.map((outbox) => outbox.failed))),
     silentServices: computed(() => outboxes.value.filter((box) => box.pending === null).map((box) => box.service)),
     stuck,
-    /** How many are stuck, as it is shown: only the first hundred are counted. */
+    /** The number of stuck orders to show. Only the first hundred are counted. */
     stuckText: computed(() => (data.value?.stuck.nextCursor ? `${stuck.value}+` : String(stuck.value))),
     error,
     latestError,

@@ -9,7 +9,7 @@ import { useDemo } from './useDemo'
 const { demo, error, fetching, retry } = useDemo()
 const admin = computed(() => demo.value?.logins.find(({ role }) => role === 'ADMIN'))
 
-/** One at a time: what happens should be seen to be caused by what was done. */
+/** Only one experiment runs at a time, so that its effects are clear. */
 const isBusy = ref(false)
 </script>
 

@@ -3,7 +3,7 @@ import { emptyAddress } from '@/checkout/address'
 import type { AddressForm } from '@/checkout/address'
 import { useDemo } from './useDemo'
 
-/** An address for who only wants to see an order happen; nothing but in a demonstration shop. */
+/** Fills in a sample address. Only the demo shows it. */
 defineEmits<{ choose: [address: AddressForm] }>()
 const { demo } = useDemo()
 

@@ -2,7 +2,7 @@
 import { useDemo } from './useDemo'
 
 defineProps<{ pending: boolean }>()
-/** Logins of a demonstration shop, one click each; nothing in any other shop. */
+/** One-click logins. Only the demo shows them. */
 defineEmits<{ choose: [login: { email: string; password: string }] }>()
 const { demo } = useDemo()
 </script>

@@ -8,7 +8,7 @@ import { Hitch } from './actors'
 import { run } from './experiments'
 import type { Admin, ExperimentName, Note } from './experiments'
 
-/** One thing to break, and what the shop does about it, as it does it. */
+/** One experiment, with a live log of how the shop reacts. */
 const props = defineProps<{ name: ExperimentName; admin: Admin; busy: boolean }>()
 const emit = defineEmits<{ running: [isRunning: boolean] }>()
 

@@ -15,17 +15,17 @@ import {
   StockQuery,
 } from './documents'
 
-/** How often an order or the dead letters are looked at. */
+/** The poll interval for an order or the dead letters. */
 const LOOK_MS = 150
 
-/** How long an experiment waits for the shop; a lost answer is settled well before. */
+/** An experiment's timeout. A lost payment response is resolved well within it. */
 const PATIENCE_MS = 75_000
 
 type Fault = { extensions?: { code?: string } }
 
 const ADDRESS = { fullName: 'Trial Buyer', line1: 'Teststraße 1', postalCode: '10115', city: 'Berlin', countryCode: 'DE' }
 
-/** Why an experiment could not go on: words below `demo.hitch`. */
+/** Why an experiment stopped: a key below `demo.failure`. */
 export class Hitch extends Error {
   constructor(
     readonly key: 'unreachable' | 'tooMany' | 'refused' | 'nothing' | 'tooSlow',
@@ -35,10 +35,7 @@ export class Hitch extends Error {
   }
 }
 
-/**
- * Asks the gateway as somebody else than the visitor. Cookies stay out of it, so that nobody who takes part in an
- * experiment takes the visitor's place.
- */
+/** Sends a request as another user. It omits cookies, so that an experiment never replaces the visitor's session. */
 export async function ask<Data, Variables>(document: TypedDocumentNode<Data, Variables>, variables: Variables, token?: string) {
   const request = fetch('/graphql', {
     method: 'POST',
@@ -53,14 +50,14 @@ export async function ask<Data, Variables>(document: TypedDocumentNode<Data, Var
   throw code === 'RATE_LIMITED' ? new Hitch('tooMany') : new Hitch('refused', code)
 }
 
-/** What a mutation gave; an experiment that is refused what it needs is over. */
+/** Returns a mutation's result. A rejection ends the experiment. */
 function given<T>(value: T | null | undefined, userErrors: readonly { code: string }[]): T {
   if (value !== null && value !== undefined) return value
   const [refusal] = userErrors
   throw refusal ? new Hitch('refused', refusal.code) : new Hitch('nothing')
 }
 
-/** A throwaway account: its token. */
+/** Creates a throwaway account, and returns its token. */
 export async function newBuyer(): Promise<string> {
   const name = `trial-${Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('')}`
   const input = { username: name, email: `${name}@prost.example`, password: `${name}-password` }
@@ -79,7 +76,7 @@ export interface Subject {
   stockQuantity: number
 }
 
-/** Any product of which there is enough to play with. */
+/** A product with enough stock for an experiment. */
 export async function anyProduct(): Promise<Subject> {
   const ENOUGH = 3
   const { products } = await ask(CandidatesQuery, {})
@@ -99,7 +96,7 @@ export async function changeStock(productId: string, change: { setTo: number } |
   return given(adjustStock.product, adjustStock.userErrors).stockQuantity
 }
 
-/** A cart with one of a product. */
+/** Creates a cart with one unit of a product. */
 export async function fillCart(productId: string, buyer: string): Promise<string> {
   const { addToCart } = await ask(FillCartMutation, { input: { productId, quantity: 1 } }, buyer)
   return given(addToCart.cart, addToCart.userErrors).id
@@ -111,7 +108,7 @@ export async function placeOrder(cartId: string, paymentMethod: string, buyer: s
   return given(checkout.order, checkout.userErrors).id
 }
 
-/** Watches an order until it rests, and tells each event once, as it is heard of. */
+/** Polls an order until it settles, and reports each event once. */
 export async function follow(id: string, buyer: string, tell: (entry: TimelineEntry) => void): Promise<OrderProgress> {
   let told = 0
   return lookUntil(async () => {
@@ -128,7 +125,7 @@ export async function sendPoison(admin: string) {
   return { eventId, queues: sendPoisonMessage.queues }
 }
 
-/** Waits until a message lies among the dead letters of as many queues as it was sent into. */
+/** Waits until each queue that received the message has a dead letter for it. */
 export function deadLettersOf(eventId: string, count: number, admin: string) {
   return lookUntil(async () => {
     const { deadLetters } = await ask(PoisonedQuery, { about: eventId }, admin)

@@ -20,7 +20,7 @@ export type ExperimentName = (typeof EXPERIMENTS)[number]
 
 type Values = Record<string, string | number | Money>
 
-/** A line of what happened: words below `demo.note`, or an event of the services. */
+/** A log line: a key below `demo.note`, or a service's event. */
 export type Note =
   | { kind: 'note'; key: string; values?: Values; isResult?: boolean; to?: RouteLocationRaw }
   | { kind: 'event'; event: string; service: string; who?: number }
@@ -36,7 +36,7 @@ const note = (key: string, values?: Values) => ({ kind: 'note' as const, key, va
 const result = (key: string, values?: Values) => ({ ...note(key, values), isResult: true })
 const eventOf = ({ event, service }: TimelineEntry, who?: number): Note => ({ kind: 'event', event, service, who })
 
-/** One order from cart to its end, told as it goes. */
+/** Places an order, and logs its events until it settles. */
 async function order(productId: string, paymentMethod: string, tell: Tell) {
   const buyer = await newBuyer()
   const id = await placeOrder(await fillCart(productId, buyer), paymentMethod, buyer)
@@ -65,7 +65,7 @@ async function lastUnit(tell: Tell, login: Admin) {
   const [product, admin] = await Promise.all([anyProduct(), adminOf(login)])
   await changeStock(product.id, { setTo: 1 }, 'Demonstration: the last one', admin)
   tell(note('onlyOne', { name: product.name, stock: product.stockQuantity }))
-  // Whatever goes wrong: nobody should find the shelf emptied by a demonstration.
+  // Restores the stock even after a failure.
   try {
     await raceFor(product, tell)
   } finally {

@@ -2,7 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { DemoQuery } from './documents'
 
-/** What a demonstration shop offers, its logins; null in every other shop, and until it is known. */
+/** The demo's logins; null in other shops and while loading. */
 export function useDemo() {
   const { data, error, fetching, executeQuery } = useQuery({ query: DemoQuery })
   return {

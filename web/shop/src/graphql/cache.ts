@@ -2,7 +2,7 @@ import { cacheExchange } from '@urql/exchange-graphcache'
 import type { Resolver } from '@urql/exchange-graphcache'
 import { EMBEDDED_TYPES } from './generated/embedded'
 
-/** Finds what was read anywhere by its id, unless the server has said that there is none. */
+/** Resolves an entity from the cache by id, unless the server has returned null for it. */
 function byId(type: string): Resolver {
   return (_, args, cache, info) => {
     const isKnownToBeGone = cache.resolve('Query', info.fieldName, args) === null
@@ -11,8 +11,8 @@ function byId(type: string): Resolver {
 }
 
 /**
- * What was read, by type and id: a mutation or a subscription that answers a cart or an order changes it wherever it is
- * shown. Pages ask with `cache-and-network` where others change the data too.
+ * A normalised cache: a cart or order in a mutation or subscription result updates every page that shows it. Pages use
+ * `cache-and-network` for data that others change too.
  */
 export function createCache() {
   return cacheExchange({
@@ -20,7 +20,7 @@ export function createCache() {
     keys: import.meta.env.DEV ? Object.fromEntries(EMBEDDED_TYPES.map((name) => [name, () => null])) : {},
     resolvers: {
       Query: {
-        // A page that is known from a list shows at once, and is completed by its own answer.
+        // An entity that is cached from a list shows at once, and its own query completes it.
         product: byId('Product'),
         order: byId('Order'),
         cart: byId('Cart'),
@@ -28,7 +28,7 @@ export function createCache() {
     },
     updates: {
       Mutation: {
-        // A new order belongs into every list of orders.
+        // A new order invalidates every order list.
         checkout: (_, __, cache) => cache.invalidate('Query', 'orders'),
         createProduct: (_, __, cache) => cache.invalidate('Query', 'products'),
       },

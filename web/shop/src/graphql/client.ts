@@ -10,8 +10,8 @@ import type { Session } from './session'
 import { newTrace } from './trace'
 
 /**
- * The way to the gateway. A new client, with an empty cache, begins whenever the account or its permissions
- * change: nothing that one account saw may show to the next.
+ * The GraphQL client. It is replaced, with an empty cache, whenever the account or its permissions change, so that one
+ * account's data never shows to the next.
  */
 export function createGraphql(session: Session) {
   const live = createLive(session)
@@ -47,12 +47,12 @@ export function createGraphql(session: Session) {
   return {
     client,
     live,
-    /** Answers that are here already, by their request's key: who asks has them at once. */
+    /** Adds preloaded responses by request key, which queries then get at once. */
     know: (answers: SSRData) => known.restoreData(answers),
   }
 }
 
-/** Sends the token and a trace along; asks for a new token before it ends, and when it is refused. */
+/** Adds the token and a trace id. Refreshes the token before it expires and when it is rejected. */
 function authentication(session: Session) {
   return authExchange((utils) =>
     Promise.resolve({
@@ -63,7 +63,7 @@ function authentication(session: Session) {
       },
       willAuthError: () => session.isStale(),
       didAuthError: (error: CombinedError) => session.token() !== null && hasCode(error, 'UNAUTHENTICATED'),
-      // Without a connection the operation itself fails next, and says so where it was asked for.
+      // Without a connection the operation fails next, and its caller reports that.
       refreshAuth: () => session.refresh().catch(() => undefined),
     }),
   )

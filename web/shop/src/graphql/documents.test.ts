@@ -13,10 +13,10 @@ const operations = Object.entries(modules)
   .flatMap(([file, documents]) => Object.entries(documents).map(([name, document]) => ({ file, name, document })))
   .filter(({ document }) => document.definitions.some((definition) => definition.kind === Kind.OPERATION_DEFINITION))
 
-it.each(operations)('$name in $file is what the gateway understands', ({ document }) => {
+it.each(operations)('$name in $file is valid against the schema', ({ document }) => {
   expect(validate(schema, document).map((error) => error.message)).toEqual([])
 })
 
-it('is generated from the schema as it is now: else run `npm run generate`', () => {
+it('the generated files match the schema (if not, run `npm run generate`)', () => {
   for (const [path, content] of generate()) expect(readFileSync(path, 'utf8') === content, path).toBe(true)
 })

@@ -1,13 +1,13 @@
 import type { CombinedError } from '@urql/core'
 
-/** Why something did not happen, as data: what a shopper can act on. */
+/** A user error: a rejection that the shopper can act on. */
 export interface UserError {
   code: string
   field: string[] | null
   message: string
 }
 
-/** Does a fault carry this code, e.g. `UNAUTHENTICATED`? */
+/** Whether a GraphQL error has this code, such as `UNAUTHENTICATED`. */
 export function hasCode(error: CombinedError, code: string): boolean {
   return error.graphQLErrors.some((fault) => fault.extensions.code === code)
 }
@@ -19,7 +19,7 @@ export function fieldErrors(errors: readonly UserError[], translate: (error: Use
     .map((error) => ({ name: (error.field ?? []).join('.'), message: translate(error) }))
 }
 
-/** The errors that belong to no field: they are said beside the button. */
+/** The errors without a field, which are shown beside the button. */
 export function generalErrors(errors: readonly UserError[]): UserError[] {
   return errors.filter((error) => !error.field?.length)
 }

@@ -5,7 +5,7 @@ const question = (operationName: string) => ({ operationName, query: `query ${op
 const ask = (operationName: string, signal?: AbortSignal) =>
   fetchOrTake('/graphql', { method: 'POST', body: bodyOf(question(operationName)), signal })
 
-/** A gateway that answers a request when it is told to; one that was aborted fails, as the browser's own does. */
+/** A mock gateway that responds when the test says so. An aborted request fails, as in a browser. */
 function gateway() {
   const answers: ((response: Response) => void)[] = []
   const fetched = vi.fn<typeof fetch>((_, init) => {
@@ -18,7 +18,7 @@ function gateway() {
 
 afterEach(() => vi.unstubAllGlobals())
 
-it('what was asked ahead is taken once, and asked for again after that', async () => {
+it('a preloaded response is used once, and later requests go to the server', async () => {
   const { fetched, answers } = gateway()
   void askAhead(question('one')).catch(() => undefined)
   const taken = ask('one')
@@ -29,7 +29,7 @@ it('what was asked ahead is taken once, and asked for again after that', async (
   expect(fetched).toHaveBeenCalledTimes(2)
 })
 
-it('who does not want it any more does not wait for it', async () => {
+it('an aborted request does not wait for the preloaded response', async () => {
   const { answers } = gateway()
   void askAhead(question('two')).catch(() => undefined)
   const left = new AbortController()
@@ -39,7 +39,7 @@ it('who does not want it any more does not wait for it', async () => {
   expect(answers).toHaveLength(1)
 })
 
-it('what is answered by then is known at once, and not taken again', async () => {
+it('responses that have arrived are returned at once, and only once', async () => {
   const { fetched, answers } = gateway()
   const data = askAhead(question('three'))
   expect(takeAnswers()).toEqual([])
@@ -50,7 +50,7 @@ it('what is answered by then is known at once, and not taken again', async () =>
   expect(fetched).toHaveBeenCalledTimes(2)
 })
 
-it('an answer with errors is left to who can tell of them', async () => {
+it('a response with errors is left to the page’s own request', async () => {
   const { fetched, answers } = gateway()
   const data = askAhead(question('four'))
   answers[0]?.(Response.json({ data: { products: [] }, errors: [{ message: 'half of it' }] }))
@@ -60,7 +60,7 @@ it('an answer with errors is left to who can tell of them', async () => {
   expect(fetched).toHaveBeenCalledTimes(1)
 })
 
-it('nobody waits for ever', async () => {
+it('waiting for preloaded responses times out', async () => {
   vi.useFakeTimers()
   gateway()
   void askAhead(question('five'))

@@ -1,21 +1,21 @@
-/** A request for what everybody may read. */
+/** A request for public data. */
 export interface Question {
   operationName: string
   query: string
-  /** None where the query takes none. */
+  /** Absent if the query has no variables. */
   variables?: object
 }
 
-/** What was asked ahead: the whole answer, and, once it is there and free of errors, the data in it. */
+/** A preloaded request: its response and, once that has arrived without errors, its data. */
 interface Ahead {
   question: Question
   answer: Promise<Response>
   data?: object
 }
 
-/** What was asked before the application had loaded, by the request's body. */
+/** The requests sent before the app loaded, by request body. */
 const underWay = new Map<string, Ahead>()
-/** One for each question: settled when it is answered, or has failed. */
+/** One promise per request, which settles on a response or a failure. */
 const settled: Promise<unknown>[] = []
 
 /** A request's body, written as urql writes it: with sorted keys. */
@@ -28,7 +28,7 @@ function sortedKeys(_: string, value: unknown): unknown {
   return isObject ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value
 }
 
-/** Asks what the application will ask as soon as it runs. Answers the data, if there is nothing wrong with it. */
+/** Sends a query that the app will need. Resolves to its data if there are no errors. */
 export function askAhead(question: Question): Promise<object | undefined> {
   const body = bodyOf(question)
   const headers = { 'Content-Type': 'application/json', Accept: 'application/graphql-response+json' }
@@ -43,12 +43,12 @@ export function askAhead(question: Question): Promise<object | undefined> {
   return data
 }
 
-/** Settles when everything that was asked ahead is answered, and in any case after so long. */
+/** Settles once all preloaded requests have, or after `withinMs`. */
 export function answeredAhead(withinMs: number): Promise<unknown> {
   return Promise.race([Promise.all(settled), new Promise((resolve) => setTimeout(resolve, withinMs))])
 }
 
-/** The answers that are there by now, each once. The others are left to `fetchOrTake`. */
+/** Takes the responses that have arrived, each once. The others are left to `fetchOrTake`. */
 export function takeAnswers(): { question: Question; data: object }[] {
   const answers: { question: Question; data: object }[] = []
   for (const [body, { question, data }] of underWay) {
@@ -59,7 +59,7 @@ export function takeAnswers(): { question: Question; data: object }[] {
   return answers
 }
 
-/** `fetch`, but for what was asked ahead: that is already on its way. If it failed, it is asked for again. */
+/** Like `fetch`, but reuses a preloaded request. If that fails, the request is sent again. */
 export const fetchOrTake: typeof fetch = (url, init) => {
   const body = typeof init?.body === 'string' ? init.body : ''
   const ahead = underWay.get(body)
@@ -68,7 +68,7 @@ export const fetchOrTake: typeof fetch = (url, init) => {
   return Promise.race([ahead.answer, aborted(init?.signal)]).catch(() => fetch(url, init))
 }
 
-/** Fails as soon as nobody wants the answer any more; `fetch` then says so. */
+/** Rejects when the signal aborts. The fallback `fetch` then throws the abort error. */
 function aborted(signal?: AbortSignal | null): Promise<never> {
   return new Promise((_, reject) => {
     if (signal?.aborted) reject(signal.reason)

@@ -3,7 +3,7 @@ import { createLive } from './live'
 import type { Live } from './live'
 import type { Session } from './session'
 
-/** A socket to a gateway that greets everyone and says nothing more. */
+/** A socket whose gateway acknowledges the connection and sends nothing else. */
 class GreetingSocket {
   static readonly CONNECTING = 0
   static readonly OPEN = 1
@@ -31,7 +31,7 @@ class GreetingSocket {
 beforeEach(() => void vi.stubGlobal('WebSocket', GreetingSocket))
 afterEach(() => vi.unstubAllGlobals())
 
-/** The code for live news is loaded first, on whatever machine. */
+/** The subscription client is loaded first, which can be slow on a busy machine. */
 const PATIENCE = { timeout: 60_000 }
 vi.setConfig({ testTimeout: 2 * PATIENCE.timeout })
 
@@ -39,7 +39,7 @@ const session = { isStale: () => false, token: () => null } as Session
 const sink = { next: () => {}, error: () => {}, complete: () => {} }
 const subscribe = (live: Live) => live.forward({ query: 'subscription { x }' } as never, {} as never).subscribe(sink)
 
-it('is lost as soon as the browser is offline, and connects again', async () => {
+it('reports a lost connection as soon as the browser is offline, and reconnects', async () => {
   const live = createLive(session)
   const { unsubscribe } = subscribe(live)
   await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
@@ -50,7 +50,7 @@ it('is lost as soon as the browser is offline, and connects again', async () => 
   unsubscribe()
 })
 
-it('is lost while its code cannot be loaded, and connects when the network is back', async () => {
+it('reports a lost connection while its code cannot be loaded, and connects once online', async () => {
   let isOnline = false
   const load = () => (isOnline ? import('graphql-ws') : Promise.reject(new TypeError('there is no network')))
   const live = createLive(session, load)
@@ -63,7 +63,7 @@ it('is lost while its code cannot be loaded, and connects when the network is ba
   unsubscribe()
 })
 
-it('asks for a new token when the gateway closes the socket over the old one', async () => {
+it('refreshes the token when the gateway closes the socket because of it', async () => {
   class RefusingSocket extends GreetingSocket {
     override send(text: string) {
       if (text.includes('Bearer revoked')) this.close(4403)

@@ -4,10 +4,10 @@ import type { InjectionKey } from 'vue'
 import type { SubscriptionForwarder } from '@urql/core'
 import type { Session } from './session'
 
-/** How the connection for live news stands: `lost` means that news may be missing on the page at this moment. */
+/** The state of the subscription socket. `lost` means that the page may be missing updates. */
 export type LiveState = 'idle' | 'connected' | 'lost'
 
-/** The first wait between two tries to connect; doubles up to the longest. */
+/** The first reconnect delay, which doubles up to the maximum. */
 const FIRST_WAIT_MS = 250
 const LONGEST_WAIT_MS = 8_000
 
@@ -15,14 +15,14 @@ const LONGEST_WAIT_MS = 8_000
 const FORBIDDEN = 4403
 
 /**
- * One WebSocket for all subscriptions, opened with the first and closed after the last. It connects again for as long
- * as somebody listens, and each subscription then begins anew with the current state: nothing is missed.
+ * One WebSocket for all subscriptions, opened for the first and closed after the last. It reconnects while there are
+ * subscribers, and each subscription then restarts with the current state.
  */
 export function createLive(session: Session, load = () => import('graphql-ws')) {
   const state = ref<LiveState>('idle')
   let client: Client | undefined
 
-  /** Few pages have live news; the others do without the code for it. Where that cannot be had, it is tried again. */
+  /** Loaded on demand, because few pages subscribe. A failed load is retried. */
   async function connect(isWanted: () => boolean): Promise<Client | undefined> {
     while (isWanted()) {
       try {
@@ -64,7 +64,7 @@ export function createLive(session: Session, load = () => import('graphql-ws')) 
     })
   }
 
-  // A socket may look open for minutes after its network is gone: the browser knows first.
+  // A socket can look open for minutes after the network is gone. The browser's offline event comes sooner.
   addEventListener('offline', () => client?.terminate())
 
   const forward: SubscriptionForwarder = (request) => ({
@@ -81,7 +81,7 @@ export function createLive(session: Session, load = () => import('graphql-ws')) 
     },
   })
 
-  /** After a login or logout: the next subscription connects as whoever it now is. */
+  /** Called after a login or logout, so that the next subscription connects as the new user. */
   function reset() {
     if (client) void client.dispose()
     client = undefined
@@ -91,7 +91,7 @@ export function createLive(session: Session, load = () => import('graphql-ws')) 
   return { state: readonly(state), forward, reset }
 }
 
-/** When the network is back, or after the longest wait, should the browser not know. */
+/** Resolves when the browser is online again, or after the maximum delay. */
 function onlineOrLater(): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve, LONGEST_WAIT_MS)

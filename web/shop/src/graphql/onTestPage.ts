@@ -4,10 +4,10 @@ import { mount } from '@vue/test-utils'
 import { defineComponent, h } from 'vue'
 import type { Plugin } from 'vue'
 
-/** A question as it reaches the gateway. */
+/** A request as the gateway receives it. */
 export interface Asked {
   operationName: string
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- each question has its own
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- each operation has its own
   variables: Record<string, any>
 }
 
@@ -17,7 +17,7 @@ interface Fault {
   extensions?: { code: string }
 }
 
-/** For tests: an answer of which a part failed, or all of it, so that the gateway tells of a fault beside it. */
+/** For tests: a response with a GraphQL error, and partial or no data. */
 export class FaultyAnswer {
   constructor(
     readonly data: unknown,
@@ -28,7 +28,7 @@ export class FaultyAnswer {
 const bodyOf = (answer: unknown) =>
   answer instanceof FaultyAnswer ? { data: answer.data, errors: [answer.fault] } : { data: answer }
 
-/** For tests: uses a composable as a page does, in front of a gateway with these answers; what they throw is a lost connection. */
+/** For tests: mounts a composable against a mock gateway. If `respond` throws, the connection is lost. */
 export function onTestPage<Used>(use: () => Used, answer: (asked: Asked) => unknown, plugins: Plugin[] = []) {
   const client = new Client({
     url: 'http://shop.example/graphql',

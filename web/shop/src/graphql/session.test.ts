@@ -15,7 +15,7 @@ describe('a session', () => {
     expect(session.isStale()).toBe(false)
   })
 
-  it('is nobody when there is no cookie, or no connection', async () => {
+  it('is anonymous without a cookie or a connection', async () => {
     for (const refresh of [() => Promise.resolve(null), () => Promise.reject(new Error('offline'))]) {
       const session = createSession(refresh)
       await session.restored
@@ -24,14 +24,14 @@ describe('a session', () => {
     }
   })
 
-  it('asks once for all who ask at the same time', async () => {
+  it('shares one request among concurrent refreshes', async () => {
     const refresh = vi.fn(() => Promise.resolve(grant('anna', 60)))
     const session = createSession(refresh)
     await Promise.all([session.restored, session.refresh(), session.refresh()])
     expect(refresh).toHaveBeenCalledTimes(1)
   })
 
-  it('asks again before the token ends', async () => {
+  it('refreshes before the token expires', async () => {
     const refresh = vi.fn(() => Promise.resolve(grant('anna', 60)))
     const session = createSession(refresh)
     await session.restored
@@ -40,7 +40,7 @@ describe('a session', () => {
     expect(session.isStale()).toBe(false)
   })
 
-  it('survives a connection that is lost when it asks', async () => {
+  it('survives a connection failure during a refresh', async () => {
     const refresh = vi.fn(() => Promise.resolve(grant('anna', 60)))
     const session = createSession(refresh)
     await session.restored
@@ -62,14 +62,14 @@ describe('a session', () => {
     expect(session.user.value?.username).toBe('anna')
   })
 
-  it('keeps a login that arrives while it asks', async () => {
+  it('keeps a login that completes during a refresh', async () => {
     const session = createSession(() => Promise.resolve(null))
     session.adopt(grant('anna', 60))
     await session.restored
     expect(session.user.value?.username).toBe('anna')
   })
 
-  it('ends with a logout, and asks no more', async () => {
+  it('ends on logout, and stops refreshing', async () => {
     const refresh = vi.fn(() => Promise.resolve(grant('anna', 60)))
     const session = createSession(refresh)
     await session.restored

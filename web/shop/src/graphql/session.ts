@@ -6,7 +6,7 @@ export type Area = 'CATALOGUE' | 'ORDERS' | 'REFUNDS' | 'CUSTOMERS' | 'DISCOUNTS
 
 export type Permission = `${Area}_${'READ' | 'WRITE'}`
 
-/** Who is logged in. */
+/** The logged-in account. */
 export interface Account {
   id: string
   email: string
@@ -14,35 +14,35 @@ export interface Account {
   role: 'USER' | 'ADMIN'
   /** Includes implied permissions. An admin has all, a shopper none. */
   permissions: readonly Permission[]
-  /** Orders without an account: nobody can log in to this one again. */
+  /** A guest account, which has no password to log in with. */
   isGuest: boolean
 }
 
-/** What a login or a refresh gives. */
+/** The result of a login or a refresh. */
 export interface Grant {
   user: Account
   token: string
 }
 
-/** Asks for a new grant by the refresh cookie; null if there is no valid one. */
+/** Requests a new grant with the refresh cookie; null if there is no valid one. */
 export type Refresh = () => Promise<Grant | null>
 
 export type Session = ReturnType<typeof createSession>
 
 export const sessionKey: InjectionKey<Session> = Symbol('session')
 
-/** How long before a token ends a new one is asked for. */
+/** How long before its expiry a token is refreshed. */
 const REFRESH_BEFORE_MS = 60_000
 
-/** How long to wait when the next token could not be asked for. */
+/** The retry delay after a failed refresh. */
 const RETRY_MS = 10_000
 
 /** The longest delay that a timer takes. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1
 
 /**
- * Who is logged in, and the access token. The token lives in memory only: a script that gets into the page finds
- * nothing in storage, and a reload asks for a new one by the HttpOnly cookie.
+ * The logged-in account and its access token. The token is kept only in memory, so an injected script finds nothing in
+ * storage. A reload gets a new one with the HttpOnly cookie.
  */
 export function createSession(refreshGrant: Refresh) {
   const user = shallowRef<Account | null>(null)
@@ -60,19 +60,19 @@ export function createSession(refreshGrant: Refresh) {
     }
   }
 
-  /** The same account with another name or address; its token stays as it is. */
+  /** Updates the account's name or email, and keeps the token. */
   function rename(account: Account) {
     if (user.value?.id === account.id) user.value = account
   }
 
-  /** Without a connection nobody is logged out: the token may still be good, and the next try may work. */
+  /** A connection failure does not log out: the token may still be valid, and the next attempt may work. */
   function renew(): Promise<void> {
     return refresh().catch(() => {
       timer = setTimeout(renew, RETRY_MS)
     })
   }
 
-  /** Asks for a new token; callers at the same time share one request, since each use of the cookie replaces it. */
+  /** Refreshes the token. Concurrent callers share one request, because each use of the cookie rotates it. */
   function refresh(): Promise<void> {
     const before = token
     underWay ??= refreshGrant()
@@ -86,7 +86,7 @@ export function createSession(refreshGrant: Refresh) {
     return underWay
   }
 
-  /** Settled once it is known whether the visitor was already logged in, or cannot be found out for now. */
+  /** Settles once the first refresh has succeeded or failed. */
   const restored = renew()
 
   return {
@@ -100,12 +100,12 @@ export function createSession(refreshGrant: Refresh) {
     rename,
     refresh,
     token: () => token,
-    /** Will the server refuse the token, now or in a moment? */
+    /** Whether the token has expired or is about to. */
     isStale: () => token !== null && expiryOf(token) - Date.now() < REFRESH_BEFORE_MS / 2,
   }
 }
 
-/** When a token ends, in milliseconds since 1970. The server decides; this only tells when to ask for the next one. */
+/** A token's expiry in milliseconds since 1970. It is used only to schedule the refresh. */
 function expiryOf(token: string): number {
   const payload = token.split('.')[1] ?? ''
   const claims: unknown = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/')))

@@ -2,7 +2,7 @@ import { initGraphQLTada } from 'gql.tada'
 import type { introspection } from './generated/introspection'
 
 /**
- * Typed documents: what a query answers is inferred from the gateway's committed schema.
+ * Typed documents: result types are inferred from the gateway's committed schema.
  * Documents live in `<domain>/documents.ts`, where a test validates them against that schema.
  */
 export const graphql = initGraphQLTada<{

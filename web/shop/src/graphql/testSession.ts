@@ -4,7 +4,7 @@ import type { Grant, Permission, Refresh } from './session'
 
 const MINUTE_MS = 60_000
 
-/** For tests: what a login gives, with a token that is good for so many minutes. */
+/** For tests: a login result whose token is valid for the given minutes. */
 export function grant(id: string, minutes = 60): Grant {
   const claims = { exp: Math.floor((Date.now() + minutes * MINUTE_MS) / 1000) }
   return {
@@ -13,7 +13,7 @@ export function grant(id: string, minutes = 60): Grant {
   }
 }
 
-/** For tests: a session as the application has it, and what makes it known to a page. */
+/** For tests: a session, and the plugin that provides it to a page. */
 export function onSession(refresh: Refresh) {
   const session = createSession(refresh)
   const plugin: Plugin = (app) => app.provide(sessionKey, session)

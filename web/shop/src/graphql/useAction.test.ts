@@ -11,7 +11,7 @@ const IN_FLIGHT = { message: 'the first run is under way', extensions: { code: '
 
 const IN_PART = { message: 'the name of a product cannot be read', extensions: { code: 'UNAVAILABLE' } }
 
-/** An action, and a server that gives these answers one after the other; `keys` are those that it saw. */
+/** An action, and a server that returns these responses in order. `keys` are the idempotency keys it received. */
 function action(answers: Answer[], attempt = ref<Attempt | null>(null)) {
   const keys: string[] = []
   const { used } = onTestPage(
@@ -29,7 +29,7 @@ function action(answers: Answer[], attempt = ref<Attempt | null>(null)) {
 }
 
 describe('an action', () => {
-  it('repeats itself under the same key while its answer is missing', async () => {
+  it('reuses its idempotency key after a lost response', async () => {
     const { run, keys } = action(['lost', 'lost', 'done', 'done'])
     for (let round = 0; round < 4; round++) await run({ itemId: 'line' })
     expect(keys[1]).toBe(keys[0])
@@ -37,27 +37,27 @@ describe('an action', () => {
     expect(keys[3]).not.toBe(keys[0])
   })
 
-  it('keeps its key while its first run is still under way', async () => {
+  it('keeps its key while the first request is still in flight', async () => {
     const { run, keys } = action(['lost', 'inFlight', 'done', 'done'])
     for (let round = 0; round < 4; round++) await run({ itemId: 'line' })
     expect(keys.slice(0, 3)).toEqual(Array(3).fill(keys[0]))
     expect(keys[3]).not.toBe(keys[0])
   })
 
-  it('is done although part of its answer could not be read', async () => {
+  it('succeeds even if part of the response failed', async () => {
     const { run, keys } = action(['inPart', 'done'])
     for (let round = 0; round < 2; round++) await run({ itemId: 'line' })
     expect(keys[1]).not.toBe(keys[0])
   })
 
-  it('is another one with other input', async () => {
+  it('gets a new key for different input', async () => {
     const { run, keys } = action(['lost', 'done'])
     await run({ itemId: 'one' })
     await run({ itemId: 'other' })
     expect(keys[1]).not.toBe(keys[0])
   })
 
-  it('is repeated after a reload where the attempt was kept, and forgotten with the answer', async () => {
+  it('reuses a stored attempt after a reload, and clears it on a response', async () => {
     const kept = ref<Attempt | null>(null)
     const before = action(['lost'], kept)
     await before.run({ itemId: 'line' })

@@ -4,10 +4,10 @@ import { ref, shallowRef } from 'vue'
 import type { Ref } from 'vue'
 import type { UserError } from './errors'
 
-/** What a mutation's payload always has. */
+/** The fields of every mutation payload. */
 type Payload = { userErrors: readonly UserError[] } | null
 
-/** An act that has no answer yet: its key, what was asked for, as text, and when that was, in milliseconds since 1970. */
+/** A mutation without a response yet: its idempotency key, its serialised input, and its time in ms since 1970. */
 export interface Attempt {
   key: string
   input: string
@@ -15,11 +15,10 @@ export interface Attempt {
 }
 
 /**
- * A mutation as a page uses it: one at a time, with its errors, and with an idempotency key of its own.
+ * Runs a mutation one call at a time, with an idempotency key, and exposes its errors.
  *
- * The key is kept until the server has said what became of the act: pressing the button again after a lost answer
- * repeats the same act instead of doing it twice. Other input is another act, and gets another key. Where `attempt` is
- * stored, that holds over a reload, too.
+ * The key is kept until the server reports an outcome, so retrying after a lost response does not repeat the effect.
+ * Different input gets a new key. If `attempt` is stored, this also holds across a reload.
  */
 export function useAction<Data extends Record<string, Payload>, Input extends object>(
   document: TypedDocumentNode<Data, { input: Input & { idempotencyKey?: string | null } }>,
@@ -29,10 +28,10 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
   const pending = ref(false)
   const userErrors = shallowRef<readonly UserError[]>([])
   const fault = shallowRef<CombinedError>()
-  /** The last payload, refused or not: something may have happened beside what was refused. */
+  /** The last payload, even one with user errors, because part of the mutation may have succeeded. */
   const answer = shallowRef<NonNullable<Data[keyof Data]>>()
 
-  /** The payload if it happened; null if not: then `userErrors` or `fault` say why. */
+  /** Returns the payload on success. Otherwise returns null, and `userErrors` or `fault` say why. */
   async function run(input: Omit<Input, 'idempotencyKey'>): Promise<NonNullable<Data[keyof Data]> | null> {
     if (pending.value) return null
     const asText = JSON.stringify(input)
@@ -47,7 +46,7 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
 
     fault.value = result.error
     const payload = (Object.values(result.data ?? {})[0] ?? undefined) as NonNullable<Data[keyof Data]> | undefined
-    // With a payload the act is decided, even if something in it could not be read.
+    // A payload means that the outcome is final, even if some of its fields failed.
     if (payload || !result.error) attempt.value = null
     answer.value = payload
     userErrors.value = payload?.userErrors ?? []

@@ -5,8 +5,8 @@ import type { UseIntervalFnOptions } from '@vueuse/core'
 import type { MaybeRefOrGetter } from 'vue'
 
 /**
- * Asks a query again every so often, unless an answer is still under way: asking anew would cancel it, and a shop that is
- * slower than the interval would never be heard.
+ * Refetches a query at an interval, unless a request is in flight. Refetching would cancel it, so a server that is
+ * slower than the interval would never get a response through.
  */
 export function usePolling<Data, Variables extends AnyVariables>(
   query: Pick<UseQueryResponse<Data, Variables>, 'fetching' | 'stale' | 'executeQuery'>,
@@ -14,7 +14,7 @@ export function usePolling<Data, Variables extends AnyVariables>(
   options?: UseIntervalFnOptions,
 ) {
   function poll() {
-    // Stale is what the cache had, until the shop has answered.
+    // Cached data is stale until the server has responded.
     if (query.fetching.value || query.stale.value) return
     void query.executeQuery({ requestPolicy: 'network-only' })
   }

@@ -16,7 +16,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import { CorrectOrderAddressMutation } from './documents'
 
-/** Sends an order elsewhere that has not left yet: for who ordered, and in the console. */
+/** Changes an unshipped order's address, in the storefront and the console. */
 const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null }>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -25,7 +25,7 @@ const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(CorrectOrderAddressMutation)
 
 const { destinations } = useDestinations()
-/** Where the shop reckons by country, another one would have cost something else. */
+/** With shipping zones the country is fixed, because another one would change the total. */
 const isFixed = computed(() => destinations.value?.length !== 0)
 const reach = computed<Reach>(() =>
   isFixed.value ? { countries: [toForm(props.address).countryCode], isServed: () => true } : reachOf([], ''),
@@ -40,7 +40,7 @@ const serverErrors = computed(() => ofAddress(userErrors.value))
 async function correct() {
   const billed = hasBilling.value ? toInput(billing.result()) : null
   const payload = await run({ id: props.orderId, shippingAddress: toInput(shipping.result()), billingAddress: billed })
-  // What is refused tells that the page shows an order as it was.
+  // A rejection means that the page is outdated.
   emit('tried')
   if (!payload) return
   toast.add({ title: t('orders.address.done'), icon: 'i-lucide-check' })

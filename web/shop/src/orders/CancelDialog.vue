@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import type { useOrder } from './useOrder'
 
-/** Asks once more before an order is cancelled. */
+/** Confirms cancelling an order. */
 const props = defineProps<{ orderId: string; cancellation: ReturnType<typeof useOrder>['cancellation'] }>()
 const open = defineModel<boolean>('open', { required: true })
 

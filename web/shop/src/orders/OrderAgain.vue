@@ -6,7 +6,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import { plainEntries } from '@/ui/metadata'
 import type { Order } from './useOrder'
 
-/** Puts what was ordered into the cart once more, at today's prices; what is not sold any more stays out. */
+/** Adds an order's items to the cart at current prices, except those that are no longer sold. */
 const props = defineProps<{ order: Order }>()
 const { addAll, addErrors, addFault } = useCart()
 
@@ -17,7 +17,7 @@ const sold = computed(() =>
 )
 const isIncomplete = computed(() => sold.value.length < props.order.items.length)
 
-/** What a lost connection kept out of the cart; the next press goes on there. */
+/** The items that a lost connection left out. The next press continues with them. */
 const left = ref<readonly Wanted[]>([])
 
 async function orderAgain() {

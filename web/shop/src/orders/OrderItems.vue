@@ -10,7 +10,7 @@ import { useFormat } from '@/ui/useFormat'
 import { unitCounts } from './afterSale'
 import type { Order } from './useOrder'
 
-/** What was bought, at the prices of then. */
+/** An order's items, at the prices that were paid. */
 defineProps<{ order: Pick<Order, 'items' | 'fulfillmentStatus'> & Prices }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()

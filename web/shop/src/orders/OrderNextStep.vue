@@ -3,10 +3,10 @@ import { watchEffect } from 'vue'
 import { useEntered } from '@/checkout/useEntered'
 import type { OrderProgress, Outcome } from './progress'
 
-/** What to do next with a cart that came back. */
+/** The next steps after a failed order has reopened its cart. */
 const props = defineProps<{ outcome: Outcome; payments: OrderProgress['payments'] }>()
 
-// The next checkout does not offer first what the bank has just declined.
+// The next checkout does not preselect the declined method.
 const entered = useEntered()
 watchEffect(() => {
   const isDeclined = props.payments?.some(({ method }) => method === entered.value.paymentMethod)

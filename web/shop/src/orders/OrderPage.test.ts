@@ -24,10 +24,10 @@ function openPage() {
 const lists = { items: [], payments: [], timeline: [], fulfillments: [], refunds: [], returns: [], invoices: [] }
 const ended = (status: string) => ({ id: 'an-order', status, createdAt: '2026-03-01T09:30:00Z', ...lists })
 
-describe('the page of an order', () => {
+describe('the order page', () => {
   beforeEach(() => void (order.value = null))
 
-  it('tells who listens by words that change, in a region and a heading that stay', async () => {
+  it('updates the text of its live region and heading without replacing them', async () => {
     const page = openPage()
     const [region, heading] = [page.get('[role=status]'), page.get('h1')]
     expect(heading.text()).toBe('orders.one')
@@ -58,7 +58,7 @@ describe('the page of an order', () => {
     expect(page.text()).toContain(`orders.step.${outcome}`)
   })
 
-  it('leads to the parcel, once that is known', async () => {
+  it('links to the parcel once tracking is known', async () => {
     order.value = ended('SHIPPED')
     const page = openPage()
     expect(page.find('a').exists()).toBe(false)

@@ -46,7 +46,7 @@ const itemRefundIds = computed(() => order.value?.refunds.filter(({ byItem }) =>
 const isHosted = computed(() => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status))
 const phase = ref<PaymentPhase>(null)
 const headline = computed(() => (isHosted.value && phase.value) || outcome.value)
-/** As the page began: who keeps the account here reads in the same place that it worked. */
+/** Fixed on load, so that the offer stays in place to show its confirmation. */
 const isGuest = useSession().user.value?.isGuest
 const isCancelling = ref(false)
 const isCorrecting = ref(false)
@@ -59,7 +59,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
     <p class="min-h-6 text-muted">
       {{ order ? $t('orders.heading', { id: order.number, at: dateTime(order.createdAt) }) : '' }}
     </p>
-    <!-- There from the beginning: a new region would not be read out, and a new heading would lose the focus. -->
+    <!-- Always rendered: a new live region would not be announced, and a new heading would lose the focus. -->
     <div role="status">
       <h1 class="mt-2 text-title font-semibold text-highlighted">
         {{ headline ? $t(`orders.outcome.${headline}.title`) : $t('orders.one') }}

@@ -3,7 +3,10 @@ import { isPaymentMethod } from '@/checkout/paymentMethods'
 import { useFormat } from '@/ui/useFormat'
 import type { OrderProgress } from './progress'
 
-/** How it was paid, and what came back; null where nobody can tell at this moment. `except` has the ids of refunds that are listed elsewhere. */
+/**
+ * An order's payments and refunds; null while they are unavailable. `except` has the ids of refunds that are listed
+ * elsewhere.
+ */
 const props = defineProps<{ payments: OrderProgress['payments']; except?: readonly string[] }>()
 const { money, date } = useFormat()
 

@@ -8,7 +8,7 @@ import { useFormat } from '@/ui/useFormat'
 import StatusText from './StatusText.vue'
 import type { OrderSummary } from './useOrders'
 
-/** One order of the list: a picture, what it is, where it stands, what it cost. The whole row is one link. */
+/** An order in the list: image, items, status and total. The whole row is one link. */
 const props = defineProps<{ order: OrderSummary }>()
 const { date } = useFormat()
 const catalogLanguage = useCatalogLanguage()

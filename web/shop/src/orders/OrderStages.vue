@@ -4,7 +4,7 @@ import { useFormat } from '@/ui/useFormat'
 import { stagesOf } from './progress'
 import type { OrderProgress, StageState } from './progress'
 
-/** The order's way through the services, as it goes it: who has answered, who is being waited for, what was undone. */
+/** The saga's stages: completed, pending and compensated. */
 const props = defineProps<{ order: OrderProgress; startedAt: string }>()
 
 const stages = computed(() => stagesOf(props.order))
@@ -21,7 +21,7 @@ const LOOKS: Record<StageState, { line: string; icon: string; tint: string }> = 
 
 const { seconds } = useFormat()
 
-/** From the order to the answer, as the services' clocks have it. */
+/** The time from placing the order to the stage's result, by the services' clocks. */
 const after = (at: string) => seconds(Math.max(0, Date.parse(at) - Date.parse(props.startedAt)))
 </script>
 

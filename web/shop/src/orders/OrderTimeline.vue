@@ -3,13 +3,13 @@ import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
 import type { TimelineEntry } from './progress'
 
-/** Everything that happened to the order, by every service, for whoever wants to know. */
+/** All events of an order, from every service. */
 defineProps<{ timeline: readonly TimelineEntry[] }>()
 
 const { te, t } = useI18n()
 const { time } = useFormat()
 
-/** An event that is new to this page keeps the name that the services call it by. */
+/** An event without a translation is shown by its type name. */
 const nameOf = (event: string) => (te(`orders.event.${event}`) ? t(`orders.event.${event}`) : event)
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How a parcel is found at its carrier: for who ordered, and in the console. */
+/** A parcel's carrier and tracking link, in the storefront and the console. */
 defineProps<{ tracking: { carrier: string; number: string; url: string | null } }>()
 </script>
 

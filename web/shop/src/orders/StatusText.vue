@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { isMoving, partialState } from './progress'
 import type { OrderStatus, Shippable } from './progress'
 
-/** Where an order stands, in a word. The dot only repeats it. */
+/** An order's status as a word, with a decorative dot. */
 const props = defineProps<{ order: Shippable & { status: OrderStatus; awaitingPayment: boolean } }>()
 
 const key = computed(() => {

@@ -1,7 +1,7 @@
 import { AddressFields, AppliedDiscountFields, ChosenShippingFields, OrderBreakdownFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
-/** What moves while an order is on its way: the subscription tells it anew after every change. */
+/** The fields that change during the saga. The subscription resends them after every change. */
 export const OrderProgressFields = graphql(`
   fragment OrderProgressFields on Order @_unmask {
     id
@@ -332,7 +332,7 @@ export const OrderStatusSubscription = graphql(
   [OrderProgressFields],
 )
 
-/** An admin sees everybody's orders, unless asked for those of one address. */
+/** An admin gets all customers' orders, unless the query filters by email. */
 export const OrdersQuery = graphql(
   `
     query Orders($first: Int!, $after: String, $status: OrderStatus) {

@@ -1,12 +1,12 @@
 import type { LocationQuery, LocationQueryRaw } from 'vue-router'
 import type { OrderStatus } from './progress'
 
-/** What the list can be narrowed to: the states in which an order stays. */
+/** The statuses that the list can be filtered by: those in which an order rests. */
 export const FILTERS = ['CONFIRMED', 'SHIPPED', 'DELIVERED', 'CANCELLED', 'COMPENSATED'] as const satisfies OrderStatus[]
 
 export type Filter = (typeof FILTERS)[number]
 
-/** What the list of orders shows; it lives in the URL. */
+/** The order list's state, which is kept in the URL. */
 export interface OrderListState {
   status: Filter | null
   after: string

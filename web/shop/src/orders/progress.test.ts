@@ -9,7 +9,7 @@ const statesOf = (status: OrderStatus, ...events: string[]) =>
   stagesOf({ status, timeline: timeline(...events), payments: null }).map(({ state }) => state)
 
 describe('the stages of an order', () => {
-  it('come one after the other', () => {
+  it('progress in order', () => {
     expect(statesOf('PENDING')).toEqual(['current', 'waiting', 'waiting', 'waiting'])
     expect(statesOf('CART_VALIDATED', 'CartCheckoutInitiated', 'OrderPlaced')).toEqual([
       'done', 'current', 'waiting', 'waiting',
@@ -22,7 +22,7 @@ describe('the stages of an order', () => {
     ])
   })
 
-  it('are undone in reverse after a decline', () => {
+  it('are compensated in reverse after a decline', () => {
     const declined = ['OrderPlaced', 'StockReserved', 'PaymentRequested', 'PaymentFailed', 'OrderFailed', 'ReleaseRequested']
     expect(statesOf('FAILED', ...declined)).toEqual(['done', 'undoing', 'failed', 'never'])
     expect(statesOf('FAILED', ...declined, 'StockReleased', 'ReopenRequested')).toEqual([
@@ -33,13 +33,13 @@ describe('the stages of an order', () => {
     ])
   })
 
-  it('never claim a payment where stock was missing', () => {
+  it('never show a payment if stock was missing', () => {
     expect(statesOf('COMPENSATED', 'OrderPlaced', 'StockReservationFailed', 'OrderFailed', 'CartReopened')).toEqual([
       'undone', 'failed', 'never', 'never',
     ])
   })
 
-  it('of a cancelled order that was confirmed keep its cart bought', () => {
+  it('keep the cart stage done if a confirmed order is cancelled', () => {
     const confirmed = ['OrderPlaced', 'StockReserved', 'PaymentProcessed', 'OrderConfirmed']
     expect(statesOf('CANCELLED', ...confirmed, 'PaymentRefunded', 'StockReleased')).toEqual([
       'done', 'undone', 'undone', 'done',
@@ -57,11 +57,11 @@ describe('the stages of an order', () => {
     ['all of it came back', 'DELIVERED', 'REFUNDED', 'undone'],
     ['nobody can tell how much came back', 'DELIVERED', null, 'done'],
     ['nobody can tell, but the order is undone', 'CANCELLED', null, 'undone'],
-  ])('have the payment as it is where %s', (_, status, payment, state) => {
+  ])('show the payment’s state when %s', (_, status, payment, state) => {
     expect(paymentOf(status, payment)?.state).toBe(state)
   })
 
-  it('wait for the rest of the money where a part had come back before', () => {
+  it('wait for the remaining refund after a partial one', () => {
     expect(paymentOf('CANCELLING', 'PARTIALLY_REFUNDED', 'RefundRequested')?.state).toBe('undoing')
     expect(paymentOf('CANCELLED', 'REFUNDED', 'RefundRequested', 'PaymentRefunded')).toMatchObject({
       state: 'undone',
@@ -69,7 +69,7 @@ describe('the stages of an order', () => {
     })
   })
 
-  it('say when they came to be what they are', () => {
+  it('carry the time of their last change', () => {
     const [cart, stock] = stagesOf({
       status: 'CART_VALIDATED',
       timeline: timeline('CartCheckoutInitiated', 'OrderPlaced'),
@@ -79,29 +79,29 @@ describe('the stages of an order', () => {
   })
 })
 
-describe('the things of an order', () => {
+describe('an order’s items', () => {
   const holding = (...ids: (string | null)[]) => ({ items: ids.map((id) => ({ product: id ? { id } : null })) })
   const isBack = (events: string[], ordered: (string | null)[], inCart: (string | null)[] | null) =>
     isBackInCart({ timeline: timeline(...events), ...holding(...ordered) }, inCart && (holding(...inCart) as never))
 
-  it('are back if their cart came back and still holds them all', () => {
+  it('are back in the cart if it was reopened and still has them all', () => {
     expect(isBack(['CartReopened'], ['tea', 'wine'], ['wine', 'glass', 'tea'])).toBe(true)
     expect(isBack(['CartReopened'], ['tea', 'wine'], ['wine'])).toBe(false)
     expect(isBack(['CartReopened'], ['tea'], null)).toBe(false)
   })
 
-  it('are not back if somebody put the same into the cart', () => {
+  it('are not back if the shopper added the same products again', () => {
     expect(isBack(['OrderConfirmed'], ['tea'], ['tea'])).toBe(false)
   })
 
-  it('are back, too, if they are not sold any more', () => {
+  it('are back even if they are no longer sold', () => {
     expect(isBack(['CartReopened'], ['tea', null], ['tea', null])).toBe(true)
     expect(isBack(['CartReopened'], ['tea', null], ['tea'])).toBe(false)
   })
 })
 
 describe('the outcome of an order', () => {
-  it('tells why it failed only when everything is undone', () => {
+  it('gives the reason of a failure only after compensation has finished', () => {
     expect(outcomeOf({ status: 'FAILED', failureCode: 'OUT_OF_STOCK' })).toBe('undoing')
     expect(outcomeOf({ status: 'COMPENSATED', failureCode: 'OUT_OF_STOCK' })).toBe('outOfStock')
     expect(outcomeOf({ status: 'COMPENSATED', failureCode: 'SOMETHING_NEW' })).toBe('failed')

@@ -6,7 +6,7 @@ export type OrderProgress = ResultOf<typeof OrderProgressFields>
 export type OrderStatus = OrderProgress['status']
 export type TimelineEntry = OrderProgress['timeline'][number]
 
-/** The way of every order: four services, each of which has its say. */
+/** The four stages of every order, each with its service and events. */
 export const STAGES = [
   { name: 'cart', service: 'cart', begins: null, done: 'OrderPlaced', failed: null, undoing: 'ReopenRequested', undone: 'CartReopened' },
   {
@@ -33,8 +33,8 @@ export const STAGES = [
 export type StageName = (typeof STAGES)[number]['name']
 
 /**
- * How a stage stands. `current`: its service is being waited for; `undoing`, `undone`: the order failed or was
- * cancelled after it; `never`: the order ended before it.
+ * A stage's state. `current`: waiting for its service. `compensating`, `compensated`: the order failed or was cancelled
+ * after it. `never`: the order ended before it.
  */
 export type StageState = 'waiting' | 'current' | 'done' | 'failed' | 'undoing' | 'undone' | 'never'
 
@@ -42,20 +42,20 @@ export interface Stage {
   name: StageName
   service: string
   state: StageState
-  /** When it came to that state. */
+  /** When it reached that state. */
   at: string | null
 }
 
 const FORWARD: readonly OrderStatus[] = ['PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED', 'PAYMENT_PROCESSED']
 const RESTING: readonly OrderStatus[] = ['CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED']
 
-/** Is the order being decided or undone at this moment? */
+/** Whether the order is being processed or compensated. */
 export const isMoving = (status: OrderStatus) => !RESTING.includes(status)
 
-/** Is the order on its way to be confirmed? */
+/** Whether the order is still heading for confirmation. */
 export const isForward = (status: OrderStatus) => FORWARD.includes(status)
 
-/** Has everything been undone? The cart came back then, unless it had been sold before. */
+/** Whether compensation has finished. The cart is then reopened, unless the order had been confirmed. */
 export const isUndone = (status: OrderStatus) => status === 'COMPENSATED' || status === 'CANCELLED'
 
 interface Returned {
@@ -63,9 +63,9 @@ interface Returned {
   items: readonly { product: { id: string } | null }[]
 }
 
-/** Do the things that came back still lie in the cart? They may have been ordered again since, or taken out. */
+/** Whether the reopened items are still in the cart. They may have been ordered again or removed. */
 export function isBackInCart({ timeline, items }: Returned, cart: Pick<Cart, 'items'> | null): boolean {
-  // What is not sold any more has no product in either.
+  // A deleted product is null in both.
   const inCart = cart?.items.map(({ product }) => product?.id) ?? []
   return timeline.some(({ event }) => event === 'CartReopened') && items.every(({ product }) => inCart.includes(product?.id))
 }
@@ -73,13 +73,13 @@ export function isBackInCart({ timeline, items }: Returned, cart: Pick<Cart, 'it
 type Told = Pick<OrderProgress, 'status' | 'timeline' | 'payments'>
 
 /**
- * Is all of the money back? The timeline has the same event for a part of it, so the payment tells. While that cannot be
- * asked, only an order that is undone is certain to have given everything back.
+ * Whether the order is fully refunded. A partial refund has the same event, so this reads the payment. While that is
+ * unavailable, only a compensated order counts as refunded.
  */
 const isPaidBack = ({ status, payments }: Told) =>
   payments?.some((payment) => payment.status === 'REFUNDED') ?? isUndone(status)
 
-/** Each stage's state, told by what happened to the order so far. */
+/** Each stage's state, derived from the order's events. */
 export function stagesOf(order: Told): Stage[] {
   const { status, timeline } = order
   const when = (event: string | null) => timeline.find((entry) => entry.event === event)?.at ?? null
@@ -87,7 +87,7 @@ export function stagesOf(order: Told): Stage[] {
 
   return STAGES.map(({ name, service, done, failed, undoing, undone }) => {
     const [doneAt, failedAt] = [when(done), when(failed)]
-    // Money may come back in parts, of which the last one counts.
+    // Of several partial refunds, the last one counts.
     const lastUndone = timeline.findLast(({ event }) => event === undone)?.at
     const undoneAt = name === 'payment' && !isPaidBack(order) ? undefined : lastUndone
     const wasReached = isReached
@@ -103,7 +103,7 @@ export function stagesOf(order: Told): Stage[] {
   })
 }
 
-/** What the page says about the order: the key of its words below `orders.outcome`. */
+/** The order page's heading, as a key below `orders.outcome`. */
 export type Outcome =
   | 'moving'
   | 'awaitingPayment'

@@ -28,7 +28,7 @@ interface Story {
   invoices?: object[]
 }
 
-/** An order's page, and the shop in front of which it stands: what it says may change, and it may be slow or out of reach. */
+/** Mounts an order's page against a mock shop, which can change its response, delay it or fail. */
 async function following(story: Story, connection: LiveState = 'connected') {
   const shop = { ...story, takesMs: 0, fails: null as null | 'connection' | 'orders' }
   const id = ref('an-order')
@@ -51,7 +51,7 @@ async function following(story: Story, connection: LiveState = 'connected') {
 }
 
 describe('a refund', () => {
-  it('is followed even if the shop is slower than the polls', async () => {
+  it('is polled even if the server is slower than the interval', async () => {
     const { shop, order } = await following({ status: 'CANCELLED', payments: refunded('PENDING') })
     expect(order.value?.payments).toEqual(refunded('PENDING'))
     Object.assign(shop, { payments: refunded('SUCCEEDED'), takesMs: 4_000 })
@@ -59,7 +59,7 @@ describe('a refund', () => {
     expect(order.value?.payments).toEqual(refunded('SUCCEEDED'))
   })
 
-  it('by line is followed before the payment has it, and until its credit note is there', async () => {
+  it('by line is polled from before the payment has it until its credit note exists', async () => {
     const { shop, order } = await following({ status: 'SHIPPED', payments: [], refunds: [{ byItem: true, status: 'PENDING' }] })
     shop.refunds = [{ byItem: true, status: 'SUCCEEDED' }]
     await vi.advanceTimersByTimeAsync(3_000)
@@ -68,7 +68,7 @@ describe('a refund', () => {
     expect(order.value?.invoices).toEqual(shop.invoices)
   })
 
-  it('is followed on after a moment in which payments could not be asked', async () => {
+  it('is still polled after payments were briefly unavailable', async () => {
     const { shop, order } = await following({ status: 'CANCELLED', payments: refunded('PENDING') })
     shop.payments = null
     await vi.advanceTimersByTimeAsync(10_000)
@@ -79,8 +79,8 @@ describe('a refund', () => {
   })
 })
 
-describe('the cart of an order that failed', () => {
-  it('is back by what the order’s page reads once more when that came to rest', async () => {
+describe('the cart of a failed order', () => {
+  it('is detected as reopened by reloading it once the order has settled', async () => {
     const failed = { status: 'FAILED', payments: [], timeline: [], items: [WINE] }
     const { shop, order, isInCart } = await following(failed, 'lost')
     expect(isInCart.value).toBe(false)
@@ -94,8 +94,8 @@ describe('the cart of an order that failed', () => {
   })
 })
 
-describe('an order that cannot be read for a moment', () => {
-  it.each(['connection', 'orders'] as const)('stays as it was, and is followed on: without %s', async (fails) => {
+describe('an order that is briefly unavailable', () => {
+  it.each(['connection', 'orders'] as const)('stays visible and is still polled: without %s', async (fails) => {
     const { shop, order, error } = await following({ status: 'PENDING', payments: [] }, 'lost')
     shop.fails = fails
     await vi.advanceTimersByTimeAsync(10_000)
@@ -105,7 +105,7 @@ describe('an order that cannot be read for a moment', () => {
     expect([order.value?.status, error.value]).toEqual(['CONFIRMED', undefined])
   })
 
-  it('is not taken for another one', async () => {
+  it('is not shown in place of another order', async () => {
     const { shop, id, order } = await following({ status: 'CONFIRMED', payments: [] })
     shop.fails = 'connection'
     id.value = 'another-order'

@@ -12,10 +12,10 @@ import { isBackInCart, isMoving, isUndone } from './progress'
 
 export type Order = NonNullable<ResultOf<typeof OrderQuery>['order']>
 
-/** How often an order is read while there is no live connection, or while money may be on its way back. */
+/** The poll interval without a subscription, or while a refund may be pending. */
 const POLL_MS = 2_500
 
-/** A connection that is back sooner than this was not missed by anybody. */
+/** Shorter interruptions are not shown. */
 const PATIENCE_MS = 1_000
 
 /** How long after a confirmation or a refund its invoice or credit note is expected. */
@@ -30,8 +30,8 @@ const mayHavePendingRefund = ({ payments, refunds }: Order) =>
   payments === null || payments.some(isRefunding) || refunds.some(({ byItem, status }) => byItem && status === 'PENDING')
 
 /**
- * An order that lives: followed over the WebSocket while it moves, which begins with the present state after every lost
- * connection; read again and again while there is none. What was read last stays while nothing can be read.
+ * A live order. It is subscribed to while it changes, and polled while the socket is down. Each reconnect starts with
+ * the current state. The last result stays if a request fails.
  */
 export function useOrder(id: MaybeRefOrGetter<string>) {
   const { cart, refresh: refreshCart } = useCart()
@@ -69,7 +69,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     (isBusy) => isBusy || readLater(),
   )
 
-  // At rest the cart is bought, or is back; and what the services noted last is not in the live news.
+  // Once the order settles, its cart is ordered or reopened, and the subscription lacks the last events.
   const isSettled = ref(false)
   watch(
     () => order.value?.status,
@@ -91,7 +91,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     return isSettled.value ? isBackInCart(order.value, cart.value) : null
   })
 
-  // What the shop does to an order at rest, shipping it, is not told live.
+  // The subscription does not report later changes, such as shipping.
   const hasFocus = useWindowFocus()
   watch(hasFocus, (focused) => focused && order.value && read())
 
@@ -99,12 +99,12 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
 
   return {
     order,
-    /** Do its things lie in the cart again? Null until that is known. */
+    /** Whether the order's items are back in the cart; null until that is known. */
     isInCart,
     error,
     fetching,
     read,
-    /** No news come in at this moment, though there may be some. */
+    /** Whether the page may be missing updates. */
     isCutOff: computed(() => isLost.value && isLostForLong.value),
     cancellation,
   }

@@ -9,7 +9,7 @@ export type OrderSummary = ResultOf<typeof OrdersQuery>['orders']['edges'][numbe
 
 const PER_PAGE = 12
 
-/** The visitor's orders, a page of them, as the URL says. */
+/** A page of the visitor's orders, selected by the URL. */
 export function useOrders() {
   const route = useRoute()
   const state = computed(() => readListState(route.query))

@@ -3,7 +3,7 @@ import type { CombinedError } from '@urql/core'
 import type { UserError } from '@/graphql/errors'
 import { useErrorText, useFaultText } from './useErrorText'
 
-/** Why an act did not happen, beside the button that asked for it. What belongs to a field stands at that field. */
+/** Why an action failed, beside its button. Field errors are shown at their fields instead. */
 const props = defineProps<{ errors: readonly UserError[]; fault?: CombinedError | undefined; domain: string }>()
 const textOf = useErrorText(props.domain)
 const faultText = useFaultText()

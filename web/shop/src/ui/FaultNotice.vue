@@ -2,7 +2,7 @@
 import type { CombinedError } from '@urql/core'
 import { useFaultText } from './useErrorText'
 
-/** Says that something could not be read, why as far as it helps, and how to go on. */
+/** A loading error, with its cause and a retry button. */
 defineProps<{ fault: CombinedError }>()
 defineEmits<{ retry: [] }>()
 const textOf = useFaultText()

@@ -6,14 +6,12 @@ import type { UserError } from '@/graphql/errors'
 import { useErrorText } from './useErrorText'
 
 /**
- * A form whose errors stand at their fields: those of its own rules when it is sent, and those that the server answers.
- *
- * They go with the first letter that is typed into the field. They do not come and go with the focus: a button that
- * moves away under the pointer cannot be pressed.
+ * A form that shows errors at their fields: its own on submit, and the server's. Typing in a field clears its error.
+ * Focus changes do not, because the button would move from under the pointer.
  */
 const props = defineProps<{
   state: Record<string, string>
-  /** Where the texts of the server's errors are: `<domain>.errors`. */
+  /** The domain whose `<domain>.errors` translate the server's errors. */
   domain: string
   errors?: readonly UserError[]
   rules?: () => { name: string; message: string }[]

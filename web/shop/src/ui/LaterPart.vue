@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTurn } from './turns'
 
-/** A part of a page that is out of sight at first: see `useTurn`. */
+/** An off-screen part of a page that renders later; see `useTurn`. */
 const isDue = useTurn()
 </script>
 

@@ -2,7 +2,7 @@
 import type { RouteLocationAsRelativeGeneric } from 'vue-router'
 import { usePageTurns } from './usePageTurns'
 
-/** The way through a list that knows only its next page. */
+/** Pagination links for a forward-only list. */
 const props = defineProps<{
   after: string
   next: string | null | undefined

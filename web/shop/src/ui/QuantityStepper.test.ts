@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import QuantityStepper from './QuantityStepper.vue'
 
-/** A stepper in a page that keeps what it says. */
+/** A stepper bound to a parent's model. */
 function stepper(modelValue: number) {
   const wrapper = mount(QuantityStepper, {
     props: { modelValue, label: 'Quantity', max: 5, 'onUpdate:modelValue': (value: number) => wrapper.setProps({ modelValue: value }) },
@@ -29,7 +29,7 @@ it.each([
   ['-3', 1],
   ['2.7', 2],
   ['', 2],
-])('understands %j as %i', async (text, quantity) => {
+])('parses %j as %i', async (text, quantity) => {
   const wrapper = stepper(2)
   await wrapper.find('input').setValue(text)
   expect(wrapper.props('modelValue')).toBe(quantity)

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** How many: typed, or one up and down. The largest quantity that a cart takes is the server's. */
+/** A quantity field with plus and minus buttons. Its maximum is the server's limit for a cart line. */
 const props = withDefaults(defineProps<{ label: string; max?: number; size?: 'md' | 'xl' }>(), { max: 999, size: 'md' })
 const quantity = defineModel<number>({ required: true })
 
 const choose = (wanted: number) => (quantity.value = Math.min(Math.max(Math.trunc(wanted), 1), props.max))
 
-/** An emptied field means nothing yet; what the field shows is what is meant. */
+/** An empty field is not a quantity yet. Otherwise the field always shows the model's value. */
 function typed(event: Event) {
   const field = event.target as HTMLInputElement
   if (field.valueAsNumber) choose(field.valueAsNumber)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A choice from few, as a native list: the best one on a phone. In a row of filters its label is there to be heard only. */
+/** A native select, which works best on a phone. In a row of filters, only screen readers get its label. */
 defineProps<{
   label: string
   options: readonly { value: string; text: string; lang?: string }[]

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A labelled line of text in a form, with its error beneath. What else an input takes goes to the input. */
+/** A labelled text input with its error. Other attributes pass through to the input. */
 defineProps<{ name: string; label: string; help?: string; optional?: boolean }>()
 const text = defineModel<string>({ required: true })
 defineOptions({ inheritAttrs: false })

@@ -1,10 +1,10 @@
 /**
- * Stands in for `@iconify/vue` (see vite.config.ts): Nuxt UI's icons from the bundle alone. The original asks a public
- * server for every icon it does not know.
+ * Replaces `@iconify/vue` (see vite.config.ts), which fetches unknown icons from a public server. This module uses only
+ * bundled icons.
  */
 export { Icon, addCollection, addIcon } from '@iconify/vue/offline'
 
-/** Every icon that is used was put into the bundle by the build. */
+/** The build bundles every icon in use. */
 export function iconLoaded(): boolean {
   return true
 }

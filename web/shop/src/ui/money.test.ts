@@ -8,11 +8,11 @@ it.each([
   ['90071992547409.93', '0.01', '90071992547409.92'],
   ['5.00', '6.00', '0.00'],
   ['500', '120', '380'],
-])('%s less %s is %s', (amount, taken, left) => {
+])('%s minus %s is %s', (amount, taken, left) => {
   expect(remaining(amount, taken)).toBe(left)
 })
 
-it('adds up to the last cent', () => {
+it('sums exactly', () => {
   expect(sumOf(['0.10', '0.20', '-0.05'])).toBe('0.25')
   expect(sumOf(['100', '20'])).toBe('120')
   expect(sumOf([])).toBe('0')
@@ -37,7 +37,7 @@ it.each([
   ['-0.05', 2, -5n],
   ['-12.50', 2, -1250n],
   ['-500', 0, -500n],
-])('%s in whole units, and back', (amount, digits, minor) => {
+])('converts %s to minor units and back', (amount, digits, minor) => {
   expect(toMinor(amount, digits)).toBe(minor)
   expect(fromMinor(minor, digits)).toBe(amount)
 })

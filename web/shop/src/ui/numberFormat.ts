@@ -1,6 +1,6 @@
 const formats = new Map<string, Intl.NumberFormat>()
 
-/** A way of writing numbers; the same one for all the prices of a page, since it takes long to be made. */
+/** A cached number format, because creating one is slow. */
 export function numberFormat(region: string, options: Intl.NumberFormatOptions = {}) {
   const key = region + JSON.stringify(options)
   const format = formats.get(key) ?? new Intl.NumberFormat(region, options)

@@ -1,2 +1,2 @@
-/** The short name of an account among people: the end of its id, which differs most. */
+/** An account's short id: the end of its id, which varies most. */
 export const shortId = (id: string) => id.slice(-8).toUpperCase()

@@ -7,7 +7,7 @@ import { endFirstPage, usePageTurn } from './turns'
 beforeEach(() => void vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'setTimeout'] }))
 afterEach(() => void vi.useRealTimers())
 
-/** What stands around a page, as the shop's layout does. */
+/** A shell around a page, like the shop's layout. */
 const layout = () =>
   mount(
     defineComponent(() => {
@@ -26,7 +26,7 @@ async function nextTurn() {
   await vi.advanceTimersByTimeAsync(1)
 }
 
-it('renders what stands around the first page, then the page, then what is out of sight', async () => {
+it('renders the shell, then the page, then the off-screen parts', async () => {
   const shop = layout()
   expect(shop.text()).toBe('')
   await vi.advanceTimersByTimeAsync(0)
@@ -35,7 +35,7 @@ it('renders what stands around the first page, then the page, then what is out o
   expect(shop.text()).toBe('tools page')
 })
 
-it('renders the first page part by part, when its first pictures are there, and the next one at once', async () => {
+it('renders the first page in parts once its first images have loaded, and later pages at once', async () => {
   let show = () => {}
   const picture = document.body.appendChild(document.createElement('img'))
   picture.decode = () => new Promise((resolve) => (show = resolve))

@@ -1,6 +1,6 @@
 import { nextTick, onMounted, readonly, ref } from 'vue'
 
-/** What of the first page waits to be rendered, in the order of the page. */
+/** The first page's parts that wait to render, in page order. */
 const waiting: (() => void)[] = []
 let isRendering = false
 let isFirstPage = true
@@ -8,9 +8,8 @@ let isFirstPage = true
 let page: Promise<unknown> = Promise.resolve()
 
 /**
- * Whether it is a part's turn to be rendered. On the first page of a visit what is out of sight waits until the rest has
- * been painted, and then comes part by part: that is seen sooner, and a slow phone answers a touch in between. A page
- * that comes later is rendered at once.
+ * Whether a part may render. On the first page of a visit, off-screen parts wait for the first paint and then render
+ * one by one, so that a slow phone paints sooner and stays responsive. Later pages render at once.
  */
 export function useTurn() {
   const isDue = ref(!isFirstPage)
@@ -23,7 +22,7 @@ export function useTurn() {
   return readonly(isDue)
 }
 
-/** Whether it is the turn of the page itself: in the task after what stands around it, two short ones instead of a long one. */
+/** Whether the page may render: one task after the shell, which makes two short tasks instead of a long one. */
 export function usePageTurn() {
   const isDue = ref(!isFirstPage)
   if (isFirstPage) {
@@ -49,10 +48,10 @@ async function renderInTurns() {
   isRendering = false
 }
 
-/** A phone shows the first pictures sooner when it does nothing else meanwhile; but it waits no longer than this. */
+/** The longest wait for the first images, which a phone paints sooner if it does nothing else. */
 const PICTURES_WAIT_MS = 500
 
-/** The pictures that the page has begun with. */
+/** The page's first images. */
 function firstPictures() {
   const eager = [...document.querySelectorAll('img')].filter((image) => image.loading !== 'lazy')
   const areShown = Promise.allSettled(eager.map((image) => image.decode()))
@@ -61,11 +60,11 @@ function firstPictures() {
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve))
 
-/** The task after the next frame. A tab in the background has none, and would wait until it is looked at. */
+/** The task after the next frame. A background tab has no frames, and must not wait for one. */
 const nextPaint = () =>
   new Promise((resolve) => (document.hidden ? setTimeout(resolve) : requestAnimationFrame(() => setTimeout(resolve))))
 
-/** Called when the visitor goes on to another page. */
+/** Called when the visitor navigates to another page. */
 export function endFirstPage() {
   isFirstPage = false
 }

@@ -6,7 +6,7 @@ import { useBackToClose } from './useBackToClose'
 
 const page = { render: () => null }
 
-/** A product's page, reached from a list, with something open over it. */
+/** A product page, reached from a list, with an overlay open. */
 async function visit() {
   const router = createRouter({ history: createMemoryHistory(), routes: [{ path: '/:page*', component: page }] })
   let isListClosed = false
@@ -28,7 +28,7 @@ async function visit() {
   return { router, isOpen, goBack, closeList: () => (isListClosed = true) }
 }
 
-it('Back closes what is open, and leaves the page when nothing is; a link leaves it at once', async () => {
+it('Back closes the overlay before it leaves the page, but a link leaves at once', async () => {
   const { router, isOpen, goBack } = await visit()
   expect(await goBack()).toEqual([false, '/product'])
   expect(await goBack()).toEqual([false, '/list'])
@@ -38,7 +38,7 @@ it('Back closes what is open, and leaves the page when nothing is; a link leaves
   expect(router.currentRoute.value.path).toBe('/cart')
 })
 
-it('Back to a page that sends them elsewhere leads there, as the address bar says', async () => {
+it('Back to a page that redirects follows the redirect', async () => {
   const { router, goBack, closeList } = await visit()
   closeList()
   expect(await goBack()).toEqual([false, '/login'])

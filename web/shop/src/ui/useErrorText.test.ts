@@ -14,21 +14,21 @@ function said(props: { errors?: { code: string; field: string[] | null; message:
 
 const faultWith = (code: string) => new CombinedError({ graphQLErrors: [{ message: 'no', extensions: { code } }] })
 
-describe('why something did not happen', () => {
-  it('asks for patience after too many attempts', () => {
+describe('error texts', () => {
+  it('ask the user to wait after too many attempts', () => {
     expect(said({ fault: faultWith('RATE_LIMITED') })).toBe(text('ui.fault.tooMany'))
   })
 
-  it('tells a lost connection from a fault of the shop', () => {
+  it('distinguish a lost connection from a server error', () => {
     expect(said({ fault: new CombinedError({ networkError: new Error('lost') }) })).toBe(text('ui.fault.offline'))
     expect(said({ fault: faultWith('INTERNAL') })).toBe(text('ui.fault.text'))
   })
 
-  it('asks for patience while the same is being done already', () => {
+  it('ask the user to wait while the same request is in progress', () => {
     expect(said({ fault: faultWith('REQUEST_IN_FLIGHT') })).toBe(text('ui.errors.REQUEST_IN_FLIGHT'))
   })
 
-  it('has words of its own for what any service may refuse', () => {
+  it('exist for the codes that any service can return', () => {
     const refusal = { code: 'IDEMPOTENCY_KEY_REUSED', field: null, message: 'the words of the server' }
     expect(said({ errors: [refusal] })).toBe(text('ui.errors.IDEMPOTENCY_KEY_REUSED'))
     expect(said({ errors: [{ ...refusal, code: 'UNHEARD_OF' }] })).toBe('the words of the server')

@@ -4,9 +4,8 @@ import { hasCode } from '@/graphql/errors'
 import type { UserError } from '@/graphql/errors'
 
 /**
- * What a refusal is called in the visitor's language: by its field where a form's input is to blame, else by its code,
- * both below `<domain>.errors`; what any service may say stands below `ui.errors`. What has no words there speaks with
- * the server's.
+ * Translates a user error by its field, or else by its code, below `<domain>.errors`. Codes that any service can return
+ * are below `ui.errors`. The fallback is the server's message.
  */
 export function useErrorText(domain: string) {
   const { t, te } = useI18n()
@@ -20,7 +19,7 @@ export function useErrorText(domain: string) {
   }
 }
 
-/** Why something could not even be asked or decided, as far as knowing it helps. */
+/** Describes a network or server failure. */
 export function useFaultText() {
   const { t } = useI18n()
 

@@ -3,7 +3,7 @@ import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
 import { numberFormat, regionOf } from './numberFormat'
 
-/** Money as the gateway speaks it: an exact decimal string, never a float. */
+/** Money as the gateway sends it: an exact decimal string, never a float. */
 export interface Money {
   amount: string
   currencyCode: string
@@ -42,14 +42,14 @@ export function useFormat() {
     roundMoney: (value: number, currency: string) =>
       numberFormat(region.value, { style: 'currency', currency, notation: 'compact' }).format(value),
     number: (value: number) => numberFormat(region.value).format(value),
-    /** A share of 1, to whole percents. */
+    /** Formats a fraction as a whole percentage. */
     percent: (share: number) => numberFormat(region.value, { style: 'percent' }).format(share),
-    /** A length of time, in seconds. */
+    /** Formats a duration in seconds. */
     seconds: (ms: number) => numberFormat(region.value, SECONDS).format(ms / 1000),
     date: (iso: string) => formatDate(iso, { dateStyle: 'long' }),
-    /** A day as the calendar has it, `2026-11-20`, wherever the reader is. */
+    /** Formats a calendar day such as `2026-11-20`, in any time zone. */
     calendarDay: (day: string) => formatDate(`${day}T00:00:00Z`, { day: 'numeric', month: 'short', timeZone: 'UTC' }),
-    /** To the millisecond, for what services do one after the other. */
+    /** A time with milliseconds, for saga events. */
     time: (iso: string) => formatDate(iso, PRECISE),
     dateTime: (iso: string) => formatDate(iso, { dateStyle: 'medium', timeStyle: 'short' }),
     /** Names the time zone, which may not be the shopper's. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { pageTurns, wayHere, written } from './usePageTurns'
 
-describe('the turns of a list', () => {
-  it('are one from the first page, and back from the second', () => {
+describe('pagination links', () => {
+  it('offer only Next on the first page, and Previous on the second', () => {
     expect(pageTurns([], '', 'b')).toEqual({ first: null, previous: null, next: { after: 'b', way: [''] } })
     expect(pageTurns([''], 'b', '')).toEqual({ first: null, previous: { after: '', way: [] }, next: null })
   })
@@ -15,7 +15,7 @@ describe('the turns of a list', () => {
     })
   })
 
-  it('lead back as far as the way is known, from a link that somebody sent', () => {
+  it('lead back only through known pages after arriving by link', () => {
     expect(pageTurns([], 'c', 'd')).toEqual({
       first: { after: '', way: [] },
       previous: null,
@@ -24,7 +24,7 @@ describe('the turns of a list', () => {
     expect(pageTurns(['c'], 'd', '').previous).toEqual({ after: 'c', way: [] })
   })
 
-  it('believe nothing in the history but cursors', () => {
+  it('ignore history state that is not a list of cursors', () => {
     for (const way of [[], [''], ['', 'b'], ['b']]) expect(wayHere({ way: written(way), position: 3 })).toEqual(way)
     expect([wayHere(null), wayHere({}), wayHere({ way: 1 })]).toEqual([[], [], []])
   })

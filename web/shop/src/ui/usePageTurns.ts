@@ -3,12 +3,12 @@ import type { MaybeRefOrGetter } from 'vue'
 import { useRoute } from 'vue-router'
 import type { HistoryState, RouteLocationAsRelativeGeneric } from 'vue-router'
 
-/** A page of a list by the cursor that it begins behind; the first page begins behind none. */
+/** A list's page, identified by the cursor that it starts after. The first page has none. */
 type PageAt = (after: string) => RouteLocationAsRelativeGeneric
 
 /**
- * The ways on from a page of a list that knows only its next one. The pages turned so far are kept beside the entry in the
- * browser's history: within a visit there is a way back, over a reload too. Who comes by a link has none.
+ * Pagination for a forward-only list. Earlier cursors are stored in the history entry, so the previous page is known
+ * during a visit and after a reload, but not after arriving by link.
  */
 export function usePageTurns(
   after: MaybeRefOrGetter<string>,
@@ -17,7 +17,7 @@ export function usePageTurns(
 ) {
   const route = useRoute()
   const turns = computed(() => {
-    // What history remembers tells nobody that it has changed; it changes with the route.
+    // History state is not reactive, but it changes with the route.
     void route.fullPath
     return pageTurns(wayHere(window.history.state), toValue(after), toValue(next) ?? '')
   })
@@ -31,10 +31,10 @@ export function usePageTurns(
 
 const END = '\n'
 
-/** The way as a text, each cursor with an end: components make lists reactive, and those no history takes. */
+/** Serialises the cursors, each with a terminator. Components make arrays reactive, which history cannot store. */
 export const written = (way: readonly string[]) => way.map((cursor) => cursor + END).join('')
 
-/** The cursors of the pages before this one, as far as they are known. */
+/** The known cursors of the earlier pages. */
 export function wayHere(state: HistoryState | null): string[] {
   const way = state?.way
   return typeof way === 'string' ? way.split(END).slice(0, -1) : []
@@ -42,11 +42,11 @@ export function wayHere(state: HistoryState | null): string[] {
 
 interface Turn {
   after: string
-  /** The way to the page that is turned to. */
+  /** The earlier cursors for the target page. */
   way: string[]
 }
 
-/** Where one can turn from here. The first page is not offered beside the previous one, where that is the same. */
+/** The available links. The first page is omitted if it is also the previous one. */
 export function pageTurns(way: readonly string[], after: string, next: string) {
   const before = after ? way.at(-1) : undefined
   return {

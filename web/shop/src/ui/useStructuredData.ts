@@ -1,6 +1,6 @@
 import { onScopeDispose, watchEffect } from 'vue'
 
-/** Tells machines what the page is about, as JSON-LD in the document's head, for as long as the page is shown. */
+/** Adds JSON-LD to the document's head while the page is shown. */
 export function useStructuredData(data: () => object | undefined) {
   const element = document.createElement('script')
   element.type = 'application/ld+json'

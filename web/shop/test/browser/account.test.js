@@ -1,4 +1,4 @@
-// The session and the cart of whoever comes, stays, goes, and comes back.
+// Sessions, accounts and carts across login, logout and reload.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -42,7 +42,7 @@ for (const look of LOOKS) {
   })
 }
 
-test('what a guest chose joins what waits in the account, at the login', async () => {
+test('login merges the guest cart into the account’s cart', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.goto('/')
   const { products } = await ask(page, '{ products(first: 2, sort: NAME, filter: { inStock: true }) { edges { node { id name } } } }')
@@ -82,7 +82,7 @@ test('guest items that do not fit into the account’s cart are listed until the
   await leave()
 })
 
-test('a reload keeps the login, and no token lies in storage', async () => {
+test('a reload keeps the login, and storage contains no token', async () => {
   const { page, leave } = await visitor(shop)
   await newCustomer(page)
   await page.goto('/account')
@@ -108,7 +108,7 @@ test('two tabs are logged in and out together', async () => {
   await leave()
 })
 
-test('lines are changed, taken out and put back, and tell of new prices', async () => {
+test('cart lines are changed, removed and restored, and show price changes', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.goto('/')
   const product = await anyProduct(page)
@@ -150,7 +150,7 @@ test('lines are changed, taken out and put back, and tell of new prices', async 
   await leave()
 })
 
-test('the profile is changed, the data taken along, the account closed', async () => {
+test('a customer edits the profile, downloads their data and deletes the account', async () => {
   const { page, leave } = await visitor(shop)
   await newCustomer(page)
   await page.goto('/account')

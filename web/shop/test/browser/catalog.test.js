@@ -1,4 +1,4 @@
-// Finding something, looking at it, and putting it into the basket.
+// Searching, browsing and adding to the cart.
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { fillCart } from '../shopper.js'
@@ -10,7 +10,7 @@ let shop
 before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
-/** In the page: every product that is listed costs so much at most, and there are some. */
+/** Runs in the page: whether products are listed, and none costs more than `most`. */
 function areAllUpTo(most) {
   const prices = [...document.querySelectorAll('main article')].map((card) => Number(/€([\d.]+)/.exec(card.textContent)[1]))
   return prices.length > 0 && prices.every((price) => price <= most)
@@ -18,7 +18,7 @@ function areAllUpTo(most) {
 
 for (const device of Object.keys(DEVICES)) {
   describe(`on a ${device}`, () => {
-    test('a search suggests while it is typed, and the keyboard chooses', async () => {
+    test('search suggests products, which the keyboard selects', async () => {
       const { page, complaints, leave } = await visitor(shop, { device })
       await load(page, '/')
       const field = page.getByRole('combobox')
@@ -37,7 +37,7 @@ for (const device of Object.keys(DEVICES)) {
       await leave()
     })
 
-    test('the list is narrowed by its facets, and the address keeps it', async () => {
+    test('category and price filters narrow the list and stay in the URL', async () => {
       const { page, leave } = await visitor(shop, { device })
       await load(page, '/products')
       const departments = page.getByRole('navigation', { name: 'Category', exact: true })
@@ -64,7 +64,7 @@ for (const device of Object.keys(DEVICES)) {
       await leave()
     })
 
-    test('a product shows all its pictures by keyboard, tells machines what it is, and goes into the basket', async () => {
+    test('a product page has a keyboard-operable gallery and structured data, and adds to the cart', async () => {
       const { page, complaints, leave } = await visitor(shop, { device })
       await load(page, '/products?q=kabinett')
       await page.getByRole('link', { name: /Kabinett/ }).first().click()
@@ -102,7 +102,7 @@ test('Back closes the cart before it leaves the page', async () => {
   await leave()
 })
 
-test('whose browser blocks storage fills a cart all the same', async () => {
+test('the cart works when the browser blocks storage', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.addInitScript(() => {
     const get = () => {
@@ -118,7 +118,7 @@ test('whose browser blocks storage fills a cart all the same', async () => {
   await leave()
 })
 
-test('the list is turned, sorted, and narrowed to what is in stock', async () => {
+test('the list is paged, sorted and filtered by stock', async () => {
   const { page, leave } = await visitor(shop)
   const names = () => page.getByRole('main').getByRole('heading', { level: 3 }).allTextContents()
   const sorted = (list) => [...list].sort((a, b) => a.localeCompare(b, 'en'))
@@ -134,7 +134,7 @@ test('the list is turned, sorted, and narrowed to what is in stock', async () =>
   assert.equal(second.filter((name) => first.includes(name)).length, 0)
   assert.equal(await page.evaluate(() => window.scrollY), 0, 'another page is read from its beginning')
 
-  // The way back is known over a reload; who comes by a link has none.
+  // The previous page is known after a reload, but not after arriving by link.
   await page.reload()
   await page.getByRole('link', { name: 'Previous page' }).click()
   await page.getByRole('heading', { level: 3, name: first[0], exact: true }).waitFor()
@@ -163,7 +163,7 @@ test('the list is turned, sorted, and narrowed to what is in stock', async () =>
   await leave()
 })
 
-test('another department and another search begin at their heading', async () => {
+test('a new category or search scrolls to the top and focuses the heading', async () => {
   const { page, leave } = await visitor(shop, { device: 'phone' })
   await load(page, '/products')
   const begins = async (name) => {
@@ -190,7 +190,7 @@ test('a long word makes no page wider than a phone', async () => {
   await page.getByRole('heading', { level: 1, name: word }).waitFor()
   await assertFits('a search')
 
-  // As if a product were called so.
+  // Simulates a product with that name.
   const rename = (name) => name.evaluate((element, text) => (element.textContent = text), word)
   await load(page, '/products?q=kabinett')
   await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
@@ -204,7 +204,7 @@ test('a long word makes no page wider than a phone', async () => {
   await leave()
 })
 
-test('the pictures of the home page are pictures', async () => {
+test('every image on the home page loads', async () => {
   const { page, leave } = await visitor(shop)
   await load(page, '/')
   await page.getByRole('heading', { level: 2 }).first().waitFor()
@@ -217,7 +217,7 @@ test('the pictures of the home page are pictures', async () => {
   await leave()
 })
 
-test('on a phone the basket stays within reach', async () => {
+test('on a phone, the add-to-cart button stays visible while scrolling', async () => {
   const { page, leave } = await visitor(shop, { device: 'phone' })
   await load(page, '/products?q=kabinett')
   await page.getByRole('link', { name: /Kabinett/ }).first().click()
@@ -230,7 +230,7 @@ test('on a phone the basket stays within reach', async () => {
   await leave()
 })
 
-test('an address that leads nowhere says so', async () => {
+test('an unknown product shows a not-found page', async () => {
   const { page, leave } = await visitor(shop)
   await load(page, '/products/01a1f86a-0000-7000-8000-000000000000')
   await page.getByRole('heading', { level: 1, name: 'Product not found' }).waitFor()

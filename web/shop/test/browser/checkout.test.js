@@ -1,4 +1,4 @@
-// From the first look at a product to an order that is decided, and what happens where it goes wrong.
+// Checkout, from browsing to a confirmed or failed order.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, describe, test } from 'node:test'
@@ -100,7 +100,7 @@ test('errors stand beside their field, and the first one gets the focus', async 
 })
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: a declined payment gives the cart back, and says what to do`, async () => {
+  test(`on a ${look.device}, ${look.theme}: a declined payment restores the cart and offers another method`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     await buy(page, 'Visa ending in 0002', 'Your payment was declined')
     await cartButton(page, '1 item').waitFor()
@@ -130,7 +130,7 @@ test('a cart that came back and one that was begun meanwhile become one', async 
 })
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: what was sold out meanwhile is not sold, and the cart says so`, async () => {
+  test(`on a ${look.device}, ${look.theme}: an item that sold out during checkout fails the order and is marked in the cart`, async () => {
     const { page, leave } = await visitor(shop, look)
     await page.goto('/')
     const [product, admin] = [await anyProduct(page), await adminToken(page)]
@@ -167,7 +167,7 @@ describe('a lost connection', () => {
       const { page, leave } = await visitor(shop, look)
       const token = await beginCheckout(page)
       await enterDetails(page)
-      // The order arrives; its answer does not.
+      // The request reaches the server, but its response is lost.
       let isFirst = true
       await page.route('**/graphql', async (route) => {
         if (!isCheckout(route.request()) || !isFirst) return route.continue()
@@ -177,14 +177,14 @@ describe('a lost connection', () => {
       })
       await order(page)
       await page.getByRole('alert').filter({ hasText: 'We couldn’t confirm that your order was received' }).waitFor()
-      // The page asks again by itself.
+      // The page resends it automatically.
       await heading(page, 'Order confirmed')
       assert.equal(await orders(page, token), 1)
       await leave()
     })
   }
 
-  test('that is followed by a reload does not order twice', async () => {
+  test('followed by a reload does not order twice', async () => {
     const { page, leave } = await visitor(shop)
     const token = await beginCheckout(page)
     await enterDetails(page)
@@ -203,7 +203,7 @@ describe('a lost connection', () => {
     await leave()
   })
 
-  test('before an order never makes one of another cart', async () => {
+  test('does not resend the order after the cart has changed', async () => {
     const { page, leave } = await visitor(shop)
     const token = await beginCheckout(page)
     await enterDetails(page)
@@ -225,7 +225,7 @@ describe('a lost connection', () => {
     await leave()
   })
 
-  test('before the order is made up for when it is back', async () => {
+  test('resends the order once the browser is online again', async () => {
     const { page, context, leave } = await visitor(shop)
     const token = await beginCheckout(page)
     await enterDetails(page)

@@ -1,4 +1,4 @@
-// The operator's work, in a browser against a whole shop.
+// The admin console: products, categories, orders, messages and customers.
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { closeWhenDone, replayDeadLetter } from './consoleJourneys.js'
@@ -21,7 +21,7 @@ import {
 } from './operator.js'
 import { openShop, visitor } from './shop.js'
 
-// A picture of one green pixel.
+// A PNG of one green pixel.
 const PIXEL = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==',
   'base64',
@@ -35,7 +35,7 @@ before(async () => {
 })
 after(() => shop?.close())
 
-/** What is said of a field beside its label. */
+/** The text that a field's `aria-describedby` points to. */
 const descriptionOf = (field) =>
   field.evaluate((input) => document.getElementById(input.getAttribute('aria-describedby')).textContent.trim())
 
@@ -52,10 +52,10 @@ const areCheapestFirst = (products) =>
   products.length > 1 && products.every(({ price }, index) => index === 0 || products[index - 1].price <= price)
 const areSoldOut = (products) => products.length > 0 && products.every(({ stock }) => stock === 'Out of stock')
 
-/** Does something in the console of this shop. */
+/** Runs `work` in this shop's console. */
 const withConsole = (path, work) => visitConsole(shop, path, work)
 
-test('who is no operator is told so, and offered the login', async () => {
+test('a customer is denied access, and offered another login', async () => {
   const { page, leave } = await visitor(shop)
   await logIn(page, 'demo@prost.example', 'demo-password', '/console/orders')
   await page.getByRole('heading', { name: 'No access' }).waitFor()
@@ -67,7 +67,7 @@ test('who is no operator is told so, and offered the login', async () => {
 describe('products', () => {
   const SKU = 'TEST-001'
 
-  test('one is created, with a picture, once its fields are right', () =>
+  test('a product is created with an image after its validation errors are fixed', () =>
     withConsole('/console/products/new', async (page) => {
       await page.getByRole('button', { name: 'Save' }).click()
       await page.getByText('Enter a title.').waitFor()
@@ -86,7 +86,7 @@ describe('products', () => {
       assert.match(loaded, /\/pictures\/[0-9a-f]{64}\.png\?size=200$/)
     }))
 
-  test('a SKU that is taken is said beside the field', () =>
+  test('a duplicate SKU is reported at the field', () =>
     withConsole('/console/products/new', async (page) => {
       await page.getByLabel('Title').fill('Another')
       await page.getByLabel('SKU').fill(SKU)
@@ -95,7 +95,7 @@ describe('products', () => {
       await page.getByText('Another product has this SKU.').waitFor()
     }))
 
-  test('who has only a keyboard changes one, and its stock', () =>
+  test('a product and its stock are edited by keyboard', () =>
     withConsole(`/console/products?q=${SKU}`, async (page) => {
       const { tab, enter } = keys(page)
       await page.getByRole('link', { name: 'Test Tonic' }).waitFor()
@@ -117,7 +117,7 @@ describe('products', () => {
       await page.getByRole('listitem').filter({ hasText: 'Found behind the door' }).filter({ hasText: '+7' }).waitFor()
     }))
 
-  test('stock is counted, with a reason that stays', () =>
+  test('stock is set to a quantity, and the reason is recorded', () =>
     withConsole(`/console/products?q=${SKU}`, async (page) => {
       await page.getByRole('link', { name: 'Test Tonic' }).click()
       await page.getByText('Set quantity').click()
@@ -128,7 +128,7 @@ describe('products', () => {
       await page.getByRole('listitem').filter({ hasText: 'First delivery' }).filter({ hasText: '+33' }).waitFor()
     }))
 
-  test('two who edit at once both keep their work', () =>
+  test('concurrent edits are merged', () =>
     withConsole(`/console/products?q=${SKU}`, async (page) => {
       await page.getByRole('link', { name: 'Test Tonic' }).click()
       await page.getByLabel('Description', { exact: true }).fill('Bitter, on purpose.')
@@ -147,7 +147,7 @@ describe('products', () => {
       assert.equal(await page.getByLabel('Description', { exact: true }).inputValue(), 'Bitter, on purpose.')
     }))
 
-  test('the list is sorted and filtered in the address', () =>
+  test('sorting and filters are kept in the URL', () =>
     withConsole('/console/products', async (page) => {
       const price = page.getByRole('columnheader', { name: 'Sort by: Price' })
       await price.getByRole('button').click()
@@ -158,7 +158,7 @@ describe('products', () => {
       await page.waitForURL(/stock=out/)
       await until(async () => areSoldOut(await productsOn(page)))
 
-      // The address says it all: whoever is sent it sees the same.
+      // The URL alone restores the list.
       const shown = await productsOn(page)
       assert.ok(areCheapestFirst(shown), JSON.stringify(shown))
       await page.reload()
@@ -169,7 +169,7 @@ describe('products', () => {
     }))
 })
 
-test('a category is made, renamed, and deleted once it is empty', () =>
+test('a category is created and renamed, and can be deleted only if it is empty', () =>
   withConsole('/console/categories', async (page) => {
     await page.getByLabel('Name').fill('Tonics')
     await page.getByRole('button', { name: 'Create category' }).click()
@@ -192,7 +192,7 @@ test('a category is made, renamed, and deleted once it is empty', () =>
   }))
 
 describe('orders', () => {
-  test('one is found by its e-mail, followed, shipped, delivered and paid back', async () => {
+  test('an order is found by email, inspected, shipped, delivered and refunded', async () => {
     const id = await placeOrder(customer)
     await withConsole('/console/orders', async (page) => {
       await page.getByRole('search', { name: /Order number/ }).getByRole('searchbox').fill('demo@prost.example')
@@ -229,7 +229,7 @@ describe('orders', () => {
     })
   })
 
-  test('who has only a keyboard opens one, looks into an event, and leaves a dialog again', async () => {
+  test('an order, an event and a dialog are opened and closed by keyboard', async () => {
     await placeOrder(customer)
     await withConsole('/console/orders', async (page) => {
       const { enter } = keys(page)
@@ -253,7 +253,7 @@ describe('orders', () => {
     })
   })
 
-  test('one is cancelled, and undone before the operator’s eyes', async () => {
+  test('a cancelled order shows its compensation without a reload', async () => {
     const id = await placeOrder(customer)
     await withConsole(`/console/orders/${id}`, async (page) => {
       await page.getByRole('button', { name: 'Cancel order' }).click()
@@ -263,7 +263,7 @@ describe('orders', () => {
     })
   })
 
-  test('one that is stuck is found, and set going again', async () => {
+  test('a stuck order is found and retried', async () => {
     const id = await placeOrder(customer, 'pm_card_chargeDeclined')
     await stick(shop, id)
     await withConsole('/console', async (page) => {
@@ -279,11 +279,11 @@ describe('orders', () => {
   })
 })
 
-describe('many that are stuck', () => {
+describe('more than 100 stuck orders', () => {
   before(async () => stickMany(shop, await placeOrder(customer, 'pm_card_chargeDeclined'), 101))
   after(() => unstickAll(shop))
 
-  test('are said to be more than are counted, and paged through', () =>
+  test('are counted as 100+ and paged', () =>
     withConsole('/console', async (page) => {
       await page.getByRole('link', { name: /^Stuck orders 100\+/ }).click()
       await page.getByRole('link', { name: 'Stuck sagas 100+ need attention' }).waitFor()
@@ -302,7 +302,7 @@ describe('many that are stuck', () => {
       await page.getByRole('link', { name: second[0], exact: true }).waitFor()
     }))
 
-  test('are fewer without a reload when they are', () =>
+  test('disappear without a reload once they are resolved', () =>
     withConsole('/console/orders?status=STUCK', async (page) => {
       await page.getByRole('row').nth(25).waitFor()
       await unstickAll(shop)
@@ -311,13 +311,13 @@ describe('many that are stuck', () => {
 })
 
 describe('messages', () => {
-  test('a dead letter is read, replayed, comes back, and is discarded with a reason', async () => {
+  test('a dead letter is replayed, fails again, and is discarded with a reason', async () => {
     const { eventId, letters } = await poison(operator)
     await withConsole('/console/messages', async (page) => {
       await replayDeadLetter(page, eventId)
       await closeWhenDone(page)
 
-      // Nobody mended anything: it is parked again.
+      // The message is still malformed, so it is dead-lettered again.
       await page.goto(`/console/messages/dead?about=${eventId}`)
       await page.getByRole('row').nth(letters).waitFor()
       await page.getByLabel('Select all on this page').click()
@@ -334,7 +334,7 @@ describe('messages', () => {
     })
   })
 
-  test('who has only a keyboard replays one', async () => {
+  test('a dead letter is replayed by keyboard', async () => {
     const { eventId } = await poison(operator)
     await withConsole(`/console/messages/dead?about=${eventId}`, async (page) => {
       const { enter } = keys(page)
@@ -353,7 +353,7 @@ describe('messages', () => {
     await discardAll(operator)
   })
 
-  test('nothing is disposed of by a filter that is not answered yet', async () => {
+  test('replay and discard are disabled while a new filter loads', async () => {
     const { eventId, letters } = await poison(operator)
     const others = await poison(operator)
     await withConsole('/console/messages/dead', async (page) => {
@@ -377,7 +377,7 @@ describe('messages', () => {
     await discardAll(operator)
   })
 
-  test('those of one queue are seen alone, and all are replayed until somebody stops', async () => {
+  test('dead letters are filtered by queue, and replaying all can be stopped', async () => {
     const { letters, queues } = await poison(operator)
     assert.ok(letters > 1, 'of several queues')
     await withConsole('/console/messages', async (page) => {
@@ -388,7 +388,7 @@ describe('messages', () => {
       await page.getByLabel('Queue').selectOption('All queues (' + letters + ')')
       await page.getByRole('row').nth(letters).waitFor()
 
-      // The second round is held up until the operator has had enough.
+      // Delays the second round until Stop was pressed.
       let rounds = 0
       const stopped = new Promise((resolve) => page.exposeFunction('stopped', resolve))
       await page.route('**/graphql', async (route) => {
@@ -409,7 +409,7 @@ describe('messages', () => {
     })
   })
 
-  test('events that were not sent are paged through, of one service and in one state', async () => {
+  test('unsent events are paged, and filtered by service and status', async () => {
     await fillOutbox(shop, 30)
     await withConsole('/console/messages/outbox', async (page) => {
       const events = page.getByRole('list', { name: 'Unsent events' }).getByRole('listitem')
@@ -428,7 +428,7 @@ describe('messages', () => {
     }).finally(() => emptyOutbox(shop))
   })
 
-  test('a page of unsent events that cannot be read leaves the filters, which lead out of it', () =>
+  test('the outbox filters still work after an invalid cursor', () =>
     withConsole('/console/messages/outbox?after=nowhere&service=products', async (page) => {
       await page.getByRole('main').getByRole('button', { name: 'Try again' }).waitFor()
       await page.getByRole('combobox', { name: 'Service' }).selectOption('')
@@ -438,7 +438,7 @@ describe('messages', () => {
       await page.getByText('No events match these filters.').waitFor()
     }))
 
-  test('what the broker refused is read, sent again, and given up with a reason', async () => {
+  test('a failed event is inspected, resent, and discarded with a reason', async () => {
     const [sent, givenUp] = [await placeOrder(customer), await placeOrder(customer)]
     await unsend(shop, sent)
     await withConsole('/console/messages/outbox', async (page) => {
@@ -463,7 +463,7 @@ describe('messages', () => {
 })
 
 describe('customers', () => {
-  test('one becomes an operator, and stops being one; the last one cannot', () =>
+  test('the admin role is granted and removed, except from the last admin', () =>
     withConsole('/console/customers', async (page) => {
       await page.getByRole('search', { name: /Email or username/ }).getByRole('searchbox').fill('demo@')
       await page.getByRole('link', { name: 'demo@prost.example' }).click()
@@ -483,7 +483,7 @@ describe('customers', () => {
     }))
 })
 
-test('whatever an operator has an id of is found in one place', async () => {
+test('global search finds an order by its id', async () => {
   // The role changes above revoked the customer's token.
   customer = await caller(shop, 'demo@prost.example', 'demo-password')
   const id = await placeOrder(customer, 'pm_card_chargeDeclined')

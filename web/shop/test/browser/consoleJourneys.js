@@ -1,7 +1,7 @@
-// What an operator does most, step by step, on whatever screen.
+// Common admin tasks, for any screen size.
 import assert from 'node:assert/strict'
 
-/** A product is created, and is in the shop. */
+/** Creates a product and views it in the storefront. */
 export async function createProduct(page, sku) {
   await page.goto('/console/products')
   await page.getByRole('link', { name: 'Add product' }).click()
@@ -16,8 +16,8 @@ export async function createProduct(page, sku) {
 }
 
 /**
- * An order is opened and followed: what each service did with an event, how often, how fast, what it said, and in which
- * trace: the one that began at the click of who bought.
+ * Opens an order and checks an event: each service's outcome, attempts and duration, the payload, and the trace id that
+ * the shopper's browser sent.
  */
 export async function followOrder(page, { id, trace }) {
   await page.goto('/console/orders')
@@ -34,7 +34,7 @@ export async function followOrder(page, { id, trace }) {
   await page.getByRole('table', { name: 'Event list' }).getByRole('button', { name: 'OrderConfirmed' }).waitFor()
 }
 
-/** A dead letter is read and put back into its queue. */
+/** Opens a dead letter and replays it. */
 export async function replayDeadLetter(page, eventId) {
   await page.goto(`/console/messages/dead?about=${eventId}`)
   await page.getByRole('row').nth(1).getByRole('link').click()
@@ -45,5 +45,5 @@ export async function replayDeadLetter(page, eventId) {
   await page.getByText('1 message replayed.').waitFor()
 }
 
-/** The button below the report, which is there at the end only; the cross in the corner would stop the rounds. */
+/** Presses the Close button that appears when the work is done. The one in the corner would stop the work. */
 export const closeWhenDone = (page) => page.getByRole('dialog').getByRole('button', { name: 'Close' }).nth(1).click()

@@ -1,4 +1,4 @@
-// Orders as an operator finds them, and takes them along: into the books, and into the parcel.
+// Orders in the console: search, export, shipping and packing slips.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
@@ -12,7 +12,7 @@ before(async () => {
 })
 after(() => shop?.close())
 
-test('one that the filters hid is found by its number, and the way back leads to what was found', async () => {
+test('searching by number overrides the filters, and the parent link keeps the search', async () => {
   const id = await placeOrder(customer)
   const number = await numberOf(customer, id)
   await visitConsole(shop, '/console/orders?status=CANCELLED&from=2020-01-01&to=2020-01-02', async (page) => {
@@ -39,7 +39,7 @@ test('an order is found by its recipient, and by the short number in an older em
   })
 })
 
-test('the list is carried away for the books, as it is filtered', async () => {
+test('the filtered list is exported as CSV', async () => {
   const id = await placeOrder(customer)
   await visitConsole(shop, `/console/orders?q=${id}`, async (page) => {
     const [download] = await Promise.all([
@@ -56,7 +56,7 @@ test('the list is carried away for the books, as it is filtered', async () => {
   })
 })
 
-test('those that are packed are shipped together, and one is tracked by who ordered it', async () => {
+test('orders are shipped in bulk, and the order page links to the tracking URL', async () => {
   const [id, other] = [await placeOrder(customer), await placeOrder(customer)]
   await visitConsole(shop, '/console/orders?status=CONFIRMED', async (page) => {
     for (const order of [id, other]) {
@@ -126,7 +126,7 @@ test('a disputed order is flagged, and shipped only after a confirmation', async
   })
 })
 
-test('one is packed by a slip that tells where it goes and what is in it, and no price unless that is wanted', async () => {
+test('a packing slip shows the address and items, and prices only on request', async () => {
   const id = await placeOrder(customer)
   await visitConsole(shop, `/console/orders/${id}`, async (page) => {
     await page.getByRole('link', { name: 'Packing slip' }).click()
@@ -147,7 +147,7 @@ test('one is packed by a slip that tells where it goes and what is in it, and no
   })
 })
 
-test('a parcel whose address was corrected after its slip was printed stays here until that is printed again', async () => {
+test('an order whose address changed after printing ships only once the slip is reprinted', async () => {
   const id = await placeOrder(customer)
   const correct = 'mutation ($input: CorrectOrderAddressInput!) { correctOrderAddress(input: $input) { userErrors { code } } }'
   const elsewhere = { fullName: 'Anna Ohm', line1: 'Neumarkt 2', city: 'Cologne', postalCode: '50667', countryCode: 'DE' }

@@ -1,5 +1,5 @@
-// Every page of the console, on a desktop (light) and a phone (dark): no violation that axe knows, no breach of the
-// policy, nothing wider than the screen. And what an operator does most, on each of them.
+// Every console page, on a desktop (light) and a phone (dark): no axe violation, no content security policy violation
+// and no horizontal overflow. Also the most common admin tasks on a phone.
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, test } from 'node:test'
 import { consoleRoutes } from '../consoleRoutes.js'
@@ -20,7 +20,7 @@ before(async () => {
 })
 after(() => shop?.close())
 
-/** An order of somebody who clicked: its id, and the trace that the browser began. */
+/** Places an order through the storefront, and returns its id and the trace id that the browser sent. */
 async function orderInBrowser() {
   const { page, leave } = await visitor(shop)
   let trace

@@ -1,4 +1,4 @@
-// The "break it" panel does what it says, and leaves the visitor who they are.
+// The experiments of the "Simulate failures" page work, and do not log the visitor in.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { fillCart } from '../shopper.js'
@@ -28,7 +28,7 @@ for (const [button, result] of EXPERIMENTS) {
   })
 }
 
-test('who is just looking orders without typing anything', async () => {
+test('the demo account and sample address complete an order without typing', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.goto('/')
   await fillCart(page)

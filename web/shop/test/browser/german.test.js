@@ -1,4 +1,4 @@
-// The shop in its other language: a whole purchase, refusals, and what the visitor chose over a reload.
+// The shop in German: a purchase, error messages, language markup and saved preferences.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, becomeCustomer, fillCart } from '../shopper.js'
@@ -15,7 +15,7 @@ const speaks = (page, language) => page.waitForFunction((expected) => document.d
 const titled = (page, title) => page.waitForFunction((expected) => document.title === expected, title)
 const isDark = (page) => page.evaluate(() => globalThis.document.documentElement.classList.contains('dark'))
 
-test('whose browser speaks German buys in German', async () => {
+test('a browser set to German buys in German', async () => {
   const { page, complaints, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/')
   await speaks(page, 'de')
@@ -40,7 +40,7 @@ test('whose browser speaks German buys in German', async () => {
   await leave()
 })
 
-test('the catalogue’s English is said to be English, in German only', async () => {
+test('catalogue text is marked as English only on German pages', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/products?q=kabinett')
   await page.getByRole('main').getByRole('article').first().waitFor()
@@ -54,7 +54,7 @@ test('the catalogue’s English is said to be English, in German only', async ()
   await leave()
 })
 
-test('a German word finds the department that the catalogue calls otherwise', async () => {
+test('a German search term finds a category with an English name', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/')
   await page.getByRole('combobox').pressSequentially('rotwein')
@@ -66,7 +66,7 @@ test('a German word finds the department that the catalogue calls otherwise', as
   await leave()
 })
 
-test('the departments of the catalogue have German names', async () => {
+test('the demo’s categories have German names', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/products')
   const departments = page.getByRole('navigation', { name: 'Kategorien' })
@@ -80,7 +80,7 @@ test('the departments of the catalogue have German names', async () => {
   await leave()
 })
 
-test('the console tells what is the catalogue’s English', async () => {
+test('the console marks catalogue text as English', async () => {
   const { page, leave } = await visitor(shop)
   await logInAsOperator(page)
   await page.evaluate(() => localStorage.setItem('prost.locale', 'de'))
@@ -95,7 +95,7 @@ test('the console tells what is the catalogue’s English', async () => {
   await leave()
 })
 
-test('the console tells what are a service’s own words', async () => {
+test('the console marks error texts from services as English', async () => {
   const { eventId } = await poison(await caller(shop, 'admin@prost.example', 'admin-password'))
   const { page, leave } = await visitor(shop)
   await logInAsOperator(page)
@@ -112,7 +112,7 @@ test('the console tells what are a service’s own words', async () => {
   await leave()
 })
 
-test('searches and refusals are told in German', async () => {
+test('filter labels and errors are in German', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await load(page, '/products?q=kabinett&max=500')
   await page.getByRole('button', { name: 'Entfernen: „kabinett“' }).waitFor()
@@ -128,7 +128,7 @@ test('searches and refusals are told in German', async () => {
   await leave()
 })
 
-test('the language and the theme that were chosen stay over a reload', async () => {
+test('the chosen language and theme survive a reload', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   await page.goto('/')
   await titled(page, 'Getränke und Gläser · Prost')

@@ -1,4 +1,4 @@
-// Ordering without an account, making one of it afterwards, and finding back into one.
+// Guest checkout, converting a guest to an account, and password reset.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
@@ -11,7 +11,7 @@ after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
 
-/** Somebody with something in the cart and no account, in front of the login that the checkout asks for. */
+/** Fills a guest cart and goes to the checkout's login page. Returns its guest section. */
 async function reachLogin(page) {
   await page.goto('/')
   await fillCart(page)
@@ -21,7 +21,7 @@ async function reachLogin(page) {
 }
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: a guest buys, and keeps the account`, async () => {
+  test(`on a ${look.device}, ${look.theme}: a guest buys, and then creates an account`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     const asGuest = await reachLogin(page)
     const address = asGuest.getByLabel('Contact email')
@@ -53,7 +53,7 @@ for (const look of LOOKS) {
   })
 }
 
-test('a guest whose address has an account is told so only when keeping it, and can leave without a trace', async () => {
+test('a guest learns that the email is taken only when creating an account, and can delete the guest account', async () => {
   const { page, leave } = await visitor(shop)
   const email = `ada-${randomUUID()}@prost.example`
   await becomeCustomer(page, email)
@@ -77,14 +77,14 @@ test('a guest whose address has an account is told so only when keeping it, and 
   await leave()
 })
 
-test('who forgot a password reads what this shop can do about it', async () => {
+test('the forgotten-password page depends on whether the shop can send email', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.goto('/login')
   await page.getByRole('link', { name: 'Forgot your password?' }).click()
   await heading(page, 'Reset your password')
   await page.getByText('Contact the store to reset your password').waitFor()
 
-  // As a shop with a mail server answers.
+  // Simulates a shop with a mail server.
   await page.route('**/graphql', async (route) => {
     const asked = route.request().postData() ?? ''
     if (asked.includes('query ResetOffer')) return route.fulfill({ json: { data: { passwordResetByMail: true } } })
@@ -99,7 +99,7 @@ test('who forgot a password reads what this shop can do about it', async () => {
   await leave()
 })
 
-test('a link that does not work any more says so, and leads to another', async () => {
+test('an expired reset link shows an error and offers a new one', async () => {
   const { page, leave } = await visitor(shop)
   await page.goto('/reset-password#token=01951e7a-3f0d-7b52-9d8e-2a47c39e10f4.1.5c1b')
   await page.getByLabel('New password').fill('correct-horse-2')

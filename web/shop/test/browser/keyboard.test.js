@@ -1,4 +1,4 @@
-// The shop without a pointer: every stop of the Tab key shows where it is, dialogs hold the focus and give it back.
+// Keyboard use: every tab stop has a visible focus, and dialogs trap the focus and return it.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, anyProduct, becomeCustomer, fillCart } from '../shopper.js'
@@ -13,7 +13,7 @@ after(() => shop?.close())
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: who has only a keyboard buys`, async () => {
+  test(`on a ${look.device}, ${look.theme}: a purchase works by keyboard alone`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     await becomeCustomer(page)
     await page.goto('/')
@@ -52,7 +52,7 @@ for (const look of LOOKS) {
     await heading(page, 'Payment')
     const visa = (checked) => page.getByRole('radio', { name: 'Visa ending in 4242', checked })
     await tabTo(page, visa(true))
-    // As a finger does: a key is held until something has happened.
+    // Holds the key down until the selection changes, as a person would.
     for (const [key, isChosen] of [['ArrowDown', false], ['ArrowUp', true]]) {
       await page.keyboard.down(key)
       await visa(isChosen).waitFor()
@@ -67,7 +67,7 @@ for (const look of LOOKS) {
   })
 }
 
-test('the cart holds the focus while it is open, and gives it back', async () => {
+test('the cart drawer traps the focus and returns it', async () => {
   const { page, leave } = await visitor(shop)
   await page.goto('/')
   await fillCart(page, { product: await anyProduct(page) })
@@ -90,7 +90,7 @@ test('the cart holds the focus while it is open, and gives it back', async () =>
   await leave()
 })
 
-test('what was opened from a button closes back to it', async () => {
+test('closing a dialog returns the focus to its button', async () => {
   const { page, leave } = await visitor(shop)
   await becomeCustomer(page)
   await page.goto('/account')
@@ -108,7 +108,7 @@ test('what was opened from a button closes back to it', async () => {
   await leave()
 })
 
-test('arrow keys turn the pictures, in a circle', async () => {
+test('arrow keys cycle through the gallery', async () => {
   const { page, leave } = await visitor(shop)
   await load(page, '/products?q=kabinett')
   await tabTo(page, page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first())

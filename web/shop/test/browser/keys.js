@@ -1,30 +1,30 @@
-// Ways through a page without a pointer.
+// Keyboard navigation for tests.
 import assert from 'node:assert/strict'
 
-/** More presses than any page has stops before what is looked for. */
+/** More tab stops than any page has. */
 const MOST_STOPS = 80
 
 const isFocused = (locator) => locator.evaluateAll((elements) => elements.includes(document.activeElement))
 
-/** What has the focus, and whether anybody can see that. */
+/** Runs in the page: the focused element, and whether its focus is visible. */
 function describeFocus() {
   const element = document.activeElement
   const hasOutline = (candidate) => {
     const { outlineStyle, outlineWidth } = getComputedStyle(candidate)
     return outlineStyle !== 'none' && parseFloat(outlineWidth) > 0
   }
-  // Some inputs are out of sight: their label is drawn in their place.
+  // Some inputs are hidden, and their label is shown instead.
   const shown = ['radio', 'file'].includes(element.type) && element.closest('label') ? element.closest('label') : element
   const { width, height } = shown.getBoundingClientRect()
-  // A date field has stops of its own inside, which the browser draws where no script can look.
-  // A stepper is drawn as one, its buttons with its field.
+  // The browser draws the focus inside a date field, where scripts cannot see it. A stepper's outline surrounds its
+  // field and buttons.
   const isStepper = element.type === 'number' && hasOutline(element.parentElement)
   const isDrawn = hasOutline(shown) || getComputedStyle(shown).boxShadow !== 'none'
   const isShown = element.type === 'date' || isStepper || isDrawn
   return { html: element.outerHTML.slice(0, 200), isSeen: isShown && width > 1 && height > 1 }
 }
 
-/** Presses Tab until something has the focus. Each stop on the way has to be seen. */
+/** Presses Tab until the element has the focus, and asserts that the focus is visible at every stop. */
 export async function tabTo(page, locator, key = 'Tab') {
   for (let stop = 0; stop < MOST_STOPS; stop++) {
     await page.keyboard.press(key)
@@ -35,7 +35,7 @@ export async function tabTo(page, locator, key = 'Tab') {
   assert.fail(`Tab does not lead to ${locator}`)
 }
 
-/** The two ways in which a keyboard gets on: to something, and into it. */
+/** `tab` moves the focus to an element, and `enter` also activates it. */
 export const keys = (page) => ({
   tab: (locator) => tabTo(page, locator),
   enter: async (locator, key) => {
@@ -44,7 +44,7 @@ export const keys = (page) => ({
   },
 })
 
-/** Waits until something has the focus. */
+/** Waits until the element has the focus. */
 export async function focusIsOn(page, locator) {
   await page.waitForFunction((element) => element === document.activeElement, await locator.elementHandle())
 }

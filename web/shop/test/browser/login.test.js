@@ -1,4 +1,4 @@
-// Who may see what: pages that need an account lead to the login and back again.
+// Pages that need an account redirect to the login and back.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { fillCart } from '../shopper.js'
@@ -8,7 +8,7 @@ let shop
 before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
-test('the console leads through the login', async () => {
+test('the console requires a login, and a wrong password shows an error', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await page.goto('/console')
   await page.getByLabel('Email').fill('admin@prost.example')
@@ -19,7 +19,7 @@ test('the console leads through the login', async () => {
   await leave()
 })
 
-test('who goes back after the login is not asked to log in again', async () => {
+test('Back after a login skips the login page', async () => {
   const { page, leave } = await visitor(shop)
   await page.goto('/')
   await fillCart(page)
@@ -34,7 +34,7 @@ test('who goes back after the login is not asked to log in again', async () => {
   await leave()
 })
 
-test('who asks for the login on a form of it ends where they wanted to go', async () => {
+test('the header’s login link on the registration page keeps the redirect target', async () => {
   const { page, leave } = await visitor(shop)
   await page.goto('/orders')
   await page.getByRole('link', { name: 'Create account' }).click()

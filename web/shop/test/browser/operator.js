@@ -1,4 +1,4 @@
-// What the console's tests need of a shop besides pages: an operator who is logged in, orders, messages that fail.
+// Test setup for the console: admin logins, orders and failed messages.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -22,7 +22,7 @@ export async function logInAsOperator(page, next = '/console') {
   await page.locator('h1').first().waitFor({ state: 'attached' })
 }
 
-/** Does something in the console, as an operator; nothing may go wrong unseen meanwhile. */
+/** Runs `work` in the console as the admin, and asserts that the page logged no errors. */
 export async function visitConsole(shop, path, work, options) {
   const { page, complaints, leave } = await visitor(shop, options)
   await logInAsOperator(page, path)
@@ -31,7 +31,7 @@ export async function visitConsole(shop, path, work, options) {
   assert.deepEqual(complaints, [])
 }
 
-/** The gateway, asked as somebody who has logged in. */
+/** Logs in through the API, and returns a function that sends GraphQL requests as that user. */
 export async function caller(shop, email, password) {
   const ask = async (query, variables, token) => {
     const response = await fetch(`${shop.origin}/graphql`, {
@@ -49,7 +49,7 @@ export async function caller(shop, email, password) {
 
 const ADDRESS = { fullName: 'Anna Ohm', line1: 'Am Hof 1', city: 'Cologne', postalCode: '50667', countryCode: 'DE' }
 
-/** Buys two of something and answers the order's id, when the order is at rest. */
+/** Orders two units of a product, waits until the order has settled, and returns its id. */
 export async function placeOrder(ask, paymentMethod = 'pm_card_visa') {
   const { products } = await ask('{ products(first: 1, filter: { inStock: true }) { edges { node { id } } } }')
   const line = { productId: products.edges[0].node.id, quantity: 2 }
@@ -70,7 +70,7 @@ export async function placeOrder(ask, paymentMethod = 'pm_card_visa') {
 /** Returns the number of an order. */
 export const numberOf = async (ask, id) => (await ask('query ($id: ID!) { order(id: $id) { number } }', { id })).order.number
 
-/** Sends a message that no service can read, and waits until it is parked: once for each queue that it went into. */
+/** Sends a malformed message, and waits until each queue that received it has a dead letter. */
 export async function poison(ask) {
   const sent = await ask('mutation { sendPoisonMessage(input: {}) { queue queues eventId userErrors { code } } }')
   const { eventId, queues } = sent.sendPoisonMessage
@@ -83,7 +83,7 @@ export async function poison(ask) {
   return { eventId, queues, letters: queues.length }
 }
 
-/** Throws every dead letter away. */
+/** Discards all dead letters. */
 export async function discardAll(ask) {
   const { queues } = await ask('{ queues { service } }')
   const discard = 'mutation ($input: DiscardDeadLettersInput!) { discardDeadLetters(input: $input) { userErrors { code } } }'
@@ -92,7 +92,7 @@ export async function discardAll(ask) {
   }
 }
 
-/** Makes an order's saga give up, as if the cart had never answered. */
+/** Marks an order's saga as stuck, as if the cart service had never responded. */
 export const stick = (shop, order) =>
   sql(
     shop,
@@ -110,7 +110,7 @@ export const dispute = (shop, order) =>
        FROM payments.payments WHERE order_id = '${order}'`,
   )
 
-/** Copies an order so many times, each of them stuck; `unstickAll` takes them away again. */
+/** Inserts `count` stuck duplicates of an order. `unstickAll` deletes them. */
 export const stickMany = (shop, order, count) =>
   sql(
     shop,
@@ -139,7 +139,7 @@ export const unsend = (shop, order) =>
        FROM orders.events WHERE event_type = 'OrderConfirmed' AND aggregate_id = '${order}'`,
   )
 
-/** Fills the outbox of products with events that it has given up; `emptyOutbox` takes them out again. */
+/** Inserts failed events into the products outbox. `emptyOutbox` deletes them. */
 export const fillOutbox = (shop, count) =>
   sql(
     shop,
@@ -171,13 +171,13 @@ export async function holdPayments(shop) {
 
 const sql = (shop, statement) => psql(shop, `--command=${statement}`)
 
-/** Nothing that a console can do: only a shop of the tests' own is broken on purpose. */
+/** Runs psql. Only a shop that the test file started may be changed this way. */
 function psql(shop, ...args) {
   if (!shop.prost) throw new Error('this test needs its own shop: unset SHOP, and call openShop() without `shared`')
   return shop.prost('psql', '--', '--quiet', '--set=ON_ERROR_STOP=1', ...args)
 }
 
-/** Asks again and again until it is so. */
+/** Polls until the condition holds. */
 export async function until(isSo, deadlineMs = 60_000) {
   const end = Date.now() + deadlineMs
   while (!(await isSo())) {

@@ -1,4 +1,4 @@
-// The order's page while the order lives: live, cut off, without live news at all; and cancelled.
+// The order page: live updates, lost connections, cancellation and address changes.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { beginCheckout, buy, enterDetails } from '../shopper.js'
@@ -23,7 +23,10 @@ async function orderUnpaid(t, page) {
   return pay
 }
 
-/** Lets the page read its order once; from then on nothing but live news tells it more, until it is released. */
+/**
+ * Blocks every query of the order but the first, so that only the subscription updates the page. Returns a function
+ * that unblocks them.
+ */
 async function holdReads(page) {
   let reads = 0
   let release
@@ -38,7 +41,7 @@ async function holdReads(page) {
   }
 }
 
-test('each step shows as it happens, by live news alone', async (t) => {
+test('the subscription alone shows each step', async (t) => {
   const { page, complaints, leave } = await visitor(shop)
   const release = await holdReads(page)
   const pay = await orderUnpaid(t, page)
@@ -52,7 +55,7 @@ test('each step shows as it happens, by live news alone', async (t) => {
   await leave()
 })
 
-test('a lost live connection is said, and made up for', async (t) => {
+test('a lost subscription is reported and reconnects', async (t) => {
   const { page, leave } = await visitor(shop)
   const sockets = []
   let isOpen = true
@@ -76,7 +79,7 @@ test('a lost live connection is said, and made up for', async (t) => {
   await leave()
 })
 
-test('without live news the page asks again and again', async (t) => {
+test('without a WebSocket, the page polls', async (t) => {
   const { page, leave } = await visitor(shop)
   await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'blocked' }))
   const pay = await orderUnpaid(t, page)
@@ -97,7 +100,7 @@ test('a page that was offline catches up', async (t) => {
 })
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: an order can be cancelled until it is sent, and the money comes back`, async () => {
+  test(`on a ${look.device}, ${look.theme}: an unshipped order is cancelled and refunded`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
     await buy(page)
     const cancel = page.getByRole('main').getByRole('button', { name: 'Cancel order' })
@@ -117,7 +120,7 @@ for (const look of LOOKS) {
 
 const SHIP = 'mutation ($input: ShipOrderInput!) { shipOrder(input: $input) { userErrors { code } } }'
 
-test('a wrong address is corrected until the order is sent, and then nobody thinks it was', async () => {
+test('the address can be corrected until the order ships', async () => {
   const operator = await caller(shop, 'admin@prost.example', 'admin-password')
   const { page, complaints, leave } = await visitor(shop)
   await buy(page)
@@ -147,7 +150,7 @@ test('a wrong address is corrected until the order is sent, and then nobody thin
   await leave()
 })
 
-test('an operator corrects an address, too, and the trail says so', async () => {
+test('an admin corrects an address, and the audit log records it', async () => {
   const id = await placeOrder(await caller(shop, 'demo@prost.example', 'demo-password'))
   await visitConsole(shop, `/console/orders/${id}`, async (page) => {
     await page.getByRole('button', { name: 'Edit address' }).click()
@@ -158,7 +161,7 @@ test('an operator corrects an address, too, and the trail says so', async () => 
   })
 })
 
-test('an order is put into the cart once more, and another tab learns of it', async () => {
+test('"Buy again" refills the cart, also in another tab', async () => {
   const { page, context, leave } = await visitor(shop)
   await buy(page)
   const other = await context.newPage()

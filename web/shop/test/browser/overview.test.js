@@ -1,4 +1,4 @@
-// What the overview says of a shop, when every order in it is known.
+// The overview's figures, in a shop whose orders are all known.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { caller, discardAll, placeOrder, poison, until, visitConsole } from './operator.js'
@@ -31,7 +31,7 @@ const giveBack = (paymentId, amount) =>
 /** Of three carts, one was declined; of the two orders one was shipped. */
 const FUNNEL = { cartsFilled: 3, checkouts: 3, stockReserved: 3, paid: 2, confirmed: 2, shipped: 1, delivered: 0 }
 
-/** The reports hear of what happened a moment later, each from another service. */
+/** Whether the reports have caught up: they are updated from each service's events. */
 async function isReported() {
   const { reports } = await operator(
     `{ reports { sagaOutcomes { sagas } checkoutFunnel { ${Object.keys(FUNNEL).join(' ')} } salesPerDay { orders refunds } } }`,
@@ -50,7 +50,7 @@ const euros = (sum) => `€${(sum / 100).toFixed(2)}`
 const sumOf = (numbers) => numbers.reduce((sum, number) => sum + number, 0)
 const section = (page, title) => page.locator('section').filter({ has: page.getByRole('heading', { name: title }) })
 
-/** What a chart shows, as its table has it: the figures of its days. */
+/** The daily values of a chart, read from its table. */
 async function figuresOf(page, title) {
   const chart = page.getByRole('figure').filter({ hasText: title })
   await chart.locator('summary').click()
@@ -58,7 +58,7 @@ async function figuresOf(page, title) {
   return chart.getByRole('cell').allInnerTexts()
 }
 
-test('no figure is said to be zero before it is known', () =>
+test('no empty state is shown while the reports load', () =>
   visitConsole(shop, '/console/customers', async (page) => {
     let answer
     const answered = new Promise((resolve) => (answer = resolve))
@@ -76,7 +76,7 @@ test('no figure is said to be zero before it is known', () =>
     assert.equal(await zeros.count(), 0)
   }))
 
-test('its figures are those of what was ordered, and of nothing else', () =>
+test('the figures match the orders', () =>
   visitConsole(shop, '/console', async (page) => {
     const main = page.getByRole('main')
     await main.getByRole('link', { name: '2', exact: true }).waitFor()

@@ -1,6 +1,6 @@
-// Every page, on a desktop (light) and a phone (dark): no violation that axe knows, no breach of the policy, nothing
-// wider than the screen. What a first visit fetches, and what Lighthouse says of it, as far as that does not depend on what
-// else the machine does: `npm run lighthouse` measures the speed, too. And how much moves.
+// Every storefront page, on a desktop (light) and a phone (dark): no axe violation, no content security policy
+// violation and no horizontal overflow. Also download size, layout shift, reduced motion, and the Lighthouse audits
+// that do not depend on machine load. `npm run lighthouse` measures speed.
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
@@ -19,7 +19,7 @@ const CATALOGUE = /\/catalog-[^/]+\.js$/
 
 const JUDGED = ['accessibility', 'best-practices', 'seo']
 
-/** Of everything that a first visit fetches, compressed: twice as much is a second more on a phone. */
+/** The budget for all compressed downloads of a first visit. Twice as much costs a phone another second. */
 const MOST_BYTES = 400_000
 const MOST_REQUESTS = 45
 
@@ -47,14 +47,14 @@ test('the browser reaches no host but 127.0.0.1 and localhost', async () => {
   await leave()
 })
 
-/** The scripts that a visit fetches, by their names: those of its page, and the catalogue, which follows. */
+/** The scripts that a visit downloads: those of its page, and the prefetched catalogue chunk. */
 async function scriptsOf(path, locale) {
   const { page, leave } = await visitor(shop, { locale })
   const bodies = new Map()
   page.on('response', (response) => response.url().endsWith('.js') && bodies.set(response.url(), response.body()))
   const catalogue = page.waitForResponse((response) => CATALOGUE.test(response.url()))
   await page.goto(path, { waitUntil: 'networkidle' })
-  // It is complete with all that it imports.
+  // Waits for the chunk's own imports.
   await page.evaluate((url) => import(url), (await catalogue).url())
   page.removeAllListeners('response')
   const scripts = await Promise.all([...bodies].map(async ([url, body]) => ({ url, body: await body })))
@@ -82,7 +82,7 @@ describe('Lighthouse', () => {
   after(() => chrome?.kill())
 
   for (const name of ['home', 'products', 'product']) {
-    test(`${name}, as Lighthouse sees it on a phone`, async () => {
+    test(`${name} passes the audits on a phone`, async () => {
       const url = shop.origin + (await firstPages(shop.origin))[name]
       const flags = { port: chrome.port, logLevel: 'error', throttlingMethod: 'provided', maxWaitForLoad: 60_000 }
       const audits = { onlyCategories: JUDGED, onlyAudits: ['network-requests'] }
@@ -96,7 +96,7 @@ describe('Lighthouse', () => {
       const bytes = requests.reduce((sum, { transferSize }) => sum + transferSize, 0)
       assert.ok(bytes > 0 && bytes < MOST_BYTES, `${bytes} bytes`)
       assert.ok(requests.length < MOST_REQUESTS, `${requests.length} requests`)
-      // What is text comes compressed, what the shop answers as well as what was built.
+      // GraphQL responses are compressed too.
       const answers = requests.filter(({ url, resourceSize }) => url.endsWith('/graphql') && resourceSize > 2_000)
       assert.ok(answers.length > 0)
       for (const { resourceSize, transferSize } of answers) assert.ok(transferSize < resourceSize, `${transferSize} bytes`)
@@ -104,10 +104,10 @@ describe('Lighthouse', () => {
   }
 })
 
-/** What a visitor feels as jumping, says Google: the Cumulative Layout Shift. */
+/** Google's threshold for a good Cumulative Layout Shift. */
 const MOST_SHIFT = 0.1
 
-/** Sums up, in a page, what moves by itself; what the visitor sets in motion does not count. */
+/** Runs in the page: records layout shifts that user input did not cause. */
 function watchShifts() {
   globalThis.shifts = []
   const note = (shift) => {
@@ -117,7 +117,7 @@ function watchShifts() {
   new PerformanceObserver((list) => list.getEntries().forEach(note)).observe({ type: 'layout-shift', buffered: true })
 }
 
-/** All of it up to the second frame from now, which shows what has been rendered by now. */
+/** The layout shifts up to two frames from now, which include everything rendered so far. */
 const shiftsOf = (page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise((resolve) => requestAnimationFrame(resolve))
@@ -132,8 +132,8 @@ async function assertStill(page) {
 }
 
 for (const look of LOOKS) {
-  describe(`nothing jumps on a ${look.device}`, () => {
-    /** A visitor whose pages tell what moves. */
+  describe(`layout shift on a ${look.device}`, () => {
+    /** A visitor whose pages record layout shifts. */
     async function watched() {
       const visit = await visitor(shop, look)
       await visit.page.addInitScript(watchShifts)
@@ -150,7 +150,7 @@ for (const look of LOOKS) {
       })
     }
 
-    test('order, while it lives and when it is loaded again', async () => {
+    test('order, while it updates and after a reload', async () => {
       const { page, leave } = await watched()
       await buy(page, 'Slow payment')
       await assertStill(page)
@@ -163,14 +163,14 @@ for (const look of LOOKS) {
   })
 }
 
-test('what jumps is seen', async () => {
+test('the layout shift observer detects a shift', async () => {
   const { page, leave } = await visitor(shop)
   await page.addInitScript(watchShifts)
   await load(page, '/products')
   await page.evaluate(() => {
     document.querySelector('main').style.paddingTop = '40vh'
   })
-  // Told by the browser once it has drawn it, which on a busy machine takes its time.
+  // The browser reports the shift after painting, which can be slow on a busy machine.
   await page.waitForFunction(
     (most) => globalThis.shifts.reduce((sum, { value }) => sum + value, 0) > most,
     MOST_SHIFT,
@@ -178,7 +178,7 @@ test('what jumps is seen', async () => {
   await leave()
 })
 
-/** Longer than this is seen as motion. */
+/** Longer durations count as motion. */
 const SEEN_MS = 1
 
 /** The longest transition or animation that any element of the page may run. */

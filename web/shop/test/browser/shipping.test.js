@@ -1,5 +1,4 @@
-// Where the shop sends to, what that costs, and which tax is due: set in the console, told before anybody pays, and kept
-// with the order.
+// Shipping zones and tax: set in the console, shown before payment, and stored with the order.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterDetails, fillCart } from '../shopper.js'
@@ -30,14 +29,14 @@ async function remove(countryCode) {
   await operator(mutation, { input: { countryCode, currencyCode: 'EUR' } })
 }
 
-/** What a sum of the page is, in cents, by what it is called. */
+/** The amount of a labelled row of a price breakdown, in cents. */
 const cents = async (part, name) => {
   const row = part.locator('dl > div').filter({ has: part.page().getByText(name, { exact: true }) })
   const text = await row.locator('dd').getByText(/^€/).innerText()
   return Math.round(Number(text.replace(/[€,]/g, '')) * 100)
 }
 
-test('an operator says where to, for how much, and is told what that means', () =>
+test('a shipping zone is added, edited and removed', () =>
   visitConsole(shop, '/console/destinations', async (page) => {
     const dialog = page.getByRole('dialog')
     await page.getByText('No shipping zones').waitFor()
@@ -70,7 +69,7 @@ test('an operator says where to, for how much, and is told what that means', () 
   }))
 
 for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: what is paid is told for the country that is chosen, and stays so`, async () => {
+  test(`on a ${look.device}, ${look.theme}: shipping and tax follow the chosen country, and the order keeps them`, async () => {
     await Promise.all([GERMANY, AMERICA].map(set))
     const { page, complaints, leave } = await visitor(shop, look)
     await fillCart(page, { token: await becomeCustomer(page) })
@@ -106,7 +105,7 @@ for (const look of LOOKS) {
   })
 }
 
-test('a country that is not served any more is said at the address, where another one is chosen', async () => {
+test('a zone removed during checkout returns to the address step, where another country works', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, complaints, leave } = await visitor(shop)
   await beginCheckout(page)
@@ -136,7 +135,7 @@ test('a country that is not served any more is said at the address, where anothe
   await leave()
 })
 
-test('nothing jumps while the charges are reckoned', async () => {
+test('the summary keeps its height while the charges load', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, leave } = await visitor(shop)
   await beginCheckout(page)

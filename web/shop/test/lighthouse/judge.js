@@ -1,9 +1,9 @@
-// What the pages that a visitor sees first have to reach, and how Lighthouse is shown them.
+// The Lighthouse targets for the landing pages, and its launch options.
 import { env } from 'node:process'
 import { desktopConfig } from 'lighthouse'
 import { LOOPBACK_ONLY } from '../browser/shop.js'
 
-/** The least score of each category. */
+/** The minimum score of each category. */
 export const LEAST = { performance: 0.95, accessibility: 0.95, 'best-practices': 1, seo: 0.95 }
 
 export const DEVICES = { phone: undefined, desktop: desktopConfig }

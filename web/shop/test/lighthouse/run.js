@@ -1,10 +1,10 @@
-// Lighthouse's judgement of the pages that a visitor sees first, as the gateway serves them: on a phone and on a desktop.
+// Runs Lighthouse on the home, list and product pages, as the gateway serves them, for a phone and a desktop.
 //
 //   npm run build && npm run lighthouse
 //
-// A debug build of prost serves what was built last; a release build what it was built with. PROST names the binary.
-// With SHOP=http://… a running shop is judged. Performance depends on what else the machine does: the median of RUNS (3)
-// counts. It fails where a score is below its least.
+// A debug build of prost serves the latest web build, and a release build the embedded one. PROST names the binary.
+// SHOP=http://… measures a running shop instead. Performance depends on machine load, so the median of RUNS (default 3)
+// counts. The run fails if a score is below its minimum.
 import process, { argv, env } from 'node:process'
 import { launch } from 'chrome-launcher'
 import lighthouse from 'lighthouse'
@@ -14,7 +14,7 @@ import { CHROME, DEVICES, LEAST, firstPages } from './judge.js'
 const RUNS = Number(env.RUNS ?? 3)
 const wanted = argv.slice(2)
 
-/** Each category's scores in order, and what cost points in the worst run. */
+/** Each category's sorted scores, and the audits that lost points. */
 async function judge(url, device, port) {
   const reports = []
   for (let run = 0; run < RUNS; run++) {

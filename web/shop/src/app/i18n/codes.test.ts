@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../../../../..')
 
-/** Whose refusals a page can meet, and below which domains' `errors` their words may stand. */
+/** The services whose error codes a page can receive, and the domains whose `errors` may translate them. */
 const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
   'services/cart/src': ['cart', 'checkout', 'console'],
@@ -15,7 +15,7 @@ const SOURCES: Record<string, string[]> = {
   'services/webhooks/src': ['console'],
 }
 
-/** What no page meets: it concerns callers of the REST interface, or is asked by nothing here. */
+/** Codes that no page can receive: only REST callers get them, or the app does not use the operation. */
 const UNMET = [
   'INCOMPLETE_BODY',
   'INVALID_CURSOR',
@@ -33,7 +33,7 @@ const UNMET = [
 
 const CONSTRUCTORS = /\b(?:bad_request|not_found|conflict|unprocessable|Error::new)\(\s*(?:StatusCode::\w+,\s*)?"([a-z]+(?:_[a-z]+)+)"/g
 
-/** The codes that the Rust sources of a folder refuse with, tests aside. */
+/** The error codes in a folder's Rust sources, excluding tests. */
 function codesIn(folder: string): string[] {
   const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).filter(
     (path) => path.endsWith('.rs') && !path.includes('tests'),
@@ -51,8 +51,8 @@ function errorsOf(domain: string, locale: string): object {
   return JSON.parse(readFileSync(path, 'utf8'))[domain].errors
 }
 
-describe.each(Object.entries(SOURCES))('what %s refuses', (folder, domains) => {
-  it.each(codesIn(folder))('%s has words in both languages', (code) => {
+describe.each(Object.entries(SOURCES))('error codes of %s', (folder, domains) => {
+  it.each(codesIn(folder))('%s is translated into both languages', (code) => {
     for (const locale of ['en', 'de']) {
       const known = ['ui', ...domains].filter((domain) => code in errorsOf(domain, locale))
       expect(known, locale).not.toEqual([])

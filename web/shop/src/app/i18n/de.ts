@@ -4,5 +4,5 @@ import catalog from '@/catalog/i18n/de.json'
 import ui from '@/ui/i18n/de.json'
 import app from './de.json'
 
-/** What every page may show. The texts of other parts come with their routes. */
+/** Translations for every page. Other domains load theirs with their routes. */
 export default { ...app, ...ui, ...catalog, ...cart, departments }

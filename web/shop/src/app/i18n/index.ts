@@ -23,7 +23,7 @@ export const i18n = createI18n({
   missingWarn: import.meta.env.DEV,
 }) as I18n<Record<string, Messages>, Record<string, never>, Record<string, never>, string, false>
 
-/** Loads a language's texts, and then speaks it. */
+/** Loads a language's translations, and then switches to it. */
 export async function speak(locale: ShopLocale) {
   for (const bundle of bundles[locale]) {
     const { default: messages } = await bundle()
@@ -33,7 +33,7 @@ export async function speak(locale: ShopLocale) {
   document.documentElement.lang = locale
 }
 
-/** What the visitor chose, or their browser asks for. */
+/** The visitor's chosen language, or else the browser's. */
 export function useLocaleChoice() {
   return {
     locale: i18n.global.locale,
@@ -44,7 +44,7 @@ export function useLocaleChoice() {
   }
 }
 
-/** Adds a part's texts, now and for every language chosen later; for routes that are loaded lazily. */
+/** Adds a lazily loaded domain's translations, for the current language and any chosen later. */
 export async function addBundle(part: Record<ShopLocale, Bundle>) {
   for (const locale of LOCALES) if (!bundles[locale].includes(part[locale])) bundles[locale].push(part[locale])
   await speak(i18n.global.locale.value as ShopLocale)

@@ -1,7 +1,7 @@
 export const LOCALES = ['en', 'de'] as const
 export type ShopLocale = (typeof LOCALES)[number]
 
-/** Where the visitor's choice is kept. */
+/** The storage key of the chosen language. */
 export const CHOICE_KEY = 'prost.locale'
 
 /** The offered language that the visitor chose, or else that their browser asks for, or else the first. */
@@ -11,7 +11,7 @@ export function preferredLocale(offered: readonly string[] = LOCALES): ShopLocal
   return LOCALES.find((locale) => locale === best) ?? 'en'
 }
 
-/** What every page may show; the texts of the other parts are loaded with their routes. */
+/** Translations for every page. Other domains load theirs with their routes. */
 export const shellTexts = {
   en: () => import('./en'),
   de: () => import('./de'),

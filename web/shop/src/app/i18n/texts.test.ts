@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 type Texts = { [key: string]: string | Texts }
 
-// As they are written: the build turns them into compiled messages.
+// Read raw, because the build compiles them.
 const written = import.meta.glob<string>('../../**/i18n/*.json', { eager: true, import: 'default', query: '?raw' })
 const files = Object.fromEntries(Object.entries(written).map(([path, text]) => [path, JSON.parse(text) as Texts]))
 const folders = [...new Set(Object.keys(files).map((path) => path.replace(/[^/]+$/, '')))]
@@ -27,12 +27,12 @@ describe.each(folders)('the texts in %s', (folder) => {
     expect([...de.keys()].sort()).toEqual([...en.keys()].sort())
   })
 
-  it('stand below the name of their domain', () => {
+  it('are nested under their domain’s name', () => {
     const names = new Set([...en.keys()].map((key) => key.split('.')[0]))
     expect(names.size).toBeLessThanOrEqual(1)
   })
 
-  it('are not empty, and have the same gaps to fill', () => {
+  it('are not empty, and have the same placeholders', () => {
     for (const [key, text] of en) {
       expect(text.trim(), key).not.toBe('')
       expect(de.get(key)?.trim(), key).not.toBe('')

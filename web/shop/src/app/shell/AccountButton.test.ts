@@ -15,7 +15,7 @@ it.each([
   ['/login?next=/checkout', '/login?next=/checkout'],
   ['/register?next=/checkout', '/login?next=/checkout'],
   ['/register', '/login'],
-])('the way to the login from %s is %s', async (from, login) => {
+])('the login link on %s is %s', async (from, login) => {
   const routes = ['login', 'register'].map((name) => ({ path: `/${name}`, name, component: page }))
   const router = createRouter({ history: createMemoryHistory(), routes: [...routes, { path: '/:page*', component: page }] })
   await router.push(from)

@@ -10,7 +10,7 @@ const { user } = useSession()
 
 const FORMS = ['login', 'register', 'forgotten-password', 'reset-password', 'setup']
 const isForm = computed(() => FORMS.includes(String(route.name)))
-/** After the login one is back where one was: from a form, where that leads to. */
+/** The login returns to the current page, or to the redirect target of a form. */
 const login = computed(() => {
   if (isForm.value) return { name: 'login', query: route.query }
   return { name: 'login', query: route.path === '/' ? {} : { next: route.fullPath } }

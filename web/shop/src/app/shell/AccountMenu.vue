@@ -24,7 +24,7 @@ const items = computed(() => [
     { label: t('app.menu.account'), icon: 'i-lucide-user-round', to: { name: 'account' } },
     ...(isStaff.value ? [{ label: t('app.menu.console'), icon: 'i-lucide-gauge', to: { name: 'console' } }] : []),
   ],
-  // A guest would lose the orders: the account's page says so, beside its button.
+  // A guest would lose access to the orders. The account page warns of that beside its button.
   ...(user.value?.isGuest
     ? []
     : [[{ label: t('app.menu.logout'), icon: 'i-lucide-log-out', onSelect: () => void leave() }]]),

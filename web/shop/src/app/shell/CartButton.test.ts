@@ -12,7 +12,7 @@ const hasDrawer = () => {
   return button.find('cart-drawer-stub').exists()
 }
 
-it('shows a drawer that was opened before the button was there', () => {
+it('shows a drawer that was opened before the button mounted', () => {
   expect(hasDrawer()).toBe(false)
   useCartDrawer().isOpen.value = true
   expect(hasDrawer()).toBe(true)

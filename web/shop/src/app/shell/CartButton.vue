@@ -12,15 +12,15 @@ const router = useRouter()
 const { count, refresh } = useCart()
 const { isOpen } = useCartDrawer()
 
-/** Once it was opened it stays, to close with its transition. */
+/** Stays mounted after the first opening, so that it can close with a transition. */
 const isWanted = ref(false)
 watch(isOpen, (open) => (isWanted.value ||= open), { immediate: true })
 
-// Another tab, or another device, may have put something in.
+// Another tab or device may have changed the cart.
 const hasFocus = useWindowFocus()
 watch(hasFocus, (focused) => focused && refresh())
 
-/** On the cart's own page the drawer would show the same twice. */
+/** The cart page needs no drawer. */
 function show() {
   if (route.name === 'cart' || route.name === 'checkout') void router.push({ name: 'cart' })
   else isOpen.value = true

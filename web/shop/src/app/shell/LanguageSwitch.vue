@@ -4,7 +4,7 @@ import { LOCALES, useLocaleChoice } from '@/app/i18n'
 
 const { locale, choose } = useLocaleChoice()
 
-/** The shop speaks two languages, so the switch offers the other one, in its own words. */
+/** Offers the other of the two languages, by its native name. */
 const other = computed(() => LOCALES.find((candidate) => candidate !== locale.value) ?? 'en')
 </script>
 

@@ -8,7 +8,7 @@ import HeaderTools from './HeaderTools.vue'
 
 const { shop } = useShop()
 
-// The page comes first. The tools before the field, whose place depends on theirs: nothing that is seen moves.
+// The page renders first, then the tools, then the search field, whose position depends on them.
 const hasTools = useTurn()
 const hasField = useTurn()
 </script>

@@ -17,7 +17,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('a browser that blocks storage has a shop that remembers while the page lives', async () => {
+it('blocked storage is replaced with in-memory storage', async () => {
   block()
   expect(() => localStorage).toThrow()
   window.eval(script)

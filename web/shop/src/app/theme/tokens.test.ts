@@ -22,7 +22,7 @@ function colour(theme: Map<string, string>, name: string): Rgb {
   return [1, 3, 5].map((at) => parseInt(value.slice(at, at + 2), 16)) as Rgb
 }
 
-/** `front` over `back`, as `bg-primary/10` is. */
+/** Blends `front` over `back`, like `bg-primary/10`. */
 const blend = (front: Rgb, back: Rgb, alpha: number) =>
   front.map((value, at) => value * alpha + (back[at] ?? 0) * (1 - alpha)) as Rgb
 
@@ -47,11 +47,11 @@ describe.each(['light', 'dark'] as const)('the %s theme', (name) => {
   const theme = tokens(name)
   const of = (token: string) => colour(theme, token)
 
-  it.each(TEXTS.flatMap((text) => GROUNDS.map((ground) => [text, ground])))('%s on %s reads', (text, ground) => {
+  it.each(TEXTS.flatMap((text) => GROUNDS.map((ground) => [text, ground])))('%s on %s has enough contrast', (text, ground) => {
     expect(contrast(of(text), of(ground))).toBeGreaterThanOrEqual(4.5)
   })
 
-  it.each(HUES)('%s reads as text, as a button, hovered, and on a tint of itself', (hue) => {
+  it.each(HUES)('%s has enough contrast as text, as a button, hovered, and on its own tint', (hue) => {
     expect(contrast(of('ui-text-inverted'), of(hue))).toBeGreaterThanOrEqual(4.5)
     for (const ground of GROUNDS) {
       expect(contrast(of('ui-text-inverted'), blend(of(hue), of(ground), 0.75))).toBeGreaterThanOrEqual(4.5)
@@ -79,19 +79,19 @@ describe.each(['light', 'dark'] as const)('the %s theme', (name) => {
     expect(shadeOf(accent, name)).toBe(accent)
   })
 
-  it.each(TEXTS)('%s reads where something may be dropped', (text) => {
+  it.each(TEXTS)('%s has enough contrast on a drop zone', (text) => {
     expect(contrast(of(text), blend(of('ui-primary'), of('ui-bg'), 0.1))).toBeGreaterThanOrEqual(4.5)
   })
 
-  it('has inverted text that reads', () => {
+  it('has enough contrast for inverted text', () => {
     expect(contrast(of('ui-text-inverted'), of('ui-bg-inverted'))).toBeGreaterThanOrEqual(7)
   })
 
-  it('has fields whose border is seen on every ground', () => {
+  it('has a visible field border on every background', () => {
     for (const ground of GROUNDS) expect(contrast(of('ui-border-accented'), of(ground))).toBeGreaterThanOrEqual(3)
   })
 
-  it('has a focus ring that is seen on every ground', () => {
+  it('has a visible focus ring on every background', () => {
     for (const ground of GROUNDS) expect(contrast(of('ui-primary'), of(ground))).toBeGreaterThanOrEqual(3)
   })
 })

@@ -5,7 +5,7 @@ export type ThemeChoice = 'system' | 'light' | 'dark'
 
 const choice = useLocalStorage<ThemeChoice>('prost.theme', 'system')
 
-/** Light or dark: as chosen, or as the system says. `public/theme.js` does the same before the first paint. */
+/** The chosen theme, or else the system's. `public/theme.js` applies it before the first paint. */
 export function useTheme() {
   const systemIsDark = usePreferredDark()
   const isDark = computed(() => choice.value === 'dark' || (choice.value === 'system' && systemIsDark.value))

@@ -7,7 +7,7 @@ import ActionDialog from '../parts/ActionDialog.vue'
 import { SetRoleMutation } from './documents'
 import type { Customer } from './useCustomers'
 
-/** Makes a customer an operator, or the other way around. */
+/** Grants or removes the admin role. */
 const props = defineProps<{ customer: Customer }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()

@@ -2,7 +2,7 @@
 import OutcomeTag from '../parts/OutcomeTag.vue'
 import type { Customer } from './useCustomers'
 
-/** What an account may do; a guest's is none yet. */
+/** An account's role. A guest has none. */
 defineProps<{ customer: Pick<Customer, 'role' | 'isGuest'> }>()
 </script>
 

@@ -35,7 +35,7 @@ function taxText(row: Zone) {
 }
 
 const isSetting = ref(false)
-/** What is changed; null for a new one. */
+/** The zone being edited; null for a new one. */
 const changing = shallowRef<Zone | null>(null)
 const removing = shallowRef<Zone | null>(null)
 
@@ -54,7 +54,7 @@ function finish() {
   return refresh()
 }
 
-/** Two destinations may share a country, each for carts in its currency. */
+/** A country can have one zone per currency. */
 const labelOf = ({ countryCode, shipping }: Zone) => ({ country: nameOf(countryCode), currency: shipping.currencyCode })
 </script>
 

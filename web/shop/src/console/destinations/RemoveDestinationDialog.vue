@@ -10,7 +10,7 @@ import { keyOf } from './destinationForm'
 import { RemoveDestinationMutation } from './documents'
 import { useDestinationNames } from './useDestinationNames'
 
-/** Asks before a destination goes, and says what holds for its country afterwards. */
+/** Confirms removing a zone, and says what then applies to its country. */
 const props = defineProps<{ destinations: readonly Destination[]; destination: Destination }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()

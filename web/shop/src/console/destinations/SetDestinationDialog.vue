@@ -12,7 +12,7 @@ import { SetDestinationMutation } from './documents'
 import type { Zone } from './methodForm'
 import { useDestinationNames } from './useDestinationNames'
 
-/** Sets what it costs to send something to a country, and its tax; a new destination, or one there is. */
+/** Adds or edits a zone's shipping rate and tax. */
 const props = defineProps<{ destinations: readonly Zone[]; destination: Zone | null }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t, locale } = useI18n()
@@ -38,7 +38,7 @@ watch(
   (addsTax) => (form.value.taxIncluded = !addsTax),
 )
 
-/** Nothing typed yet is no mistake yet. */
+/** An empty field shows no error yet. */
 const mistakes = computed(() => {
   const { shipping, freeFrom, taxPercent } = read(form.value)
   return {

@@ -13,19 +13,19 @@ const form: DestinationForm = {
   shippingTax: 'PROPORTIONAL',
 }
 
-describe('a destination', () => {
-  it('goes to the server in the digits of its currency', () => {
+describe('a shipping zone', () => {
+  it('is sent with the decimal places of its currency', () => {
     const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
     const sent = { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('50.00'), taxPercent: '19.000', taxIncluded: true }
     expect(toInput(form)).toEqual({ ...sent, shippingTax: 'PROPORTIONAL' })
     expect(toInput({ ...form, currencyCode: 'JPY', shipping: '900' })?.shipping).toEqual({ amount: '900', currencyCode: 'JPY' })
   })
 
-  it('is everywhere else, and never free, where that is left empty', () => {
+  it('defaults to the rest of the world and no free shipping', () => {
     expect(toInput({ ...form, countryCode: '', freeFrom: ' ' })).toMatchObject({ countryCode: null, freeFrom: null })
   })
 
-  it('comes back as it was', () => {
+  it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
     expect(toInput(formOf({ ...destination, chargesTax: true }, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
@@ -40,7 +40,7 @@ describe('a destination', () => {
     { taxPercent: '19.0001' },
     { taxPercent: '' },
     { currencyCode: '' },
-  ])('is none yet with %j', (changes) => {
+  ])('is invalid with %j', (changes) => {
     expect(toInput({ ...form, ...changes })).toBeNull()
   })
 })

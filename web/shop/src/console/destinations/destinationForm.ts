@@ -6,21 +6,21 @@ import type { Zone } from './methodForm'
 
 type Input = Omit<VariablesOf<typeof SetDestinationMutation>['input'], 'idempotencyKey'>
 
-/** A destination as it stands in the form: numbers are text, as they are typed. */
+/** A zone in the form. Numbers are text, as typed. */
 export interface DestinationForm {
-  /** Empty: everywhere else. */
+  /** Empty for the rest of the world. */
   countryCode: string
-  /** Empty until it is known what the shop sells in. */
+  /** Empty until the shop's currency has loaded. */
   currencyCode: string
   shipping: string
-  /** Empty: never. */
+  /** Empty if shipping is never free. */
   freeFrom: string
   taxPercent: string
   taxIncluded: boolean
   shippingTax: Zone['shippingTax']
 }
 
-/** There is one destination for a country in a currency. */
+/** A zone is identified by its country and currency. */
 export const keyOf = ({ countryCode, shipping }: Pick<Destination, 'countryCode' | 'shipping'>) =>
   `${countryCode ?? ''} ${shipping.currencyCode}`
 
@@ -38,7 +38,7 @@ export function formOf(destination: Zone | null, typed: (amount: string) => stri
   }
 }
 
-/** What the server takes, field by field; null where somebody typed what is no such number. */
+/** The parsed numeric fields; null for an invalid one. */
 export function read({ currencyCode, shipping, freeFrom, taxPercent }: DestinationForm) {
   return {
     shipping: readMoney(shipping, currencyCode),
@@ -47,7 +47,7 @@ export function read({ currencyCode, shipping, freeFrom, taxPercent }: Destinati
   }
 }
 
-/** Null as long as something in the form is wrong or missing. */
+/** Null while a field is invalid or missing. */
 export function toInput(form: DestinationForm): Input | null {
   const { shipping, freeFrom, taxPercent } = read(form)
   if (!form.currencyCode || !shipping || freeFrom === null || !taxPercent) return null

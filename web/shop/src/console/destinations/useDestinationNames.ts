@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { WORLD, countryOptions, standardCode } from '@/checkout/countries'
 
-/** What a destination is called: its country, or everywhere else. */
+/** A zone's name: its country, or the rest of the world. */
 export function useDestinationNames() {
   const { t, locale } = useI18n()
   const options = computed(() => [

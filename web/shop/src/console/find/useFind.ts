@@ -3,7 +3,7 @@ import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { FindQuery } from './documents'
 
-/** Whatever goes by a text, an id or the beginning of an e-mail address; nothing is asked before there is one. */
+/** Searches everything by text, id or email prefix. Sends no query for an empty text. */
 export function useFind(text: MaybeRefOrGetter<string>) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: FindQuery,

@@ -47,7 +47,7 @@ const columns = computed(() => [
     <template #what="{ row }">
       <span class="font-medium text-highlighted">{{ nameOf(row.action) }}</span>
       <span v-if="remarkOf(row.outcome)" class="ml-2 text-warning">{{ remarkOf(row.outcome) }}</span>
-      <!-- On a phone the columns to the right stand below. -->
+      <!-- On a phone, the right-hand columns move below. -->
       <p class="text-xs text-muted sm:hidden">{{ row.queue ?? row.service }}</p>
       <p v-if="row.reason" class="mt-0.5 whitespace-normal text-toned sm:hidden">{{ row.reason }}</p>
     </template>

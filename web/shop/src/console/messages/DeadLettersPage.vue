@@ -62,19 +62,19 @@ function toggle(letter: DeadLetterRow, isOn: boolean) {
 
 const toggleAll = (isOn: boolean) => (selected.value = new Set(isOn ? letters.value.map((letter) => letter.id) : []))
 
-/** All letters there are, of the queue that is shown or of every one that has some. */
+/** All dead letters of the shown queue, or of every queue that has some. */
 const everything = computed((): Batch[] => {
   const isMeant = ({ name, deadLetters }: { name: string; deadLetters: number }) =>
     filters.value.queue ? name === filters.value.queue : deadLetters > 0
   return queues.value.filter(isMeant).map(({ service, name }) => ({ service, queue: name, all: true }))
 })
-/** Letters that are named: those selected, else those that a text was found in. Without either, all there are. */
+/** The selected dead letters, or else the search results. Without either, all dead letters. */
 const named = computed(() => {
   if (chosen.value.length > 0) return chosen.value
   return filters.value.about ? letters.value : []
 })
 const batches = computed(() => (named.value.length > 0 ? batchesOf(named.value) : everything.value))
-/** Until a new filter is answered the letters are those of the one before: nobody means them any more. */
+/** While a new filter loads, the list still shows the previous results, which must not be acted on. */
 const mayDispose = computed(() => isAnswered.value && batches.value.length > 0)
 
 const disposal = shallowRef<'replay' | 'discard' | null>(null)

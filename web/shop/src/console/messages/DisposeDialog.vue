@@ -6,20 +6,20 @@ import type { Batch } from './rounds'
 import { useDisposal } from './useDisposal'
 import type { Disposal } from './useDisposal'
 
-/** Puts dead letters back or throws them away: what would happen, then the rounds, then what came of it. */
+/** Replays or discards dead letters: a preview, then the progress, then the result. */
 const props = defineProps<{ disposal: Disposal; batches: readonly Batch[] }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { state, plan, progress, isComplete, userErrors, fault, look, run, stop } = useDisposal(props.disposal)
 
 const reason = ref('')
-// What is under way keeps its letters, whatever becomes of the selection behind the dialog.
+// A run keeps its batches, even if the selection behind the dialog changes.
 const batches = [...props.batches]
 onMounted(() => look(batches))
 
 const mayRun = computed(
   () => state.value === 'ready' && (plan.value?.handled ?? 0) > 0 && (props.disposal === 'replay' || reason.value.trim()),
 )
-/** Of an unknown number the bar only shows that something moves. */
+/** The progress bar is indeterminate if the total is unknown. */
 const share = computed(() => (plan.value?.more ? null : (progress.value?.handled ?? 0)))
 
 const { isRunning, start, close } = useLongWork(

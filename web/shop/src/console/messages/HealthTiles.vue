@@ -6,7 +6,7 @@ import { useTimes } from '../parts/useTimes'
 import { useHealth } from '../useHealth'
 import SparkLine from './SparkLine.vue'
 
-/** The state of the machinery in six numbers; each leads to what it counts. */
+/** Six figures on the system's health, each linked to its list. */
 const { t } = useI18n()
 const { duration } = useTimes()
 const health = useHealth()
@@ -71,7 +71,7 @@ const tiles = computed(() => [
           <UIcon v-if="tile.isBad" name="i-lucide-triangle-alert" class="size-4" :aria-label="t('consoleOverview.needsEye')" role="img" />
         </span>
         <SparkLine v-if="tile.series" :values="tile.series" :class="tile.isBad ? 'text-error' : 'text-primary'" />
-        <!-- The numbers of a row stand at one height. -->
+        <!-- Aligns the figures of a row. -->
         <span v-else class="h-5" />
       </RouterLink>
     </li>

@@ -10,9 +10,8 @@ import SectionHead from '../parts/SectionHead.vue'
 import type { Act } from '../parts/useActTexts'
 
 /**
- * A page about one message that did not arrive: what holds it up, the message itself, what is known about it (the
- * details in the default slot, below the heading `about`), and what operators did. `gone`: what to say when it is not
- * there any more.
+ * The page of an undelivered message: its error, its body, its details (the default slot, under the heading `about`)
+ * and its audit entries. `gone` is the text for a message that no longer exists.
  */
 defineProps<{
   title: string

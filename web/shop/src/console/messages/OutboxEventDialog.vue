@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { DiscardOutboxMutation, RetryOutboxMutation } from './documents'
 
-/** Sends a failed event again, or gives it up with a reason. */
+/** Resends a failed event, or discards it with a reason. */
 const props = defineProps<{ act: 'retry' | 'discard'; event: { service: string; eventId: string; eventType: string } }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()

@@ -9,7 +9,7 @@ import OutboxEventDialog from './OutboxEventDialog.vue'
 import UnsentTag from './UnsentTag.vue'
 import { useOutboxEvent } from './useMessages'
 
-/** An event that has not left its service: the message as it will be published, and what holds it up. */
+/** An unsent event: the message to be published, and the last error. */
 const props = defineProps<{ service: string; eventId: string }>()
 const { can } = useSession()
 const { full } = useTimes()

@@ -26,7 +26,7 @@ const { outboxes, events, nextCursor, error, fetching, retry } = useOutbox(() =>
   service: filters.value.service || null,
   status: status.value,
 }))
-/** Not everything is meant to be shown: what is missing may be elsewhere. */
+/** Whether a filter may hide events. */
 const isNarrowed = computed(() => Object.values(filters.value).some((value) => value !== ''))
 const asked = shallowRef<{ act: 'retry' | 'discard'; event: UnsentEvent } | null>(null)
 
@@ -35,7 +35,7 @@ const states = computed(() => [
   { value: 'PENDING', text: t('consoleMessages.outbox.waiting') },
   { value: 'FAILED', text: t('consoleMessages.outbox.failed') },
 ])
-/** The one that is chosen stands there in any case, so that it can be left again. */
+/** The chosen service is always listed, so that it can be deselected. */
 const services = computed(() => {
   const names = new Set([...outboxes.value.map(({ service }) => service), filters.value.service])
   names.delete('')

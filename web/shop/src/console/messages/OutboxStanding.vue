@@ -2,7 +2,7 @@
 import { useTimes } from '../parts/useTimes'
 import type { Outbox } from './useMessages'
 
-/** How much each service has not sent yet. */
+/** The number of unsent events per service. */
 defineProps<{ outboxes: readonly Outbox[] }>()
 const { duration } = useTimes()
 

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
 
-/** One queue that dead letters were parked of, or all of them; each says how many it has. */
+/** Selects one queue or all, and shows each one's number of dead letters. */
 const props = defineProps<{ queues: readonly { name: string; deadLetters: number }[] }>()
 const queue = defineModel<string>({ required: true })
 

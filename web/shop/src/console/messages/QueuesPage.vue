@@ -22,7 +22,7 @@ const columns = computed(() => [
   { id: 'dead', header: t('consoleMessages.queues.dead'), numeric: true },
 ])
 
-/** What a broker does not tell is not zero. */
+/** A figure that the broker does not report is unknown, not zero. */
 const figure = (count: number | null) => count ?? '–'
 </script>
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** How a number went in the last minutes: an ornament beside the number, which says it all. */
+/** A decorative trend line of the last minutes, beside the current figure. */
 const props = defineProps<{ values: readonly number[] }>()
 
 const WIDTH = 100
 const HEIGHT = 20
-/** So many readings fill the line; before that it grows from the right. */
+/** The number of readings that fill the line. Until then it grows from the right. */
 const READINGS = 60
 
 const points = computed(() => {

@@ -5,7 +5,7 @@ import TimeText from '../parts/TimeText.vue'
 import UnsentTag from './UnsentTag.vue'
 import type { UnsentEvent } from './useMessages'
 
-/** Events that have not left their service. Those given up wait for an operator. */
+/** Unsent events. Failed ones wait for an admin. */
 defineProps<{ events: readonly UnsentEvent[] }>()
 const emit = defineEmits<{ retry: [event: UnsentEvent]; discard: [event: UnsentEvent] }>()
 const { can } = useSession()

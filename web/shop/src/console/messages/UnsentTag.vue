@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import OutcomeTag from '../parts/OutcomeTag.vue'
 
-/** Whether an unsent event is still tried. */
+/** Whether an unsent event is still being retried. */
 defineProps<{ failed: boolean }>()
 </script>
 

@@ -20,8 +20,8 @@ async function run(batches: Batch[], answers: (Handled | null)[], isStopped = ()
   return { isDone, asked, handled: told.at(-1)?.handled ?? 0 }
 }
 
-describe('batches of letters', () => {
-  it('are about one service each, and not too large', () => {
+describe('batches of dead letters', () => {
+  it('belong to one service each, and are limited in size', () => {
     const letters = Array.from({ length: 250 }, (_, index) => ({ id: `${index}`, service: index < 220 ? 'cart' : 'orders' }))
     const batches = batchesOf(letters)
     expect(batches.map((batch) => [batch.service, batch.ids?.length])).toEqual([
@@ -34,16 +34,16 @@ describe('batches of letters', () => {
 })
 
 describe('rounds', () => {
-  it('go on until nothing is left, back to the same moment', async () => {
+  it('continue until nothing is left, with the same cut-off time', async () => {
     const result = await run([{ service: 'cart', all: true }], [answer(200, true), answer(200, true), answer(3)])
     expect(result).toEqual({ isDone: true, asked: [null, 'then', 'then'], handled: 403 })
   })
 
-  it('end when a round takes nothing, though there are more', async () => {
+  it('end when a round handles nothing, even if more remain', async () => {
     expect(await run([{ service: 'cart', all: true }], [answer(0, true)])).toMatchObject({ isDone: true, handled: 0 })
   })
 
-  it('end with the first that fails; what was done stays counted', async () => {
+  it('end at the first failure, and keep the count so far', async () => {
     const result = await run([{ service: 'cart', all: true }], [answer(200, true), null])
     expect(result).toMatchObject({ isDone: false, handled: 200 })
   })
@@ -55,7 +55,7 @@ describe('rounds', () => {
   })
 })
 
-it('looking ahead asks once per batch, and says if there are more', async () => {
+it('are previewed with one request per batch, which reports whether more remain', async () => {
   const progress = await lookAhead([{ service: 'cart', all: true }, { service: 'orders', all: true }], () =>
     Promise.resolve(answer(5, true)),
   )

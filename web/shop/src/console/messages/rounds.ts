@@ -1,4 +1,4 @@
-/** Which letters one request is about: those named, or all of a queue. */
+/** The dead letters of one request: those with these ids, or all of a queue. */
 export interface Batch {
   service: string
   queue?: string
@@ -6,7 +6,7 @@ export interface Batch {
   all?: boolean
 }
 
-/** What the gateway answers to one request. */
+/** The gateway's response to one request. */
 export interface Handled {
   items: readonly { queue: string }[]
   missing: readonly string[]
@@ -17,16 +17,16 @@ export interface Handled {
 export interface Progress {
   handled: number
   missing: number
-  /** How many of which queue. */
+  /** The number of dead letters per queue. */
   queues: Map<string, number>
-  /** There are more than were looked at. */
+  /** Whether there are more than the preview counted. */
   more: boolean
 }
 
-/** So many letters are named in one request. */
+/** The most ids in one request. */
 const IDS_PER_BATCH = 100
 
-/** One request is about one service: letters of several are sorted by it, and cut into portions. */
+/** Groups dead letters by service and splits them into batches, because a request addresses one service. */
 export function batchesOf(letters: readonly { id: string; service: string }[]): Batch[] {
   const services = [...new Set(letters.map((letter) => letter.service))]
   return services.flatMap((service) => {
@@ -39,9 +39,9 @@ export function batchesOf(letters: readonly { id: string; service: string }[]): 
 }
 
 /**
- * Goes through the batches, a round at a time: whatever of a queue is left is asked for again, back to the same moment,
- * so that a letter that comes back is not taken twice. Ends at the first round that fails (`ask` answers null) or when
- * `isStopped` says so; what was handled till then stays handled. Answers whether it came to the end.
+ * Sends the batches one round at a time. A queue's remainder is requested with the same cut-off time, so that a message
+ * that fails again is not handled twice. Ends when a round fails (`ask` returns null) or `isStopped` is true, without
+ * reverting earlier rounds. Returns whether all rounds completed.
  */
 export async function runRounds(
   batches: readonly Batch[],
@@ -58,7 +58,7 @@ export async function runRounds(
       if (!answer) return false
       count(progress, answer)
       tell({ ...progress })
-      // A round that took nothing would be asked for without end.
+      // Repeating a round that handled nothing would never end.
       hasMore = answer.more && batch.all === true && answer.items.length > 0
       until = answer.until
     }
@@ -66,7 +66,7 @@ export async function runRounds(
   return true
 }
 
-/** What would happen: one look at each batch, nothing is repeated since nothing goes away. */
+/** A dry run. It sends each batch once, because nothing is removed. */
 export async function lookAhead(
   batches: readonly Batch[],
   ask: (batch: Batch) => Promise<Handled | null>,

@@ -6,7 +6,7 @@ import type { Batch, Handled, Progress } from './rounds'
 
 export type Disposal = 'replay' | 'discard'
 
-/** Replays or discards dead letters: first a look at what would happen, then rounds that can be stopped. */
+/** Replays or discards dead letters: a dry run first, then rounds that can be stopped. */
 export function useDisposal(disposal: Disposal) {
   const replay = useAction(ReplayMutation)
   const discard = useAction(DiscardMutation)
@@ -26,7 +26,7 @@ export function useDisposal(disposal: Disposal) {
 
   async function look(batches: readonly Batch[]) {
     state.value = 'looking'
-    // A reason is due for a look, too; the one that counts is given with the act.
+    // A dry run needs a reason too. Only that of the real run is recorded.
     plan.value = await lookAhead(batches, (batch) => ask(batch, null, true, 'dry run'))
     state.value = 'ready'
   }

@@ -5,7 +5,7 @@ import { useActs } from './useMessages'
 
 const PER_PAGE = 2
 
-/** A page of acts, of so many that there are. */
+/** Loads a page of an audit log with `count` entries. */
 async function actsOf(count: number) {
   const { used } = onTestPage(
     () => useActs(PER_PAGE),
@@ -17,7 +17,7 @@ async function actsOf(count: number) {
   return { ids: used.acts.value.map(({ id }) => id), next: used.next.value }
 }
 
-it('the last page of acts is known as such, though it is full', async () => {
+it('a full last page of the audit log has no next page', async () => {
   expect(await actsOf(1)).toEqual({ ids: ['1'], next: null })
   expect(await actsOf(PER_PAGE)).toEqual({ ids: ['1', '2'], next: null })
   expect(await actsOf(PER_PAGE + 1)).toEqual({ ids: ['1', '2'], next: '2' })

@@ -44,7 +44,7 @@ export function useDeadLetter(variables: MaybeRefOrGetter<VariablesOf<typeof Dea
   }
 }
 
-/** How each outbox stands, and a page of what they hold. */
+/** Each outbox's summary, and a page of unsent events. */
 export function useOutbox(variables: MaybeRefOrGetter<VariablesOf<typeof OutboxQuery>>) {
   const { data, error, fetching, refresh } = usePolledQuery(
     { query: OutboxQuery, variables: computed(() => toValue(variables)) },
@@ -74,11 +74,11 @@ export function useOutboxEvent(variables: MaybeRefOrGetter<VariablesOf<typeof Ou
   }
 }
 
-/** What operators did, latest first: so many acts, behind the one that was shown last. */
+/** A page of the audit log, newest first, after the entry `after`. */
 export function useActs(perPage: number, after: MaybeRefOrGetter<string | null> = null) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: ActsQuery,
-    // One more than is shown tells whether there is another page.
+    // One extra entry shows whether there is a next page.
     variables: computed(() => ({ first: perPage + 1, after: toValue(after) })),
     requestPolicy: 'cache-and-network',
   })

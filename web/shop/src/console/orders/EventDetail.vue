@@ -8,7 +8,7 @@ import { useTimes } from '../parts/useTimes'
 import DeliveryTag from './DeliveryTag.vue'
 import type { SagaEvent } from './useOrders'
 
-/** All that is known of one event: when it was recorded, what became of it in each queue, what it says. */
+/** An event's details: its time, its outcome in each queue, and its payload. */
 const props = defineProps<{ event: SagaEvent; events: readonly SagaEvent[] }>()
 const emit = defineEmits<{ select: [eventId: string]; close: [] }>()
 const { clock, duration } = useTimes()

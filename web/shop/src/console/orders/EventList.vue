@@ -6,7 +6,7 @@ import { useTimes } from '../parts/useTimes'
 import DeliveryTag from './DeliveryTag.vue'
 import type { SagaEvent } from './useOrders'
 
-/** The same story as the chart tells, to be read line by line. */
+/** The chart's events as a table. */
 defineProps<{ events: readonly SagaEvent[]; selected: string | null }>()
 const emit = defineEmits<{ select: [eventId: string] }>()
 const { t } = useI18n()

@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import type { Gantt, Lane } from './gantt'
 
-/** Lines from where an event was recorded to whoever handled it: the one thing a list cannot show. */
+/** Lines from each event to the services that handled it. */
 const props = defineProps<{
   gantt: Gantt
   lanes: readonly (Lane & { top: number })[]
   rowHeight: number
   padding: number
-  /** Index of the event whose lines stand out; -1 for none. */
+  /** The index of the highlighted event; -1 for none. */
   selected: number
 }>()
 

@@ -15,7 +15,7 @@ import { useOrderActs } from './useOrderActs'
 import type { Act } from './useOrderActs'
 import type { ConsoleItem, ConsoleOrder, ConsoleSaga } from './useOrders'
 
-/** What can be done with an order as it stands; each act says first what it will do. */
+/** The actions available for an order, each with a confirmation. */
 const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
 const emit = defineEmits<{ opened: []; done: [] }>()
 const { can } = useSession()

@@ -9,7 +9,7 @@ import { toCsv } from './csv'
 import type { OrderFilter } from './orderFilter'
 import { MOST_ORDERS, useOrderExport } from './useOrderExport'
 
-/** Carries away what the filters show, all pages of it, for the books. */
+/** Exports all pages of the filtered list as CSV. */
 const props = defineProps<{ filter: OrderFilter }>()
 const { t } = useI18n()
 const { number, region } = useFormat()

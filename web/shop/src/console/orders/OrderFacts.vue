@@ -24,7 +24,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ tried: [] }>()
 
-/** The shopper's own, with its texts. */
+/** The storefront's dialog, which needs the storefront's translations. */
 const AddressDialog = defineAsyncComponent(async () => {
   await addBundle(ordersTexts)
   return import('@/orders/AddressDialog.vue')
@@ -35,7 +35,7 @@ const { full } = useTimes()
 const { nameOf, detailOf } = useFailures()
 
 const isCorrecting = ref(false)
-/** A label that was printed before then is wrong. */
+/** Labels printed before this time have the wrong address. */
 const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => event === 'AddressCorrected')?.at)
 </script>
 

@@ -12,7 +12,7 @@ import ShipmentsDialog from './ShipmentsDialog.vue'
 import { useOrders } from './useOrders'
 import type { Shipment } from './useShipments'
 
-/** The orders that the filters leave, a page of them. */
+/** A page of the filtered orders. */
 const { can } = useSession()
 const { t } = useI18n()
 const { filters, withChanges } = useFilters('status', 'q', 'from', 'to', 'awaitingPayment')
@@ -27,12 +27,12 @@ const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({
 
 const shippable = computed(() => orders.value.filter(isShippableInBulk))
 const chosen = ref<readonly string[]>([])
-/** What has been shipped meanwhile, or is not shown any more, is not meant any more. */
+/** Orders that were shipped or left the list meanwhile are no longer selected. */
 const due = computed(() => shippable.value.filter(({ id }) => chosen.value.includes(id)))
-/** Those under way stay the same, whatever becomes of the list behind the dialog. */
+/** The dialog keeps its orders, even if the list behind it changes. */
 const shipments = shallowRef<readonly Shipment[] | null>(null)
 
-/** What is hidden by the state or the days may well exist. */
+/** Whether the status or date filters may hide orders. */
 const emptyText = computed(() => {
   const { q, status, from, to, awaitingPayment } = filters.value
   if (status || from || to || awaitingPayment) return t('consoleOrders.filteredOut')

@@ -42,7 +42,7 @@ const selected = computed(() => events.value.find((event) => event.eventId === f
 const detail = useTemplateRef('detail')
 const motion = usePreferredReducedMotion()
 
-/** Where the keyboard was when an event was opened. */
+/** The element that had the focus before an event was opened. */
 let opener: Element | null = null
 
 /** Opens an event, or closes it again. */
@@ -54,7 +54,7 @@ async function select(event: string) {
   showDetail()
 }
 
-/** On a phone it opens below the screen: it is brought into view. The keyboard and who listens go on from there. */
+/** Scrolls the details into view, which a phone needs, and focuses them. */
 function showDetail() {
   detail.value?.scrollIntoView({ block: 'nearest', behavior: motion.value === 'reduce' ? 'instant' : 'smooth' })
   detail.value?.querySelector('section')?.focus({ preventScroll: true })
@@ -66,7 +66,7 @@ async function close() {
   if (opener instanceof HTMLElement) opener.focus({ preventScroll: true })
 }
 
-/** From the first event to the last thing that was handled. */
+/** The time from the first event to the last handled delivery. */
 const took = computed(() => {
   const times = events.value.flatMap((event) => [
     Date.parse(event.recordedAt),

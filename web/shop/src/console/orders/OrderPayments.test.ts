@@ -21,7 +21,7 @@ function show(payments: ConsolePayment[] | null) {
   return mount(OrderPayments, { props: { payments }, global: { plugins: [i18n, asStaff('REFUNDS_WRITE')], stubs } })
 }
 
-it('tells payments that cannot be asked from an order without any', () => {
+it('distinguishes unavailable payments from an order without payments', () => {
   expect(show([]).get('p').text()).toBe('consoleOrders.payments.none')
   expect(show(null).get('p').text()).toBe('consoleOrders.payments.unknown')
 })
@@ -75,7 +75,7 @@ describe('a refund', () => {
   }
   const sent = () => executeMutation.mock.calls.map(([{ input }]) => input)
 
-  it('whose answer was lost is the same one when it is asked for again, though it had arrived', async () => {
+  it('reuses its idempotency key after a lost response, even if it succeeded', async () => {
     executeMutation.mockResolvedValueOnce(LOST).mockResolvedValueOnce(DONE)
     const page = show([paid('0.00')])
     await open(page)
@@ -92,7 +92,7 @@ describe('a refund', () => {
     expect(page.findComponent(RefundDialog).exists()).toBe(false)
   })
 
-  it('says what was shown as given back or on its way, so that nobody gives it back again', async () => {
+  it('sends the refunded and pending amounts that were shown, to prevent a double refund', async () => {
     executeMutation.mockResolvedValue(DONE)
     const refunds = [
       refund({ amount: euros('3.00') }),
@@ -106,7 +106,7 @@ describe('a refund', () => {
     expect(sent()[0]).toMatchObject({ expectedRefunded: euros('4.50') })
   })
 
-  it('that was answered is followed by another one', async () => {
+  it('gets a new idempotency key after a response', async () => {
     executeMutation.mockResolvedValue(DONE)
     const page = show([paid('0.00')])
     for (const amount of ['1', '1.00']) {
@@ -123,7 +123,7 @@ describe('a refund', () => {
 describe('a refund in the list', () => {
   const withRefund = (told: Partial<ConsoleRefund>) => show([{ ...paid('10.00'), refunds: [refund(told)] }])
 
-  it('says why nothing was given back', () => {
+  it('shows why it failed', () => {
     const page = withRefund({ status: 'FAILED', failureReason: 'The card was closed' })
     expect(page.text()).toContain('The card was closed')
   })
@@ -139,7 +139,7 @@ describe('a refund in the list', () => {
     expect(executeMutation.mock.calls).toEqual([[{ input: { ...input, idempotencyKey: expect.any(String) } }]])
   })
 
-  it('is taken back if it was booked, and only then', async () => {
+  it('can be reversed only if it was recorded manually', async () => {
     expect(withRefund({}).find('button').exists()).toBe(false)
 
     executeMutation.mockReset().mockResolvedValue({ data: { takeBackRefund: { payment: {}, userErrors: [] } } })

@@ -18,7 +18,7 @@ import TakeBackDialog from './TakeBackDialog.vue'
 import { useFailures } from './useFailures'
 import type { ConsolePayment, ConsoleRefund, RefundInput } from './useOrders'
 
-/** What was charged and given back; null while payments cannot be asked. */
+/** An order's charges and refunds; null while the payments service is unavailable. */
 defineProps<{ payments: readonly ConsolePayment[] | null }>()
 const emit = defineEmits<{ tried: [] }>()
 
@@ -27,19 +27,19 @@ const { t } = useI18n()
 const toast = useToast()
 const { nameOf, detailOf } = useFailures()
 const refunding = shallowRef<ConsolePayment | null>(null)
-/** A booking that may have been a mistake. */
+/** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
 const NAMED_METHODS = ['hosted', 'bank_transfer', 'none']
 const RESOLUTIONS = ['RESEND', 'ABANDON'] as const
 const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: 'RESEND' | 'ABANDON' } | null>(null)
 const isRefundable = ({ captured, refunded }: ConsolePayment) => !isZero(remaining(captured.amount, refunded.amount))
 
-/** Outlives the dialog: a refund whose answer was lost keeps its key, and is not paid twice when it is asked for again. */
+/** Outlives the dialog, so that retrying a refund after a lost response reuses its idempotency key. */
 const unanswered = ref<Attempt | null>(null)
 const { run, pending, userErrors, fault } = useAction(RefundPaymentMutation, unanswered)
 
 function open(payment: ConsolePayment) {
-  // What went wrong before the dialog was closed says nothing about what is entered now.
+  // Clears the errors from the last time that the dialog was open.
   userErrors.value = []
   fault.value = undefined
   refunding.value = payment
@@ -48,7 +48,7 @@ function open(payment: ConsolePayment) {
 async function giveBack(input: RefundInput) {
   const isRecorded = input.returnedElsewhere || refunding.value?.manual
   const isDone = await run(input)
-  // Without an answer it may have happened, too.
+  // It may have succeeded without a response.
   emit('tried')
   if (!isDone) return
   const title = t(`consoleOrders.refund.${isRecorded ? 'isBooked' : 'done'}`)

@@ -16,7 +16,7 @@ import { useFailures } from './useFailures'
 type OrderRow = ResultOf<typeof OrderRowFields>
 
 const props = defineProps<{ orders: readonly OrderRow[]; fetching: boolean; emptyText?: string }>()
-/** The ids of those that are chosen to be shipped. Without it none can be. */
+/** The ids of the orders selected for shipping. Without this model, there are no checkboxes. */
 const chosen = defineModel<readonly string[]>('chosen')
 const { can } = useSession()
 const { t } = useI18n()
@@ -41,7 +41,7 @@ const columns = computed(() => [
   { id: 'placed', header: t('consoleOrders.placed'), class: 'max-sm:hidden', numeric: true },
 ])
 
-/** What is bought, as one line shows it: the first item, and how many there are besides. */
+/** An order's items in one line: the first, and the number of others. */
 function summary({ items }: OrderRow) {
   const [first] = items
   if (!first) return { name: '', more: 0 }

@@ -27,7 +27,7 @@ const isRefundDue = computed(() => filters.value.status === 'REFUND_DUE' && can(
 const isFilterable = computed(() => !isStuck.value && !isRefundDue.value)
 const isSearchRefused = computed(() => filters.value.q.includes('@') && !can('CUSTOMERS_READ'))
 
-/** Whoever looks for an order wants to see it in whatever state it is, and of whatever day. */
+/** A search clears the status and date filters. */
 const search = (q: string) => retype(q ? { q, status: '', awaitingPayment: '', from: '', to: '' } : { q })
 
 const allTabs = computed(() => [
@@ -40,7 +40,7 @@ const allTabs = computed(() => [
   {
     value: 'STUCK',
     text: t('consoleOrders.status.STUCK'),
-    // The list of the stuck ones can be narrowed by nothing else.
+    // The list of stuck orders has no other filters.
     to: withChanges({ status: 'STUCK', awaitingPayment: '', q: '', from: '', to: '' }),
     count: stuck.value > 0 ? stuckText.value : 0,
   },

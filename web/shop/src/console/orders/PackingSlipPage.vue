@@ -19,10 +19,7 @@ import { notePrinted } from './printedAddresses'
 import SlipSender from './SlipSender.vue'
 import { usePackingSlip } from './useOrders'
 
-/**
- * What goes into the parcel: a sheet as the printer gets it, which is white in the dark, too. It tells no prices, since many
- * a parcel is a present, unless the shop wants them.
- */
+/** A printable packing slip, white in both themes. It shows prices only on request, because many parcels are gifts. */
 const props = defineProps<{ id: string }>()
 const { t } = useI18n()
 const { date } = useFormat()
@@ -39,12 +36,12 @@ const lines = computed(() => slipLines<Item>(order.value?.items ?? [], parcel.va
 const isWhole = computed(() => lines.value.length === order.value?.items.length && lines.value.every((line) => line.packed === line.quantity))
 
 const number = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
-// A browser prints it at the edge of the paper.
+// Browsers print the title in the page margin.
 usePageTitle(() => `${t('consoleOrders.slip.title')} · ${number.value}`)
 
 const isPriced = useLocalStorage('prost.slip.prices', false)
 const print = () => window.print()
-// However it is printed: who ships it later is warned if it was to go elsewhere meanwhile.
+// Records the printed address, however printing was started, so that shipping warns of a later change.
 useEventListener('beforeprint', () => order.value && !parcel.value && notePrinted(order.value))
 </script>
 

@@ -9,10 +9,10 @@ import ActionDialog from '../parts/ActionDialog.vue'
 import { parseAmount, remaining, sumOf } from '@/ui/money'
 import type { ConsolePayment, RefundInput } from './useOrders'
 
-/** Asks how much of a payment is given back, and why. */
+/** Asks for a refund's amount and reason. */
 const props = defineProps<{
   payment: ConsolePayment
-  /** The last refund, while nobody knows what became of it. */
+  /** The last refund, while its outcome is unknown. */
   unanswered: Attempt | null
   pending: boolean
   errors: readonly UserError[]
@@ -23,12 +23,12 @@ const { t, locale } = useI18n()
 const { money } = useFormat()
 
 const last = props.unanswered && (JSON.parse(props.unanswered.input) as RefundInput)
-/** The dialog begins with it: confirmed unchanged, it is the same refund to the shop, and not a second one. */
+/** Prefills the dialog, so that confirming it unchanged retries the same refund. */
 const sent = last?.paymentId === props.payment.id ? last : null
 
 const left = computed(() => remaining(props.payment.captured.amount, props.payment.refunded.amount))
 const currencyCode = computed(() => props.payment.captured.currencyCode)
-/** As it was when somebody decided to refund: if more has gone back since, the shop refuses. */
+/** The refunded amount when the dialog opened. The server rejects the refund if it has grown since. */
 const expectedRefunded = sent?.expectedRefunded ?? {
   amount: sumOf(props.payment.refunds.filter(({ status }) => status !== 'FAILED').map(({ amount }) => amount.amount)),
   currencyCode: currencyCode.value,
@@ -36,7 +36,7 @@ const expectedRefunded = sent?.expectedRefunded ?? {
 const suggested = sent?.amount?.amount ?? left.value
 const typed = ref(locale.value === 'de' ? suggested.replace('.', ',') : suggested)
 const reason = ref(sent?.reason ?? '')
-/** The money is back already, without the shop: only the books are to say so. */
+/** The money was refunded outside the shop, so the refund is only recorded. */
 const isElsewhere = ref(sent?.returnedElsewhere ?? false)
 const amount = computed(() => parseAmount(typed.value, left.value))
 const inCurrency = (sum: string) => money({ amount: sum, currencyCode: currencyCode.value })
@@ -53,8 +53,8 @@ const mistake = computed(() =>
 
 function confirm() {
   if (amount.value === null) return
-  // Of all that is left none is named: what is still on its way is over with it, too. An amount that was sent is named
-  // again, though it may be all that is left by now.
+  // A full refund sends no amount, so that it also covers pending refunds. A retry repeats its amount, even if that is
+  // the whole remainder by now.
   const isRest = amount.value === left.value && amount.value !== sent?.amount?.amount
   emit('confirm', {
     paymentId: props.payment.id,

@@ -10,8 +10,8 @@ import { lookOfDelivery } from './outcomes'
 import type { SagaEvent } from './useOrders'
 
 /**
- * An order's way through the services: a lane for each, a bar for each delivery, from the recording of its event to its
- * handling. It is one stop for the keyboard; the arrows go from bar to bar, in the order of time.
+ * A saga chart with a lane per service and a bar per delivery, from recording to handling. It is one tab stop, and the
+ * arrow keys move between bars in time order.
  */
 const props = defineProps<{ events: readonly SagaEvent[]; selected: string | null }>()
 const emit = defineEmits<{ select: [eventId: string] }>()
@@ -34,7 +34,7 @@ const track = useTemplateRef('track')
 const { width: trackWidth } = useElementSize(track)
 const gantt = computed(() => layoutGantt(props.events, Math.max(trackWidth.value, NARROWEST_TRACK)))
 
-/** Each lane with its place from the top. */
+/** Each lane with its vertical offset. */
 const lanes = computed(() => {
   let top = 0
   return gantt.value.lanes.map((lane) => {
@@ -92,7 +92,7 @@ async function move(event: KeyboardEvent) {
 </script>
 
 <template>
-  <!-- What gets the focus stops beside the lanes' names, not below them. -->
+  <!-- A focused bar scrolls into view beside the lane names, not under them. -->
   <div class="scroll-pl-22 overflow-x-auto rounded-md border border-default sm:scroll-pl-28">
     <div class="min-w-[46rem]">
       <div class="flex h-7 border-b border-default text-xs text-muted" aria-hidden="true">
@@ -117,7 +117,7 @@ async function move(event: KeyboardEvent) {
         </div>
       </div>
       <div class="flex">
-        <!-- On a phone the chart is swiped; whose lane it is stays to be read. -->
+        <!-- The lane names stay visible while the chart scrolls sideways. -->
         <div class="sticky left-0 z-10 w-22 shrink-0 bg-default sm:w-28" aria-hidden="true">
           <div
             v-for="lane in lanes"

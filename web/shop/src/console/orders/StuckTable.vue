@@ -9,7 +9,7 @@ import TimeText from '../parts/TimeText.vue'
 import { useFilters } from '../parts/useFilters'
 import { useStuckSagas } from './useOrders'
 
-/** Orders that no retry moves any more, and what each still owes. */
+/** Stuck orders, each with its pending compensations. */
 const { t } = useI18n()
 const { filters, withChanges } = useFilters('status')
 

@@ -8,7 +8,7 @@ import ActionDialog from '../parts/ActionDialog.vue'
 import { TakeBackRefundMutation } from '../payments/documents'
 import type { ConsoleRefund } from './useOrders'
 
-/** Asks why the booking of a refund was a mistake, and takes it back. */
+/** Reverses a refund that was recorded by mistake, with a reason. */
 const props = defineProps<{ paymentId: string; refund: ConsoleRefund }>()
 const emit = defineEmits<{ tried: []; close: [] }>()
 const { t } = useI18n()
@@ -19,7 +19,7 @@ const reason = ref('')
 
 async function takeBack() {
   const isDone = await run({ paymentId: props.paymentId, refundId: props.refund.id, reason: reason.value.trim() })
-  // Without an answer it may have happened, too.
+  // It may have succeeded without a response.
   emit('tried')
   if (!isDone) return
   toast.add({ title: t('consoleOrders.refund.takeBack.done'), icon: 'i-lucide-check' })

@@ -2,7 +2,7 @@
 import { isLink } from './tracking'
 import type { TrackingForm } from './tracking'
 
-/** What the customer needs to find the parcel. */
+/** The carrier, tracking number and tracking URL. */
 defineProps<{ required?: boolean }>()
 const form = defineModel<TrackingForm>({ required: true })
 </script>

@@ -28,7 +28,7 @@ const order: BookedOrder = {
 
 const lineOf = (changes: Partial<BookedOrder>) => toCsv([{ ...order, ...changes }], 'en-IE').split('\n')[1]
 
-it('the books get every cent, as text, and times in UTC', () => {
+it('exports exact amounts and UTC times', () => {
   expect(toCsv([order], 'en-IE')).toBe(
     '\uFEFForder,placed_at_utc,state,email,total,currency,paid,refunded,payment,' +
       'subtotal,shipping,added_tax,included_tax,number,' +
@@ -43,18 +43,18 @@ it('the books get every cent, as text, and times in UTC', () => {
 it.each([
   [euros('12.50'), '12.50,EUR,0.00,0.00,'],
   [{ amount: '500', currencyCode: 'JPY' }, '500,JPY,0,0,'],
-])('where nothing was paid, that is a sum in the digits of %j', (total, sums) => {
+])('exports an unpaid order with the decimal places of %j', (total, sums) => {
   expect(lineOf({ total, customer: null, payments: [] })).toContain(`an-order,2026-11-20 22:30:00,CONFIRMED,,${sums},`)
 })
 
-it('a German spreadsheet gets its own commas and semicolons', () => {
+it('uses decimal commas and semicolons for German', () => {
   expect(toCsv([order], 'de-DE').split('\n')[1]).toBe(
     'an-order;2026-11-20 22:30:00;CONFIRMED;ada@prost.example;1234567890123,10;EUR;1234567890123,10;0,30;a-payment;' +
       '1234567890118,20;4,90;0,00;197115881279,32;P-100001;Ada;Engines;1 Way;;Portland;OR;97201;US;;;;;;;;;4,25;1,00;TEN SHIP;Express',
   )
 })
 
-it('what a customer is called runs in no spreadsheet', () => {
+it('escapes customer data that a spreadsheet would run as a formula', () => {
   expect(lineOf({ customer: { id: 'eve', email: '=1+1@prost.example' } })).toContain(`,"'=1+1@prost.example",`)
 })
 

@@ -27,7 +27,7 @@ const COLUMNS = [
   ...['discount', 'shipping_discount', 'discount_codes', 'shipping_method'],
 ]
 
-/** Orders as the books need them, a line for each. A shop outside UTC gets its local time as the last column. */
+/** Orders as CSV for accounting, one per row. A shop outside UTC gets its local time as the last column. */
 export function toCsv(orders: readonly BookedOrder[], region: string, timeZone = 'UTC') {
   if (timeZone === 'UTC') return writeCsv(COLUMNS, orders.map(lineOf), region)
   const lines = orders.map((order) => [...lineOf(order), localTime(new Date(order.createdAt), timeZone)])

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { span } from './days'
 
-it('a span holds its last day', () => {
+it('a period includes its last day', () => {
   expect(span('2026-11-18', '2026-11-20')).toEqual({ from: '2026-11-18T00:00:00.000Z', to: '2026-11-21T00:00:00.000Z' })
 })
 

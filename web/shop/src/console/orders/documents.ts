@@ -80,7 +80,7 @@ export const RefundsDueQuery = graphql(`
   }
 `)
 
-/** What the books need of orders. */
+/** The order fields of the CSV export. */
 export const BookedOrdersQuery = graphql(
   `
     query BookedOrders(
@@ -147,7 +147,7 @@ export const BookedOrdersQuery = graphql(
   [OrderSumFields, AddressFields],
 )
 
-/** Orders that nobody can move any more but an operator. */
+/** Stuck orders, which need an admin. */
 export const StuckQuery = graphql(`
   query StuckSagas($first: Int!, $after: String) {
     sagas(first: $first, after: $after, status: "STUCK") {

@@ -23,7 +23,7 @@ function event(service: string, recorded: number, deliveries: [service: string, 
 const bars = (gantt: ReturnType<typeof layoutGantt>, service: string) =>
   gantt.lanes.find((lane) => lane.service === service)?.bars ?? []
 
-describe('the chart of a saga', () => {
+describe('the saga chart', () => {
   it('is empty without events', () => {
     expect(layoutGantt([], 800)).toEqual({ lanes: [], folds: [], ticks: [], width: 800 })
   })
@@ -33,7 +33,7 @@ describe('the chart of a saga', () => {
     expect(layoutGantt(events, 800).lanes.map((lane) => lane.service)).toEqual(['cart', 'orders', 'products'])
   })
 
-  it('puts those who only listen last', () => {
+  it('puts services that only consume events last', () => {
     const events = [event('cart', 0, [['analytics', 10]]), event('orders', 10, [])]
     expect(layoutGantt(events, 800).lanes.map((lane) => lane.service)).toEqual(['cart', 'orders', 'analytics'])
   })
@@ -45,12 +45,12 @@ describe('the chart of a saga', () => {
     expect(bars(gantt, 'products')[0]).toMatchObject({ left: 212, width: 600 })
   })
 
-  it('keeps what happens at once visible', () => {
+  it('gives instant deliveries a minimum width', () => {
     const gantt = layoutGantt([event('cart', 0, [['orders', 0]]), event('orders', 900, [])], 800)
     expect(bars(gantt, 'orders')[0]?.width).toBeGreaterThanOrEqual(6)
   })
 
-  it('folds a long pause, so that what comes before it keeps its room', () => {
+  it('folds a long pause, so that earlier events keep their space', () => {
     const days = 3 * 86_400_000
     const events = [event('cart', 0, [['orders', 200]]), event('orders', days, [['analytics', days + 100]])]
     const gantt = layoutGantt(events, 800)
@@ -65,13 +65,13 @@ describe('the chart of a saga', () => {
     expect(gantt.folds.map((fold) => fold.ms)).toEqual([71_000])
   })
 
-  it('runs on to the edge with what nobody has settled', () => {
+  it('extends a pending delivery to the edge', () => {
     const gantt = layoutGantt([event('cart', 0, [['orders', 100]]), event('orders', 100, [['products', null]])], 800)
     const [bar] = bars(gantt, 'products')
     expect(bar).toMatchObject({ isOpen: true, left: 740, width: 48 })
   })
 
-  it('lets no bar and no name run into another', () => {
+  it('avoids overlapping bars and labels', () => {
     const events = Array.from({ length: 12 }, (_, index) => event('orders', index * 20, [['analytics', index * 20 + 55]]))
     const lane = layoutGantt(events, 700).lanes.find((candidate) => candidate.service === 'analytics')
     expect(lane?.rows).toBeGreaterThan(1)
@@ -83,7 +83,7 @@ describe('the chart of a saga', () => {
     }
   })
 
-  it('finds room for every name: behind its bar, before it, or on it', () => {
+  it('places each label after, before or on its bar', () => {
     const events = [event('cart', 0, [['orders', 10]]), event('cart', 0, [['analytics', 1000]]), event('orders', 900, [['cart', 1000]])]
     const gantt = layoutGantt(events, 800)
     const labels = gantt.lanes.flatMap((lane) => lane.bars).sort((a, b) => a.event - b.event)

@@ -1,4 +1,4 @@
-/** What the chart needs to know of an event; the gateway's `SagaEvent` has it all. */
+/** The fields of the gateway's `SagaEvent` that the chart needs. */
 export interface GanttEvent {
   eventId: string
   eventType: string
@@ -21,9 +21,9 @@ export interface Bar {
   row: number
   left: number
   width: number
-  /** Nobody has settled it yet: the bar runs on to the edge. */
+  /** The delivery is pending, so the bar extends to the edge. */
   isOpen: boolean
-  /** Where the name stands: behind the bar, else before it, else on it. */
+  /** The label's position: after the bar, or else before it, or else on it. */
   label: 'after' | 'before' | 'inside'
 }
 
@@ -33,7 +33,7 @@ export interface Mark {
   left: number
 }
 
-/** One service: what it recorded, and what it handled. */
+/** One service, with the events that it recorded and handled. */
 export interface Lane {
   service: string
   rows: number
@@ -66,7 +66,7 @@ const SHORTEST_FOLD_MS = 1_000
 /** A longer one is folded if it is longer than this many times all that is not folded. */
 const FOLD_ABOVE = 2
 const FOLD_WIDTH = 64
-/** Left free at the right edge for bars that nobody has settled yet. */
+/** Space at the right edge for pending bars. */
 const OPEN_WIDTH = 48
 const NARROWEST_BAR = 6
 const SIDE = 12
@@ -76,10 +76,10 @@ const TICK_EVERY_PX = 110
 const NICE_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000]
 
 /**
- * Where everything stands in the chart of a saga.
+ * Computes the layout of a saga chart.
  *
- * Time runs to the right, evenly, but for long pauses: an order is confirmed within a second and shipped days later, and
- * a message is tried again after a minute. Such pauses become folds of one width, so that what happens stays visible.
+ * Time runs linearly to the right, except for long pauses, such as the days until shipping or the minute before a
+ * retry. These are folded to a fixed width, so that short deliveries stay visible.
  */
 export function layoutGantt(events: readonly GanttEvent[], width: number): Gantt {
   const times = [...new Set(events.flatMap(timesOf))].sort((a, b) => a - b)
@@ -110,7 +110,7 @@ interface Scale {
   at: (time: number) => number
 }
 
-/** Cuts the time between its points into stretches that are drawn evenly, and folds between them. */
+/** Splits the time axis into linear segments and the folds between them. */
 function foldedScale(times: readonly number[], width: number): Scale {
   const gaps = times.slice(1).map((to, index) => ({ from: times[index] ?? to, to, ms: to - (times[index] ?? to) }))
   const folded = foldedGaps(gaps.map((gap) => gap.ms))
@@ -140,7 +140,7 @@ function foldedScale(times: readonly number[], width: number): Scale {
   return { stretches, folds, at }
 }
 
-/** Lengths of pauses that would squeeze everything else: the shorter ones are kept, from the shortest on. */
+/** The lengths of the pauses to fold. Shorter pauses are kept, starting with the shortest. */
 function foldedGaps(lengths: readonly number[]): Set<number> {
   const folded = new Set<number>()
   let kept = 0
@@ -170,7 +170,7 @@ function lanesOf(events: readonly GanttEvent[], scale: Scale, width: number): La
     }
   }
   for (const lane of lanes.values()) stack(lane, events)
-  // Who only listens, as statistics do, stands below those who act.
+  // Services that only consume events, such as analytics, come last.
   return [...lanes.values()].sort((a, b) => Number(a.marks.length === 0) - Number(b.marks.length === 0))
 }
 
@@ -181,7 +181,7 @@ function labelSide(bar: { left: number; width: number }, name: string, width: nu
   return bar.left >= labelWidth(name) ? 'before' : 'inside'
 }
 
-/** Gives each bar the first row in which neither it nor its name runs into another. */
+/** Puts each bar in the first row where neither it nor its label overlaps another. */
 function stack(lane: Lane, events: readonly GanttEvent[]) {
   const taken: [from: number, to: number][][] = []
   for (const bar of lane.bars) {
@@ -195,7 +195,7 @@ function stack(lane: Lane, events: readonly GanttEvent[]) {
   lane.rows = Math.max(taken.length, 1)
 }
 
-/** Round distances in time, as far apart as they can be read; and each end of a fold. */
+/** Axis ticks at round intervals that leave room for their labels, and at both ends of each fold. */
 function ticksOf({ stretches, at }: Scale, first: number): Tick[] {
   const ticks: Tick[] = [{ left: at(first), ms: 0 }]
   for (const run of runsOf(stretches)) {

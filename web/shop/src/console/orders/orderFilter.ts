@@ -4,7 +4,7 @@ import { ORDER_STATUSES } from './outcomes'
 
 type Filters = Record<'status' | 'q' | 'from' | 'to', string> & { awaitingPayment?: string }
 
-/** Which orders the list shows, as the server is asked for them: told by the filters in the address. */
+/** The order filter for the list's URL parameters. */
 export const filterOf = ({ status, q, from, to, awaitingPayment }: Filters) => ({
   status: ORDER_STATUSES.find((candidate) => candidate === status) ?? null,
   q: q || null,

@@ -8,7 +8,7 @@ interface Look {
 
 const UNKNOWN: Look = { icon: 'i-lucide-circle-help', tone: 'quiet' }
 
-/** How an order's state looks; STUCK is a saga's only. */
+/** The icon and tone of each order status. STUCK is a saga status. */
 const STATUS_LOOKS: Record<string, Look> = {
   PENDING: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
   CART_VALIDATED: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
@@ -25,7 +25,7 @@ const STATUS_LOOKS: Record<string, Look> = {
   STUCK: { icon: 'i-lucide-octagon-alert', tone: 'bad' },
 }
 
-/** How the way of an event through a queue looks. */
+/** The icon and tone of each delivery outcome. */
 const DELIVERY_LOOKS: Record<string, Look> = {
   applied: { icon: 'i-lucide-check', tone: 'good' },
   waiting: { icon: 'i-lucide-clock', tone: 'busy' },
@@ -51,7 +51,7 @@ export const ORDER_STATUSES = [
 
 export type OrderStatus = (typeof ORDER_STATUSES)[number]
 
-/** States in which an order stays until somebody does something. */
+/** Statuses that change only through a user's action. */
 const AT_REST = new Set<string>(['CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED'])
 
 export const isAtRest = (status: string) => AT_REST.has(status)
@@ -87,13 +87,13 @@ export const flagsOf = ({ payments, returns }: Flagged) => [
 /** A flagged order is shipped from its own page, which asks first. */
 export const isShippableInBulk = (order: Flagged & Progress) => isShippable(order) && flagsOf(order).length === 0
 
-/** Paid, and to be packed, or on its way. */
+/** Paid, and either unshipped or in transit. */
 export const isSold = (status: string) => ['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(status)
 
 export const lookOfStatus = (status: string) => STATUS_LOOKS[status] ?? UNKNOWN
 export const lookOfDelivery = (outcome: string) => DELIVERY_LOOKS[outcome] ?? UNKNOWN
 
-/** How a payment looks. */
+/** The icon and tone of each payment status. */
 const PAYMENT_LOOKS: Record<string, Look> = {
   PENDING: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
   AUTHORIZED: { icon: 'i-lucide-circle-dot-dashed', tone: 'busy' },
@@ -106,7 +106,7 @@ const PAYMENT_LOOKS: Record<string, Look> = {
 
 export const lookOfPayment = (status: string) => PAYMENT_LOOKS[status] ?? UNKNOWN
 
-/** States of a payment or a refund that the provider has still to decide. */
+/** Payment and refund statuses that wait for the provider. */
 const UNDECIDED = new Set(['PENDING', 'AUTHORIZED'])
 
 export const isDecided = ({ status }: { status: string }) => !UNDECIDED.has(status)

@@ -5,10 +5,10 @@ interface Addressed {
   addressStamp: string | null
 }
 
-/** Orders whose packing slips were printed in this browser, and the stamps of the addresses on them; the newest last. */
+/** The address fingerprints of the packing slips printed in this browser, by order, newest last. */
 const printed = useLocalStorage<[id: string, stamp: string][]>('prost.printed', [])
 
-/** As many as are packed in a few days; an older slip counts as one that was printed elsewhere. */
+/** Enough for a few days of packing. An older slip counts as printed elsewhere. */
 const MOST = 1000
 
 export function notePrinted({ id, addressStamp }: Addressed) {
@@ -17,6 +17,6 @@ export function notePrinted({ id, addressStamp }: Addressed) {
   printed.value = [...others, [id, addressStamp] as [string, string]].slice(-MOST)
 }
 
-/** Where the parcel goes as far as the operator knows: what was printed, or else what is shown. */
+/** The fingerprint of the address that the user saw: the printed one, or else the one on screen. */
 export const expectedStamp = ({ id, addressStamp }: Addressed): string | null =>
   printed.value.find(([known]) => known === id)?.[1] ?? addressStamp

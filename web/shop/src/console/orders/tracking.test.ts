@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseTracking } from './tracking'
 
-describe('what is typed about a parcel', () => {
+describe('tracking input', () => {
   it.each([
     ['nothing at all', ['', ' ', ''], null],
     ['carrier and number', [' DHL ', '123 ', ''], { carrier: 'DHL', number: '123', url: null }],

@@ -1,4 +1,4 @@
-/** How a parcel is found, as it is typed. */
+/** Tracking details, as typed. */
 export interface TrackingForm {
   carrier: string
   number: string
@@ -7,7 +7,7 @@ export interface TrackingForm {
 
 export const isLink = (url: string) => /^(https:\/\/\S+)?$/.test(url.trim())
 
-/** What was typed, as the shop takes it; null if nothing was, undefined while something is missing or wrong. */
+/** The tracking input: null if the fields are empty, and undefined while they are incomplete or invalid. */
 export function parseTracking(typed: TrackingForm) {
   const [carrier, number, url] = [typed.carrier.trim(), typed.number.trim(), typed.url.trim()]
   if (!carrier && !number && !url) return null

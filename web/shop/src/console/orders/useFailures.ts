@@ -5,10 +5,10 @@ interface Failure {
   failureReason: string | null
 }
 
-/** Their reasons say no more than their names: the others name products, or are unknown here. */
+/** Codes whose reason adds nothing. Other reasons name products, or have unknown codes. */
 const SAID_BY_NAME = ['PAYMENT_DECLINED', 'EXPIRED', 'ORDER_CALLED_OFF', 'INVALID_PAYMENT_METHOD', 'PAYMENT_UNAVAILABLE']
 
-/** Why an order or a payment failed: by the name of its code, and in the service's own words (English) where they say more. */
+/** Why an order or payment failed: the translated code, and the service's English reason if it adds detail. */
 export function useFailures() {
   const { t, te } = useI18n()
   return {

@@ -8,7 +8,7 @@ import type { ConsoleOrder } from './useOrders'
 
 export type Act = 'retry' | 'ship' | 'deliver' | 'cancel'
 
-/** What an act can be told. */
+/** The inputs of an order action. */
 interface Details {
   reason: string
   tracking: ReturnType<typeof parseTracking>
@@ -16,7 +16,7 @@ interface Details {
   items: { itemId: string; quantity: number }[] | null
 }
 
-/** The acts on an order, with the errors of whichever was tried last. Each answers whether it happened. */
+/** The actions on an order, and the errors of the last one. Each returns whether it succeeded. */
 export function useOrderActs() {
   const actions = {
     retry: useAction(RetrySagaMutation),

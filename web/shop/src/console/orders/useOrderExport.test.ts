@@ -8,7 +8,7 @@ import { MOST_ORDERS, useOrderExport } from './useOrderExport'
 const filter = filterOf({ status: 'SHIPPED', q: '', from: '2026-11-01', to: '2026-11-30' })
 const PER_PAGE = 100
 
-/** A page of orders, as far as it matters here, and the way to the next one. */
+/** A page of orders with the fields that matter here, and the cursor of the next page. */
 const page = (next: string | null) => ({
   orders: {
     edges: Array.from({ length: PER_PAGE }, () => ({ node: { id: 'an-order' } })),
@@ -18,7 +18,7 @@ const page = (next: string | null) => ({
 
 const exporting = (answer: (asked: Asked) => unknown) => onTestPage(useOrderExport, answer, [asStaff('ORDERS_READ')]).used
 
-it('all pages of what the filters show are read', async () => {
+it('reads all pages of the filtered list', async () => {
   const asked: unknown[] = []
   const { readOrders, count } = exporting(({ variables }) => {
     asked.push(variables)
@@ -29,14 +29,14 @@ it('all pages of what the filters show are read', async () => {
   expect(asked).toEqual([null, 'second'].map((after) => ({ ...filter, after, withCustomer: false })))
 })
 
-it('more orders than fit into one file are none', async () => {
+it('exports nothing if the orders exceed the limit of one file', async () => {
   let pages = 0
   const { readOrders } = exporting(() => page(`${(pages += 1)}`))
   expect(await readOrders(filter)).toBeNull()
   expect(pages).toBe(MOST_ORDERS / PER_PAGE)
 })
 
-it('orders whose payments cannot be asked are not told to be unpaid', async () => {
+it('fails instead of exporting orders as unpaid while payments are unavailable', async () => {
   const { readOrders } = exporting(() => new FaultyAnswer(page(null)))
   await expect(readOrders(filter)).rejects.toThrow('a service is down')
 })

@@ -7,16 +7,16 @@ import type { OrderFilter } from './orderFilter'
 
 export type BookedOrder = ResultOf<typeof BookedOrdersQuery>['orders']['edges'][number]['node']
 
-/** Whoever needs more takes them month by month. */
+/** Larger exports must be split, for example by month. */
 export const MOST_ORDERS = 10_000
 
-/** Reads orders for the books, page by page; `count` is how many have come so far. */
+/** Reads orders for the export, page by page. `count` is the number read so far. */
 export function useOrderExport() {
   const { can } = useSession()
   const read = useReading()
   const count = ref(0)
 
-  /** What the filters leave, newest first; null if that is more than one file takes: half of it would look like all. */
+  /** The filtered orders, newest first. Null if they exceed the limit, because a partial file would look complete. */
   async function readOrders(filter: OrderFilter): Promise<readonly BookedOrder[] | null> {
     const found: BookedOrder[] = []
     let after: string | null = null

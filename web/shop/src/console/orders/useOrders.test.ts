@@ -18,13 +18,13 @@ interface Story {
   /** The status of a refund by line that payments has not stored yet, or that has no credit note. */
   itemRefund?: string
   handledAt?: string | null
-  /** What of the order cannot be asked. */
+  /** The field of the order that is unavailable. */
   unknown?: 'payments' | 'customer'
 }
 
 const HANDLED = '2026-11-20T09:00:00Z'
 
-/** As far as it matters to how closely an order is followed. */
+/** An order with the fields that decide its poll interval. */
 function answer({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], itemRefund, handledAt = HANDLED, unknown }: Story) {
   const payments = [{ status: payment, refunds: refunds.map((refund) => ({ status: refund })) }]
   const afterSale = { refunds: itemRefund ? [{ id: 'refund', status: itemRefund, amount: { amount: '1.00' } }] : [], invoices: [{ refundId: null }] }
@@ -34,7 +34,7 @@ function answer({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], item
   return new FaultyAnswer({ ...data, order }, { message: 'a service is down', path: ['order', unknown] })
 }
 
-/** An order's page, whose `story` may go on, and how often it asked. */
+/** Mounts an order's page and counts its requests. The test may change `story`. */
 async function following(story: Story) {
   const shop = { story, asked: 0 }
   const { used } = onTestPage(
@@ -54,8 +54,8 @@ async function pass(ms: number) {
   await flushPromises()
 }
 
-describe('an order that an operator looks at', () => {
-  it('is asked for rarely once nothing about it moves', async () => {
+describe('an order in the console', () => {
+  it('is polled slowly once it has settled', async () => {
     const { shop } = await following({ payment: 'PARTIALLY_REFUNDED', refunds: ['SUCCEEDED', 'FAILED'] })
     await pass(10_000)
     expect(shop.asked).toBe(1)
@@ -72,13 +72,13 @@ describe('an order that an operator looks at', () => {
     ['a credit note', { itemRefund: 'SUCCEEDED' }],
     ['payments that cannot be asked', { unknown: 'payments' }],
     ['an event that somebody has still to hear of', { handledAt: null }],
-  ])('is followed closely while there is something on its way: %s', async (_, story) => {
+  ])('is polled quickly while something is pending: %s', async (_, story) => {
     const { shop } = await following(story)
     await pass(10_000)
     expect(shop.asked).toBe(6)
   })
 
-  it('shows within moments that its refund went through, and rests then', async () => {
+  it('shows a completed refund promptly, and then polls slowly', async () => {
     const { shop, order } = await following({ refunds: ['PENDING'] })
     shop.story = { payment: 'REFUNDED', refunds: ['SUCCEEDED'] }
     await pass(2_000)
@@ -99,7 +99,7 @@ describe('an order that an operator looks at', () => {
     expect(shop.asked).toBe(asked)
   })
 
-  it('is shown without its payments while those cannot be asked', async () => {
+  it('is shown without its payments while they are unavailable', async () => {
     const { shop, order, error } = await following({ unknown: 'payments' })
     expect([order.value?.status, order.value?.payments, error.value]).toEqual(['DELIVERED', null, undefined])
     shop.story = {}
@@ -107,7 +107,7 @@ describe('an order that an operator looks at', () => {
     expect(order.value?.payments).toHaveLength(1)
   })
 
-  it('is not shown without its customer, who would seem to have left', async () => {
+  it('is not shown while its customer is unavailable, who would appear deleted', async () => {
     const { order, error } = await following({ unknown: 'customer' })
     expect([order.value, error.value]).toEqual([undefined, expect.anything()])
   })

@@ -43,7 +43,7 @@ export function useOrders(variables: MaybeRefOrGetter<VariablesOf<typeof OrdersQ
   }
 }
 
-/** A page of the sagas that wait for an operator, oldest first. */
+/** A page of stuck sagas, oldest first. */
 export function useStuckSagas(variables: MaybeRefOrGetter<VariablesOf<typeof StuckQuery>>) {
   const { data, error, fetching, refresh } = usePolledQuery(
     { query: StuckQuery, variables: computed(() => toValue(variables)) },
@@ -59,8 +59,8 @@ export function useStuckSagas(variables: MaybeRefOrGetter<VariablesOf<typeof Stu
 }
 
 /**
- * One order with its saga; followed closely while it moves, money is or may be on its way, or somebody has still to hear
- * of it. It is shown without its payments while those cannot be asked.
+ * An order with its saga. It is polled quickly while the saga, a payment, a refund or a delivery is pending, and shown
+ * without its payments while they are unavailable.
  */
 export function useOrder(id: MaybeRefOrGetter<string>) {
   const { can } = useSession()
@@ -91,7 +91,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     saga: computed(() => data.value?.saga),
     events: computed(() => data.value?.saga?.events ?? []),
     acts: computed(() => data.value?.saga?.acts ?? []),
-    /** What is shown of its state: a stuck saga hides behind an order that merely looks slow. */
+    /** The status to show. A stuck saga takes precedence over the order's own status. */
     status: computed(() => (data.value?.saga?.status === 'STUCK' ? 'STUCK' : order.value ? shownStatus(order.value) : '')),
     error,
     fetching,
@@ -104,7 +104,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   }
 }
 
-/** What is to be packed, as it is now: what has been printed does not change any more. */
+/** The current data for a packing slip. It is not polled, so that it matches the printout. */
 export function usePackingSlip(id: MaybeRefOrGetter<string>) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: PackingSlipQuery,

@@ -25,7 +25,7 @@ function shipping() {
   return { ...used, sent }
 }
 
-it('an order that is refused is named, and the others are shipped', async () => {
+it('reports a rejected order and ships the others', async () => {
   const { run, results } = shipping()
   await run(['first', 'cancelled'].map(shown))
   expect(results.value).toEqual([
@@ -40,7 +40,7 @@ it('only orders with a tracking number get the carrier', async () => {
   expect(sent.map(({ tracking }) => tracking)).toEqual([{ carrier: 'DHL', number: '0034' }, null, null])
 })
 
-it('a parcel goes where its slip says, which may have been printed before the address was corrected', async () => {
+it('sends the address fingerprint of the printed slip, even if the address was corrected since', async () => {
   const { run, sent } = shipping()
   notePrinted({ id: 'printed', addressStamp: 'OLD' })
   await run(['printed', 'not printed'].map(shown))

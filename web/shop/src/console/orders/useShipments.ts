@@ -4,7 +4,7 @@ import { useErrorText } from '@/ui/useErrorText'
 import { ShipOrdersMutation } from './documents'
 import { expectedStamp } from './printedAddresses'
 
-/** An order that is packed, and where it goes as far as is shown. */
+/** An order to ship, with the fingerprint of the address that was shown. */
 export interface Shipment {
   id: string
   number: string

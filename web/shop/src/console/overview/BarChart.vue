@@ -5,7 +5,7 @@ import { useTheme } from '@/app/theme/useTheme'
 import { barOption, initChart, readPalette } from './chart'
 import type { BarSeries, Chart } from './chart'
 
-/** Bars over time, in the colours of the theme; the same figures stand below as a table, for whoever prefers to read. */
+/** A bar chart over time in the theme's colours, with the same figures in a table below. */
 const props = defineProps<BarSeries & { title: string; labelHeader: string }>()
 
 const { isDark } = useTheme()

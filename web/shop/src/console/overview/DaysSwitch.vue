@@ -2,7 +2,7 @@
 import { RouterLink } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 
-/** How far back the figures look. */
+/** Selects the number of days that the reports cover. */
 defineProps<{ options: readonly number[]; current: number; to: (option: number) => RouteLocationRaw }>()
 </script>
 

@@ -6,7 +6,7 @@ import { useFailures } from '../orders/useFailures'
 import { useTimes } from '../parts/useTimes'
 import type { Ending } from './figures'
 
-/** How orders ended, and how long it took them. */
+/** Order outcomes and their durations. */
 defineProps<{ endings: readonly Ending[] }>()
 const { nameOf } = useFailures()
 const { duration } = useTimes()

@@ -2,7 +2,7 @@
 import { useFormat } from '@/ui/useFormat'
 import type { Step } from './figures'
 
-/** How far shoppers came: a bar for each step, and what part of the step before it is. */
+/** The conversion funnel: a bar per step, with its share of the previous step. */
 defineProps<{ steps: readonly Step[] }>()
 const { number, percent } = useFormat()
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { CombinedError } from '@urql/core'
 
-/** Whether what is shown is current. */
+/** Whether the figures are up to date. */
 defineProps<{ silent: readonly string[]; fault: CombinedError | undefined }>()
 </script>
 

@@ -26,7 +26,7 @@ import SystemAlert from './SystemAlert.vue'
 import TaskTiles from './TaskTiles.vue'
 import { useReports } from './useReports'
 
-// The charts' library is as large as the rest of the console: the numbers do not wait for it.
+// The chart library is as large as the rest of the console, so the figures do not wait for it.
 const BarChart = defineAsyncComponent(() => import('./BarChart.vue'))
 
 const DAYS = [7, 30, 90]

@@ -4,13 +4,13 @@ import { init, use } from 'echarts/core'
 import type { EChartsCoreOption } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
 
-// Canvas, not SVG: what the SVG renderer writes as style attributes the content security policy refuses.
+// The SVG renderer writes style attributes, which the content security policy blocks.
 use([BarChart, GridComponent, TooltipComponent, CanvasRenderer])
 
 export { init as initChart }
 export type { ECharts as Chart } from 'echarts/core'
 
-/** The colours of the theme that is on, as a canvas needs them. */
+/** The current theme's colours, resolved for a canvas. */
 export interface Palette {
   bar: string
   text: string
@@ -36,13 +36,13 @@ export function readPalette(): Palette {
 export interface BarSeries {
   labels: readonly string[]
   values: readonly number[]
-  /** A value as it is read beside a bar. */
+  /** Formats a value for the tooltip. */
   format: (value: number) => string
-  /** A round value at the axis, short. */
+  /** Formats a short axis label. */
   axis: (value: number) => string
 }
 
-/** Bars over time: no more ink than a reader needs. */
+/** The options of a minimal bar chart over time. */
 export function barOption({ labels, values, format, axis }: BarSeries, palette: Palette): EChartsCoreOption {
   const text = { color: palette.muted, fontFamily: palette.font, fontSize: 12 }
   return {

@@ -35,19 +35,19 @@ describe('sales per day', () => {
     expect(everyDay(sales, today, 1)).toEqual([{ day: '2026-11-20', orders: 4, revenueMinor: 3000 }])
   })
 
-  it('leave no other currency unsaid', () => {
+  it('report sales in other currencies separately', () => {
     const sales = [sale('2026-11-18', 5, '30.00'), sale('2026-11-19', 1, '99.00', 'USD'), sale('2026-11-20', 1, '0.50', 'USD')]
     expect(otherRevenue(sales)).toEqual([{ currencyCode: 'USD', amount: '99.50' }])
     expect(otherRevenue(sales.slice(0, 1))).toEqual([])
   })
 
-  it('are added up to the last cent, however many there are', () => {
+  it('are summed exactly', () => {
     const sales = Array.from({ length: 3 }, () => sale('2026-11-20', 1, '0.10'))
     expect(everyDay(sales, today, 1)[0]?.revenueMinor).toBe(30)
     expect([digitsOfRevenue(sales), digitsOfRevenue([sale('2026-11-20', 1, '100', 'JPY')])]).toEqual([2, 0])
   })
 
-  it('are less than nothing where more was given back than sold', () => {
+  it('are negative if refunds exceed sales', () => {
     const sales = [sale('2026-11-19', 1, '30.00'), sale('2026-11-20', 0, '-12.50')]
     expect(everyDay(sales, today, 2).map(({ revenueMinor }) => revenueMinor)).toEqual([3000, -1250])
   })
@@ -59,7 +59,7 @@ describe('sales per day', () => {
   })
 })
 
-it('a funnel says what each step kept, unless more came out than went in', () => {
+it('the funnel shows each step’s conversion rate, unless it would exceed the whole', () => {
   const steps = funnelSteps({
     cartsFilled: 10,
     checkouts: 20,
@@ -73,7 +73,7 @@ it('a funnel says what each step kept, unless more came out than went in', () =>
   expect(steps[1]?.share).toBe(1)
 })
 
-it('endings are added up over the days, with the mean weighed', () => {
+it('outcomes are summed over the days, with a weighted mean duration', () => {
   const found = endings([
     { outcome: 'CONFIRMED', code: null, sagas: 3, meanDurationMs: 100 },
     { outcome: 'CONFIRMED', code: null, sagas: 1, meanDurationMs: 500 },

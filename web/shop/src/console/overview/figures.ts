@@ -46,14 +46,14 @@ export function mainCurrency(sales: Reports['salesPerDay']): string {
   return most && !counts.has(currency) ? most[0] : currency
 }
 
-/** How many digits what was sold in the main currency has behind the point. */
+/** The decimal places of the main currency. */
 export function digitsOfRevenue(sales: Reports['salesPerDay']): number {
   const currency = mainCurrency(sales)
   const own = sales.filter(({ revenue }) => revenue.currencyCode === currency)
   return Math.max(0, ...own.map(({ revenue }) => digitsOf(revenue.amount)))
 }
 
-/** What was sold in every other currency, over all days. */
+/** Total sales in each other currency. */
 export function otherRevenue(sales: Reports['salesPerDay']): Money[] {
   const amounts = new Map<string, string[]>()
   for (const { revenue } of sales) {
@@ -68,9 +68,9 @@ export const FUNNEL_STEPS = ['cartsFilled', 'checkouts', 'stockReserved', 'paid'
 export interface Step {
   step: (typeof FUNNEL_STEPS)[number]
   count: number
-  /** Of the widest step, from 0 to 1. */
+  /** The share of the largest step, from 0 to 1. */
   share: number
-  /** Of the step before, from 0 to 1; null where that says nothing. */
+  /** The share of the previous step, from 0 to 1; null if it is not meaningful. */
   kept: number | null
 }
 
@@ -79,7 +79,7 @@ export function funnelSteps(funnel: Reports['checkoutFunnel']): Step[] {
   return FUNNEL_STEPS.map((step, index) => {
     const before = FUNNEL_STEPS[index - 1]
     const count = funnel[step]
-    // A cart may be filled before these days and bought in them: then more come out than went in.
+    // A cart can be filled before the period and ordered within it, so a step can exceed the previous one.
     const kept = before && funnel[before] >= count && funnel[before] > 0 ? count / funnel[before] : null
     return { step, count, share: count / widest, kept }
   })
@@ -93,7 +93,7 @@ export interface Ending {
   share: number
 }
 
-/** How orders ended, over all days, the most frequent first. */
+/** Order outcomes over all days, most frequent first. */
 export function endings(outcomes: Reports['sagaOutcomes']): Ending[] {
   const sums = new Map<string, Ending>()
   for (const { outcome, code, sagas, meanDurationMs } of outcomes) {

@@ -6,7 +6,7 @@ import { digitsOfRevenue, endings, everyDay, funnelSteps, mainCurrency, otherRev
 
 const POLL_EVERY_MS = 15_000
 
-/** What was sold and how orders ended, over the last days. */
+/** Sales and order outcomes of the last days. */
 export function useReports(days: MaybeRefOrGetter<number>) {
   const { data, error, fetching, refresh } = usePolledQuery(
     { query: ReportsQuery, variables: computed(() => ({ days: toValue(days) })) },

@@ -4,7 +4,7 @@ import TimeText from './TimeText.vue'
 import { useActTexts } from './useActTexts'
 import type { Act } from './useActTexts'
 
-/** What operators did about one thing. */
+/** The audit entries about one object. */
 defineProps<{ acts: readonly Act[] }>()
 const { nameOf, remarkOf } = useActTexts()
 </script>

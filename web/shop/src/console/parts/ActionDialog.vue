@@ -3,12 +3,12 @@ import type { CombinedError } from '@urql/core'
 import type { UserError } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 
-/** Asks before something happens, and says what will. What went wrong stays in the dialog. */
+/** Confirms an action, describes its effect, and shows its errors. */
 defineProps<{
   title: string
   text: string
   confirm: string
-  /** An act that takes something away looks like it. */
+  /** Styles the action as destructive. */
   destructive?: boolean
   disabled?: boolean
   pending: boolean

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** So many need an operator's eye; who listens hears that, and not just a number. */
+/** A count of items that need attention, with a label for screen readers. */
 const props = defineProps<{ count: number | string }>()
 
-/** Many are told as "100+". */
+/** Large counts are shown as "100+". */
 const many = computed(() => parseInt(String(props.count), 10))
 </script>
 

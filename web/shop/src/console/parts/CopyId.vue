@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { useClipboard } from '@vueuse/core'
 
-/** An id, shortened to its end (which tells two apart), to be copied as a whole. */
+/** Shows the end of an id, and copies all of it. */
 const props = defineProps<{ id: string; label: string; whole?: boolean }>()
 const { copy, copied } = useClipboard({ legacy: true })
 
-/** How much of an id's end tells it from its neighbours. */
+/** Enough characters to distinguish neighbouring ids. */
 const ENDING = 8
 </script>
 

@@ -22,13 +22,13 @@ it.each([
   ['NAME', ['ascending', undefined, 'none']],
   ['PRICE_ASC', ['none', undefined, 'ascending']],
   ['PRICE_DESC', ['none', undefined, 'descending']],
-])('a table sorted by %s says so at its columns, and leaves the rows as the server sorted them', (sorting, expected) => {
+])('a table sorted by %s marks its columns, and keeps the server’s row order', (sorting, expected) => {
   const page = table(sorting)
   expect(page.findAll('th').map((head) => head.attributes('aria-sort'))).toEqual(expected)
   expect(page.findAll('tbody tr').map((row) => row.find('td').text())).toEqual(['B', 'A'])
 })
 
-it('goes through the orders of a column as its header is pressed', async () => {
+it('cycles through a column’s sort orders when its header is pressed', async () => {
   const page = table('PRICE_ASC')
   const [name, price] = page.findAll('th button')
   await price?.trigger('click')

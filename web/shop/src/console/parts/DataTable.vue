@@ -4,8 +4,8 @@ import type { TableColumn } from '@nuxt/ui'
 import type { Column, Sorting } from './table'
 
 /**
- * A list as a table: what a column shows is its slot, `#name="{ row }"`. Sorting is the server's; a header only says what
- * is wanted. While the first answer is under way, grey lines stand for rows.
+ * A table whose cells are slots: `#name="{ row }"`. The server sorts, and a header only requests an order. Skeleton
+ * rows show during the first load.
  */
 const props = defineProps<{
   rows: readonly Row[]
@@ -38,19 +38,19 @@ const tableColumns = computed(() =>
     const align = column.numeric ? 'text-right figures' : 'text-left'
     const classes = `${align} ${column.class ?? ''}`
     const shown = { id: column.id, header: column.header, meta: { class: { th: classes, td: classes } } }
-    // What has nothing to sort by cannot be sorted, as the table sees it, though it is never asked to.
+    // The table treats a column without an accessor as unsortable, although it never sorts rows itself.
     return column.sorts ? { ...shown, enableSorting: true, accessorFn: (row) => row } : shown
   }),
 )
 
 const isSorted = (column: Column) => column.sorts?.includes(props.sorting ?? '') ?? false
 
-/** The order that the rows are in already: the table says it to who cannot see the arrow. */
+/** The current sort order, which the table exposes to screen readers. */
 const sorted = computed(() =>
   props.columns.filter(isSorted).map((column) => ({ id: column.id, desc: props.sorting === column.descending })),
 )
 
-/** Pressing a header sorts by it; pressing it again turns the order around, where that makes sense. */
+/** Pressing a header sorts by its column. Pressing it again reverses the order, if the column supports that. */
 function press(column: Column) {
   const sorts = column.sorts ?? []
   const next = sorts[(sorts.indexOf(props.sorting ?? '') + 1) % sorts.length]

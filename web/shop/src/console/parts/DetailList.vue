@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Facts, each with its name: `<dt>`/`<dd>` pairs go into the slot. */
+/** A description list. The slot holds `<dt>`/`<dd>` pairs. */
 </script>
 
 <template>

@@ -13,7 +13,7 @@ const props = defineProps<{
 }>()
 
 const row = useTemplateRef('row')
-// A number that comes later pushes the other tabs aside.
+// A count that loads later moves the other tabs.
 useCurrentInView(row, () => [props.current, props.tabs])
 </script>
 

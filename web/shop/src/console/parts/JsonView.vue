@@ -3,7 +3,7 @@ import { useClipboard } from '@vueuse/core'
 import { computed } from 'vue'
 import { tokens } from './json'
 
-/** A message, indented, to be read and copied; what is no JSON stands as it is. */
+/** Indented JSON that can be copied. Invalid JSON is shown unchanged. */
 const props = defineProps<{ text: string; label: string }>()
 const { copy, copied } = useClipboard({ legacy: true })
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Stands where figures will be: nothing is said to be zero before it is known. */
+/** Skeleton lines, so that figures do not show as zero while they load. */
 defineProps<{ count: number }>()
 </script>
 

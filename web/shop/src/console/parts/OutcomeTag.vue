@@ -2,7 +2,7 @@
 import type { Tone } from './tones'
 import { TONE_CLASSES } from './tones'
 
-/** How something stands: a sign and a word, never the colour alone. */
+/** A status as an icon and a word, never by colour alone. */
 defineProps<{ text: string; icon: string; tone: Tone }>()
 </script>
 

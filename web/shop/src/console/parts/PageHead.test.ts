@@ -6,11 +6,11 @@ import PageHead from './PageHead.vue'
 it.each([
   ['the list as it was', '/orders?status=SHIPPED&after=25', '/orders?status=SHIPPED&after=25'],
   ['the whole list for who came from elsewhere', '/find?q=ada', '/orders'],
-])('the way up leads to %s', async (_, before, above) => {
+])('the parent link leads to %s', async (_, before, above) => {
   const routes = [{ path: '/:page*', component: { render: () => null } }]
   const router = createRouter({ history: createMemoryHistory(), routes })
   await router.push(before)
-  // A browser's history knows the page before; the one for tests has to be told.
+  // Unlike a browser's history, the memory history does not record the previous page.
   await router.push({ path: '/orders/1', state: { back: before } })
   const head = mount(PageHead, {
     props: { title: 'Order 1', up: { to: '/orders', text: 'Orders' } },

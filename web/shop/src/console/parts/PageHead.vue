@@ -2,11 +2,11 @@
 import { RouterLink, useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 
-/** A page's heading, in what language if not the page's, the way up, and beside it what can be done. */
+/** A page's heading with an optional language, a link to its parent page, and its actions. */
 defineProps<{ title: string; lang?: string; text?: string; up?: { to: RouteLocationRaw; text: string } }>()
 const router = useRouter()
 
-/** Who comes from the list finds it again as it was: its filters, its page, and where one had read to. */
+/** Returning to the list restores its filters, page and scroll position. */
 function goUp(to: RouteLocationRaw) {
   const { back } = router.options.history.state
   const isBefore = typeof back === 'string' && router.resolve(back).path === router.resolve(to).path

@@ -2,7 +2,7 @@
 import type { RouteLocationAsRelativeGeneric } from 'vue-router'
 import PageTurns from '@/ui/PageTurns.vue'
 
-/** The way through a list of the console, in its words. */
+/** Pagination links with the console's texts. */
 defineProps<{
   after: string
   next: string | null | undefined

@@ -6,7 +6,7 @@ import SearchBox from './SearchBox.vue'
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
 afterEach(() => void vi.useRealTimers())
 
-/** A list that is searched, in a shop whose other page never arrives. */
+/** A searchable list, and another page that never finishes loading. */
 async function list() {
   const told = vi.fn()
   const router = createRouter({
@@ -21,7 +21,7 @@ async function list() {
   return { router, told, type: (text: string) => page.find('input').setValue(text) }
 }
 
-it('searches once the typing rests', async () => {
+it('searches after typing pauses', async () => {
   const { told, type } = await list()
   await type('a')
   await vi.advanceTimersByTimeAsync(200)
@@ -32,7 +32,7 @@ it('searches once the typing rests', async () => {
   expect(told.mock.calls).toEqual([['ad']])
 })
 
-it('calls nobody back who is on the way to another page', async () => {
+it('does not search while a navigation is pending', async () => {
   const { router, told, type } = await list()
   await type('ad')
   void router.push('/row')

@@ -3,7 +3,7 @@ import { useTimeoutFn } from '@vueuse/core'
 import { ref, watch } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
 
-/** A field that searches a list as one types, after a moment of rest. */
+/** A debounced search field for a list. */
 const props = defineProps<{ modelValue: string; label: string }>()
 const emit = defineEmits<{ 'update:modelValue': [text: string] }>()
 
@@ -20,7 +20,7 @@ const tell = () => {
   if (text.value.trim() !== props.modelValue) emit('update:modelValue', text.value.trim())
 }
 const { start: tellLater, stop } = useTimeoutFn(tell, REST_MS, { immediate: false })
-// A list that changed now would call back whoever is on the way to one of its rows.
+// Changing the list's URL now would cancel a pending navigation to one of its rows.
 onBeforeRouteLeave(stop)
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The heading of a part of a page, with room beside it. */
+/** A section's heading, with a slot beside it. */
 defineProps<{ title: string; count?: number }>()
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTimes } from './useTimes'
 
-/** When something happened: how long ago; the exact time is one hover away. */
+/** A relative time, with the exact time on hover. */
 defineProps<{ at: string }>()
 const { ago, full } = useTimes()
 </script>

@@ -1,13 +1,13 @@
 import Papa from 'papaparse'
 import { numberFormat } from '@/ui/numberFormat'
 
-/** Without it a spreadsheet takes UTF-8 for the old encoding of its country. */
+/** Without it, spreadsheets read UTF-8 as their legacy encoding. */
 const BYTE_ORDER_MARK = '\uFEFF'
 
-/** An amount is written as the region writes it, a text as it is. */
+/** Amounts use the locale's decimal separator. Text is unchanged. */
 export type Cell = string | { amount: string }
 
-/** A table as a file that spreadsheets of a region open. */
+/** Writes a table as CSV for a locale's spreadsheets. */
 export function writeCsv(columns: readonly string[], rows: Cell[][], region: string): string {
   const hasDecimalComma = numberFormat(region).format(0.5).includes(',')
   const textOf = (cell: Cell) => {
@@ -16,9 +16,9 @@ export function writeCsv(columns: readonly string[], rows: Cell[][], region: str
   }
   const options = {
     newline: '\n',
-    // Where a comma stands in numbers, spreadsheets part the cells by semicolons.
+    // Locales with a decimal comma separate cells with semicolons.
     delimiter: hasDecimalComma ? ';' : ',',
-    // A spreadsheet takes a cell that begins with = for a formula, and runs it.
+    // A spreadsheet runs a cell that starts with = as a formula.
     escapeFormulae: /^[=+\-@\t\r]/,
   }
   return BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: rows.map((row) => row.map(textOf)) }, options)

@@ -15,7 +15,7 @@ it.each([
   expect(inWords(ms, plain)).toBe(text)
 })
 
-it('says how long ago in one unit', () => {
+it('formats a relative time in one unit', () => {
   expect(scaleOf(40_000)).toEqual({ value: 40, unit: 'second' })
   expect(scaleOf(90 * 60_000)).toEqual({ value: 2, unit: 'hour' })
   expect(scaleOf(-3 * 86_400_000)).toEqual({ value: -3, unit: 'day' })

@@ -5,7 +5,7 @@ const DAY_MS = 24 * HOUR_MS
 
 type UnitFormat = (value: number, unit: string, digits?: number) => string
 
-/** A span of time in the two largest units that say something: `12ms`, `1.4s`, `3m 5s`, `2d 4h`. */
+/** A duration in its two largest units: `12ms`, `1.4s`, `3m 5s`, `2d 4h`. */
 export function inWords(ms: number, format: UnitFormat): string {
   const span = Math.max(Math.round(ms), 0)
   if (span < SECOND_MS) return format(span, 'millisecond')
@@ -23,7 +23,7 @@ export function inWords(ms: number, format: UnitFormat): string {
   return rest > 0 && small ? `${whole} ${format(rest, small[1])}` : whole
 }
 
-/** A span of time as one number, in the unit in which people would say it. */
+/** A duration as one number in its most natural unit. */
 export function scaleOf(ms: number): { value: number; unit: 'second' | 'minute' | 'hour' | 'day' } {
   const span = Math.abs(ms)
   const units = [

@@ -5,7 +5,7 @@ export interface Token {
 
 const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|(true|false|null|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)/g
 
-/** A JSON text, indented and cut into what is to look different. What does not parse is one plain token. */
+/** Indents JSON and splits it into tokens for highlighting. Invalid JSON is one plain token. */
 export function tokens(text: string): Token[] {
   const pretty = indented(text)
   if (pretty === null) return [{ kind: 'plain', text }]

@@ -1,17 +1,17 @@
-/** An order that the server knows, e.g. `PRICE_DESC`. */
+/** A sort order of the API, such as `PRICE_DESC`. */
 export type Sorting = string
 
 /** A column of a table. */
 export interface Column {
   id: string
   header: string
-  /** Says what the column is to those who cannot see it only. */
+  /** Shows the header to screen readers only. */
   hideHeader?: boolean
   class?: string
-  /** Figures, set to the right and below each other. */
+  /** A column of figures, aligned to the right. */
   numeric?: boolean
-  /** The orders that pressing its header goes through. */
+  /** The sort orders that pressing the header cycles through. */
   sorts?: readonly Sorting[]
-  /** Which of them runs downwards. */
+  /** The descending one among them. */
   descending?: Sorting
 }

@@ -1,6 +1,6 @@
 import { useI18n } from 'vue-i18n'
 
-/** What an operator did. */
+/** An audit entry. */
 export interface Act {
   id: string
   actedAt: string
@@ -10,13 +10,13 @@ export interface Act {
   outcome: string
 }
 
-/** What operators' acts are called. An act that is newer than this console goes by its own name. */
+/** The texts of audit entries. An action that this console does not know is shown by its API name. */
 export function useActTexts() {
   const { t, te } = useI18n()
   const named = (key: string, name: string) => (te(key) ? t(key) : name)
   return {
     nameOf: (action: string) => named(`consoleMessages.actions.${action.replaceAll('.', '_')}`, action),
-    /** What became of it, unless it simply happened. */
+    /** The outcome, unless it is a plain success. */
     remarkOf: (outcome: string) => (outcome === 'done' ? null : named(`consoleMessages.audit.outcome.${outcome}`, outcome)),
   }
 }

@@ -6,14 +6,14 @@ import { OperatorQuery } from '../documents'
 
 const OF_ACCOUNT = 'user:'
 
-/** Who is meant by an actor of the audit trail: an account, and its e-mail address as long as there is one. */
+/** The account behind an actor of the audit log, with its email address if it still exists. */
 export function useActor(actor: MaybeRefOrGetter<string>) {
   const { can } = useSession()
   const account = computed(() => {
     const name = toValue(actor)
     return name.startsWith(OF_ACCOUNT) ? name.slice(OF_ACCOUNT.length) : null
   })
-  // All acts of one operator share this answer: it comes from the cache.
+  // Entries of the same actor share one cached response.
   const { data } = useQuery({
     query: OperatorQuery,
     variables: computed(() => ({ id: account.value ?? '' })),

@@ -1,9 +1,9 @@
 import { onMounted, watch } from 'vue'
 import type { Ref, WatchSource } from 'vue'
 
-/** Of a row of links that is swiped on a phone, brings the current one into view: at first, and whenever `source` changes. */
+/** Scrolls the current link of a horizontal row into view, on mount and whenever `source` changes. */
 export function useCurrentInView(row: Readonly<Ref<HTMLElement | null>>, source: WatchSource) {
-  /** Along the row alone: the page stays where its reader is. */
+  /** Scrolls only the row, not the page. */
   const show = () => {
     const current = row.value?.querySelector('[aria-current]')
     if (!row.value || !current) return

@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { LocationQueryRaw } from 'vue-router'
 
-/** What a list shows, kept in the URL alone: a link, a reload and the back button keep it. */
+/** A list's filters. They are kept only in the URL, so they survive links, reloads and Back. */
 export function useFilters<Name extends string = never>(...names: Name[]) {
   type Filters = Record<Name | 'after', string>
   const route = useRoute()
@@ -18,7 +18,7 @@ export function useFilters<Name extends string = never>(...names: Name[]) {
       ) as Filters,
   )
 
-  /** Where a link leads that changes this; any change but that of the page begins at the first page again. */
+  /** The link target for a change of filters. Any change except paging returns to the first page. */
   function withChanges(changes: Partial<Filters>): { query: LocationQueryRaw } {
     const next = { ...filters.value, after: '', ...changes }
     return { query: Object.fromEntries(Object.entries(next).filter(([, value]) => value !== '')) }

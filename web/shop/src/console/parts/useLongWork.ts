@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import type { Ref } from 'vue'
 
 interface Work {
-  /** Among others `running`, and `stopping` until what is under way has ended. */
+  /** `stopping` lasts until the request in flight has ended. */
   state: Ref<string>
   mayRun: () => boolean
   run: () => Promise<void>
@@ -11,7 +11,7 @@ interface Work {
 
 type Emit = ((event: 'done') => void) & ((event: 'close') => void)
 
-/** A dialog around work that takes a while: it starts once, and whoever closes the dialog meanwhile stops the work first. */
+/** The state of a dialog for a long task. The task starts once, and closing the dialog stops it first. */
 export function useLongWork({ state, mayRun, run, stop }: Work, emit: Emit) {
   const isRunning = computed(() => state.value === 'running' || state.value === 'stopping')
 

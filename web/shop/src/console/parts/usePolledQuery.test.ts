@@ -21,7 +21,7 @@ function show(state: 'visible' | 'hidden') {
   document.dispatchEvent(new Event('visibilitychange'))
 }
 
-/** A page that polls; `server.name` may be replaced by what the next answers are, and `asked` counts them. */
+/** Mounts a polling page. `server.name` sets the next responses, and `asked` counts the requests. */
 async function polling() {
   const server = { asked: 0, name: 'first' as string | null, takesMs: 0 }
   const about = ref('something')
@@ -45,7 +45,7 @@ async function pass(ms: number) {
 }
 
 describe('a polled query', () => {
-  it('is asked again every so often, until its page is left', async () => {
+  it('repeats until its page unmounts', async () => {
     const { name, server, page } = await polling()
     expect(name()).toBe('first')
     server.name = 'second'
@@ -58,14 +58,14 @@ describe('a polled query', () => {
     expect(server.asked).toBe(4)
   })
 
-  it('hears a shop that is slower than the polls', async () => {
+  it('gets a response even if the server is slower than the interval', async () => {
     const { name, server } = await polling()
     Object.assign(server, { name: 'second', takesMs: 1.5 * EVERY_MS })
     await pass(3 * EVERY_MS)
     expect([name(), server.asked]).toEqual(['second', 3])
   })
 
-  it('rests in a hidden tab, and is asked at once when somebody looks again', async () => {
+  it('pauses in a hidden tab, and runs at once when the tab becomes visible', async () => {
     const { server } = await polling()
     show('hidden')
     await pass(10 * EVERY_MS)
@@ -77,7 +77,7 @@ describe('a polled query', () => {
     expect(server.asked).toBe(3)
   })
 
-  it('keeps what it read last while nothing answers, and says so', async () => {
+  it('keeps the last result after a failure, and reports the error', async () => {
     const { query, name, server } = await polling()
     server.name = null
     await pass(EVERY_MS)
@@ -88,7 +88,7 @@ describe('a polled query', () => {
     expect([name(), query.latestError.value]).toEqual(['back', undefined])
   })
 
-  it('is not answered by what answered the question before, and says so when the new one fails', async () => {
+  it('ignores the result for earlier variables, and reports a failure for the new ones', async () => {
     const { query, about, server } = await polling()
     expect(query.isAnswered.value).toBe(true)
     server.name = null
@@ -102,7 +102,7 @@ describe('a polled query', () => {
     expect([query.isAnswered.value, query.error.value]).toEqual([true, undefined])
   })
 
-  it('fetches for the page to see the first time only', async () => {
+  it('reports `fetching` only for the first load', async () => {
     const { query, server } = await polling()
     const seen: boolean[] = []
     watch(query.fetching, (isFetching) => seen.push(isFetching), { flush: 'sync' })

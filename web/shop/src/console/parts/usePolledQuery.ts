@@ -7,9 +7,9 @@ import type { MaybeRefOrGetter } from 'vue'
 import { usePolling } from '@/graphql/usePolling'
 
 /**
- * A query that is asked again every so often, except in a hidden tab: coming back to it asks at once. What was read last
- * stays while the next answer is under way, and when it fails, be it in part: then `latestError` says why it is old. Only
- * the field `dispensable` may fail alone: it is null then, and the page says so. A paused query is never sent.
+ * Polls a query, except in a hidden tab, which refetches when it becomes visible. The last result stays during a
+ * request and after a full or partial failure, which `latestError` reports. Only the field `dispensable` may fail
+ * alone, and is then null. A paused query is never sent.
  */
 export function usePolledQuery<Data, Variables extends AnyVariables>(
   args: UseQueryArgs<Data, Variables>,
@@ -41,7 +41,7 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
   watch(
     [query.data, query.fetching],
     ([answer, isFetching]) => {
-      // While it is being fetched the answer is that of the question before.
+      // During a request, the data still belongs to the previous variables.
       if (isFetching || answer === undefined) return
       if (query.error.value && !isTolerable(query.error.value)) return
       data.value = answer
@@ -55,9 +55,9 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
     data,
     error: computed(() => (isAnswered.value ? undefined : query.error.value)),
     latestError: query.error,
-    /** The first answer is under way; the polls after it go unseen. */
+    /** True only during the first load, not during polls. */
     fetching: computed(() => !isAnswered.value && query.fetching.value),
-    /** What `data` holds answers the variables as they are now. */
+    /** Whether `data` belongs to the current variables. */
     isAnswered: readonly(isAnswered),
     readAt,
     refresh,

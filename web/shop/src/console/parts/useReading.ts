@@ -2,8 +2,8 @@ import type { AnyVariables, TypedDocumentNode } from '@urql/core'
 import { useClientHandle } from '@urql/vue'
 
 /**
- * Asks the server for what it has now: what is written into a file, or compared with one. An answer of which a part is
- * missing is none: in a file nobody could tell that from what is empty.
+ * Runs a query past the cache, for exports and comparisons. A partial response throws, because missing data would look
+ * like empty cells in a file.
  */
 export function useReading() {
   const { client } = useClientHandle()

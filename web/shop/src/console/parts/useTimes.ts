@@ -1,7 +1,7 @@
 import { useFormat } from '@/ui/useFormat'
 import { inWords, scaleOf } from './durations'
 
-/** Points in time and spans of it, as an operator reads them. */
+/** Formats times and durations for the console. */
 export function useTimes() {
   const { textRegion, formatDate } = useFormat()
   const unit = (value: number, name: string, digits = 0) =>
@@ -13,7 +13,7 @@ export function useTimes() {
     }).format(value)
 
   return {
-    /** `12 ms`, `1.4 s`, `3 min 5 s`, `2 d 4 h`: the two largest units that say something. */
+    /** `12 ms`, `1.4 s`, `3 min 5 s`, `2 d 4 h`: the two largest units. */
     duration: (ms: number) => inWords(ms, unit),
     /** `3 minutes ago` */
     ago: (iso: string, now = Date.now()) => {

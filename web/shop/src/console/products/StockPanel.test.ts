@@ -33,7 +33,7 @@ const stubs = {
   },
 }
 
-it('a count goes with the stock that was shown, which is read again when it was another', async () => {
+it('setting the quantity sends the stock that was shown, and reloads it after a conflict', async () => {
   const refusal = { code: 'STOCK_CHANGED', field: null, message: '' }
   executeMutation.mockResolvedValue({ data: { adjustStock: { product: null, userErrors: [refusal] } } })
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })

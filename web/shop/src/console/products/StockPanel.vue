@@ -47,7 +47,7 @@ async function adjust() {
   const done = await run({
     productId: props.id,
     [mode.value]: amount.value,
-    // What was sold since this was shown is not to be sold again.
+    // The server rejects the quantity if stock has changed since it was shown.
     expectedStock: mode.value === 'setTo' ? current.value : null,
     reason: reason.value.trim(),
   })
@@ -56,7 +56,7 @@ async function adjust() {
     amount.value = null
     reason.value = ''
   }
-  // A refusal may be about a stock that is no longer the one shown. What has no answer is tried again as it was.
+  // A rejection may mean that the stock shown is outdated. A request without a response is retried unchanged.
   if (!fault.value) await history.retry()
 }
 </script>

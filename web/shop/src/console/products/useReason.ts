@@ -3,7 +3,7 @@ import type { Ref } from 'vue'
 import type { UserError } from '@/graphql/errors'
 import { useErrorText, useFaultText } from '@/ui/useErrorText'
 
-/** Why an action did not happen, in one text; null where nothing was in its way. */
+/** Why an action failed, as one text; null if it did not. */
 export function useReason() {
   const textOf = useErrorText('console')
   const faultText = useFaultText()
