@@ -221,10 +221,10 @@ async function showTroubledCart(page) {
   await page.route('**/graphql', async (route) => {
     if (!route.request().postData()?.includes('query CurrentCart')) return route.continue()
     const response = await route.fetch()
-    const answer = await response.json()
-    const line = answer.data.me?.cart?.items[0]
+    const body = await response.json()
+    const line = body.data.me?.cart?.items[0]
     if (line) line.product = { ...line.product, price: { ...line.product.price, amount: '99.00' }, stockQuantity: 0, inStock: false }
-    return route.fulfill({ response, json: answer })
+    return route.fulfill({ response, json: body })
   })
   await page.goto('/cart')
   await page.getByText('This item is sold out.').waitFor()

@@ -44,10 +44,10 @@ async function photograph(browser, device, theme, complaints) {
     await look(page)
     await page.close()
   }
-  const behindTheCounter = consoleRoutes.filter(isWanted)
+  const wantedConsoleRoutes = consoleRoutes.filter(isWanted)
   for (const route of routes.filter(isWanted)) await inNewPage((page) => photographPage(page, device, theme, route, complaints))
-  if (behindTheCounter.length > 0) await inNewPage((page) => logInAsOperator(page))
-  for (const route of behindTheCounter) await inNewPage((page) => photographPage(page, device, theme, route, complaints))
+  if (wantedConsoleRoutes.length > 0) await inNewPage((page) => logInAsOperator(page))
+  for (const route of wantedConsoleRoutes) await inNewPage((page) => photographPage(page, device, theme, route, complaints))
   await context.close()
 }
 

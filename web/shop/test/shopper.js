@@ -32,8 +32,8 @@ export async function adminToken(page) {
   return page.evaluate(
     async (body) => {
       const headers = { 'Content-Type': 'application/json' }
-      const answer = await fetch('/graphql', { method: 'POST', credentials: 'omit', headers, body })
-      return (await answer.json()).data.loginUser.token
+      const response = await fetch('/graphql', { method: 'POST', credentials: 'omit', headers, body })
+      return (await response.json()).data.loginUser.token
     },
     JSON.stringify({ query, variables: { input } }),
   )

@@ -5,7 +5,7 @@ import { refreshByCookie } from './refresh'
 const user = { id: 'u', email: 'ada@prost.example', username: 'Ada', role: 'USER' as const, permissions: [], isGuest: false }
 
 /** Mocks the gateway's next response, with optional errors, and records the mutation's variables. */
-function answers(refreshSession: object | null, errors = refreshSession ? undefined : [{ message: 'down' }]) {
+function respondWith(refreshSession: object | null, errors = refreshSession ? undefined : [{ message: 'down' }]) {
   const body = { data: refreshSession ? { refreshSession } : undefined, errors }
   const asked = vi.fn((_: string, init: RequestInit) => {
     asked.variables = JSON.parse(String(init.body)).variables
@@ -19,29 +19,29 @@ describe('session refresh', () => {
   beforeEach(() => void (useCartId().value = 'guest-cart'))
 
   it('restores the session and hands over the guest cart', async () => {
-    const asked = answers({ user, token: 't', userErrors: [] })
+    const asked = respondWith({ user, token: 't', userErrors: [] })
     expect(await refreshByCookie()).toEqual({ user, token: 't' })
     expect(asked.variables).toEqual({ input: { cartId: 'guest-cart' } })
     expect(useCartId().value).toBeNull()
   })
 
   it('returns no session without a cookie, and keeps the guest cart', async () => {
-    answers({ user: null, token: null, userErrors: [] })
+    respondWith({ user: null, token: null, userErrors: [] })
     expect(await refreshByCookie()).toBeNull()
     expect(useCartId().value).toBe('guest-cart')
   })
 
   it('keeps the guest cart after a temporary failure, and forgets it after a permanent one', async () => {
-    answers({ user, token: 't', userErrors: [] }, [{ message: 'the cart service is down' }])
+    respondWith({ user, token: 't', userErrors: [] }, [{ message: 'the cart service is down' }])
     expect(await refreshByCookie()).toEqual({ user, token: 't' })
     expect(useCartId().value).toBe('guest-cart')
-    answers({ user, token: 't', userErrors: [{ code: 'CART_NOT_FOUND', field: null, message: '' }] })
+    respondWith({ user, token: 't', userErrors: [{ code: 'CART_NOT_FOUND', field: null, message: '' }] })
     await refreshByCookie()
     expect(useCartId().value).toBeNull()
   })
 
   it('does not treat an outage as a logout', async () => {
-    answers(null)
+    respondWith(null)
     await expect(refreshByCookie()).rejects.toThrow()
   })
 })

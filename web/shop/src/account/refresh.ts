@@ -5,7 +5,7 @@ import { useCartId } from '@/cart/useCartId'
 import { RefreshMutation } from './documents'
 import { forgetGuestCart } from './handover'
 
-interface Answer {
+interface RefreshResponse {
   data?: ResultOf<typeof RefreshMutation>
   errors?: readonly object[]
 }
@@ -23,7 +23,7 @@ export const refreshByCookie: Refresh = async (): Promise<Grant | null> => {
       variables: { input: { cartId: useCartId().value } },
     }),
   })
-  const { data, errors } = (await response.json()) as Answer
+  const { data, errors } = (await response.json()) as RefreshResponse
   if (!data) throw new Error(`the session could not be refreshed: ${response.status}`)
   const { user, token, userErrors } = data.refreshSession
   if (!user || !token) return null

@@ -39,12 +39,12 @@ export function useAdmission() {
 export function useEntry<Data extends Record<string, Entry>, Input extends object>(
   document: TypedDocumentNode<Data, { input: Input & { idempotencyKey?: string | null } }>,
 ) {
-  const { run, pending, answer, fault: failure } = useAction(document)
+  const { run, pending, payload, fault: failure } = useAction(document)
   const { enter, errors, fault } = useAdmission()
 
   async function tryWith(input: Omit<Input, 'idempotencyKey'>): Promise<boolean> {
     await run(input)
-    return enter(answer.value, failure.value, 'cartId' in input)
+    return enter(payload.value, failure.value, 'cartId' in input)
   }
 
   return { tryWith, pending, errors, fault }

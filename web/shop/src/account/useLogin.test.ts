@@ -2,7 +2,7 @@ import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { useCartId } from '@/cart/useCartId'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { useLogin, useWayOn } from './useLogin'
 
@@ -12,9 +12,9 @@ const isGone = { code: 'CART_NOT_FOUND', field: ['cart_id'], message: 'there is 
 const refused = { user: null, token: null, userErrors: [isTaken] }
 
 /** A guest with a cart, and a mock gateway that returns this response to every login or registration. */
-function guest(answer: unknown) {
+function guest(result: unknown) {
   const { session, plugin } = onSession(() => Promise.resolve(null))
-  const { used } = onTestPage(useLogin, () => answer, [plugin])
+  const { used } = onTestPage(useLogin, () => result, [plugin])
   return { ...used, user: session.user }
 }
 
@@ -86,7 +86,7 @@ describe('a login while the cart service is down', () => {
     ['a login', { loginUser: entry }, ({ logIn }: ReturnType<typeof useLogin>) => logIn(ADA.email, ADA.password)],
     ['a new account', { registerUser: entry }, ({ register }: ReturnType<typeof useLogin>) => register(ADA)],
   ])('keeps the cart for the next refresh to hand over: %s', async (_, data, comeIn) => {
-    const page = guest(new FaultyAnswer(data))
+    const page = guest(new ErrorResponse(data))
     expect(await comeIn(page)).toBe(true)
     expect([page.user.value?.id, page.fault.value, useCartId().value]).toEqual(['ada', undefined, 'guest-cart'])
   })

@@ -29,7 +29,7 @@ export function useLogin() {
     pending.value = true
     await registration.run({ ...account, cartId: cartId.value })
     pending.value = false
-    return enter(registration.answer.value, registration.fault.value)
+    return enter(registration.payload.value, registration.fault.value)
   }
 
   /** Returns false if the request failed, in which case the session still exists. */

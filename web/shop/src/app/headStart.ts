@@ -1,8 +1,8 @@
 // A small chunk that runs while the app is still loading. It requests the page's data, first images and code in
 // parallel, which saves a second on a slow network.
-import { firstQuestions } from '@/catalog/firstQuestions'
+import { preloadedQueries } from '@/catalog/preloadedQueries'
 import { listPage, productPage } from '@/catalog/pages'
-import { askAhead } from '@/graphql/headStart'
+import { preload } from '@/graphql/headStart'
 import { firstLoad, loadBranding } from '@/shop/load'
 import type { Shop } from '@/shop/load'
 import { SIZES, srcsetOf } from '@/ui/imageSizes'
@@ -30,9 +30,9 @@ void firstLoad().shop.then((shop) => {
 })
 
 function ask(shop?: Shop) {
-  for (const question of firstQuestions(location, shop)) {
-    askAhead(question)
-      .then((data) => data && question.pictures(data).forEach(fetchPicture))
+  for (const request of preloadedQueries(location, shop)) {
+    preload(request)
+      .then((data) => data && request.pictures(data).forEach(fetchPicture))
       .catch(ignore)
   }
 }

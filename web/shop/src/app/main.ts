@@ -6,10 +6,10 @@ import { init as initIcons } from 'virtual:nuxt-ui-icons'
 import { forgetWithAccount } from '@/account/enteredData'
 import { refreshByCookie } from '@/account/refresh'
 import { followTabs } from '@/account/sessionTabs'
-import { firstAnswers } from '@/catalog/firstAnswers'
+import { preloadedResults } from '@/catalog/preloadedResults'
 import { listPage, productPage } from '@/catalog/pages'
 import { createGraphql } from '@/graphql/client'
-import { answeredAhead } from '@/graphql/headStart'
+import { preloadsSettled } from '@/graphql/headStart'
 import { liveKey } from '@/graphql/live'
 import { createSession, sessionKey } from '@/graphql/session'
 import App from './App.vue'
@@ -34,11 +34,11 @@ app.provide(liveKey, live)
 app.use(i18n).use(router).use(urql, client)
 
 /** How long to wait for preloaded data. Rendering a skeleton first and then the page takes a phone longer. */
-const ANSWER_WAIT_MS = 100
+const PRELOAD_WAIT_MS = 100
 
 // Not awaited: the first page is in the same chunk, and would wait for this module to finish.
-void Promise.all([restored, router.isReady(), answeredAhead(ANSWER_WAIT_MS)]).then(() => {
-  know(firstAnswers())
+void Promise.all([restored, router.isReady(), preloadsSettled(PRELOAD_WAIT_MS)]).then(() => {
+  know(preloadedResults())
   app.mount('#app')
   setTimeout(loadCatalog, QUIET_AFTER_MS)
 })

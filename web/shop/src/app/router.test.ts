@@ -14,8 +14,8 @@ const texts: Texts = Object.assign({}, ...Object.values(written).map((text) => J
 const textOf = (key: string) =>
   key.split('.').reduce<string | Texts | undefined>((found, part) => (found as Texts | undefined)?.[part], texts)
 
-const nobody = { user: ref(null), isAdmin: ref(false), restored: Promise.resolve() } as unknown as Session
-const router = createShopRouter(nobody)
+const anonymous = { user: ref(null), isAdmin: ref(false), restored: Promise.resolve() } as unknown as Session
+const router = createShopRouter(anonymous)
 router.removeRoute('console')
 for (const route of consoleRoutes) router.addRoute(route)
 const pages = router.getRoutes().filter(({ children, redirect }) => children.length === 0 && !redirect)

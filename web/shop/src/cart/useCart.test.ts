@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import type { Grant } from '@/graphql/session'
 import { grant, onSession } from '@/graphql/testSession'
 import { useCart } from './useCart'
@@ -16,7 +16,7 @@ function shop(own: string | null = null) {
     isUnreadable: false,
     isCartDown: false,
     joinsNothing: false,
-    losesAnswers: false,
+    losesResponses: false,
     refuses: {} as Record<string, string>,
     asked: [] as string[],
     keys: [] as string[],
@@ -25,8 +25,8 @@ function shop(own: string | null = null) {
 
 /** Mounts `useCart` against the mock shop. `resolveSession` decides who the visitor is. */
 function visiting(state: ReturnType<typeof shop>) {
-  let tell: (who: Grant | null) => void = () => undefined
-  const { session, plugin } = onSession(() => new Promise((resolve) => (tell = resolve)))
+  let resolveSession: (who: Grant | null) => void = () => undefined
+  const { session, plugin } = onSession(() => new Promise((resolve) => (resolveSession = resolve)))
   const cart = (id: string | null) => id && { id, status: 'ACTIVE', itemCount: 1, items: [] }
   const { used } = onTestPage(
     useCart,
@@ -34,7 +34,7 @@ function visiting(state: ReturnType<typeof shop>) {
       if (operationName === 'CurrentCart') {
         state.asked.push('read')
         if (state.isUnreadable) throw new TypeError('the connection was lost')
-        if (state.isCartDown) return new FaultyAnswer(variables.isGuest ? { cart: null } : { me: { id: 'ada', cart: null } })
+        if (state.isCartDown) return new ErrorResponse(variables.isGuest ? { cart: null } : { me: { id: 'ada', cart: null } })
         return variables.isGuest ? { cart: cart(variables.id) } : { me: { id: 'ada', cart: cart(state.own) } }
       }
       if (operationName === 'MergeCart') {
@@ -46,14 +46,14 @@ function visiting(state: ReturnType<typeof shop>) {
       const into: string = variables.input.cartId ?? NEW_CART
       state.asked.push(`add to ${into}`)
       state.keys.push(variables.input.idempotencyKey)
-      if (state.losesAnswers) throw new TypeError('the connection was lost')
+      if (state.losesResponses) throw new TypeError('the connection was lost')
       const code = state.refuses[into]
       const userErrors = code ? [{ code, field: null, message: '' }] : []
       return { addToCart: { cart: code ? null : cart(into), userErrors } }
     },
     [plugin],
   )
-  return { ...used, tell, session }
+  return { ...used, resolveSession, session }
 }
 
 beforeEach(() => {
@@ -66,9 +66,9 @@ describe('adding an item as a guest', () => {
     useCartId().value = 'guest-cart'
     const state = shop()
     state.isUnreadable = true
-    const { addAll, tell } = visiting(state)
+    const { addAll, resolveSession } = visiting(state)
     const adding = addAll([WINE])
-    tell(null)
+    resolveSession(null)
     expect(await adding).toEqual([])
     expect(state.asked).toContain('add to guest-cart')
     expect(useCartId().value).toBe('guest-cart')
@@ -79,8 +79,8 @@ describe('adding an item as a guest', () => {
       useCartId().value = before
       const state = shop()
       state.refuses['lost-cart'] = 'CART_NOT_FOUND'
-      const { addAll, tell } = visiting(state)
-      tell(null)
+      const { addAll, resolveSession } = visiting(state)
+      resolveSession(null)
       expect(await addAll([WINE])).toEqual([])
       expect(useCartId().value).toBe(NEW_CART)
     }
@@ -90,9 +90,9 @@ describe('adding an item as a guest', () => {
 describe('adding an item as a customer', () => {
   it('uses the account’s cart, which is loaded once', async () => {
     const state = shop('own-cart')
-    const { addAll, tell } = visiting(state)
+    const { addAll, resolveSession } = visiting(state)
     const adding = addAll([WINE])
-    tell(grant('ada'))
+    resolveSession(grant('ada'))
     expect(await adding).toEqual([])
     await addAll([WINE])
     expect(state.asked).toEqual(['read', 'add to own-cart', 'add to own-cart'])
@@ -101,8 +101,8 @@ describe('adding an item as a customer', () => {
   it('fails with a reason while the account’s cart cannot be loaded', async () => {
     const state = shop('own-cart')
     state.isUnreadable = true
-    const { addAll, addFault, tell } = visiting(state)
-    tell(grant('ada'))
+    const { addAll, addFault, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     expect(await addAll([WINE])).toEqual([WINE])
     expect([addFault.value?.message, state.asked]).toEqual([expect.stringContaining('lost'), ['read', 'read']])
 
@@ -113,8 +113,8 @@ describe('adding an item as a customer', () => {
 
   it('uses the cart that another tab created after the order', async () => {
     const state = shop('ordered-cart')
-    const { addAll, wasReplaced, tell } = visiting(state)
-    tell(grant('ada'))
+    const { addAll, wasReplaced, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     Object.assign(state, { own: 'next-cart', refuses: { 'ordered-cart': 'CART_NOT_ACTIVE' } })
     expect(await addAll([WINE, WINE])).toEqual([])
@@ -125,8 +125,8 @@ describe('adding an item as a customer', () => {
 
   it('uses a cart that a failed order has reopened', async () => {
     const state = shop()
-    const { addAll, tell } = visiting(state)
-    tell(grant('ada'))
+    const { addAll, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     state.own = 'returned-cart'
     expect(await addAll([WINE])).toEqual([])
@@ -135,11 +135,11 @@ describe('adding an item as a customer', () => {
 
   it('is not duplicated after a lost response, even once the new cart is known', async () => {
     const state = shop()
-    state.losesAnswers = true
-    const { addAll, refresh, tell } = visiting(state)
-    tell(grant('ada'))
+    state.losesResponses = true
+    const { addAll, refresh, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     expect(await addAll([WINE])).toEqual([WINE])
-    Object.assign(state, { own: NEW_CART, losesAnswers: false })
+    Object.assign(state, { own: NEW_CART, losesResponses: false })
     await refresh()
     expect(await addAll([WINE])).toEqual([])
     expect(state.keys[1]).toBe(state.keys[0])
@@ -149,8 +149,8 @@ describe('adding an item as a customer', () => {
 
   it('creates a cart if the only one is already ordered', async () => {
     const state = shop('ordered-cart')
-    const { addAll, tell } = visiting(state)
-    tell(grant('ada'))
+    const { addAll, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     Object.assign(state, { own: null, refuses: { 'ordered-cart': 'CART_NOT_ACTIVE' } })
     expect(await addAll([WINE])).toEqual([])
@@ -162,8 +162,8 @@ describe('a cart reopened by its order', () => {
   /** Mounts a customer's page, and then changes the account's current cart. */
   async function returning(before: string | null) {
     const state = shop(before)
-    const { refresh, tell } = visiting(state)
-    tell(grant('ada'))
+    const { refresh, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     state.own = 'returned-cart'
     return { state, refresh, joins: () => state.asked.filter((asked) => asked.startsWith('join')) }
@@ -216,8 +216,8 @@ describe('a cart that does not fit into the account’s cart', () => {
     leave()
     const state = shop('own-cart')
     state.refuses['other-cart'] = 'CART_FULL'
-    const { refresh, unmerged, tell } = visiting(state)
-    tell(grant('ada'))
+    const { refresh, unmerged, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     await refresh()
     expect(unmerged.value).toMatchObject({ cartId: 'other-cart', reason: { code: 'CART_FULL' } })
@@ -238,8 +238,8 @@ describe('the last loaded cart', () => {
     for (const outage of [{ isUnreadable: true }, { isCartDown: true }]) {
       useCartId().value = who ? null : 'guest-cart'
       const state = shop('own-cart')
-      const { cart, count, error, refresh, tell } = visiting(state)
-      tell(who)
+      const { cart, count, error, refresh, resolveSession } = visiting(state)
+      resolveSession(who)
       await flushPromises()
       expect(count.value).toBe(1)
       Object.assign(state, outage)
@@ -250,8 +250,8 @@ describe('the last loaded cart', () => {
 
   it('is dropped when the server returns no cart', async () => {
     const state = shop('own-cart')
-    const { cart, refresh, tell } = visiting(state)
-    tell(grant('ada'))
+    const { cart, refresh, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     expect(cart.value?.id).toBe('own-cart')
     state.own = null
@@ -260,8 +260,8 @@ describe('the last loaded cart', () => {
 
   it('is never shown to the next visitor', async () => {
     const state = shop('own-cart')
-    const { cart, refresh, tell, session } = visiting(state)
-    tell(grant('ada'))
+    const { cart, refresh, resolveSession, session } = visiting(state)
+    resolveSession(grant('ada'))
     await flushPromises()
     expect(cart.value?.id).toBe('own-cart')
     state.isUnreadable = true
@@ -276,8 +276,8 @@ describe('the last loaded cart', () => {
   it('is dropped when the guest’s cart id changes', async () => {
     useCartId().value = 'guest-cart'
     const state = shop()
-    const { cart, tell } = visiting(state)
-    tell(null)
+    const { cart, resolveSession } = visiting(state)
+    resolveSession(null)
     await flushPromises()
     expect(cart.value?.id).toBe('guest-cart')
     state.isUnreadable = true

@@ -3,7 +3,7 @@ import type { CombinedError } from '@urql/core'
 import { until } from '@vueuse/core'
 import { computed, nextTick, ref } from 'vue'
 import { useSession } from '@/account/useSession'
-import { isOrderUnanswered } from '@/checkout/useAttempt'
+import { isOrderUnconfirmed } from '@/checkout/useAttempt'
 import { useAction } from '@/graphql/useAction'
 import type { Attempt } from '@/graphql/useAction'
 import type { UserError } from '@/graphql/errors'
@@ -55,8 +55,8 @@ interface Seen {
 }
 
 /** The owner's cart in a response, which may still be the previous visitor's response. */
-function cartOf(owner: string | null, answer: ResultOf<typeof CurrentCartQuery> | undefined): Cart | null {
-  const { me, cart } = answer ?? {}
+function cartOf(owner: string | null, result: ResultOf<typeof CurrentCartQuery> | undefined): Cart | null {
+  const { me, cart } = result ?? {}
   if (me && me.id === owner) return me.cart
   return cart && cart.id === owner ? cart : null
 }
@@ -83,7 +83,7 @@ function useCurrentCart() {
     return !cart && error.value && last?.owner === owner ? last : { owner, cart }
   })
   const cart = computed(() => seen.value.cart)
-  const { run: merge, answer: merged } = useAction(MergeCartMutation)
+  const { run: merge, payload: merged } = useAction(MergeCartMutation)
 
   /**
    * Reloads the cart, because prices and stock change and failed orders reopen carts. Returns the last loaded cart if
@@ -109,7 +109,7 @@ function useCurrentCart() {
     // The guest's cart is still known after a login that could not merge it.
     const cartId = hidden ?? (isGuest.value ? null : guestId.value)
     if (cartId !== unmerged.value?.cartId) unmerged.value = null
-    if (!cartId || isOrderUnanswered()) return
+    if (!cartId || isOrderUnconfirmed()) return
     await merge({ cartId })
     if (!merged.value) return
     const reason = merged.value.userErrors.find((refusal) => !isLost(refusal) && refusal.code !== 'VALIDATION_FAILED')
@@ -141,13 +141,13 @@ function useCurrentCart() {
 /** The visitor's cart, and functions to add to it. */
 export function useCart() {
   const { cart, error, fetching, refresh, joinHidden, findTarget, isGuest, guestId } = useCurrentCart()
-  const unanswered = ref<Attempt | null>(null)
-  const add = useAction(AddToCartMutation, unanswered)
+  const pendingAttempt = ref<Attempt | null>(null)
+  const add = useAction(AddToCartMutation, pendingAttempt)
   const addingProduct = ref<string | null>(null)
 
   /** The cart of an addition whose response was lost. Retrying on the same cart cannot duplicate the line. */
   function targetBefore({ productId, quantity }: Wanted): Target | null {
-    const sent = unanswered.value && (JSON.parse(unanswered.value.input) as Wanted & { cartId?: string })
+    const sent = pendingAttempt.value && (JSON.parse(pendingAttempt.value.input) as Wanted & { cartId?: string })
     return sent?.productId === productId && sent.quantity === quantity ? { id: sent.cartId } : null
   }
 

@@ -29,7 +29,7 @@ const { error, fetching, refresh, joinHidden, unmerged } = useCart()
 // A login on the way here may have left the guest's items behind.
 onMounted(joinHidden)
 const checkout = useCheckout()
-const { cart, entered, step, open, goTo, placeOrder, resume, pending, isUnanswered, isUnderWay, userErrors, fault } = checkout
+const { cart, entered, step, open, goTo, placeOrder, resume, pending, isUnconfirmed, isUnderWay, userErrors, fault } = checkout
 const { reach, isReachKnown, chosenCountry, charges, prices, codes, blocking, taxKind, termsFault, refreshTerms } = checkout
 const { methodId, options, chosen, hasChoice, isUnavailable } = checkout.shipping
 
@@ -40,9 +40,9 @@ const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
 watch(userErrors, (errors) => void (errors.some(({ code }) => code === 'TERMS_CHANGED') && refreshPages()))
 
 function order() {
-  if (isUnanswered.value) resume()
+  if (isUnconfirmed.value) resume()
   else if (pages.value) void placeOrder(pages.value.find(({ kind }) => kind === 'TERMS')?.version)
-  // Nobody orders before the terms can be shown.
+  // Ordering waits until the terms have loaded.
   else void refreshPages()
 }
 
@@ -129,7 +129,7 @@ usePageTitle(() => title.value)
           :shipping-unavailable="isUnavailable"
           :code-blocks="blocking.length > 0"
           :pending="pending"
-          :unanswered="isUnanswered"
+          :unconfirmed="isUnconfirmed"
           :errors="userErrors"
           :fault="fault ?? termsFault ?? (pages ? undefined : pagesFault)"
           @order="order"

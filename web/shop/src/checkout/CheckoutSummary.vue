@@ -43,7 +43,7 @@ const { money } = useFormat()
       <DiscountCodes :cart-id="cart.id" :codes="codes" :disabled="locked" class="mt-5 border-t border-default pt-4" />
       <PriceBreakdown :prices="prices" :busy="charges === undefined" :expected-tax="taxKind" class="mt-5 border-t border-default pt-4" />
       <!-- Announces the new total to screen readers when the country changes. -->
-      <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.told', { total: money(charges.total) }) : '' }}</p>
+      <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.announcement', { total: money(charges.total) }) : '' }}</p>
     </div>
   </aside>
 </template>

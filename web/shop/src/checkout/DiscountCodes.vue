@@ -23,7 +23,7 @@ watch(typed, () => (refusal.value = ''))
 
 function refusalText() {
   const [error] = applying.userErrors.value
-  if (error) return problemText(problemOf(error, applying.answer.value?.refusal))
+  if (error) return problemText(problemOf(error, applying.payload.value?.refusal))
   return applying.fault.value ? faultText(applying.fault.value) : t('ui.fault.text')
 }
 

@@ -28,7 +28,7 @@ const props = defineProps<{
   /** A discount code must be removed first. The slot explains that. */
   codeBlocks: boolean
   pending: boolean
-  unanswered: boolean
+  unconfirmed: boolean
   errors: readonly UserError[]
   fault?: CombinedError
 }>()
@@ -36,11 +36,11 @@ defineEmits<{ order: [] }>()
 
 const { money } = useFormat()
 const { user } = useSession()
-const isLocked = computed(() => props.pending || props.unanswered)
+const isLocked = computed(() => props.pending || props.unconfirmed)
 const needsALook = computed(() => props.cart?.items.some((line) => warningsOf(line).length > 0) ?? false)
 const isCheaper = computed(() => props.cart?.items.some(loweredPrice) ?? false)
 /** The button waits for the total, unless it resends a checkout. */
-const isReckoning = computed(() => props.cart !== null && !props.total && !props.fault && !props.shippingUnavailable)
+const isQuoting = computed(() => props.cart !== null && !props.total && !props.fault && !props.shippingUnavailable)
 const isBlocked = computed(() => !isLocked.value && (props.codeBlocks || props.shippingUnavailable))
 const shownErrors = computed(() => props.errors.filter((error) => !(props.codeBlocks && isDiscountError(error))))
 const method = computed(() => props.entered.paymentMethod ?? '')
@@ -125,9 +125,9 @@ const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none
       </RouterLink>
     </p>
 
-    <div v-if="unanswered" role="alert" class="mt-6 border-l-2 border-warning py-1 pl-4">
-      <p class="font-medium text-highlighted">{{ $t('checkout.review.unanswered') }}</p>
-      <p class="mt-1 text-sm text-muted">{{ $t('checkout.review.unansweredText') }}</p>
+    <div v-if="unconfirmed" role="alert" class="mt-6 border-l-2 border-warning py-1 pl-4">
+      <p class="font-medium text-highlighted">{{ $t('checkout.review.unconfirmed') }}</p>
+      <p class="mt-1 text-sm text-muted">{{ $t('checkout.review.unconfirmedText') }}</p>
     </div>
     <ActionErrors v-else :errors="shownErrors" :fault="fault" domain="checkout" class="mt-6" />
 
@@ -135,14 +135,14 @@ const BUTTONS: Record<string, string> = { bank_transfer: 'orderByTransfer', none
     <UButton
       size="xl"
       class="mt-8 max-sm:w-full max-sm:justify-center"
-      :loading="(pending && !unanswered) || isReckoning"
+      :loading="(pending && !unconfirmed) || isQuoting"
       :disabled="isBlocked"
       @click="$emit('order')"
     >
-      <template v-if="unanswered">{{ $t('checkout.review.again') }}</template>
+      <template v-if="unconfirmed">{{ $t('checkout.review.again') }}</template>
       <template v-else-if="total">{{ $t(`checkout.review.${BUTTONS[method] ?? 'order'}`, { total: money(total) }) }}</template>
       <template v-else-if="isBlocked && shippingUnavailable">{{ $t('checkout.delivery.chooseFirst') }}</template>
-      <template v-else-if="cart">{{ $t(isReckoning ? 'checkout.review.reckoning' : 'ui.retry') }}</template>
+      <template v-else-if="cart">{{ $t(isQuoting ? 'checkout.review.reckoning' : 'ui.retry') }}</template>
       <template v-else>{{ $t('checkout.review.sending') }}</template>
     </UButton>
     <p v-if="method === 'hosted' || method === 'bank_transfer'" class="mt-4 max-w-prose text-sm text-muted">

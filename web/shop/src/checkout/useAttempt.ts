@@ -8,4 +8,4 @@ export const useAttempt = () =>
   useSessionStorage<Attempt | null>(KEY, null, { serializer: StorageSerializers.object })
 
 /** Whether there is one. Reads the storage directly, because a logout clears it without updating refs. */
-export const isOrderUnanswered = () => sessionStorage.getItem(KEY) !== null
+export const isOrderUnconfirmed = () => sessionStorage.getItem(KEY) !== null

@@ -25,14 +25,14 @@ const WITH_SHIPPING = { amount: '16.90', currencyCode: 'EUR' }
 const inGermany = { countryCode: 'DE', shipping: { amount: '4.90', currencyCode: 'EUR' }, freeFrom: null, taxPercent: '0' }
 
 /** The mock shop's response to the queries of the checkout. */
-function told(operationName: string, cart: object | string | null) {
+function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'CurrentCart') return { me: { id: 'ada', cart } }
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
 }
 
 /** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
-async function checkingOut(shop: { losesAnswers: boolean; takesMs?: number; cartId?: string | null }) {
+async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; cartId?: string | null }) {
   const keys: string[] = []
   const router = createRouter({ history: createMemoryHistory(), routes })
   await router.push('/checkout/review')
@@ -41,10 +41,10 @@ async function checkingOut(shop: { losesAnswers: boolean; takesMs?: number; cart
     useCheckout,
     async ({ operationName, variables }) => {
       await new Promise((resolve) => setTimeout(resolve, shop.takesMs ?? 0))
-      const answer = told(operationName, cartOf(shop.cartId))
-      if (answer) return answer
+      const result = respondTo(operationName, cartOf(shop.cartId))
+      if (result) return result
       keys.push(variables.input.idempotencyKey)
-      if (shop.losesAnswers) throw new TypeError('the connection was lost')
+      if (shop.losesResponses) throw new TypeError('the connection was lost')
       return { checkout: { order: { id: 'an-order', status: 'PENDING' }, userErrors: [] } }
     },
     [plugin, router],
@@ -63,14 +63,14 @@ describe('a checkout whose response is lost', () => {
   afterEach(() => void vi.useRealTimers())
 
   it('is resent with the same idempotency key until a response arrives', async () => {
-    const shop = { losesAnswers: true }
-    const { placeOrder, isUnanswered, keys, path } = await checkingOut(shop)
+    const shop = { losesResponses: true }
+    const { placeOrder, isUnconfirmed, keys, path } = await checkingOut(shop)
     void placeOrder()
     await vi.advanceTimersByTimeAsync(12_000)
-    expect([isUnanswered.value, path()]).toEqual([true, '/checkout/review'])
-    shop.losesAnswers = false
+    expect([isUnconfirmed.value, path()]).toEqual([true, '/checkout/review'])
+    shop.losesResponses = false
     await vi.advanceTimersByTimeAsync(5_000)
-    expect([isUnanswered.value, path()]).toEqual([false, '/orders/an-order'])
+    expect([isUnconfirmed.value, path()]).toEqual([false, '/orders/an-order'])
     expect(keys.length).toBeGreaterThan(3)
     expect(new Set(keys).size).toBe(1)
     await vi.advanceTimersByTimeAsync(MINUTE_MS)
@@ -78,11 +78,11 @@ describe('a checkout whose response is lost', () => {
   })
 
   it('completes even if responses take longer than the retry interval', async () => {
-    const shop = { losesAnswers: true, takesMs: 7_000 }
+    const shop = { losesResponses: true, takesMs: 7_000 }
     const { placeOrder, path } = await checkingOut(shop)
     void placeOrder()
     await vi.advanceTimersByTimeAsync(8_000)
-    shop.losesAnswers = false
+    shop.losesResponses = false
     await vi.advanceTimersByTimeAsync(20_000)
     expect(path()).toBe('/orders/an-order')
   })
@@ -91,15 +91,15 @@ describe('a checkout whose response is lost', () => {
     ['is sent again by a tab that is back soon', 9, 1],
     ['is forgotten by a tab that is restored later', 11, 0],
   ])('%s', async (_, minutes, sentAgain) => {
-    const before = await checkingOut({ losesAnswers: true })
+    const before = await checkingOut({ losesResponses: true })
     void before.placeOrder()
     await vi.advanceTimersByTimeAsync(100)
-    expect(before.isUnanswered.value).toBe(true)
+    expect(before.isUnconfirmed.value).toBe(true)
     before.opened.unmount()
     await vi.advanceTimersByTimeAsync(minutes * MINUTE_MS)
-    const after = await checkingOut({ losesAnswers: false })
+    const after = await checkingOut({ losesResponses: false })
     await vi.advanceTimersByTimeAsync(100)
-    expect([after.isUnanswered.value, after.keys]).toEqual([false, before.keys.slice(0, sentAgain)])
+    expect([after.isUnconfirmed.value, after.keys]).toEqual([false, before.keys.slice(0, sentAgain)])
   })
 
   it.each([
@@ -110,9 +110,9 @@ describe('a checkout whose response is lost', () => {
     const attempt = { key: 'a-key', input: JSON.stringify({ cartId: 'a-cart' }) }
     sessionStorage.setItem('prost.checkout.attempt', JSON.stringify(attempt))
     sessionStorage.setItem('prost.checkout.confirmed', JSON.stringify(Object.values(TOTAL)))
-    const restored = await checkingOut({ losesAnswers: false, cartId })
+    const restored = await checkingOut({ losesResponses: false, cartId })
     await vi.advanceTimersByTimeAsync(100)
-    expect([restored.isUnanswered.value, restored.keys, restored.path()]).toEqual([false, [], path])
+    expect([restored.isUnconfirmed.value, restored.keys, restored.path()]).toEqual([false, [], path])
     expect(sessionStorage.getItem('prost.checkout.attempt')).toBeNull()
   })
 })
@@ -133,7 +133,7 @@ describe('an order', () => {
       useCheckout,
       ({ operationName, variables }) => {
         asked[operationName] = variables
-        if (operationName !== 'Charges') return told(operationName, cartOf()) ?? { checkout: { order: { id: 'an-order' }, userErrors: [] } }
+        if (operationName !== 'Charges') return respondTo(operationName, cartOf()) ?? { checkout: { order: { id: 'an-order' }, userErrors: [] } }
         const charges = variables.shippingMethodId ? { total: WITH_SHIPPING } : null
         return { cart: { id: 'a-cart', discountCodes: [], shippingOptions, charges } }
       },
@@ -155,8 +155,8 @@ describe('an order', () => {
       useCheckout,
       ({ operationName, variables }) => {
         if (operationName === 'Destinations') return { destinations: [{ ...inGermany, countryCode }] }
-        const answer = told(operationName, cartOf())
-        if (answer) return answer
+        const result = respondTo(operationName, cartOf())
+        if (result) return result
         inputs.push(variables.input)
         countryCode = 'AT'
         const refusal = { code: 'DESTINATION_NOT_SERVED', field: null, message: 'choose an address in another country' }

@@ -43,13 +43,13 @@ export function useCheckout() {
   const confirmed = useSessionStorage<string | null>('prost.checkout.confirmed', null)
   const { run, pending, userErrors, fault } = useAction(CheckoutMutation, attempt)
   /** A checkout was sent and its outcome is unknown. This stays true while it is resent. */
-  const isUnanswered = ref(attempt.value !== null)
+  const isUnconfirmed = ref(attempt.value !== null)
 
   /** What was just ordered, which keeps this page unchanged until the order page has loaded. */
   const ordered = shallowRef<{ cart: Cart | null } | null>(null)
   const shownCart = computed(() => (ordered.value ? ordered.value.cart : cart.value))
   const isPending = computed(() => pending.value || ordered.value !== null)
-  const isUnderWay = computed(() => isPending.value || isUnanswered.value)
+  const isUnderWay = computed(() => isPending.value || isUnconfirmed.value)
   const steps = useSteps(shownCart, isUnderWay)
   const { entered, goTo, charges, codes, shipping, isGone, refreshTerms } = steps
   const blocking = computed(() => blockingCodes(codes.value, userErrors.value))
@@ -62,7 +62,7 @@ export function useCheckout() {
   async function send(input: Input) {
     const sent = cart.value
     const payload = await run(input)
-    isUnanswered.value = attempt.value !== null
+    isUnconfirmed.value = attempt.value !== null
     if (payload?.order) {
       ordered.value = { cart: sent }
       void refresh()
@@ -102,19 +102,19 @@ export function useCheckout() {
     try {
       if (present?.id !== input.cartId) await router.replace({ name: 'orders' })
     } finally {
-      isUnanswered.value = false
+      isUnconfirmed.value = false
     }
   }
 
   let asking: Promise<void> | undefined
   /** Resends a checkout whose response was lost, one request at a time. */
   function resume() {
-    if (!isUnanswered.value || !attempt.value) return
+    if (!isUnconfirmed.value || !attempt.value) return
     asking ??= sendAgain(attempt.value).finally(() => (asking = undefined))
   }
   useIntervalFn(resume, ASK_AGAIN_MS, { immediateCallback: true })
 
-  return { ...steps, cart: shownCart, blocking, placeOrder, resume, pending: isPending, isUnanswered, isUnderWay, userErrors, fault }
+  return { ...steps, cart: shownCart, blocking, placeOrder, resume, pending: isPending, isUnconfirmed, isUnderWay, userErrors, fault }
 }
 
 /** The step that contains the rejected input. */

@@ -39,8 +39,8 @@ export function useQuote<Data, Variables extends AnyVariables>(
   )
 
   // Until the next response arrives, `data` holds the one for the previous variables.
-  const isAnswered = computed(() => JSON.stringify(operation.value?.variables) === JSON.stringify(variables.value))
-  const current = computed(() => (isAnswered.value && !fetching.value && !stale.value ? (data.value as Data | undefined) : undefined))
+  const isCurrent = computed(() => JSON.stringify(operation.value?.variables) === JSON.stringify(variables.value))
+  const current = computed(() => (isCurrent.value && !fetching.value && !stale.value ? (data.value as Data | undefined) : undefined))
   const latest = computed<Data | undefined>((last) => current.value ?? last)
   return { current, latest, error, refresh }
 }

@@ -47,7 +47,7 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   const { charges, prices, codes, currentOptions, isGone, error: chargesError, refresh: refreshCharges } = useCharges(cart, delivery)
   const shipping = useShippingChoice(entered, countryCode, currentOptions, isUnderWay)
   // A country without a quote means that the zones are outdated.
-  watch(charges, (told) => void (told === null && refreshDestinations()))
+  watch(charges, (quote) => void (quote === null && refreshDestinations()))
 
   return {
     entered,

@@ -227,7 +227,7 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-dead-letter',
         component: () => import('./messages/DeadLetterPage.vue'),
         props: true,
-        meta: { title: 'consoleMessages.letter.title', permission: 'SYSTEM_READ' },
+        meta: { title: 'consoleMessages.deadLetter.title', permission: 'SYSTEM_READ' },
       },
       {
         path: 'messages/outbox',

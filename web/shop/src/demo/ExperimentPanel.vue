@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
 import type { Money } from '@/ui/useFormat'
-import { Hitch } from './actors'
+import { ExperimentFailure } from './actors'
 import { run } from './experiments'
 import type { Admin, ExperimentName, Note } from './experiments'
 
@@ -27,8 +27,8 @@ async function start() {
   try {
     await run[props.name]((note) => notes.value.push({ ...note, atMs: performance.now() - begin }), props.admin)
   } catch (error) {
-    if (!(error instanceof Hitch)) throw error
-    fault.value = t(`demo.hitch.${error.key}`, { code: error.code })
+    if (!(error instanceof ExperimentFailure)) throw error
+    fault.value = t(`demo.failure.${error.key}`, { code: error.code })
   } finally {
     isRunning.value = false
     emit('running', false)

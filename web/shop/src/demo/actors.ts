@@ -19,14 +19,14 @@ import {
 const LOOK_MS = 150
 
 /** An experiment's timeout. A lost payment response is resolved well within it. */
-const PATIENCE_MS = 75_000
+const TIMEOUT_MS = 75_000
 
 type Fault = { extensions?: { code?: string } }
 
 const ADDRESS = { fullName: 'Trial Buyer', line1: 'Teststraße 1', postalCode: '10115', city: 'Berlin', countryCode: 'DE' }
 
 /** Why an experiment stopped: a key below `demo.failure`. */
-export class Hitch extends Error {
+export class ExperimentFailure extends Error {
   constructor(
     readonly key: 'unreachable' | 'tooMany' | 'refused' | 'nothing' | 'tooSlow',
     readonly code = '',
@@ -43,18 +43,18 @@ export async function ask<Data, Variables>(document: TypedDocumentNode<Data, Var
     headers: { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) },
     body: JSON.stringify({ query: stringifyDocument(document), variables }),
   })
-  const answer = request.then((response) => response.json() as Promise<{ data?: Data; errors?: Fault[] }>)
-  const { data, errors } = await answer.catch(() => Promise.reject(new Hitch('unreachable')))
+  const body = request.then((response) => response.json() as Promise<{ data?: Data; errors?: Fault[] }>)
+  const { data, errors } = await body.catch(() => Promise.reject(new ExperimentFailure('unreachable')))
   if (data && !errors) return data
   const code = errors?.[0]?.extensions?.code
-  throw code === 'RATE_LIMITED' ? new Hitch('tooMany') : new Hitch('refused', code)
+  throw code === 'RATE_LIMITED' ? new ExperimentFailure('tooMany') : new ExperimentFailure('refused', code)
 }
 
 /** Returns a mutation's result. A rejection ends the experiment. */
 function given<T>(value: T | null | undefined, userErrors: readonly { code: string }[]): T {
   if (value !== null && value !== undefined) return value
   const [refusal] = userErrors
-  throw refusal ? new Hitch('refused', refusal.code) : new Hitch('nothing')
+  throw refusal ? new ExperimentFailure('refused', refusal.code) : new ExperimentFailure('nothing')
 }
 
 /** Creates a throwaway account, and returns its token. */
@@ -109,12 +109,12 @@ export async function placeOrder(cartId: string, paymentMethod: string, buyer: s
 }
 
 /** Polls an order until it settles, and reports each event once. */
-export async function follow(id: string, buyer: string, tell: (entry: TimelineEntry) => void): Promise<OrderProgress> {
-  let told = 0
+export async function follow(id: string, buyer: string, log: (entry: TimelineEntry) => void): Promise<OrderProgress> {
+  let logged = 0
   return lookUntil(async () => {
     const order = given((await ask(FollowQuery, { id }, buyer)).order, [])
-    order.timeline.slice(told).forEach(tell)
-    told = order.timeline.length
+    order.timeline.slice(logged).forEach(log)
+    logged = order.timeline.length
     return isMoving(order.status) ? null : order
   })
 }
@@ -134,11 +134,11 @@ export function deadLettersOf(eventId: string, count: number, admin: string) {
 }
 
 async function lookUntil<T>(look: () => Promise<T | null>): Promise<T> {
-  const end = Date.now() + PATIENCE_MS
+  const end = Date.now() + TIMEOUT_MS
   for (;;) {
     const found = await look()
     if (found !== null) return found
-    if (Date.now() > end) throw new Hitch('tooSlow')
+    if (Date.now() > end) throw new ExperimentFailure('tooSlow')
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
   }
 }

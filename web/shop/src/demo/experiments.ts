@@ -15,7 +15,7 @@ import {
 } from './actors'
 import type { Subject } from './actors'
 
-export const EXPERIMENTS = ['decline', 'lostAnswer', 'lastUnit', 'poison'] as const
+export const EXPERIMENTS = ['decline', 'lostResponse', 'lastUnit', 'poison'] as const
 export type ExperimentName = (typeof EXPERIMENTS)[number]
 
 type Values = Record<string, string | number | Money>
@@ -25,7 +25,7 @@ export type Note =
   | { kind: 'note'; key: string; values?: Values; isResult?: boolean; to?: RouteLocationRaw }
   | { kind: 'event'; event: string; service: string; who?: number }
 
-export type Tell = (note: Note) => void
+export type Log = (note: Note) => void
 
 export interface Admin {
   email: string
@@ -37,75 +37,75 @@ const result = (key: string, values?: Values) => ({ ...note(key, values), isResu
 const eventOf = ({ event, service }: TimelineEntry, who?: number): Note => ({ kind: 'event', event, service, who })
 
 /** Places an order, and logs its events until it settles. */
-async function order(productId: string, paymentMethod: string, tell: Tell) {
+async function order(productId: string, paymentMethod: string, log: Log) {
   const buyer = await newBuyer()
   const id = await placeOrder(await fillCart(productId, buyer), paymentMethod, buyer)
-  return follow(id, buyer, (entry) => tell(eventOf(entry)))
+  return follow(id, buyer, (entry) => log(eventOf(entry)))
 }
 
-async function decline(tell: Tell) {
+async function decline(log: Log) {
   const product = await anyProduct()
-  tell(note('before', { name: product.name, stock: product.stockQuantity }))
-  const { status } = await order(product.id, 'pm_card_chargeDeclined', tell)
-  tell(note('ended', { status }))
-  tell(result('sameStock', { name: product.name, stock: await stockOf(product.id) }))
+  log(note('before', { name: product.name, stock: product.stockQuantity }))
+  const { status } = await order(product.id, 'pm_card_chargeDeclined', log)
+  log(note('ended', { status }))
+  log(result('sameStock', { name: product.name, stock: await stockOf(product.id) }))
 }
 
-async function lostAnswer(tell: Tell) {
+async function lostResponse(log: Log) {
   const product = await anyProduct()
-  tell(note('before', { name: product.name, stock: product.stockQuantity }))
-  tell(note('lineDrops'))
-  const { status, payments } = await order(product.id, 'pm_test_timeout', tell)
-  tell(note('ended', { status }))
-  payments?.forEach(({ captured }, _, { length }) => tell(result('chargedOnce', { n: length, amount: captured })))
-  tell(result('oneLess', { stock: await stockOf(product.id) }))
+  log(note('before', { name: product.name, stock: product.stockQuantity }))
+  log(note('lineDrops'))
+  const { status, payments } = await order(product.id, 'pm_test_timeout', log)
+  log(note('ended', { status }))
+  payments?.forEach(({ captured }, _, { length }) => log(result('chargedOnce', { n: length, amount: captured })))
+  log(result('oneLess', { stock: await stockOf(product.id) }))
 }
 
-async function lastUnit(tell: Tell, login: Admin) {
+async function lastUnit(log: Log, login: Admin) {
   const [product, admin] = await Promise.all([anyProduct(), adminOf(login)])
   await changeStock(product.id, { setTo: 1 }, 'Demonstration: the last one', admin)
-  tell(note('onlyOne', { name: product.name, stock: product.stockQuantity }))
+  log(note('onlyOne', { name: product.name, stock: product.stockQuantity }))
   // Restores the stock even after a failure.
   try {
-    await raceFor(product, tell)
+    await raceFor(product, log)
   } finally {
     await changeStock(product.id, { change: product.stockQuantity - 1 }, 'Demonstration: back to what there was', admin)
   }
-  tell(note('restored'))
+  log(note('restored'))
 }
 
 /** Two buyers order the same thing at once. */
-async function raceFor(product: Subject, tell: Tell) {
+async function raceFor(product: Subject, log: Log) {
   const buyers = await Promise.all([newBuyer(), newBuyer()])
   const carts = await Promise.all(buyers.map((buyer) => fillCart(product.id, buyer)))
-  tell(note('bothHaveIt'))
+  log(note('bothHaveIt'))
   const outcomes = await Promise.all(
     buyers.map(async (buyer, index) => {
       const id = await placeOrder(carts[index] ?? '', 'pm_card_visa', buyer)
-      return follow(id, buyer, (entry) => tell(eventOf(entry, index + 1)))
+      return follow(id, buyer, (entry) => log(eventOf(entry, index + 1)))
     }),
   )
   const winners = outcomes.filter(({ status }) => status === 'CONFIRMED').length
-  tell(result('oneWon', { winners, losers: outcomes.length - winners }))
-  tell(result('stockIs', { stock: await stockOf(product.id) }))
+  log(result('oneWon', { winners, losers: outcomes.length - winners }))
+  log(result('stockIs', { stock: await stockOf(product.id) }))
 }
 
-async function poison(tell: Tell, login: Admin) {
+async function poison(log: Log, login: Admin) {
   const admin = await adminOf(login)
   const { eventId, queues } = await sendPoison(admin)
-  tell(note('sent', { queues: queues.join(', ') }))
-  const letters = await deadLettersOf(eventId, queues.length, admin)
-  for (const { id, service, queue, reason } of letters) {
-    tell({ ...note('parked', { service, reason }), to: `/console/messages/dead/${service}/${queue}/${id}` })
+  log(note('sent', { queues: queues.join(', ') }))
+  const deadLetters = await deadLettersOf(eventId, queues.length, admin)
+  for (const { id, service, queue, reason } of deadLetters) {
+    log({ ...note('parked', { service, reason }), to: `/console/messages/dead/${service}/${queue}/${id}` })
   }
-  tell(note('meanwhile'))
-  const { status } = await order((await anyProduct()).id, 'pm_card_visa', tell)
-  tell(result('stillSells', { status }))
+  log(note('meanwhile'))
+  const { status } = await order((await anyProduct()).id, 'pm_card_visa', log)
+  log(result('stillSells', { status }))
 }
 
-export const run: Record<ExperimentName, (tell: Tell, admin: Admin) => Promise<void>> = {
+export const run: Record<ExperimentName, (log: Log, admin: Admin) => Promise<void>> = {
   decline,
-  lostAnswer,
+  lostResponse,
   lastUnit,
   poison,
 }

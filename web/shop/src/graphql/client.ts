@@ -48,7 +48,7 @@ export function createGraphql(session: Session) {
     client,
     live,
     /** Adds preloaded responses by request key, which queries then get at once. */
-    know: (answers: SSRData) => known.restoreData(answers),
+    know: (results: SSRData) => known.restoreData(results),
   }
 }
 

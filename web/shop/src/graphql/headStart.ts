@@ -1,5 +1,5 @@
 /** A request for public data. */
-export interface Question {
+export interface PublicQuery {
   operationName: string
   query: string
   /** Absent if the query has no variables. */
@@ -7,19 +7,19 @@ export interface Question {
 }
 
 /** A preloaded request: its response and, once that has arrived without errors, its data. */
-interface Ahead {
-  question: Question
-  answer: Promise<Response>
+interface Preload {
+  request: PublicQuery
+  response: Promise<Response>
   data?: object
 }
 
 /** The requests sent before the app loaded, by request body. */
-const underWay = new Map<string, Ahead>()
+const underWay = new Map<string, Preload>()
 /** One promise per request, which settles on a response or a failure. */
 const settled: Promise<unknown>[] = []
 
 /** A request's body, written as urql writes it: with sorted keys. */
-export function bodyOf({ operationName, query, variables }: Question): string {
+export function bodyOf({ operationName, query, variables }: PublicQuery): string {
   return JSON.stringify({ operationName, query, variables }, sortedKeys)
 }
 
@@ -29,43 +29,43 @@ function sortedKeys(_: string, value: unknown): unknown {
 }
 
 /** Sends a query that the app will need. Resolves to its data if there are no errors. */
-export function askAhead(question: Question): Promise<object | undefined> {
-  const body = bodyOf(question)
+export function preload(request: PublicQuery): Promise<object | undefined> {
+  const body = bodyOf(request)
   const headers = { 'Content-Type': 'application/json', Accept: 'application/graphql-response+json' }
-  const ahead: Ahead = { question, answer: fetch('/graphql', { method: 'POST', headers, body }) }
-  underWay.set(body, ahead)
-  const data = ahead.answer.then(async (response) => {
-    const answer = (await response.clone().json()) as { data?: object; errors?: unknown }
-    if (!answer.errors) ahead.data = answer.data
-    return ahead.data
+  const preloaded: Preload = { request, response: fetch('/graphql', { method: 'POST', headers, body }) }
+  underWay.set(body, preloaded)
+  const data = preloaded.response.then(async (response) => {
+    const result = (await response.clone().json()) as { data?: object; errors?: unknown }
+    if (!result.errors) preloaded.data = result.data
+    return preloaded.data
   })
   settled.push(data.catch(() => undefined))
   return data
 }
 
 /** Settles once all preloaded requests have, or after `withinMs`. */
-export function answeredAhead(withinMs: number): Promise<unknown> {
+export function preloadsSettled(withinMs: number): Promise<unknown> {
   return Promise.race([Promise.all(settled), new Promise((resolve) => setTimeout(resolve, withinMs))])
 }
 
 /** Takes the responses that have arrived, each once. The others are left to `fetchOrTake`. */
-export function takeAnswers(): { question: Question; data: object }[] {
-  const answers: { question: Question; data: object }[] = []
-  for (const [body, { question, data }] of underWay) {
+export function takePreloaded(): { request: PublicQuery; data: object }[] {
+  const results: { request: PublicQuery; data: object }[] = []
+  for (const [body, { request, data }] of underWay) {
     if (!data) continue
-    answers.push({ question, data })
+    results.push({ request, data })
     underWay.delete(body)
   }
-  return answers
+  return results
 }
 
 /** Like `fetch`, but reuses a preloaded request. If that fails, the request is sent again. */
 export const fetchOrTake: typeof fetch = (url, init) => {
   const body = typeof init?.body === 'string' ? init.body : ''
-  const ahead = underWay.get(body)
+  const preloaded = underWay.get(body)
   underWay.delete(body)
-  if (!ahead) return fetch(url, init)
-  return Promise.race([ahead.answer, aborted(init?.signal)]).catch(() => fetch(url, init))
+  if (!preloaded) return fetch(url, init)
+  return Promise.race([preloaded.response, aborted(init?.signal)]).catch(() => fetch(url, init))
 }
 
 /** Rejects when the signal aborts. The fallback `fetch` then throws the abort error. */

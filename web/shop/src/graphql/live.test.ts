@@ -32,8 +32,8 @@ beforeEach(() => void vi.stubGlobal('WebSocket', GreetingSocket))
 afterEach(() => vi.unstubAllGlobals())
 
 /** The subscription client is loaded first, which can be slow on a busy machine. */
-const PATIENCE = { timeout: 60_000 }
-vi.setConfig({ testTimeout: 2 * PATIENCE.timeout })
+const WAIT = { timeout: 60_000 }
+vi.setConfig({ testTimeout: 2 * WAIT.timeout })
 
 const session = { isStale: () => false, token: () => null } as Session
 const sink = { next: () => {}, error: () => {}, complete: () => {} }
@@ -42,11 +42,11 @@ const subscribe = (live: Live) => live.forward({ query: 'subscription { x }' } a
 it('reports a lost connection as soon as the browser is offline, and reconnects', async () => {
   const live = createLive(session)
   const { unsubscribe } = subscribe(live)
-  await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
+  await vi.waitFor(() => expect(live.state.value).toBe('connected'), WAIT)
 
   dispatchEvent(new Event('offline'))
   expect(live.state.value).toBe('lost')
-  await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
+  await vi.waitFor(() => expect(live.state.value).toBe('connected'), WAIT)
   unsubscribe()
 })
 
@@ -55,11 +55,11 @@ it('reports a lost connection while its code cannot be loaded, and connects once
   const load = () => (isOnline ? import('graphql-ws') : Promise.reject(new TypeError('there is no network')))
   const live = createLive(session, load)
   const { unsubscribe } = subscribe(live)
-  await vi.waitFor(() => expect(live.state.value).toBe('lost'), PATIENCE)
+  await vi.waitFor(() => expect(live.state.value).toBe('lost'), WAIT)
 
   isOnline = true
   dispatchEvent(new Event('online'))
-  await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
+  await vi.waitFor(() => expect(live.state.value).toBe('connected'), WAIT)
   unsubscribe()
 })
 
@@ -75,7 +75,7 @@ it('refreshes the token when the gateway closes the socket because of it', async
   const refresh = () => Promise.resolve(void (token = 'new'))
   const live = createLive({ ...session, token: () => token, refresh })
   const { unsubscribe } = subscribe(live)
-  await vi.waitFor(() => expect(live.state.value).toBe('connected'), PATIENCE)
+  await vi.waitFor(() => expect(live.state.value).toBe('connected'), WAIT)
   expect(token).toBe('new')
   unsubscribe()
 })

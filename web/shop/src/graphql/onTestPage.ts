@@ -5,7 +5,7 @@ import { defineComponent, h } from 'vue'
 import type { Plugin } from 'vue'
 
 /** A request as the gateway receives it. */
-export interface Asked {
+export interface MockRequest {
   operationName: string
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- each operation has its own
   variables: Record<string, any>
@@ -18,23 +18,23 @@ interface Fault {
 }
 
 /** For tests: a response with a GraphQL error, and partial or no data. */
-export class FaultyAnswer {
+export class ErrorResponse {
   constructor(
     readonly data: unknown,
     readonly fault: Fault = { message: 'a service is down' },
   ) {}
 }
 
-const bodyOf = (answer: unknown) =>
-  answer instanceof FaultyAnswer ? { data: answer.data, errors: [answer.fault] } : { data: answer }
+const bodyOf = (result: unknown) =>
+  result instanceof ErrorResponse ? { data: result.data, errors: [result.fault] } : { data: result }
 
 /** For tests: mounts a composable against a mock gateway. If `respond` throws, the connection is lost. */
-export function onTestPage<Used>(use: () => Used, answer: (asked: Asked) => unknown, plugins: Plugin[] = []) {
+export function onTestPage<Used>(use: () => Used, respond: (request: MockRequest) => unknown, plugins: Plugin[] = []) {
   const client = new Client({
     url: 'http://shop.example/graphql',
     preferGetMethod: false,
     exchanges: [fetchExchange],
-    fetch: async (_, init) => Response.json(bodyOf(await answer(JSON.parse(String(init?.body))))),
+    fetch: async (_, init) => Response.json(bodyOf(await respond(JSON.parse(String(init?.body))))),
   })
   let used: Used | undefined
   const Inner = defineComponent(() => {

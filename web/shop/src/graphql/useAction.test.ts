@@ -1,28 +1,28 @@
 import { ref } from 'vue'
 import { describe, expect, it } from 'vitest'
 import { RemoveFromCartMutation } from '@/cart/documents'
-import { FaultyAnswer, onTestPage } from './onTestPage'
+import { ErrorResponse, onTestPage } from './onTestPage'
 import { useAction } from './useAction'
 import type { Attempt } from './useAction'
 
-type Answer = 'lost' | 'inFlight' | 'inPart' | 'done'
+type Outcome = 'lost' | 'inFlight' | 'inPart' | 'done'
 
 const IN_FLIGHT = { message: 'the first run is under way', extensions: { code: 'REQUEST_IN_FLIGHT' } }
 
 const IN_PART = { message: 'the name of a product cannot be read', extensions: { code: 'UNAVAILABLE' } }
 
 /** An action, and a server that returns these responses in order. `keys` are the idempotency keys it received. */
-function action(answers: Answer[], attempt = ref<Attempt | null>(null)) {
+function action(outcomes: Outcome[], attempt = ref<Attempt | null>(null)) {
   const keys: string[] = []
   const { used } = onTestPage(
     () => useAction(RemoveFromCartMutation, attempt),
     ({ variables }) => {
       keys.push(variables.input.idempotencyKey)
-      const answer = answers.shift()
-      if (answer === 'lost') throw new TypeError('the connection was lost')
-      if (answer === 'inFlight') return new FaultyAnswer(null, IN_FLIGHT)
+      const outcome = outcomes.shift()
+      if (outcome === 'lost') throw new TypeError('the connection was lost')
+      if (outcome === 'inFlight') return new ErrorResponse(null, IN_FLIGHT)
       const done = { removeFromCart: { cart: null, userErrors: [] } }
-      return answer === 'inPart' ? new FaultyAnswer(done, IN_PART) : done
+      return outcome === 'inPart' ? new ErrorResponse(done, IN_PART) : done
     },
   )
   return { run: used.run, keys }

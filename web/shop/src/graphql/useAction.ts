@@ -29,7 +29,7 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
   const userErrors = shallowRef<readonly UserError[]>([])
   const fault = shallowRef<CombinedError>()
   /** The last payload, even one with user errors, because part of the mutation may have succeeded. */
-  const answer = shallowRef<NonNullable<Data[keyof Data]>>()
+  const lastPayload = shallowRef<NonNullable<Data[keyof Data]>>()
 
   /** Returns the payload on success. Otherwise returns null, and `userErrors` or `fault` say why. */
   async function run(input: Omit<Input, 'idempotencyKey'>): Promise<NonNullable<Data[keyof Data]> | null> {
@@ -40,7 +40,7 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
     pending.value = true
     userErrors.value = []
     fault.value = undefined
-    answer.value = undefined
+    lastPayload.value = undefined
     const variables = { input: { ...input, idempotencyKey: attempt.value.key } } as { input: Input }
     const result = await executeMutation(variables).finally(() => (pending.value = false))
 
@@ -48,12 +48,12 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
     const payload = (Object.values(result.data ?? {})[0] ?? undefined) as NonNullable<Data[keyof Data]> | undefined
     // A payload means that the outcome is final, even if some of its fields failed.
     if (payload || !result.error) attempt.value = null
-    answer.value = payload
+    lastPayload.value = payload
     userErrors.value = payload?.userErrors ?? []
     return payload && userErrors.value.length === 0 ? payload : null
   }
 
-  return { run, pending, userErrors, fault, answer }
+  return { run, pending, userErrors, fault, payload: lastPayload }
 }
 
 /** A random UUID; `crypto.randomUUID` is missing where a shop is tried over plain http from another machine. */

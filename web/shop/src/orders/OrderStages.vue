@@ -14,8 +14,8 @@ const LOOKS: Record<StageState, { line: string; icon: string; tint: string }> = 
   current: { line: 'border-primary', icon: 'i-lucide-loader-circle', tint: 'text-primary motion-safe:animate-spin' },
   done: { line: 'border-primary', icon: 'i-lucide-circle-check', tint: 'text-primary' },
   failed: { line: 'border-error', icon: 'i-lucide-circle-x', tint: 'text-error' },
-  undoing: { line: 'border-warning', icon: 'i-lucide-loader-circle', tint: 'text-warning motion-safe:animate-spin' },
-  undone: { line: 'border-accented', icon: 'i-lucide-undo-2', tint: 'text-muted' },
+  compensating: { line: 'border-warning', icon: 'i-lucide-loader-circle', tint: 'text-warning motion-safe:animate-spin' },
+  compensated: { line: 'border-accented', icon: 'i-lucide-undo-2', tint: 'text-muted' },
   never: { line: 'border-default', icon: 'i-lucide-circle-slash', tint: 'text-dimmed' },
 }
 

@@ -17,8 +17,8 @@ it('lists parcels unless one holds the whole order, and never a cancelled one', 
 })
 
 it('hides refunds of 0, and a failed refund once it has been made up for', () => {
-  const shown = (refundFailedQuantity: number, ...told: [string, string][]) => {
-    const refunds = told.map(([status, amount]) => ({ status, amount: { amount } })) as AfterSale['refunds']
+  const shown = (refundFailedQuantity: number, ...entries: [string, string][]) => {
+    const refunds = entries.map(([status, amount]) => ({ status, amount: { amount } })) as AfterSale['refunds']
     return shownRefunds({ refunds, items: [item({ refundFailedQuantity })] }).map(({ status }) => status)
   }
   expect(shown(0, ['SUCCEEDED', '0.00'], ['FAILED', '4.90'])).toEqual(['FAILED'])

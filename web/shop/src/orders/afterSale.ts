@@ -17,9 +17,9 @@ export function separateParcels({ fulfillments, items }: Pick<AfterSale, 'fulfil
 
 /** The refunds that concern the shopper: not those of 0, and not a failed one that has been made up for. */
 export function shownRefunds({ refunds, items }: Pick<AfterSale, 'refunds' | 'items'>) {
-  const isOwed = items.some(({ refundFailedQuantity }) => refundFailedQuantity > 0)
+  const isRefundDue = items.some(({ refundFailedQuantity }) => refundFailedQuantity > 0)
   const lastGood = refunds.findLastIndex(({ status }) => status !== 'FAILED')
-  return refunds.filter(({ amount, status }, index) => !isZero(amount.amount) && (status !== 'FAILED' || isOwed || index > lastGood))
+  return refunds.filter(({ amount, status }, index) => !isZero(amount.amount) && (status !== 'FAILED' || isRefundDue || index > lastGood))
 }
 
 export const hasAfterSale = (order: AfterSale) =>

@@ -24,47 +24,47 @@ describe('the stages of an order', () => {
 
   it('are compensated in reverse after a decline', () => {
     const declined = ['OrderPlaced', 'StockReserved', 'PaymentRequested', 'PaymentFailed', 'OrderFailed', 'ReleaseRequested']
-    expect(statesOf('FAILED', ...declined)).toEqual(['done', 'undoing', 'failed', 'never'])
+    expect(statesOf('FAILED', ...declined)).toEqual(['done', 'compensating', 'failed', 'never'])
     expect(statesOf('FAILED', ...declined, 'StockReleased', 'ReopenRequested')).toEqual([
-      'undoing', 'undone', 'failed', 'never',
+      'compensating', 'compensated', 'failed', 'never',
     ])
     expect(statesOf('COMPENSATED', ...declined, 'StockReleased', 'ReopenRequested', 'CartReopened')).toEqual([
-      'undone', 'undone', 'failed', 'never',
+      'compensated', 'compensated', 'failed', 'never',
     ])
   })
 
   it('never show a payment if stock was missing', () => {
     expect(statesOf('COMPENSATED', 'OrderPlaced', 'StockReservationFailed', 'OrderFailed', 'CartReopened')).toEqual([
-      'undone', 'failed', 'never', 'never',
+      'compensated', 'failed', 'never', 'never',
     ])
   })
 
   it('keep the cart stage done if a confirmed order is cancelled', () => {
     const confirmed = ['OrderPlaced', 'StockReserved', 'PaymentProcessed', 'OrderConfirmed']
     expect(statesOf('CANCELLED', ...confirmed, 'PaymentRefunded', 'StockReleased')).toEqual([
-      'done', 'undone', 'undone', 'done',
+      'done', 'compensated', 'compensated', 'done',
     ])
   })
 
   const paymentOf = (status: OrderStatus, payment: string | null, ...events: string[]) => {
     const payments = (payment && [{ status: payment }]) as OrderProgress['payments']
-    const told = timeline('OrderPlaced', 'StockReserved', 'PaymentProcessed', 'OrderConfirmed', 'PaymentRefunded', ...events)
-    return stagesOf({ status, timeline: told, payments })[2]
+    const history = timeline('OrderPlaced', 'StockReserved', 'PaymentProcessed', 'OrderConfirmed', 'PaymentRefunded', ...events)
+    return stagesOf({ status, timeline: history, payments })[2]
   }
 
   it.each<[string, OrderStatus, string | null, string]>([
     ['a part of it came back', 'DELIVERED', 'PARTIALLY_REFUNDED', 'done'],
-    ['all of it came back', 'DELIVERED', 'REFUNDED', 'undone'],
-    ['nobody can tell how much came back', 'DELIVERED', null, 'done'],
-    ['nobody can tell, but the order is undone', 'CANCELLED', null, 'undone'],
+    ['it is fully refunded', 'DELIVERED', 'REFUNDED', 'compensated'],
+    ['the refunded amount is unknown', 'DELIVERED', null, 'done'],
+    ['the amount is unknown, but the order is compensated', 'CANCELLED', null, 'compensated'],
   ])('show the payment’s state when %s', (_, status, payment, state) => {
     expect(paymentOf(status, payment)?.state).toBe(state)
   })
 
   it('wait for the remaining refund after a partial one', () => {
-    expect(paymentOf('CANCELLING', 'PARTIALLY_REFUNDED', 'RefundRequested')?.state).toBe('undoing')
+    expect(paymentOf('CANCELLING', 'PARTIALLY_REFUNDED', 'RefundRequested')?.state).toBe('compensating')
     expect(paymentOf('CANCELLED', 'REFUNDED', 'RefundRequested', 'PaymentRefunded')).toMatchObject({
-      state: 'undone',
+      state: 'compensated',
       at: '2026-03-01T09:30:06Z',
     })
   })
@@ -102,7 +102,7 @@ describe('an order’s items', () => {
 
 describe('the outcome of an order', () => {
   it('gives the reason of a failure only after compensation has finished', () => {
-    expect(outcomeOf({ status: 'FAILED', failureCode: 'OUT_OF_STOCK' })).toBe('undoing')
+    expect(outcomeOf({ status: 'FAILED', failureCode: 'OUT_OF_STOCK' })).toBe('compensating')
     expect(outcomeOf({ status: 'COMPENSATED', failureCode: 'OUT_OF_STOCK' })).toBe('outOfStock')
     expect(outcomeOf({ status: 'COMPENSATED', failureCode: 'SOMETHING_NEW' })).toBe('failed')
     expect(outcomeOf({ status: 'COMPENSATED', failureCode: null })).toBe('failed')

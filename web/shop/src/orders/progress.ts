@@ -8,15 +8,15 @@ export type TimelineEntry = OrderProgress['timeline'][number]
 
 /** The four stages of every order, each with its service and events. */
 export const STAGES = [
-  { name: 'cart', service: 'cart', begins: null, done: 'OrderPlaced', failed: null, undoing: 'ReopenRequested', undone: 'CartReopened' },
+  { name: 'cart', service: 'cart', begins: null, done: 'OrderPlaced', failed: null, compensating: 'ReopenRequested', compensated: 'CartReopened' },
   {
     name: 'stock',
     service: 'products',
     begins: 'OrderPlaced',
     done: 'StockReserved',
     failed: 'StockReservationFailed',
-    undoing: 'ReleaseRequested',
-    undone: 'StockReleased',
+    compensating: 'ReleaseRequested',
+    compensated: 'StockReleased',
   },
   {
     name: 'payment',
@@ -24,10 +24,10 @@ export const STAGES = [
     begins: 'PaymentRequested',
     done: 'PaymentProcessed',
     failed: 'PaymentFailed',
-    undoing: 'RefundRequested',
-    undone: 'PaymentRefunded',
+    compensating: 'RefundRequested',
+    compensated: 'PaymentRefunded',
   },
-  { name: 'confirmation', service: 'orders', begins: 'PaymentProcessed', done: 'OrderConfirmed', failed: null, undoing: null, undone: null },
+  { name: 'confirmation', service: 'orders', begins: 'PaymentProcessed', done: 'OrderConfirmed', failed: null, compensating: null, compensated: null },
 ] as const
 
 export type StageName = (typeof STAGES)[number]['name']
@@ -36,7 +36,7 @@ export type StageName = (typeof STAGES)[number]['name']
  * A stage's state. `current`: waiting for its service. `compensating`, `compensated`: the order failed or was cancelled
  * after it. `never`: the order ended before it.
  */
-export type StageState = 'waiting' | 'current' | 'done' | 'failed' | 'undoing' | 'undone' | 'never'
+export type StageState = 'waiting' | 'current' | 'done' | 'failed' | 'compensating' | 'compensated' | 'never'
 
 export interface Stage {
   name: StageName
@@ -56,7 +56,7 @@ export const isMoving = (status: OrderStatus) => !RESTING.includes(status)
 export const isForward = (status: OrderStatus) => FORWARD.includes(status)
 
 /** Whether compensation has finished. The cart is then reopened, unless the order had been confirmed. */
-export const isUndone = (status: OrderStatus) => status === 'COMPENSATED' || status === 'CANCELLED'
+export const isCompensated = (status: OrderStatus) => status === 'COMPENSATED' || status === 'CANCELLED'
 
 interface Returned {
   timeline: readonly Pick<TimelineEntry, 'event'>[]
@@ -70,33 +70,33 @@ export function isBackInCart({ timeline, items }: Returned, cart: Pick<Cart, 'it
   return timeline.some(({ event }) => event === 'CartReopened') && items.every(({ product }) => inCart.includes(product?.id))
 }
 
-type Told = Pick<OrderProgress, 'status' | 'timeline' | 'payments'>
+type OrderHistory = Pick<OrderProgress, 'status' | 'timeline' | 'payments'>
 
 /**
  * Whether the order is fully refunded. A partial refund has the same event, so this reads the payment. While that is
  * unavailable, only a compensated order counts as refunded.
  */
-const isPaidBack = ({ status, payments }: Told) =>
-  payments?.some((payment) => payment.status === 'REFUNDED') ?? isUndone(status)
+const isPaidBack = ({ status, payments }: OrderHistory) =>
+  payments?.some((payment) => payment.status === 'REFUNDED') ?? isCompensated(status)
 
 /** Each stage's state, derived from the order's events. */
-export function stagesOf(order: Told): Stage[] {
+export function stagesOf(order: OrderHistory): Stage[] {
   const { status, timeline } = order
   const when = (event: string | null) => timeline.find((entry) => entry.event === event)?.at ?? null
   let isReached = true
 
-  return STAGES.map(({ name, service, done, failed, undoing, undone }) => {
+  return STAGES.map(({ name, service, done, failed, compensating, compensated }) => {
     const [doneAt, failedAt] = [when(done), when(failed)]
     // Of several partial refunds, the last one counts.
-    const lastUndone = timeline.findLast(({ event }) => event === undone)?.at
-    const undoneAt = name === 'payment' && !isPaidBack(order) ? undefined : lastUndone
+    const lastCompensated = timeline.findLast(({ event }) => event === compensated)?.at
+    const compensatedAt = name === 'payment' && !isPaidBack(order) ? undefined : lastCompensated
     const wasReached = isReached
     isReached &&= doneAt !== null
 
     const stage = (state: StageState, at: string | null): Stage => ({ name, service, state, at })
     if (failedAt) return stage('failed', failedAt)
-    if (doneAt && undoneAt) return stage('undone', undoneAt)
-    if (doneAt && when(undoing)) return stage('undoing', when(undoing))
+    if (doneAt && compensatedAt) return stage('compensated', compensatedAt)
+    if (doneAt && when(compensating)) return stage('compensating', when(compensating))
     if (doneAt) return stage('done', doneAt)
     if (!isForward(status)) return stage('never', null)
     return stage(wasReached ? 'current' : 'waiting', null)
@@ -116,7 +116,7 @@ export type Outcome =
   | 'delivered'
   | 'readyForPickup'
   | 'pickedUp'
-  | 'undoing'
+  | 'compensating'
   | 'declined'
   | 'paymentUnavailable'
   | 'outOfStock'
@@ -175,7 +175,7 @@ export function outcomeOf(order: Concluded): Outcome {
     case 'DELIVERED':
       return shippingMethod?.pickup ? 'pickedUp' : 'delivered'
     case 'FAILED':
-      return 'undoing'
+      return 'compensating'
     case 'COMPENSATED':
       if (isDeferred && failureCode === 'EXPIRED') return 'expired'
       return FAILURES[failureCode ?? ''] ?? 'failed'

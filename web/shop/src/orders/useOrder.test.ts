@@ -4,7 +4,7 @@ import { ref, watch } from 'vue'
 import type { Plugin } from 'vue'
 import { liveKey } from '@/graphql/live'
 import type { Live, LiveState } from '@/graphql/live'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { useOrder } from './useOrder'
 
@@ -38,11 +38,11 @@ async function following(story: Story, connection: LiveState = 'connected') {
     () => useOrder(id),
     async ({ operationName, variables }) => {
       if (operationName === 'CurrentCart') return { me: { id: 'ada', cart: { id: 'a-cart', items: [WINE] } } }
-      const { takesMs, fails, ...told } = shop
+      const { takesMs, fails, ...fields } = shop
       if (takesMs > 0) await new Promise((resolve) => setTimeout(resolve, takesMs))
       if (fails === 'connection') throw new TypeError('the connection was lost')
-      if (fails === 'orders') return new FaultyAnswer({ order: null })
-      return { order: { id: variables.id, refunds: [], ...told } }
+      if (fails === 'orders') return new ErrorResponse({ order: null })
+      return { order: { id: variables.id, refunds: [], ...fields } }
     },
     [plugin, live],
   )

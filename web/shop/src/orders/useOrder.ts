@@ -8,7 +8,7 @@ import { useAction } from '@/graphql/useAction'
 import { usePolling } from '@/graphql/usePolling'
 import type { ResultOf } from '@/graphql/tada'
 import { CancelOrderMutation, OrderQuery, OrderStatusSubscription } from './documents'
-import { isBackInCart, isMoving, isUndone } from './progress'
+import { isBackInCart, isMoving, isCompensated } from './progress'
 
 export type Order = NonNullable<ResultOf<typeof OrderQuery>['order']>
 
@@ -16,7 +16,7 @@ export type Order = NonNullable<ResultOf<typeof OrderQuery>['order']>
 const POLL_MS = 2_500
 
 /** Shorter interruptions are not shown. */
-const PATIENCE_MS = 1_000
+const LOST_NOTICE_DELAY_MS = 1_000
 
 /** How long after a confirmation or a refund its invoice or credit note is expected. */
 const INVOICE_DELAY_MS = 4_000
@@ -44,8 +44,8 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   })
   const { data, error, fetching, executeQuery } = query
   const order = computed<Order | null>((last) => {
-    const told = data.value?.order
-    if (told || !error.value) return told ?? null
+    const loaded = data.value?.order
+    if (loaded || !error.value) return loaded ?? null
     return last?.id === toValue(id) ? last : null
   })
   const isUnderWay = computed(() => order.value !== null && isMoving(order.value.status))
@@ -55,7 +55,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
 
   const isOutOfTouch = computed(() => isUnderWay.value && live?.state.value !== 'connected')
   const isLost = computed(() => isUnderWay.value && live?.state.value === 'lost')
-  const isLostForLong = refDebounced(isLost, PATIENCE_MS)
+  const isLostForLong = refDebounced(isLost, LOST_NOTICE_DELAY_MS)
   const mayBeRefunding = computed(() => order.value !== null && mayHavePendingRefund(order.value))
   const polling = usePolling(query, POLL_MS, { immediate: false })
   watch(
@@ -87,7 +87,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     (isAwaited) => void (isAwaited && refreshCart()),
   )
   const isInCart = computed(() => {
-    if (!order.value || !isUndone(order.value.status)) return false
+    if (!order.value || !isCompensated(order.value.status)) return false
     return isSettled.value ? isBackInCart(order.value, cart.value) : null
   })
 

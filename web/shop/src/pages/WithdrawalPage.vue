@@ -21,14 +21,14 @@ const { region } = useFormat()
 const { shop } = useShop()
 const { user } = useSession()
 const { order } = useRoute().query
-const { run, pending, userErrors, fault, answer } = useAction(SubmitWithdrawalMutation)
+const { run, pending, userErrors, fault, payload } = useAction(SubmitWithdrawalMutation)
 
 const form = reactive({ name: '', orderNumber: typeof order === 'string' ? order : '', email: '' })
 watch(user, (known) => (form.email ||= known?.email ?? ''), { immediate: true })
 const rules = () => invalidFields(form).map((name) => ({ name, message: t(`pages.errors.${name}`) }))
 
 const isConfirming = ref(false)
-const receipt = computed(() => answer.value?.receipt)
+const receipt = computed(() => payload.value?.receipt)
 const receivedAt = computed(() => {
   const format = new Intl.DateTimeFormat(region.value, { dateStyle: 'long', timeStyle: 'long', timeZone: shop.value.timeZone })
   return receipt.value ? format.format(new Date(receipt.value.receivedAt)) : ''

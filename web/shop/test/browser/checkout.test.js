@@ -156,8 +156,8 @@ for (const look of LOOKS) {
 describe('a lost connection', () => {
   /** How many orders the customer has. */
   async function orders(page, token) {
-    const answer = await ask(page, '{ orders(first: 10) { edges { node { id } } } }', {}, token)
-    return answer.orders.edges.length
+    const result = await ask(page, '{ orders(first: 10) { edges { node { id } } } }', {}, token)
+    return result.orders.edges.length
   }
 
   const isCheckout = (request) => request.postData()?.includes('mutation Checkout') ?? false

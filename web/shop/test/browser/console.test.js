@@ -312,14 +312,14 @@ describe('more than 100 stuck orders', () => {
 
 describe('messages', () => {
   test('a dead letter is replayed, fails again, and is discarded with a reason', async () => {
-    const { eventId, letters } = await poison(operator)
+    const { eventId, deadLetterCount } = await poison(operator)
     await withConsole('/console/messages', async (page) => {
       await replayDeadLetter(page, eventId)
       await closeWhenDone(page)
 
       // The message is still malformed, so it is dead-lettered again.
       await page.goto(`/console/messages/dead?about=${eventId}`)
-      await page.getByRole('row').nth(letters).waitFor()
+      await page.getByRole('row').nth(deadLetterCount).waitFor()
       await page.getByLabel('Select all on this page').click()
       await page.getByRole('button', { name: /^Discard/ }).click()
       await page.getByLabel('Reason for the audit log').fill('A test')
@@ -338,9 +338,9 @@ describe('messages', () => {
     const { eventId } = await poison(operator)
     await withConsole(`/console/messages/dead?about=${eventId}`, async (page) => {
       const { enter } = keys(page)
-      const letter = page.getByRole('row').nth(1).getByRole('link')
-      await letter.waitFor()
-      await enter(letter)
+      const deadLetter = page.getByRole('row').nth(1).getByRole('link')
+      await deadLetter.waitFor()
+      await enter(deadLetter)
       await page.getByRole('region', { name: 'Message' }).waitFor()
       await enter(page.getByRole('button', { name: 'Replay' }))
       await page.getByText('This affects 1 message.').waitFor()
@@ -354,15 +354,15 @@ describe('messages', () => {
   })
 
   test('replay and discard are disabled while a new filter loads', async () => {
-    const { eventId, letters } = await poison(operator)
+    const { eventId, deadLetterCount } = await poison(operator)
     const others = await poison(operator)
     await withConsole('/console/messages/dead', async (page) => {
-      await page.getByRole('row').nth(letters + others.letters).waitFor()
-      let answer
-      const answered = new Promise((resolve) => (answer = resolve))
+      await page.getByRole('row').nth(deadLetterCount + others.deadLetterCount).waitFor()
+      let respond
+      const responded = new Promise((resolve) => (respond = resolve))
       await page.route('**/graphql', async (route) => {
         const { operationName, variables } = route.request().postDataJSON()
-        if (operationName === 'DeadLetters' && variables.about) await answered
+        if (operationName === 'DeadLetters' && variables.about) await responded
         await route.continue()
       })
       await page.getByRole('main').getByRole('searchbox').fill(eventId)
@@ -370,23 +370,23 @@ describe('messages', () => {
       for (const act of ['Replay', 'Discard']) {
         await page.getByRole('main').getByRole('button', { name: act, disabled: true }).waitFor()
       }
-      answer()
+      respond()
       await page.getByRole('main').getByRole('button', { name: 'Discard', disabled: false }).waitFor()
-      assert.equal(await page.getByRole('row').count(), 1 + letters)
+      assert.equal(await page.getByRole('row').count(), 1 + deadLetterCount)
     })
     await discardAll(operator)
   })
 
   test('dead letters are filtered by queue, and replaying all can be stopped', async () => {
-    const { letters, queues } = await poison(operator)
-    assert.ok(letters > 1, 'of several queues')
+    const { deadLetterCount, queues } = await poison(operator)
+    assert.ok(deadLetterCount > 1, 'of several queues')
     await withConsole('/console/messages', async (page) => {
       await page.getByRole('row').filter({ hasText: queues[0] }).getByRole('link', { name: '1' }).click()
       await page.waitForURL((url) => url.searchParams.get('queue') === queues[0])
       await page.getByRole('row').nth(1).waitFor()
-      assert.equal(await page.getByRole('row').count(), 2, 'a heading and one letter')
-      await page.getByLabel('Queue').selectOption('All queues (' + letters + ')')
-      await page.getByRole('row').nth(letters).waitFor()
+      assert.equal(await page.getByRole('row').count(), 2, 'a heading and one dead letter')
+      await page.getByLabel('Queue').selectOption('All queues (' + deadLetterCount + ')')
+      await page.getByRole('row').nth(deadLetterCount).waitFor()
 
       // Delays the second round until Stop was pressed.
       let rounds = 0
@@ -397,7 +397,7 @@ describe('messages', () => {
         await route.continue()
       })
       await page.getByRole('button', { name: 'Replay all' }).click()
-      await page.getByText(`This affects ${letters} messages.`).waitFor()
+      await page.getByText(`This affects ${deadLetterCount} messages.`).waitFor()
       await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
       await page.getByRole('progressbar').waitFor()
       await page.getByText('1 message replayed.').waitFor()

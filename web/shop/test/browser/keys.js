@@ -29,7 +29,7 @@ export async function tabTo(page, locator, key = 'Tab') {
   for (let stop = 0; stop < MOST_STOPS; stop++) {
     await page.keyboard.press(key)
     const { html, isSeen } = await page.evaluate(describeFocus)
-    if (!html.startsWith('<body')) assert.ok(isSeen, `nobody sees that this has the focus: ${html}`)
+    if (!html.startsWith('<body')) assert.ok(isSeen, `the focus is not visible on: ${html}`)
     if (await isFocused(locator)) return
   }
   assert.fail(`Tab does not lead to ${locator}`)

@@ -80,7 +80,7 @@ export async function poison(ask) {
     })
     return search.deadLetters.items.length >= queues.length
   })
-  return { eventId, queues, letters: queues.length }
+  return { eventId, queues, deadLetterCount: queues.length }
 }
 
 /** Discards all dead letters. */
@@ -88,7 +88,7 @@ export async function discardAll(ask) {
   const { queues } = await ask('{ queues { service } }')
   const discard = 'mutation ($input: DiscardDeadLettersInput!) { discardDeadLetters(input: $input) { userErrors { code } } }'
   for (const service of new Set(queues.map((queue) => queue.service))) {
-    await ask(discard, { input: { service, all: true, reason: 'The next test begins without' } })
+    await ask(discard, { input: { service, all: true, reason: 'Test clean-up' } })
   }
 }
 
@@ -178,10 +178,10 @@ function psql(shop, ...args) {
 }
 
 /** Polls until the condition holds. */
-export async function until(isSo, deadlineMs = 60_000) {
+export async function until(condition, deadlineMs = 60_000) {
   const end = Date.now() + deadlineMs
-  while (!(await isSo())) {
-    if (Date.now() > end) throw new Error('it did not become so in time')
+  while (!(await condition())) {
+    if (Date.now() > end) throw new Error('timed out waiting for a condition')
     await sleep(50)
   }
 }

@@ -13,7 +13,7 @@ before(async () => {
   await placeOrder(customer, 'pm_card_chargeDeclined')
   await operator('mutation ($id: ID!) { shipOrder(input: { id: $id }) { order { id } } }', { id: shipped })
   sold = [await orderOf(shipped), await orderOf(refunded)]
-  await giveBack(sold[1].payments[0].id, '1.00')
+  await refund(sold[1].payments[0].id, '1.00')
   await until(isReported)
 })
 after(() => shop?.close())
@@ -23,7 +23,7 @@ const orderOf = async (id) => {
   return (await operator(query, { id })).order
 }
 
-const giveBack = (paymentId, amount) =>
+const refund = (paymentId, amount) =>
   operator('mutation ($input: RefundPaymentInput!) { refundPayment(input: $input) { payment { id } } }', {
     input: { paymentId, amount: { amount, currencyCode: 'EUR' }, reason: 'A test' },
   })
@@ -60,10 +60,10 @@ async function figuresOf(page, title) {
 
 test('no empty state is shown while the reports load', () =>
   visitConsole(shop, '/console/customers', async (page) => {
-    let answer
-    const answered = new Promise((resolve) => (answer = resolve))
+    let respond
+    const responded = new Promise((resolve) => (respond = resolve))
     await page.route('**/graphql', async (route) => {
-      if (route.request().postData()?.includes('query Reports')) await answered
+      if (route.request().postData()?.includes('query Reports')) await responded
       await route.continue()
     })
     const zeros = page.getByText(/^(No sales in|No finished orders)/)
@@ -71,7 +71,7 @@ test('no empty state is shown while the reports load', () =>
     await page.getByRole('heading', { name: 'Top products' }).waitFor()
     await page.getByRole('link', { name: /^Orders to ship 1/ }).waitFor()
     assert.equal(await zeros.count(), 0)
-    answer()
+    respond()
     await section(page, 'Top products').getByRole('listitem').first().waitFor()
     assert.equal(await zeros.count(), 0)
   }))
@@ -120,9 +120,9 @@ test('an alert shows while the system needs attention, without a reload', () =>
     const alert = page.getByText('The system needs attention')
     await page.getByRole('link', { name: /^Orders to ship 1/ }).waitFor()
     assert.equal(await alert.count(), 0)
-    const { letters } = await poison(operator)
-    await page.getByRole('link', { name: `Dead letters ${letters}` }).waitFor()
-    await page.getByRole('link', { name: `System ${letters} need attention` }).waitFor()
+    const { deadLetterCount } = await poison(operator)
+    await page.getByRole('link', { name: `Dead letters ${deadLetterCount}` }).waitFor()
+    await page.getByRole('link', { name: `System ${deadLetterCount} need attention` }).waitFor()
     await discardAll(operator)
     await alert.waitFor({ state: 'detached' })
   }))

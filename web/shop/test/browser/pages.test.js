@@ -97,9 +97,9 @@ describe('Lighthouse', () => {
       assert.ok(bytes > 0 && bytes < MOST_BYTES, `${bytes} bytes`)
       assert.ok(requests.length < MOST_REQUESTS, `${requests.length} requests`)
       // GraphQL responses are compressed too.
-      const answers = requests.filter(({ url, resourceSize }) => url.endsWith('/graphql') && resourceSize > 2_000)
-      assert.ok(answers.length > 0)
-      for (const { resourceSize, transferSize } of answers) assert.ok(transferSize < resourceSize, `${transferSize} bytes`)
+      const responses = requests.filter(({ url, resourceSize }) => url.endsWith('/graphql') && resourceSize > 2_000)
+      assert.ok(responses.length > 0)
+      for (const { resourceSize, transferSize } of responses) assert.ok(transferSize < resourceSize, `${transferSize} bytes`)
     })
   }
 })

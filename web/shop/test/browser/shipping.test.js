@@ -142,8 +142,8 @@ test('the summary keeps its height while the charges load', async () => {
   const summary = page.getByRole('complementary', { name: 'Order summary' })
   await summary.getByText('€4.90').waitFor()
   const { height } = await summary.locator('dl').boundingBox()
-  let answer
-  const isHeld = new Promise((resolve) => (answer = resolve))
+  let respond
+  const isHeld = new Promise((resolve) => (respond = resolve))
   await page.route('**/graphql', async (route) => {
     if (route.request().postDataJSON().operationName === 'Charges') await isHeld
     await route.continue()
@@ -151,7 +151,7 @@ test('the summary keeps its height while the charges load', async () => {
   await page.reload()
   await summary.locator('dl[aria-busy=true]').waitFor()
   assert.equal((await summary.locator('dl').boundingBox()).height, height)
-  answer()
+  respond()
   await summary.getByText('€4.90').waitFor()
   assert.equal((await summary.locator('dl').boundingBox()).height, height)
   await page.unrouteAll({ behavior: 'wait' })

@@ -15,11 +15,11 @@ export const CHROME = {
 
 /** The paths of home, list and a product's page, by name. */
 export async function firstPages(shop) {
-  const answer = await fetch(`${shop}/graphql`, {
+  const response = await fetch(`${shop}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ query: '{ products(first: 1) { edges { node { group { slug } } } } }' }),
   })
-  const { data } = await answer.json()
+  const { data } = await response.json()
   return { home: '/', products: '/products', product: `/products/${data.products.edges[0].node.group.slug}` }
 }

@@ -15,21 +15,21 @@ function previewing() {
         respond[variables.input.items[0].quantity] = (refundPreview) => resolve({ refundPreview })
       }),
   )
-  async function answer(asked: number, payload: object) {
+  async function respondTo(asked: number, payload: object) {
     await vi.waitFor(() => expect(respond[asked]).toBeDefined())
     respond[asked]?.(payload)
     await flushPromises()
   }
-  return { ...used, quantity, answer }
+  return { ...used, quantity, respondTo }
 }
 
 const costing = (amount: string) => ({ preview: { amount: { amount } }, userErrors: [] })
 
 it('never shows the amount of an earlier selection', async () => {
-  const { preview, quantity, answer, loading } = previewing()
+  const { preview, quantity, respondTo, loading } = previewing()
   quantity.value = 2
-  await answer(2, costing('8.00'))
-  await answer(1, costing('4.00'))
+  await respondTo(2, costing('8.00'))
+  await respondTo(1, costing('4.00'))
   await vi.waitFor(() => expect(preview.value?.amount.amount).toBe('8.00'))
 
   quantity.value = 3
@@ -41,9 +41,9 @@ it('never shows the amount of an earlier selection', async () => {
 })
 
 it('shows why a selection cannot be refunded', async () => {
-  const { preview, errors, answer } = previewing()
+  const { preview, errors, respondTo } = previewing()
   const refusal = { code: 'REFUND_EXCEEDS_CAPTURED', field: null, message: 'too much' }
-  await answer(1, { preview: null, userErrors: [refusal] })
+  await respondTo(1, { preview: null, userErrors: [refusal] })
   await vi.waitFor(() => expect(errors.value).toEqual([refusal]))
   expect(preview.value).toBeNull()
 })

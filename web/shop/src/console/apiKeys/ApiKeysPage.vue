@@ -19,7 +19,7 @@ import { useApiKeys } from './useApiKeys'
 
 const LOOKS = {
   active: { icon: 'i-lucide-circle-check', tone: 'good' },
-  expired: { icon: 'i-lucide-clock', tone: 'undoing' },
+  expired: { icon: 'i-lucide-clock', tone: 'warning' },
   revoked: { icon: 'i-lucide-ban', tone: 'quiet' },
 } as const
 

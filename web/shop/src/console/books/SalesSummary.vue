@@ -23,12 +23,12 @@ const LINES = [
 
 const { number } = useFormat()
 const variables = computed(() => ({ from: props.from, to: props.to }))
-const { data, error, isAnswered, refresh } = usePolledQuery({ query: SalesSummaryQuery, variables }, EVERY_MS)
+const { data, error, isCurrent, refresh } = usePolledQuery({ query: SalesSummaryQuery, variables }, EVERY_MS)
 </script>
 
 <template>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <LoadingLines v-else-if="!isAnswered || !data" :count="LINES.length" />
+  <LoadingLines v-else-if="!isCurrent || !data" :count="LINES.length" />
   <p v-else-if="data.salesSummary.length === 0" class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleBooks.summary.empty') }}</p>
   <div v-else class="space-y-6 text-sm">
     <table v-for="summary in data.salesSummary" :key="summary.total.currencyCode" class="w-full">

@@ -8,7 +8,7 @@ const LOOKS = {
   ACTIVE: { icon: 'i-lucide-circle-check', tone: 'good' },
   SCHEDULED: { icon: 'i-lucide-calendar-clock', tone: 'busy' },
   EXPIRED: { icon: 'i-lucide-calendar-x', tone: 'quiet' },
-  EXHAUSTED: { icon: 'i-lucide-circle-slash', tone: 'undoing' },
+  EXHAUSTED: { icon: 'i-lucide-circle-slash', tone: 'warning' },
   DISABLED: { icon: 'i-lucide-circle-pause', tone: 'quiet' },
 } as const
 </script>

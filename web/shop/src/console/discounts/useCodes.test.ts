@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import { useCodeExport, useCodeGeneration } from './useCodes'
 
 it('generates in batches, and repeats a lost batch with its idempotency key', async () => {
@@ -33,7 +33,7 @@ it('exports all pages or nothing', async () => {
   )
   expect((await used.readCodes())?.map(({ code }) => code)).toEqual(['A', 'B'])
 
-  last = new FaultyAnswer(null)
+  last = new ErrorResponse(null)
   expect(await used.readCodes()).toBeNull()
   expect(used.fault.value).toBeDefined()
 })

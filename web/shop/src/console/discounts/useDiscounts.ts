@@ -20,6 +20,6 @@ export function useDiscounts(variables: () => VariablesOf<typeof DiscountsQuery>
 /** `discount` is undefined while it loads, and null if there is none. */
 export function useDiscount(id: () => string) {
   const variables = computed(() => ({ id: id() }))
-  const { data, error, isAnswered, refresh } = usePolledQuery({ query: DiscountQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
-  return { discount: computed(() => (isAnswered.value ? data.value?.discount : undefined)), error, refresh }
+  const { data, error, isCurrent, refresh } = usePolledQuery({ query: DiscountQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
+  return { discount: computed(() => (isCurrent.value ? data.value?.discount : undefined)), error, refresh }
 }

@@ -45,16 +45,16 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
     <section v-if="found.deadLetters.items.length > 0">
       <SectionHead :title="$t('consoleMessages.dead.title')" :count="found.deadLetters.items.length" />
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-        <li v-for="letter in found.deadLetters.items" :key="letter.id" class="flex flex-wrap gap-x-4 py-2.5">
+        <li v-for="deadLetter in found.deadLetters.items" :key="deadLetter.id" class="flex flex-wrap gap-x-4 py-2.5">
           <RouterLink
-            :to="{ name: 'console-dead-letter', params: { service: letter.service, queue: letter.queue, id: letter.id } }"
+            :to="{ name: 'console-dead-letter', params: { service: deadLetter.service, queue: deadLetter.queue, id: deadLetter.id } }"
             class="font-medium text-highlighted hover:underline"
           >
-            {{ letter.eventType ?? $t('consoleMessages.unreadable') }}
+            {{ deadLetter.eventType ?? $t('consoleMessages.unreadable') }}
           </RouterLink>
-          <span class="text-muted">{{ letter.queue }}</span>
-          <span lang="en" class="text-error">{{ letter.reason }}</span>
-          <TimeText :at="letter.deadAt" class="ml-auto text-muted" />
+          <span class="text-muted">{{ deadLetter.queue }}</span>
+          <span lang="en" class="text-error">{{ deadLetter.reason }}</span>
+          <TimeText :at="deadLetter.deadAt" class="ml-auto text-muted" />
         </li>
       </ul>
     </section>

@@ -11,7 +11,7 @@ import TimeText from '../parts/TimeText.vue'
 import { useActTexts } from '../parts/useActTexts'
 import { useFilters } from '../parts/useFilters'
 import MessageTabs from './MessageTabs.vue'
-import { useActs } from './useMessages'
+import { useAuditLog } from './useMessages'
 import type { OperatorAct } from './useMessages'
 
 const PER_PAGE = 50
@@ -19,7 +19,7 @@ const PER_PAGE = 50
 const { t } = useI18n()
 const { nameOf, remarkOf } = useActTexts()
 const { filters, withChanges } = useFilters()
-const { acts, next, error, fetching, retry } = useActs(PER_PAGE, () => filters.value.after || null)
+const { acts, next, error, fetching, retry } = useAuditLog(PER_PAGE, () => filters.value.after || null)
 
 const columns = computed(() => [
   { id: 'when', header: t('consoleMessages.audit.when') },

@@ -9,6 +9,6 @@ defineProps<{ id: string }>()
 <template>
   <CopyId :id="id" :label="$t('consoleOrders.correlation')" />
   <RouterLink :to="{ name: 'console-find', query: { q: id } }" class="ml-2 text-primary hover:underline">
-    {{ $t('consoleMessages.letter.toOrder') }}
+    {{ $t('consoleMessages.deadLetter.toOrder') }}
   </RouterLink>
 </template>

@@ -13,7 +13,7 @@ const props = defineProps<{ service: string; queue: string; id: string }>()
 const { can } = useSession()
 const router = useRouter()
 const { full } = useTimes()
-const { letter, acts, error, fetching, retry } = useDeadLetter(() => ({
+const { deadLetter, acts, error, fetching, retry } = useDeadLetter(() => ({
   service: props.service,
   queue: props.queue,
   id: props.id,
@@ -25,40 +25,40 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
 
 <template>
   <MessageSheet
-    :title="letter ? (letter.eventType ?? $t('consoleMessages.unreadable')) : $t('consoleMessages.letter.title')"
+    :title="deadLetter ? (deadLetter.eventType ?? $t('consoleMessages.unreadable')) : $t('consoleMessages.deadLetter.title')"
     :up="{ to: { name: 'console-dead' }, text: $t('consoleMessages.dead.title') }"
-    :message="letter"
-    :reason="letter?.reason"
-    :about="$t('consoleMessages.letter.about')"
-    :gone="$t('consoleMessages.letter.gone')"
+    :message="deadLetter"
+    :reason="deadLetter?.reason"
+    :about="$t('consoleMessages.deadLetter.about')"
+    :gone="$t('consoleMessages.deadLetter.gone')"
     :acts="acts"
     :error="error"
     :fetching="fetching"
     @retry="retry"
   >
-    <template v-if="letter && can('SYSTEM_WRITE')" #actions>
+    <template v-if="deadLetter && can('SYSTEM_WRITE')" #actions>
       <UButton icon="i-lucide-rotate-cw" @click="disposal = 'replay'">{{ $t('consoleMessages.replay.action') }}</UButton>
       <UButton color="neutral" variant="outline" icon="i-lucide-trash-2" @click="disposal = 'discard'">
         {{ $t('consoleMessages.discard.action') }}
       </UButton>
     </template>
-    <template v-if="letter">
+    <template v-if="deadLetter">
       <dt>{{ $t('consoleMessages.queue') }}</dt>
-      <dd class="[overflow-wrap:anywhere]">{{ letter.queue }}</dd>
+      <dd class="[overflow-wrap:anywhere]">{{ deadLetter.queue }}</dd>
       <dt>{{ $t('consoleMessages.exchange') }}</dt>
-      <dd class="[overflow-wrap:anywhere]">{{ letter.exchange }} → {{ letter.routingKey }}</dd>
+      <dd class="[overflow-wrap:anywhere]">{{ deadLetter.exchange }} → {{ deadLetter.routingKey }}</dd>
       <dt>{{ $t('consoleMessages.attempts') }}</dt>
-      <dd class="figures">{{ letter.attempts }}</dd>
+      <dd class="figures">{{ deadLetter.attempts }}</dd>
       <dt>{{ $t('consoleMessages.deadAt') }}</dt>
-      <dd>{{ full(letter.deadAt) }}</dd>
+      <dd>{{ full(deadLetter.deadAt) }}</dd>
       <dt>{{ $t('consoleMessages.event') }}</dt>
       <dd>
-        <CopyId v-if="letter.eventId" :id="letter.eventId" :label="$t('consoleMessages.event')" />
+        <CopyId v-if="deadLetter.eventId" :id="deadLetter.eventId" :label="$t('consoleMessages.event')" />
         <span v-else class="text-muted">{{ $t('consoleMessages.notNamed') }}</span>
       </dd>
       <dt>{{ $t('consoleOrders.correlation') }}</dt>
       <dd>
-        <CorrelationLink v-if="letter.correlationId" :id="letter.correlationId" />
+        <CorrelationLink v-if="deadLetter.correlationId" :id="deadLetter.correlationId" />
         <span v-else class="text-muted">{{ $t('consoleMessages.notNamed') }}</span>
       </dd>
     </template>
@@ -68,6 +68,6 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
     :disposal="disposal"
     :batches="batches"
     @done="retry"
-    @close="letter ? (disposal = null) : router.push({ name: 'console-dead' })"
+    @close="deadLetter ? (disposal = null) : router.push({ name: 'console-dead' })"
   />
 </template>

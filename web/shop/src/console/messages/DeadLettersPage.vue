@@ -18,7 +18,7 @@ import MessageTabs from './MessageTabs.vue'
 import QueueSelect from './QueueSelect.vue'
 import { batchesOf } from './rounds'
 import type { Batch } from './rounds'
-import { useActs, useDeadLetters } from './useMessages'
+import { useAuditLog, useDeadLetters } from './useMessages'
 import type { DeadLetterRow } from './useMessages'
 
 const PER_PAGE = 50
@@ -28,14 +28,14 @@ const { can } = useSession()
 const { t } = useI18n()
 const { filters, withChanges, change, retype } = useFilters('queue', 'about')
 const { queues, refresh: refreshHealth } = useHealth()
-const { letters, total, nextCursor, unreachable, isAnswered, error, fetching, retry } = useDeadLetters(() => ({
+const { deadLetters, total, nextCursor, unreachable, isCurrent, error, fetching, retry } = useDeadLetters(() => ({
   first: PER_PAGE,
   after: filters.value.after || null,
   queue: filters.value.queue || null,
   about: filters.value.about || null,
 }))
 
-const { acts: lately, retry: readLately } = useActs(LATEST_ACTS)
+const { acts: lately, retry: readLately } = useAuditLog(LATEST_ACTS)
 
 const columns = computed(() => [
   ...(can('SYSTEM_WRITE') ? [{ id: 'select', header: t('consoleMessages.select'), class: 'w-0' }] : []),
@@ -46,21 +46,21 @@ const columns = computed(() => [
 ])
 
 const selected = ref(new Set<string>())
-watch(letters, (now) => {
-  const present = new Set(now.map((letter) => letter.id))
+watch(deadLetters, (now) => {
+  const present = new Set(now.map((deadLetter) => deadLetter.id))
   selected.value = new Set([...selected.value].filter((id) => present.has(id)))
 })
-const chosen = computed(() => letters.value.filter((letter) => selected.value.has(letter.id)))
-const allChosen = computed(() => letters.value.length > 0 && chosen.value.length === letters.value.length)
+const chosen = computed(() => deadLetters.value.filter((deadLetter) => selected.value.has(deadLetter.id)))
+const allChosen = computed(() => deadLetters.value.length > 0 && chosen.value.length === deadLetters.value.length)
 
-function toggle(letter: DeadLetterRow, isOn: boolean) {
+function toggle(deadLetter: DeadLetterRow, isOn: boolean) {
   const next = new Set(selected.value)
-  if (isOn) next.add(letter.id)
-  else next.delete(letter.id)
+  if (isOn) next.add(deadLetter.id)
+  else next.delete(deadLetter.id)
   selected.value = next
 }
 
-const toggleAll = (isOn: boolean) => (selected.value = new Set(isOn ? letters.value.map((letter) => letter.id) : []))
+const toggleAll = (isOn: boolean) => (selected.value = new Set(isOn ? deadLetters.value.map((deadLetter) => deadLetter.id) : []))
 
 /** All dead letters of the shown queue, or of every queue that has some. */
 const everything = computed((): Batch[] => {
@@ -71,11 +71,11 @@ const everything = computed((): Batch[] => {
 /** The selected dead letters, or else the search results. Without either, all dead letters. */
 const named = computed(() => {
   if (chosen.value.length > 0) return chosen.value
-  return filters.value.about ? letters.value : []
+  return filters.value.about ? deadLetters.value : []
 })
 const batches = computed(() => (named.value.length > 0 ? batchesOf(named.value) : everything.value))
 /** While a new filter loads, the list still shows the previous results, which must not be acted on. */
-const mayDispose = computed(() => isAnswered.value && batches.value.length > 0)
+const mayDispose = computed(() => isCurrent.value && batches.value.length > 0)
 
 const disposal = shallowRef<'replay' | 'discard' | null>(null)
 
@@ -103,7 +103,7 @@ function finish() {
       class="w-full sm:w-auto"
       @update:model-value="change({ queue: $event })"
     />
-    <div v-if="letters.length > 0 && can('SYSTEM_WRITE')" class="flex gap-2 sm:ml-auto">
+    <div v-if="deadLetters.length > 0 && can('SYSTEM_WRITE')" class="flex gap-2 sm:ml-auto">
       <UButton icon="i-lucide-rotate-cw" :disabled="!mayDispose" @click="disposal = 'replay'">
         {{ named.length > 0 ? $t('consoleMessages.replay.some', named.length) : $t('consoleMessages.replay.all') }}
       </UButton>
@@ -126,10 +126,10 @@ function finish() {
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
   <template v-else>
     <DataTable
-      :rows="letters"
+      :rows="deadLetters"
       :columns="columns"
       :label="$t('consoleMessages.dead.title')"
-      :row-key="(letter: DeadLetterRow) => letter.id"
+      :row-key="(deadLetter: DeadLetterRow) => deadLetter.id"
       :fetching="fetching"
       :empty="{
         title: filters.about ? $t('consoleMessages.dead.noneFound') : $t('consoleMessages.dead.none'),
@@ -167,8 +167,8 @@ function finish() {
       <template #attempts="{ row }">{{ row.attempts }}</template>
       <template #deadAt="{ row }"><TimeText :at="row.deadAt" class="text-muted" /></template>
     </DataTable>
-    <p v-if="total > letters.length" class="mt-3 text-sm text-muted">
-      {{ $t('consoleMessages.dead.shown', { shown: letters.length, total }) }}
+    <p v-if="total > deadLetters.length" class="mt-3 text-sm text-muted">
+      {{ $t('consoleMessages.dead.shown', { shown: deadLetters.length, total }) }}
     </p>
     <PageTurner :after="filters.after" :next="nextCursor" :page-at="(after) => withChanges({ after })" />
     <section v-if="lately.length > 0" class="mt-10 max-w-prose">

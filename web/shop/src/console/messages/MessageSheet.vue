@@ -40,8 +40,8 @@ defineEmits<{ retry: [] }>()
     <div v-else class="min-w-0 space-y-8">
       <p v-if="reason" lang="en" class="border-l-2 border-error py-1 pl-4 text-error [overflow-wrap:anywhere]">{{ reason }}</p>
       <section>
-        <SectionHead :title="$t('consoleMessages.letter.body')" />
-        <JsonView :text="message.body ?? ''" :label="$t('consoleMessages.letter.body')" />
+        <SectionHead :title="$t('consoleMessages.deadLetter.body')" />
+        <JsonView :text="message.body ?? ''" :label="$t('consoleMessages.deadLetter.body')" />
       </section>
     </div>
     <div class="space-y-8">

@@ -27,10 +27,10 @@ export interface Progress {
 const IDS_PER_BATCH = 100
 
 /** Groups dead letters by service and splits them into batches, because a request addresses one service. */
-export function batchesOf(letters: readonly { id: string; service: string }[]): Batch[] {
-  const services = [...new Set(letters.map((letter) => letter.service))]
+export function batchesOf(deadLetters: readonly { id: string; service: string }[]): Batch[] {
+  const services = [...new Set(deadLetters.map((deadLetter) => deadLetter.service))]
   return services.flatMap((service) => {
-    const ids = letters.filter((letter) => letter.service === service).map((letter) => letter.id)
+    const ids = deadLetters.filter((deadLetter) => deadLetter.service === service).map((deadLetter) => deadLetter.id)
     return Array.from({ length: Math.ceil(ids.length / IDS_PER_BATCH) }, (_, index) => ({
       service,
       ids: ids.slice(index * IDS_PER_BATCH, (index + 1) * IDS_PER_BATCH),
@@ -46,7 +46,7 @@ export function batchesOf(letters: readonly { id: string; service: string }[]): 
 export async function runRounds(
   batches: readonly Batch[],
   ask: (batch: Batch, until: string | null) => Promise<Handled | null>,
-  { isStopped, tell }: { isStopped: () => boolean; tell: (progress: Progress) => void },
+  { isStopped, onProgress }: { isStopped: () => boolean; onProgress: (progress: Progress) => void },
 ): Promise<boolean> {
   const progress = { handled: 0, missing: 0, queues: new Map<string, number>(), more: false }
   for (const batch of batches) {
@@ -54,13 +54,13 @@ export async function runRounds(
     let hasMore = true
     while (hasMore) {
       if (isStopped()) return false
-      const answer = await ask(batch, until)
-      if (!answer) return false
-      count(progress, answer)
-      tell({ ...progress })
+      const result = await ask(batch, until)
+      if (!result) return false
+      count(progress, result)
+      onProgress({ ...progress })
       // Repeating a round that handled nothing would never end.
-      hasMore = answer.more && batch.all === true && answer.items.length > 0
-      until = answer.until
+      hasMore = result.more && batch.all === true && result.items.length > 0
+      until = result.until
     }
   }
   return true
@@ -73,10 +73,10 @@ export async function lookAhead(
 ): Promise<Progress | null> {
   const progress = { handled: 0, missing: 0, queues: new Map<string, number>(), more: false }
   for (const batch of batches) {
-    const answer = await ask(batch)
-    if (!answer) return null
-    count(progress, answer)
-    progress.more ||= answer.more
+    const result = await ask(batch)
+    if (!result) return null
+    count(progress, result)
+    progress.more ||= result.more
   }
   return progress
 }

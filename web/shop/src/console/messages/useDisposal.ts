@@ -35,7 +35,7 @@ export function useDisposal(disposal: Disposal) {
     state.value = 'running'
     isComplete.value = await runRounds(batches, (batch, until) => ask(batch, until, false, reason), {
       isStopped: () => state.value === 'stopping',
-      tell: (now) => (progress.value = now),
+      onProgress: (now) => (progress.value = now),
     })
     state.value = 'done'
   }

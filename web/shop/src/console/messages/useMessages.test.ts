@@ -1,14 +1,14 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { onTestPage } from '@/graphql/onTestPage'
-import { useActs } from './useMessages'
+import { useAuditLog } from './useMessages'
 
 const PER_PAGE = 2
 
 /** Loads a page of an audit log with `count` entries. */
 async function actsOf(count: number) {
   const { used } = onTestPage(
-    () => useActs(PER_PAGE),
+    () => useAuditLog(PER_PAGE),
     ({ variables: { first } }) => ({
       operatorActs: Array.from({ length: Math.min(first, count) }, (_, index) => ({ id: `${index + 1}` })),
     }),

@@ -13,16 +13,16 @@ export type OperatorAct = ResultOf<typeof ActsQuery>['operatorActs'][number]
 const POLL_EVERY_MS = 5_000
 
 export function useDeadLetters(variables: MaybeRefOrGetter<VariablesOf<typeof DeadLettersQuery>>) {
-  const { data, error, fetching, isAnswered, refresh } = usePolledQuery(
+  const { data, error, fetching, isCurrent, refresh } = usePolledQuery(
     { query: DeadLettersQuery, variables: computed(() => toValue(variables)) },
     POLL_EVERY_MS,
   )
   return {
-    letters: computed(() => data.value?.deadLetters.items ?? []),
+    deadLetters: computed(() => data.value?.deadLetters.items ?? []),
     total: computed(() => data.value?.deadLetters.total ?? 0),
     nextCursor: computed(() => data.value?.deadLetters.nextCursor ?? null),
     unreachable: computed(() => data.value?.deadLetters.unreachable ?? []),
-    isAnswered,
+    isCurrent,
     error,
     fetching,
     retry: refresh,
@@ -36,7 +36,7 @@ export function useDeadLetter(variables: MaybeRefOrGetter<VariablesOf<typeof Dea
     requestPolicy: 'cache-and-network',
   })
   return {
-    letter: computed(() => data.value?.deadLetter ?? null),
+    deadLetter: computed(() => data.value?.deadLetter ?? null),
     acts: computed(() => data.value?.operatorActs ?? []),
     error,
     fetching,
@@ -75,18 +75,18 @@ export function useOutboxEvent(variables: MaybeRefOrGetter<VariablesOf<typeof Ou
 }
 
 /** A page of the audit log, newest first, after the entry `after`. */
-export function useActs(perPage: number, after: MaybeRefOrGetter<string | null> = null) {
+export function useAuditLog(perPage: number, after: MaybeRefOrGetter<string | null> = null) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: ActsQuery,
     // One extra entry shows whether there is a next page.
     variables: computed(() => ({ first: perPage + 1, after: toValue(after) })),
     requestPolicy: 'cache-and-network',
   })
-  const answered = computed(() => data.value?.operatorActs ?? [])
-  const acts = computed(() => answered.value.slice(0, perPage))
+  const entries = computed(() => data.value?.operatorActs ?? [])
+  const acts = computed(() => entries.value.slice(0, perPage))
   return {
     acts,
-    next: computed(() => (answered.value.length > perPage ? (acts.value.at(-1)?.id ?? null) : null)),
+    next: computed(() => (entries.value.length > perPage ? (acts.value.at(-1)?.id ?? null) : null)),
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),

@@ -11,8 +11,8 @@ import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
 import { flagsOf, isShippable } from './outcomes'
 import { parseTracking } from './tracking'
-import { useOrderActs } from './useOrderActs'
-import type { Act } from './useOrderActs'
+import { useOrderActions } from './useOrderActions'
+import type { Act } from './useOrderActions'
 import type { ConsoleItem, ConsoleOrder, ConsoleSaga } from './useOrders'
 
 /** The actions available for an order, each with a confirmation. */
@@ -21,7 +21,7 @@ const emit = defineEmits<{ opened: []; done: [] }>()
 const { can } = useSession()
 const { t } = useI18n()
 const toast = useToast()
-const { acts, clearErrors, pending, userErrors, fault } = useOrderActs()
+const { acts, clearErrors, pending, userErrors, fault } = useOrderActions()
 
 const LOOKS: Record<Act, { icon: string; destructive: boolean }> = {
   retry: { icon: 'i-lucide-rotate-cw', destructive: false },

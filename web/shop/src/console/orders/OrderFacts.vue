@@ -48,8 +48,8 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
       <code class="mt-1 block text-xs text-muted">{{ order.failureCode }}</code>
     </section>
     <section v-if="saga && saga.owed.length > 0" class="border-l-2 border-error py-1 pl-4 text-sm">
-      <h2 class="font-semibold text-highlighted">{{ $t('consoleOrders.owed') }}</h2>
-      <p class="mt-1 text-toned">{{ saga.owed.map((undo) => $t(`consoleOrders.undo.${undo}`)).join(', ') }}</p>
+      <h2 class="font-semibold text-highlighted">{{ $t('consoleOrders.pendingCompensation') }}</h2>
+      <p class="mt-1 text-toned">{{ saga.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }}</p>
       <p class="mt-1 text-muted">{{ $t('consoleOrders.askedTimes', saga.asked) }}</p>
     </section>
     <section>

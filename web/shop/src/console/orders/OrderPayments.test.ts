@@ -44,7 +44,7 @@ const paid = (refunded: string): ConsolePayment => ({
   refunds: [],
 })
 
-const refund = (told: Partial<ConsoleRefund>): ConsoleRefund => ({
+const refund = (fields: Partial<ConsoleRefund>): ConsoleRefund => ({
   id: 'a-refund',
   status: 'SUCCEEDED',
   reason: 'By bank transfer',
@@ -54,7 +54,7 @@ const refund = (told: Partial<ConsoleRefund>): ConsoleRefund => ({
   stalled: false,
   createdAt: '2026-03-02T09:30:00Z',
   amount: euros('10.00'),
-  ...told,
+  ...fields,
 })
 
 const LOST = { error: new Error('the connection is lost') }
@@ -121,7 +121,7 @@ describe('a refund', () => {
 })
 
 describe('a refund in the list', () => {
-  const withRefund = (told: Partial<ConsoleRefund>) => show([{ ...paid('10.00'), refunds: [refund(told)] }])
+  const withRefund = (fields: Partial<ConsoleRefund>) => show([{ ...paid('10.00'), refunds: [refund(fields)] }])
 
   it('shows why it failed', () => {
     const page = withRefund({ status: 'FAILED', failureReason: 'The card was closed' })

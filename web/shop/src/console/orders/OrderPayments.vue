@@ -35,8 +35,8 @@ const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolut
 const isRefundable = ({ captured, refunded }: ConsolePayment) => !isZero(remaining(captured.amount, refunded.amount))
 
 /** Outlives the dialog, so that retrying a refund after a lost response reuses its idempotency key. */
-const unanswered = ref<Attempt | null>(null)
-const { run, pending, userErrors, fault } = useAction(RefundPaymentMutation, unanswered)
+const pendingAttempt = ref<Attempt | null>(null)
+const { run, pending, userErrors, fault } = useAction(RefundPaymentMutation, pendingAttempt)
 
 function open(payment: ConsolePayment) {
   // Clears the errors from the last time that the dialog was open.
@@ -134,7 +134,7 @@ async function giveBack(input: RefundInput) {
     <RefundDialog
       v-if="refunding"
       :payment="refunding"
-      :unanswered="unanswered"
+      :pending-attempt="pendingAttempt"
       :pending="pending"
       :errors="userErrors"
       :fault="fault"

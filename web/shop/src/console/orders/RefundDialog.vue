@@ -13,7 +13,7 @@ import type { ConsolePayment, RefundInput } from './useOrders'
 const props = defineProps<{
   payment: ConsolePayment
   /** The last refund, while its outcome is unknown. */
-  unanswered: Attempt | null
+  pendingAttempt: Attempt | null
   pending: boolean
   errors: readonly UserError[]
   fault?: CombinedError
@@ -22,7 +22,7 @@ const emit = defineEmits<{ confirm: [input: RefundInput]; close: [] }>()
 const { t, locale } = useI18n()
 const { money } = useFormat()
 
-const last = props.unanswered && (JSON.parse(props.unanswered.input) as RefundInput)
+const last = props.pendingAttempt && (JSON.parse(props.pendingAttempt.input) as RefundInput)
 /** Prefills the dialog, so that confirming it unchanged retries the same refund. */
 const sent = last?.paymentId === props.payment.id ? last : null
 

@@ -25,7 +25,7 @@ const NARROWEST_TRACK = 620
 const BAR_CLASSES = {
   good: 'bg-primary/25 border-primary',
   busy: 'bg-info/15 border-info border-dashed',
-  undoing: 'bg-warning/20 border-warning border-dashed',
+  warning: 'bg-warning/20 border-warning border-dashed',
   bad: 'bg-error/25 border-error',
   quiet: 'bg-accented border-accented',
 } as const

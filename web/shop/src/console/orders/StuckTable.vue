@@ -21,7 +21,7 @@ const { sagas, nextCursor, error, fetching, retry } = useStuckSagas(() => ({
 
 const columns = computed(() => [
   { id: 'order', header: t('consoleOrders.order') },
-  { id: 'owed', header: t('consoleOrders.owed'), class: 'w-full' },
+  { id: 'pending', header: t('consoleOrders.pendingCompensation'), class: 'w-full' },
   { id: 'asked', header: t('consoleOrders.asked'), numeric: true, class: 'max-sm:hidden' },
   { id: 'since', header: t('consoleOrders.since'), numeric: true },
 ])
@@ -46,7 +46,7 @@ const columns = computed(() => [
         {{ row.orderNumber }}
       </ConsoleLink>
     </template>
-    <template #owed="{ row }">{{ row.owed.map((undo) => $t(`consoleOrders.undo.${undo}`)).join(', ') }}</template>
+    <template #pending="{ row }">{{ row.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }}</template>
     <template #asked="{ row }">{{ row.asked }}</template>
     <template #since="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
   </DataTable>

@@ -18,9 +18,9 @@ const STATUS_LOOKS: Record<string, Look> = {
   CONFIRMED: { icon: 'i-lucide-circle-check', tone: 'good' },
   SHIPPED: { icon: 'i-lucide-truck', tone: 'good' },
   DELIVERED: { icon: 'i-lucide-package-check', tone: 'good' },
-  FAILED: { icon: 'i-lucide-undo-2', tone: 'undoing' },
+  FAILED: { icon: 'i-lucide-undo-2', tone: 'warning' },
   COMPENSATED: { icon: 'i-lucide-circle-slash', tone: 'quiet' },
-  CANCELLING: { icon: 'i-lucide-undo-2', tone: 'undoing' },
+  CANCELLING: { icon: 'i-lucide-undo-2', tone: 'warning' },
   CANCELLED: { icon: 'i-lucide-ban', tone: 'quiet' },
   STUCK: { icon: 'i-lucide-octagon-alert', tone: 'bad' },
 }
@@ -29,7 +29,7 @@ const STATUS_LOOKS: Record<string, Look> = {
 const DELIVERY_LOOKS: Record<string, Look> = {
   applied: { icon: 'i-lucide-check', tone: 'good' },
   waiting: { icon: 'i-lucide-clock', tone: 'busy' },
-  retrying: { icon: 'i-lucide-rotate-cw', tone: 'undoing' },
+  retrying: { icon: 'i-lucide-rotate-cw', tone: 'warning' },
   dead: { icon: 'i-lucide-octagon-x', tone: 'bad' },
   skipped: { icon: 'i-lucide-ban', tone: 'quiet' },
 }

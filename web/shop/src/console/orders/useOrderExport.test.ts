@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
-import type { Asked } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
+import type { MockRequest } from '@/graphql/onTestPage'
 import { asStaff } from '@/graphql/testSession'
 import { filterOf } from './orderFilter'
 import { MOST_ORDERS, useOrderExport } from './useOrderExport'
@@ -16,7 +16,7 @@ const page = (next: string | null) => ({
   },
 })
 
-const exporting = (answer: (asked: Asked) => unknown) => onTestPage(useOrderExport, answer, [asStaff('ORDERS_READ')]).used
+const exporting = (respond: (request: MockRequest) => unknown) => onTestPage(useOrderExport, respond, [asStaff('ORDERS_READ')]).used
 
 it('reads all pages of the filtered list', async () => {
   const asked: unknown[] = []
@@ -37,6 +37,6 @@ it('exports nothing if the orders exceed the limit of one file', async () => {
 })
 
 it('fails instead of exporting orders as unpaid while payments are unavailable', async () => {
-  const { readOrders } = exporting(() => new FaultyAnswer(page(null)))
+  const { readOrders } = exporting(() => new ErrorResponse(page(null)))
   await expect(readOrders(filter)).rejects.toThrow('a service is down')
 })

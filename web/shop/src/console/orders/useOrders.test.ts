@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { FaultyAnswer, onTestPage } from '@/graphql/onTestPage'
+import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import { asStaff } from '@/graphql/testSession'
 import { useOrder } from './useOrders'
 
@@ -25,13 +25,13 @@ interface Story {
 const HANDLED = '2026-11-20T09:00:00Z'
 
 /** An order with the fields that decide its poll interval. */
-function answer({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], itemRefund, handledAt = HANDLED, unknown }: Story) {
+function responseFor({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], itemRefund, handledAt = HANDLED, unknown }: Story) {
   const payments = [{ status: payment, refunds: refunds.map((refund) => ({ status: refund })) }]
   const afterSale = { refunds: itemRefund ? [{ id: 'refund', status: itemRefund, amount: { amount: '1.00' } }] : [], invoices: [{ refundId: null }] }
   const data = { order: { status, customer: {}, payments, ...afterSale }, saga: { status, events: [{ deliveries: [{ handledAt }] }] } }
   if (!unknown) return data
   const order = { ...data.order, [unknown]: null }
-  return new FaultyAnswer({ ...data, order }, { message: 'a service is down', path: ['order', unknown] })
+  return new ErrorResponse({ ...data, order }, { message: 'a service is down', path: ['order', unknown] })
 }
 
 /** Mounts an order's page and counts its requests. The test may change `story`. */
@@ -41,7 +41,7 @@ async function following(story: Story) {
     () => useOrder('an-order'),
     () => {
       shop.asked += 1
-      return answer(shop.story)
+      return responseFor(shop.story)
     },
     [asStaff('ORDERS_READ', 'CUSTOMERS_READ', 'SYSTEM_READ')],
   )
@@ -71,7 +71,7 @@ describe('an order in the console', () => {
     ['a refund by line', { itemRefund: 'PENDING' }],
     ['a credit note', { itemRefund: 'SUCCEEDED' }],
     ['payments that cannot be asked', { unknown: 'payments' }],
-    ['an event that somebody has still to hear of', { handledAt: null }],
+    ['an undelivered event', { handledAt: null }],
   ])('is polled quickly while something is pending: %s', async (_, story) => {
     const { shop } = await following(story)
     await pass(10_000)

@@ -8,34 +8,34 @@ afterEach(() => void vi.useRealTimers())
 
 /** A searchable list, and another page that never finishes loading. */
 async function list() {
-  const told = vi.fn()
+  const onSearch = vi.fn()
   const router = createRouter({
     history: createMemoryHistory(),
     routes: [
-      { path: '/', component: SearchBox, props: { modelValue: '', label: 'Find', 'onUpdate:modelValue': told } },
+      { path: '/', component: SearchBox, props: { modelValue: '', label: 'Find', 'onUpdate:modelValue': onSearch } },
       { path: '/row', component: () => new Promise<never>(() => {}) },
     ],
   })
   await router.push('/')
   const page = mount(RouterView, { global: { plugins: [router] } })
-  return { router, told, type: (text: string) => page.find('input').setValue(text) }
+  return { router, onSearch, type: (text: string) => page.find('input').setValue(text) }
 }
 
 it('searches after typing pauses', async () => {
-  const { told, type } = await list()
+  const { onSearch, type } = await list()
   await type('a')
   await vi.advanceTimersByTimeAsync(200)
   await type('ad')
   await vi.advanceTimersByTimeAsync(200)
-  expect(told).not.toHaveBeenCalled()
+  expect(onSearch).not.toHaveBeenCalled()
   await vi.advanceTimersByTimeAsync(100)
-  expect(told.mock.calls).toEqual([['ad']])
+  expect(onSearch.mock.calls).toEqual([['ad']])
 })
 
 it('does not search while a navigation is pending', async () => {
-  const { router, told, type } = await list()
+  const { router, onSearch, type } = await list()
   await type('ad')
   void router.push('/row')
   await vi.advanceTimersByTimeAsync(1000)
-  expect(told).not.toHaveBeenCalled()
+  expect(onSearch).not.toHaveBeenCalled()
 })

@@ -16,16 +16,16 @@ watch(
     if (value !== text.value.trim()) text.value = value
   },
 )
-const tell = () => {
+const search = () => {
   if (text.value.trim() !== props.modelValue) emit('update:modelValue', text.value.trim())
 }
-const { start: tellLater, stop } = useTimeoutFn(tell, REST_MS, { immediate: false })
+const { start: searchLater, stop } = useTimeoutFn(search, REST_MS, { immediate: false })
 // Changing the list's URL now would cancel a pending navigation to one of its rows.
 onBeforeRouteLeave(stop)
 </script>
 
 <template>
-  <form role="search" :aria-label="label" class="min-w-0" @submit.prevent="tell">
+  <form role="search" :aria-label="label" class="min-w-0" @submit.prevent="search">
     <UInput
       v-model="text"
       type="search"
@@ -34,7 +34,7 @@ onBeforeRouteLeave(stop)
       autocomplete="off"
       :aria-label="label"
       :placeholder="label"
-      @update:model-value="tellLater"
+      @update:model-value="searchLater"
     />
   </form>
 </template>

@@ -1,9 +1,9 @@
-export type Tone = 'good' | 'busy' | 'undoing' | 'bad' | 'quiet'
+export type Tone = 'good' | 'busy' | 'warning' | 'bad' | 'quiet'
 
 export const TONE_CLASSES: Record<Tone, string> = {
   good: 'text-success',
   busy: 'text-info',
-  undoing: 'text-warning',
+  warning: 'text-warning',
   bad: 'text-error',
   quiet: 'text-muted',
 }

@@ -90,16 +90,16 @@ describe('a polled query', () => {
 
   it('ignores the result for earlier variables, and reports a failure for the new ones', async () => {
     const { query, about, server } = await polling()
-    expect(query.isAnswered.value).toBe(true)
+    expect(query.isCurrent.value).toBe(true)
     server.name = null
     about.value = 'something else'
     await nextTick()
-    expect([query.isAnswered.value, query.fetching.value]).toEqual([false, true])
+    expect([query.isCurrent.value, query.fetching.value]).toEqual([false, true])
     await flushPromises()
-    expect([query.isAnswered.value, query.error.value?.message]).toEqual([false, expect.stringContaining('lost')])
+    expect([query.isCurrent.value, query.error.value?.message]).toEqual([false, expect.stringContaining('lost')])
     server.name = 'back'
     await pass(EVERY_MS)
-    expect([query.isAnswered.value, query.error.value]).toEqual([true, undefined])
+    expect([query.isCurrent.value, query.error.value]).toEqual([true, undefined])
   })
 
   it('reports `fetching` only for the first load', async () => {
@@ -112,10 +112,10 @@ describe('a polled query', () => {
 })
 
 it('never sends a paused query', async () => {
-  const answer = vi.fn()
+  const respond = vi.fn()
   const variables = { about: 'tea' }
-  const { used } = onTestPage(() => usePolledQuery({ query: Document, variables, pause: true }, EVERY_MS), answer)
+  const { used } = onTestPage(() => usePolledQuery({ query: Document, variables, pause: true }, EVERY_MS), respond)
   void used.refresh()
   await pass(2 * EVERY_MS)
-  expect(answer).not.toHaveBeenCalled()
+  expect(respond).not.toHaveBeenCalled()
 })

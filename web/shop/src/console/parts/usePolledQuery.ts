@@ -20,7 +20,7 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
   const visibility = useDocumentVisibility()
   const data = shallowRef<Data>()
   const readAt = shallowRef<Date>()
-  const isAnswered = shallowRef(false)
+  const isCurrent = shallowRef(false)
 
   const isTolerable = ({ graphQLErrors }: CombinedError) =>
     dispensable !== undefined && graphQLErrors.every(({ path }) => path?.includes(dispensable))
@@ -36,16 +36,16 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
   })
   watch(
     () => JSON.stringify(toValue(args.variables)),
-    () => (isAnswered.value = false),
+    () => (isCurrent.value = false),
   )
   watch(
     [query.data, query.fetching],
-    ([answer, isFetching]) => {
+    ([result, isFetching]) => {
       // During a request, the data still belongs to the previous variables.
-      if (isFetching || answer === undefined) return
+      if (isFetching || result === undefined) return
       if (query.error.value && !isTolerable(query.error.value)) return
-      data.value = answer
-      isAnswered.value = true
+      data.value = result
+      isCurrent.value = true
       readAt.value = new Date()
     },
     { immediate: true },
@@ -53,12 +53,12 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
 
   return {
     data,
-    error: computed(() => (isAnswered.value ? undefined : query.error.value)),
+    error: computed(() => (isCurrent.value ? undefined : query.error.value)),
     latestError: query.error,
     /** True only during the first load, not during polls. */
-    fetching: computed(() => !isAnswered.value && query.fetching.value),
+    fetching: computed(() => !isCurrent.value && query.fetching.value),
     /** Whether `data` belongs to the current variables. */
-    isAnswered: readonly(isAnswered),
+    isCurrent: readonly(isCurrent),
     readAt,
     refresh,
   }

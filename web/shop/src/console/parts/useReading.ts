@@ -9,7 +9,7 @@ export function useReading() {
   const { client } = useClientHandle()
   return async <Data, Variables extends AnyVariables>(query: TypedDocumentNode<Data, Variables>, variables: Variables) => {
     const { data, error } = await client.query(query, variables, { requestPolicy: 'network-only' }).toPromise()
-    if (error || !data) throw error ?? new Error('there was no answer')
+    if (error || !data) throw error ?? new Error('there was no response')
     return data
   }
 }

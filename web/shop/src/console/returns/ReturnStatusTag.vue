@@ -5,9 +5,9 @@ import type { ConsoleReturn } from './steps'
 defineProps<{ status: ConsoleReturn['status'] }>()
 
 const LOOKS = {
-  REQUESTED: { icon: 'i-lucide-clock', tone: 'undoing' },
+  REQUESTED: { icon: 'i-lucide-clock', tone: 'warning' },
   APPROVED: { icon: 'i-lucide-truck', tone: 'busy' },
-  RECEIVED: { icon: 'i-lucide-package-check', tone: 'undoing' },
+  RECEIVED: { icon: 'i-lucide-package-check', tone: 'warning' },
   CLOSED: { icon: 'i-lucide-circle-check', tone: 'quiet' },
   DECLINED: { icon: 'i-lucide-ban', tone: 'quiet' },
 } as const

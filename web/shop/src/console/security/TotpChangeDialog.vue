@@ -20,7 +20,7 @@ const code = ref('')
 async function confirm() {
   if (!(await actions[props.change].run({ password: password.value, code: code.value.trim() }))) return
   toast.add({ title: t(`consoleSecurity.${props.change}.done`), icon: 'i-lucide-check' })
-  emit('done', actions.regenerate.answer.value?.recoveryCodes ?? [])
+  emit('done', actions.regenerate.payload.value?.recoveryCodes ?? [])
 }
 </script>
 

@@ -17,8 +17,8 @@ const confirmation = useAction(ConfirmTotpSetupMutation)
 
 const password = ref('')
 const code = ref('')
-const secret = computed(() => beginning.answer.value?.secret)
-const otpauthUrl = computed(() => beginning.answer.value?.otpauthUrl)
+const secret = computed(() => beginning.payload.value?.secret)
+const otpauthUrl = computed(() => beginning.payload.value?.otpauthUrl)
 const action = computed(() => (secret.value ? confirmation : beginning))
 
 async function confirm() {

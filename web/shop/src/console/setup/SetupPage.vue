@@ -33,7 +33,7 @@ const LINKS: Record<string, Record<string, string>> = {
 }
 
 function stateOf(done: boolean | null) {
-  if (done === null) return { text: t('consoleSetup.state.unknown'), icon: 'i-lucide-unplug', tone: 'undoing' } as const
+  if (done === null) return { text: t('consoleSetup.state.unknown'), icon: 'i-lucide-unplug', tone: 'warning' } as const
   if (done) return { text: t('consoleSetup.state.done'), icon: 'i-lucide-check', tone: 'good' } as const
   return { text: t('consoleSetup.state.open'), icon: 'i-lucide-circle', tone: 'quiet' } as const
 }

@@ -25,8 +25,8 @@ const { countryOf } = useTaxNames()
 const { filters, retype } = useFilters('tab', 'from', 'to')
 
 const { period, isInvalid } = usePeriod(filters)
-const { data, error, fetching, isAnswered, refresh } = usePolledQuery({ query: TaxReportQuery, variables: period, pause: isInvalid }, EVERY_MS)
-const report = computed(() => (isAnswered.value && !isInvalid.value ? data.value?.taxReport : undefined))
+const { data, error, fetching, isCurrent, refresh } = usePolledQuery({ query: TaxReportQuery, variables: period, pause: isInvalid }, EVERY_MS)
+const report = computed(() => (isCurrent.value && !isInvalid.value ? data.value?.taxReport : undefined))
 
 const columns = computed(() => [
   { id: 'place', header: t('consoleTaxes.place') },

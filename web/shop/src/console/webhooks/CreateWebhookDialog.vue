@@ -9,11 +9,11 @@ import WebhookSecret from './WebhookSecret.vue'
 /** Creates a webhook, shows its secret, and then opens its page. */
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
-const { run, pending, userErrors, fault, answer } = useAction(CreateWebhookMutation)
-const id = computed(() => answer.value?.webhook?.id)
+const { run, pending, userErrors, fault, payload } = useAction(CreateWebhookMutation)
+const id = computed(() => payload.value?.webhook?.id)
 </script>
 
 <template>
-  <WebhookSecret v-if="id" :secret="answer?.secret ?? null" @close="router.push({ name: 'console-webhook', params: { id } })" />
+  <WebhookSecret v-if="id" :secret="payload?.secret ?? null" @close="router.push({ name: 'console-webhook', params: { id } })" />
   <WebhookForm v-else :pending="pending" :errors="userErrors" :fault="fault" @save="run" @close="emit('close')" />
 </template>

@@ -8,7 +8,7 @@ import type { Webhook } from './webhooks'
 const props = defineProps<{ webhook: Webhook }>()
 
 const LOOKS = {
-  disabled: { icon: 'i-lucide-circle-pause', tone: 'undoing' },
+  disabled: { icon: 'i-lucide-circle-pause', tone: 'warning' },
   failed: { icon: 'i-lucide-circle-x', tone: 'bad' },
   pending: { icon: 'i-lucide-clock', tone: 'busy' },
   healthy: { icon: 'i-lucide-circle-check', tone: 'good' },

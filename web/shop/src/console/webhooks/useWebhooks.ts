@@ -17,8 +17,8 @@ export function useWebhooks() {
 /** `webhook` is undefined while it loads, and null if there is none. */
 export function useWebhook(id: () => string) {
   const variables = computed(() => ({ id: id() }))
-  const { data, error, isAnswered, refresh } = usePolledQuery({ query: WebhookQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
-  return { webhook: computed(() => (isAnswered.value ? data.value?.webhook : undefined)), error, refresh }
+  const { data, error, isCurrent, refresh } = usePolledQuery({ query: WebhookQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
+  return { webhook: computed(() => (isCurrent.value ? data.value?.webhook : undefined)), error, refresh }
 }
 
 export function useEventTypes() {
@@ -33,8 +33,8 @@ export function useEventTypes() {
 /** Keeps a delivery up to date, starting from its known state. */
 export function useDelivery(known: () => Delivery) {
   const variables = computed(() => ({ id: known().id }))
-  const { data, isAnswered } = usePolledQuery({ query: DeliveryQuery, variables, requestPolicy: 'network-only' }, LOG_EVERY_MS)
-  return computed(() => (isAnswered.value ? data.value?.webhookDelivery : null) ?? known())
+  const { data, isCurrent } = usePolledQuery({ query: DeliveryQuery, variables, requestPolicy: 'network-only' }, LOG_EVERY_MS)
+  return computed(() => (isCurrent.value ? data.value?.webhookDelivery : null) ?? known())
 }
 
 export function useDeliveries(variables: () => VariablesOf<typeof DeliveriesQuery>) {

@@ -2,7 +2,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCart } from '@/cart/useCart'
 import { CategoriesQuery } from '@/catalog/documents'
-import { Hitch, adminOf, ask } from '../actors'
+import { ExperimentFailure, adminOf, ask } from '../actors'
 import type { Admin } from '../experiments'
 import { SampleProductQuery } from './documents'
 import { Refused, addSamples, removeSamples } from './samples'
@@ -30,9 +30,9 @@ export function useSamples(admin: () => Admin) {
     const wanted = categories.filter(({ name }) => name === 'Tea' || name === 'Glassware')
     const found = await Promise.all(wanted.map(({ id }) => ask(SampleProductQuery, { categoryId: id })))
     const lines = found.flatMap(({ products }) => products.edges).map(({ node }) => ({ productId: node.id, quantity: 1 }))
-    if (lines.length === 0) throw new Hitch('nothing')
+    if (lines.length === 0) throw new ExperimentFailure('nothing')
     if ((await addAll(lines)).length === 0) return
-    throw addErrors.value.length > 0 ? new Refused(addErrors.value) : new Hitch('unreachable')
+    throw addErrors.value.length > 0 ? new Refused(addErrors.value) : new ExperimentFailure('unreachable')
   }
 
   const actions = { add: async () => addSamples(await adminApi()), remove: async () => removeSamples(await adminApi()), fill }
@@ -46,9 +46,9 @@ export function useSamples(admin: () => Admin) {
       await actions[action]()
       finished.value = action
     } catch (error) {
-      const hitch = error instanceof Refused ? new Hitch('refused', error.message) : error
-      if (!(hitch instanceof Hitch)) throw error
-      fault.value = t(`demo.hitch.${hitch.key}`, { code: hitch.code })
+      const failure = error instanceof Refused ? new ExperimentFailure('refused', error.message) : error
+      if (!(failure instanceof ExperimentFailure)) throw error
+      fault.value = t(`demo.failure.${failure.key}`, { code: failure.code })
     } finally {
       running.value = null
     }

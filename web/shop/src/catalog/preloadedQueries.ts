@@ -1,5 +1,5 @@
 import type { ResultOf } from '@/graphql/tada'
-import type { Question } from '@/graphql/headStart'
+import type { PublicQuery } from '@/graphql/headStart'
 import { FIRST_QUERIES } from '@/graphql/generated/firstQueries'
 import type { Shop } from '@/shop/load'
 import type { HomeQuery, ProductQuery, ProductsQuery } from './documents'
@@ -9,7 +9,7 @@ import { FIRST_ROW } from './screen'
 import { heroProducts, homeVariables } from './shelves'
 
 /** A page's first query, and the images of its response that are visible first. */
-export interface FirstQuestion extends Question {
+export interface PreloadedQuery extends PublicQuery {
   operationName: keyof typeof FIRST_QUERIES
   pictures: (data: unknown) => string[]
 }
@@ -17,25 +17,25 @@ export interface FirstQuestion extends Question {
 type Picture = { imageUrl: string | null }
 
 /** The first queries of a catalogue page, derived from its URL. A test checks that the page sends the same ones. */
-export function firstQuestions(
+export function preloadedQueries(
   { pathname, search }: Pick<Location, 'pathname' | 'search'>,
   shop?: Pick<Shop, 'demo' | 'home'>,
-): FirstQuestion[] {
+): PreloadedQuery[] {
   if (pathname === '/') {
     const image = shop?.home.imageUrl
-    return [question<ResultOf<typeof HomeQuery>>('Home', homeVariables(shop?.demo ?? false), image ? () => [image] : picturesOfHome)]
+    return [preloadable<ResultOf<typeof HomeQuery>>('Home', homeVariables(shop?.demo ?? false), image ? () => [image] : picturesOfHome)]
   }
   const params = new URLSearchParams(search)
-  const categories = question('Categories', undefined, () => [])
+  const categories = preloadable('Categories', undefined, () => [])
   if (pathname === '/products') {
     const valueOf = (key: string) => (params.getAll(key).length > 1 ? params.getAll(key) : params.get(key))
     const state = readListState(Object.fromEntries([...params.keys()].map((key) => [key, valueOf(key)])))
-    return [question('Products', toVariables(state), picturesOfList), categories]
+    return [preloadable('Products', toVariables(state), picturesOfList), categories]
   }
   const slug = slugIn(pathname)
   if (!slug) return []
-  if (isId(slug)) return [question('ProductSlug', { id: slug }, () => []), categories]
-  return [question('Product', { slug }, picturesOfProduct(params.get('variant'))), categories]
+  if (isId(slug)) return [preloadable('ProductSlug', { id: slug }, () => []), categories]
+  return [preloadable('Product', { slug }, picturesOfProduct(params.get('variant'))), categories]
 }
 
 function slugIn(pathname: string): string | undefined {
@@ -47,11 +47,11 @@ function slugIn(pathname: string): string | undefined {
   }
 }
 
-function question<Data>(
+function preloadable<Data>(
   operationName: keyof typeof FIRST_QUERIES,
   variables: object | undefined,
   pictures: (data: Data) => (string | null | undefined)[],
-): FirstQuestion {
+): PreloadedQuery {
   return {
     operationName,
     query: FIRST_QUERIES[operationName],

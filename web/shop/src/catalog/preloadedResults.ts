@@ -1,6 +1,6 @@
 import { createRequest } from '@urql/core'
 import type { SSRData } from '@urql/core'
-import { takeAnswers } from '@/graphql/headStart'
+import { takePreloaded } from '@/graphql/headStart'
 import { CategoriesQuery, HomeQuery, ProductQuery, ProductSlugQuery, ProductsQuery } from './documents'
 
 const DOCUMENTS = {
@@ -13,9 +13,9 @@ const DOCUMENTS = {
 const isKnown = (name: string): name is keyof typeof DOCUMENTS => name in DOCUMENTS
 
 /** The preloaded responses that have arrived, by the key of the page's own request. */
-export function firstAnswers(): SSRData {
-  const answers = takeAnswers().flatMap(({ question: { operationName, variables }, data }) =>
+export function preloadedResults(): SSRData {
+  const results = takePreloaded().flatMap(({ request: { operationName, variables }, data }) =>
     isKnown(operationName) ? [{ key: createRequest(DOCUMENTS[operationName], variables as never).key, data }] : [],
   )
-  return Object.fromEntries(answers.map(({ key, data }) => [key, { data: JSON.stringify(data) }]))
+  return Object.fromEntries(results.map(({ key, data }) => [key, { data: JSON.stringify(data) }]))
 }

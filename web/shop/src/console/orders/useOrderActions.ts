@@ -17,7 +17,7 @@ interface Details {
 }
 
 /** The actions on an order, and the errors of the last one. Each returns whether it succeeded. */
-export function useOrderActs() {
+export function useOrderActions() {
   const actions = {
     retry: useAction(RetrySagaMutation),
     ship: useAction(ShipOrderMutation),
