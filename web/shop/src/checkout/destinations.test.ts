@@ -58,14 +58,14 @@ describe('a cart’s shipping note', () => {
   const missing = (amount: string) => ({ missing: euros(amount) })
 
   it.each([
-    ['that it is free, where nothing is set', [], undefined, 'free'],
-    ['that it is free, if that is so everywhere', [free, freeFrom('20.00')], undefined, 'free'],
-    ['that it comes on top, if that is so anywhere', [free, to('AT')], undefined, 'extra'],
-    ['what is missing, if that is the same everywhere', [freeFrom('50.00'), to('DE', { freeFrom: euros('50.00') })], undefined, missing('29.50')],
-    ['no sum that is true of some countries only', [freeFrom('50.00'), to('DE', { freeFrom: euros('90.00') })], undefined, 'extra'],
-    ['what holds for the country that was entered', [free, freeFrom('50.00')], 'AT', missing('29.50')],
-    ['nothing, if nothing is sent there', [free], 'AT', undefined],
-    ['nothing, if nothing is sent in its currency', [IN_FRANCS], undefined, undefined],
+    ['is free without zones', [], undefined, 'free'],
+    ['is free if every zone is free', [free, freeFrom('20.00')], undefined, 'free'],
+    ['is extra if any zone charges', [free, to('AT')], undefined, 'extra'],
+    ['names the amount missing for free shipping if all zones agree', [freeFrom('50.00'), to('DE', { freeFrom: euros('50.00') })], undefined, missing('29.50')],
+    ['names no amount if the zones differ', [freeFrom('50.00'), to('DE', { freeFrom: euros('90.00') })], undefined, 'extra'],
+    ['follows the entered country', [free, freeFrom('50.00')], 'AT', missing('29.50')],
+    ['is absent for an unserved country', [free], 'AT', undefined],
+    ['is absent if no zone has its currency', [IN_FRANCS], undefined, undefined],
   ])('%s', (_, destinations, countryCode, shipping) => {
     expect(outlookOf(destinations, euros('20.50'), countryCode)?.shipping).toEqual(shipping)
   })

@@ -69,8 +69,8 @@ describe('the order page', () => {
   })
 
   it.each([
-    ['the next step with what is back in the cart', true, [true, false]],
-    ['the same once more where it is not', false, [false, true]],
+    ['the next step if the items are back in the cart', true, [true, false]],
+    ['to buy again if they are not', false, [false, true]],
     ['neither before that is known', null, [false, false]],
   ])('offers %s', (_, isBack, offered) => {
     order.value = ended('COMPENSATED')

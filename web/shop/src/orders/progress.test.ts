@@ -53,7 +53,7 @@ describe('the stages of an order', () => {
   }
 
   it.each<[string, OrderStatus, string | null, string]>([
-    ['a part of it came back', 'DELIVERED', 'PARTIALLY_REFUNDED', 'done'],
+    ['it is partially refunded', 'DELIVERED', 'PARTIALLY_REFUNDED', 'done'],
     ['it is fully refunded', 'DELIVERED', 'REFUNDED', 'compensated'],
     ['the refunded amount is unknown', 'DELIVERED', null, 'done'],
     ['the amount is unknown, but the order is compensated', 'CANCELLED', null, 'compensated'],

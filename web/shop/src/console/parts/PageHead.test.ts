@@ -5,7 +5,7 @@ import PageHead from './PageHead.vue'
 
 it.each([
   ['the list as it was', '/orders?status=SHIPPED&after=25', '/orders?status=SHIPPED&after=25'],
-  ['the whole list for who came from elsewhere', '/find?q=ada', '/orders'],
+  ['the unfiltered list after arriving from another page', '/find?q=ada', '/orders'],
 ])('the parent link leads to %s', async (_, before, above) => {
   const routes = [{ path: '/:page*', component: { render: () => null } }]
   const router = createRouter({ history: createMemoryHistory(), routes })
