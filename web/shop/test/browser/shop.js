@@ -2,7 +2,7 @@
 //
 //   PROST=path/to/prost CHROMIUM=path/to/chromium npm run test:browser
 //
-// With SHOP=http://… the tests visit that one instead, and leave it as it is when they end.
+// With SHOP=http://… the tests visit that shop instead, and do not delete it.
 import { execFile } from 'node:child_process'
 import { randomInt, randomUUID } from 'node:crypto'
 import { createServer } from 'node:net'
@@ -36,14 +36,13 @@ export const DEVICES = {
   phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
 }
 
-/** Whatever a page does, it does before this; longer than any of it takes on a machine with much else to do. */
+/** The timeout of every browser action. It is generous, for a busy machine. */
 const LONGEST_WAIT_MS = 60_000
 
-/** Each device and each theme once: for what is told apart by one of them, and hardly by both together. */
-export const LOOKS = [
-  { device: 'desktop', theme: 'light' },
-  { device: 'phone', theme: 'dark' },
-]
+export const PHONE = { device: 'phone', theme: 'dark' }
+
+/** Each device and each theme once. Few defects depend on a particular combination. */
+export const LOOKS = [{ device: 'desktop', theme: 'light' }, PHONE]
 
 /** Lets webhooks reach the receivers that tests start on loopback. */
 const DEFAULT_SETTINGS = { WEBHOOKS_ALLOW_PRIVATE: 'true' }
@@ -80,8 +79,8 @@ export async function openShop({ shared = false, empty = false, settings } = {})
 }
 
 /**
- * A visitor with empty pockets. `complaints` fills with what a page does wrong unseen: errors, breaches of the content
- * security policy, requests that leave the origin.
+ * A new browser context. `complaints` collects errors, content security policy violations and requests to other
+ * origins.
  */
 export async function visitor(
   { browser, origin },
@@ -122,24 +121,27 @@ async function isFree(port) {
   return server !== null
 }
 
-/** Above the ports that a shop picks for PostgreSQL and RabbitMQ (crates/servers/src/ports.rs), and below Linux's ephemeral ports. */
-const PORTS = { from: 32_000, to: 32_768 }
+/**
+ * The range and block size of crates/testkit/src/ports.rs, so that both honour the same locks. It is below the ports
+ * that a shop picks for its servers (from 20,000) and those of outgoing connections (from 32,768).
+ */
+const PORTS = { from: 10_000, to: 20_000, block: 10 }
 
 /**
- * Reserves eight consecutive free ports until this process ends, and returns the first. A shop binds them only seconds later,
- * so a listener on the port before them is the lock that keeps other test processes from choosing or probing them.
+ * Reserves nine consecutive free ports until this process ends, and returns the first. A shop binds them only seconds
+ * later, so a listener on the port before them is the lock that keeps other test processes from using or probing them.
  */
 export async function reservePorts() {
-  const count = 8
-  const blocks = Math.floor((PORTS.to - PORTS.from) / (count + 1))
+  const blocks = (PORTS.to - PORTS.from) / PORTS.block
+  // A random start avoids the ports of a shop whose test process was killed while it was starting.
   const begin = randomInt(blocks)
   for (let block = 0; block < blocks; block++) {
-    const lockPort = PORTS.from + ((begin + block) % blocks) * (count + 1)
+    const lockPort = PORTS.from + ((begin + block) % blocks) * PORTS.block
     const lock = await listen(lockPort)
     if (!lock) continue
-    const free = await Promise.all(Array.from({ length: count }, (_, offset) => isFree(lockPort + 1 + offset)))
-    if (free.every(Boolean)) return lockPort + 1
+    const ports = Array.from({ length: PORTS.block - 1 }, (_, offset) => lockPort + 1 + offset)
+    if ((await Promise.all(ports.map(isFree))).every(Boolean)) return ports[0]
     lock.close()
   }
-  throw new Error(`there are no ${count} free ports in a row between ${PORTS.from} and ${PORTS.to}`)
+  throw new Error(`no block of ${PORTS.block} free ports between ${PORTS.from} and ${PORTS.to}`)
 }
