@@ -5,7 +5,6 @@ import { adminToken, ask } from './shopper.js'
 const opens = (link, heading) => async (page) => {
   await page.getByRole('main').getByRole('link', { name: link }).first().click()
   await page.getByRole('heading', { level: 1, name: heading }).waitFor()
-  await page.waitForLoadState('networkidle')
 }
 
 const opensOrder = (path = '/console/orders') => ({
@@ -88,7 +87,6 @@ const someProduct = {
   prepare: async (page) => {
     await page.getByRole('row').nth(1).getByRole('link').click()
     await page.getByRole('button', { name: 'Adjust stock' }).waitFor()
-    await page.waitForLoadState('networkidle')
   },
 }
 

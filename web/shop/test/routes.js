@@ -1,10 +1,11 @@
-import { becomeCustomer, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
+import { placeOrder } from './browser/operator.js'
+import { ask, becomeCustomer, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
 
 /** An id that does not exist. */
 const NOWHERE = '01a1f86a-0000-7000-8000-000000000000'
 
-// Every distinct storefront page, for screenshots and accessibility checks. `prepare` gets the page at its path, and
-// brings it into the state to check.
+// Every distinct storefront page, for screenshots and accessibility checks. `prepare` gets the page at its `path`, and
+// brings it into the state to check. Without a `path`, it opens a page itself.
 export const routes = [
   { name: 'home', path: '/' },
   { name: 'products', path: '/products' },
@@ -15,7 +16,6 @@ export const routes = [
     prepare: async (page) => {
       await page.getByRole('link', { name: /Kabinett/ }).first().click()
       await page.getByRole('heading', { level: 1, name: /Kabinett/ }).waitFor()
-      await page.waitForLoadState('networkidle')
     },
   },
   { name: 'product-variants', path: '/products/sunday-roast', prepare: (page) => page.getByRole('radio', { name: '1 kg' }).click() },
@@ -63,10 +63,9 @@ export const routes = [
       await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()
     },
   },
-  { name: 'checkout-address', path: '/login', prepare: (page) => beginCheckout(page) },
+  { name: 'checkout-address', prepare: (page) => beginCheckout(page) },
   {
     name: 'checkout-payment',
-    path: '/login',
     prepare: async (page) => {
       await beginCheckout(page)
       await enterDetails(page)
@@ -76,16 +75,14 @@ export const routes = [
   },
   {
     name: 'checkout-review',
-    path: '/login',
     prepare: async (page) => {
       await beginCheckout(page)
       await enterDetails(page)
     },
   },
-  { name: 'order', path: '/login', prepare: (page) => buy(page) },
+  { name: 'order', prepare: showOrder },
   {
     name: 'order-awaiting-payment',
-    path: '/login',
     prepare: async (page) => {
       await buy(page, 'Card or wallet', 'Test payment')
       await page.getByRole('link', { name: 'Back to the shop' }).click()
@@ -94,32 +91,28 @@ export const routes = [
   },
   {
     name: 'order-cancel',
-    path: '/login',
     prepare: async (page) => {
-      await buy(page)
+      await showOrder(page)
       await page.getByRole('button', { name: 'Cancel order' }).click()
       await page.getByRole('dialog').waitFor()
     },
   },
   {
     name: 'order-address',
-    path: '/login',
     prepare: async (page) => {
-      await buy(page)
+      await showOrder(page)
       await page.getByRole('button', { name: 'Edit address' }).click()
       await page.getByRole('dialog').getByLabel('City').waitFor()
     },
   },
   {
     name: 'order-declined',
-    path: '/login',
     prepare: (page) => buy(page, 'Visa ending in 0002', 'Your payment was declined'),
   },
   {
     name: 'orders',
-    path: '/login',
     prepare: async (page) => {
-      await buy(page)
+      await placeOwnOrder(page)
       await page.goto('/orders')
       await page.getByRole('heading', { level: 1, name: 'Your orders' }).waitFor()
       await page.getByRole('listitem').getByText('Confirmed').filter({ visible: true }).nth(1).waitFor()
@@ -127,7 +120,6 @@ export const routes = [
   },
   {
     name: 'account',
-    path: '/login',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/account')
@@ -147,7 +139,10 @@ export const routes = [
     name: 'product-gone',
     status: 404,
     path: `/products/${NOWHERE}`,
-    prepare: (page) => page.getByRole('heading', { level: 1, name: 'Product not found' }).waitFor(),
+    prepare: async (page) => {
+      await page.getByRole('heading', { level: 1, name: 'Product not found' }).waitFor()
+      await page.waitForFunction(() => document.title === 'Product not found · Prost')
+    },
   },
   {
     name: 'products-fault',
@@ -158,10 +153,9 @@ export const routes = [
       await page.getByRole('main').getByRole('button', { name: 'Try again' }).waitFor()
     },
   },
-  { name: 'cart-trouble', path: '/login', prepare: showTroubledCart },
+  { name: 'cart-trouble', prepare: showTroubledCart },
   {
     name: 'orders-empty',
-    path: '/login',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/orders')
@@ -170,7 +164,6 @@ export const routes = [
   },
   {
     name: 'order-unknown',
-    path: '/login',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto(`/orders/${NOWHERE}`)
@@ -179,7 +172,6 @@ export const routes = [
   },
   {
     name: 'order-offline',
-    path: '/login',
     prepare: async (page) => {
       await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'lost' }))
       await beginCheckout(page)
@@ -190,7 +182,6 @@ export const routes = [
   },
   {
     name: 'account-delete',
-    path: '/login',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/account')
@@ -200,7 +191,6 @@ export const routes = [
   },
   {
     name: 'denied',
-    path: '/login',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/console')
@@ -208,6 +198,17 @@ export const routes = [
     },
   },
 ]
+
+/** Registers a customer and places an order through the API. Returns its id. */
+async function placeOwnOrder(page) {
+  const token = await becomeCustomer(page)
+  return placeOrder((query, variables) => ask(page, query, variables, token))
+}
+
+async function showOrder(page) {
+  await page.goto(`/orders/${await placeOwnOrder(page)}`)
+  await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
+}
 
 async function showCart(page) {
   await fillCart(page)

@@ -57,7 +57,7 @@ const isThere = (wanted) => wanted.first().waitFor({ timeout: 10_000 }).then(
 )
 
 async function photographPage(page, device, theme, { name, path, needs, prepare }, complaints) {
-  await page.goto(path, { waitUntil: 'networkidle' })
+  if (path) await page.goto(path, { waitUntil: 'networkidle' })
   if (needs && !(await isThere(needs(page)))) return console.error(`${name}: nothing here to be shown`)
   await prepare?.(page)
   // Images load lazily, and a full-page screenshot shows them all.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-import { settled } from './settled.js'
+import { load, settled } from './settled.js'
 import { DEVICES } from './shop.js'
 
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -22,8 +22,7 @@ export async function assertAccessible(page) {
  */
 export async function assertRouteAccessible(page, { path, prepare }) {
   await setLook(page, 'phone', 'dark')
-  await page.goto(path)
-  await settled(page)
+  if (path) await load(page, path)
   await prepare?.(page)
   await page.locator('html.dark').waitFor()
   await assertAccessible(page)

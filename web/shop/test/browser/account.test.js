@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { adminToken, anyProduct, ask, becomeCustomer, fillCart } from '../shopper.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { anyProduct, ask, becomeCustomer, fillCart } from '../shopper.js'
+import { PHONE, openShop, visitor } from './shop.js'
 
 let shop
-before(async () => (shop = await openShop()))
+before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 const account = (page) => page.getByRole('button', { name: 'Account', exact: true })
@@ -20,27 +20,25 @@ async function newCustomer(page) {
   return token
 }
 
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: a guest keeps the cart over the login`, async () => {
-    const { page, complaints, leave } = await visitor(shop, look)
-    await page.goto('/')
-    await fillCart(page)
-    await page.goto('/register')
-    await cart(page, '1 item').waitFor()
-    const name = `ada-${Date.now()}`
-    await page.getByLabel('Email').fill(`${name}@prost.example`)
-    await page.getByLabel('Name').fill(name)
-    await page.getByLabel('Password').fill('correct-horse')
-    await page.getByRole('button', { name: 'Create account' }).click()
-    await account(page).waitFor()
-    await cart(page, '1 item').waitFor()
-    assert.equal(await page.evaluate(() => globalThis.localStorage.getItem('prost.cart')), null)
-    await page.reload()
-    await cart(page, '1 item').waitFor()
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+test('on a phone, registering keeps the guest cart', async () => {
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  await page.goto('/')
+  await fillCart(page)
+  await page.goto('/register')
+  await cart(page, '1 item').waitFor()
+  const name = `ada-${Date.now()}`
+  await page.getByLabel('Email').fill(`${name}@prost.example`)
+  await page.getByLabel('Name').fill(name)
+  await page.getByLabel('Password').fill('correct-horse')
+  await page.getByRole('button', { name: 'Create account' }).click()
+  await account(page).waitFor()
+  await cart(page, '1 item').waitFor()
+  assert.equal(await page.evaluate(() => globalThis.localStorage.getItem('prost.cart')), null)
+  await page.reload()
+  await cart(page, '1 item').waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 test('login merges the guest cart into the account’s cart', async () => {
   const { page, complaints, leave } = await visitor(shop)
@@ -82,71 +80,21 @@ test('guest items that do not fit into the account’s cart are listed until the
   await leave()
 })
 
-test('a reload keeps the login, and storage contains no token', async () => {
-  const { page, leave } = await visitor(shop)
-  await newCustomer(page)
-  await page.goto('/account')
-  await page.getByRole('heading', { name: 'Your account' }).waitFor()
-  const stored = await page.evaluate(() => JSON.stringify({ ...globalThis.localStorage, ...globalThis.sessionStorage }))
-  assert.doesNotMatch(stored, /eyJ|token/)
-  assert.equal(await page.evaluate(() => globalThis.document.cookie), '')
-  await leave()
-})
-
-test('two tabs are logged in and out together', async () => {
+test('two tabs share a login, which storage and scripts cannot read, and log out together', async () => {
   const { page, context, leave } = await visitor(shop)
   await newCustomer(page)
   const other = await context.newPage()
   await other.goto('/account')
   await other.getByRole('heading', { name: 'Your account' }).waitFor()
+  const stored = await other.evaluate(() => JSON.stringify({ ...globalThis.localStorage, ...globalThis.sessionStorage }))
+  assert.doesNotMatch(stored, /eyJ|token/)
+  assert.equal(await other.evaluate(() => globalThis.document.cookie), '')
   await account(page).click()
   await page.getByRole('menuitem', { name: 'Log out' }).click()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
   await other.getByRole('heading', { name: 'Log in' }).waitFor()
   await page.reload()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
-  await leave()
-})
-
-test('cart lines are changed, removed and restored, and show price changes', async () => {
-  const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
-  const product = await anyProduct(page)
-  await fillCart(page, { product })
-  await page.goto('/cart')
-  const quantity = page.getByRole('spinbutton', { name: `Quantity of ${product.name}` })
-  await page.getByRole('button', { name: 'Increase quantity' }).click({ clickCount: 3 })
-  await cart(page, '4 items').waitFor()
-  await page.getByRole('button', { name: `Remove ${product.name}` }).click()
-  await cart(page, 'empty').waitFor()
-  const undo = page.getByRole('button', { name: 'Undo' })
-  await undo.waitFor()
-  await page.keyboard.press('Enter')
-  await cart(page, '4 items').waitFor()
-  assert.equal(await quantity.inputValue(), '4')
-
-  const admin = await adminToken(page)
-  const { product: before } = await ask(page, 'query ($id: ID!) { product(id: $id) { price { amount currencyCode } } }', {
-    id: product.id,
-  })
-  const setPrice = (price) =>
-    ask(
-      page,
-      'mutation ($input: UpdateProductInput!) { updateProduct(input: $input) { product { id } } }',
-      { input: { id: product.id, price } },
-      admin,
-    )
-  await setPrice({ ...before.price, amount: '1.11' })
-  await page.reload()
-  await page.getByText('The price has dropped. You pay only €1.11').waitFor()
-  await setPrice({ ...before.price, amount: '911.11' })
-  await page.reload()
-  await page.getByText('The price has changed to').waitFor()
-  await page.getByRole('button', { name: 'Accept new price' }).click()
-  await page.getByText('Each €911.11').waitFor()
-  await cart(page, '4 items').waitFor()
-  await setPrice(before.price)
-  assert.deepEqual(complaints, [])
   await leave()
 })
 

@@ -1,11 +1,12 @@
 // Three units are bought, two ship, one is cancelled and one comes back. The tests build on each other.
+// The last one covers the link in a guest's confirmation email, which also needs a mail server.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { beginCheckout, enterDetails } from '../shopper.js'
+import { ask, beginCheckout, enterDetails } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { openMailbox } from './mailbox.js'
-import { caller, logInAsOperator, until } from './operator.js'
+import { caller, logInAsOperator, numberOf, placeOrder, until } from './operator.js'
 import { openShop, visitor } from './shop.js'
 
 const INSTRUCTIONS = 'Send it to <Dock 4>, Hafenweg 2, Hamburg.'
@@ -159,4 +160,34 @@ test('the invoice and both credit notes can be downloaded, and add up', async ()
 
   await assertAccessible(merchant.page)
   assert.deepEqual([merchant, shopper, guest].flatMap(({ complaints }) => complaints), [])
+})
+
+test('a guest’s email link shows the order without a login, until the guest deletes the account', async () => {
+  const desktop = await visitor(shop)
+  const start = 'mutation { continueAsGuest(input: { email: "anna@prost.example" }) { token } }'
+  const { continueAsGuest } = await ask(desktop.page, start)
+  const guest = (query, variables) => ask(desktop.page, query, variables, continueAsGuest.token)
+  const id = await placeOrder(guest)
+  const number = await numberOf(guest, id)
+  const confirmation = () => mailbox.emails.find((email) => email.includes(`Subject: Order ${number} confirmed`))
+  await until(confirmation)
+  const [link, token] = confirmation().match(/\/orders\/[\w-]+\/view#token=([\w.]+)/)
+
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+  const sent = []
+  page.on('request', (request) => sent.push(request.url().split('#')[0], request.headers().referer ?? ''))
+  await page.goto(link)
+  await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
+  await page.getByText(`Order ${number},`).waitFor()
+  await page.getByText('Anna Ohm').waitFor()
+  await page.getByRole('link', { name: 'Open in your account' }).click()
+  await page.waitForURL(/\/login/)
+  assert.deepEqual([...sent, page.url()].filter((url) => url.includes(token)), [])
+
+  await guest('mutation { deleteAccount(input: {}) { userErrors { code } } }')
+  await page.goto(link)
+  await page.getByText('This link is invalid or has expired.').waitFor()
+  assert.equal(await page.getByText('Anna Ohm').count(), 0)
+  assert.deepEqual(complaints, [])
+  await Promise.all([leave(), desktop.leave()])
 })

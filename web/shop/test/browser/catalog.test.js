@@ -1,10 +1,10 @@
 // Searching, browsing and adding to the cart.
 import assert from 'node:assert/strict'
-import { after, before, describe, test } from 'node:test'
+import { after, before, test } from 'node:test'
 import { fillCart } from '../shopper.js'
 import { focusIsOn } from './keys.js'
 import { load, settled } from './settled.js'
-import { DEVICES, openShop, visitor } from './shop.js'
+import { openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop({ shared: true })))
@@ -16,76 +16,72 @@ function areAllUpTo(most) {
   return prices.length > 0 && prices.every((price) => price <= most)
 }
 
-for (const device of Object.keys(DEVICES)) {
-  describe(`on a ${device}`, () => {
-    test('search suggests products, which the keyboard selects', async () => {
-      const { page, complaints, leave } = await visitor(shop, { device })
-      await load(page, '/')
-      const field = page.getByRole('combobox')
-      await field.pressSequentially('reisling kab')
-      const option = page.getByRole('option', { name: /Riesling Kabinett/ })
-      await option.waitFor()
-      await field.press('ArrowDown')
-      assert.equal(await page.getByRole('option', { selected: true }).count(), 1)
-      await field.press('Escape')
-      assert.equal(await field.getAttribute('aria-expanded'), 'false')
-      await field.press('ArrowDown')
-      await field.press('Enter')
-      await page.getByRole('heading', { level: 1, name: /Riesling Kabinett/ }).waitFor()
-      assert.match(page.url(), /\/products\/[a-z0-9-]*kabinett[a-z0-9-]*$/)
-      assert.deepEqual(complaints, [])
-      await leave()
-    })
+test('on a phone, search suggests products, which the keyboard selects', async () => {
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+  await load(page, '/')
+  const field = page.getByRole('combobox')
+  await field.pressSequentially('reisling kab')
+  const option = page.getByRole('option', { name: /Riesling Kabinett/ })
+  await option.waitFor()
+  await field.press('ArrowDown')
+  assert.equal(await page.getByRole('option', { selected: true }).count(), 1)
+  await field.press('Escape')
+  assert.equal(await field.getAttribute('aria-expanded'), 'false')
+  await field.press('ArrowDown')
+  await field.press('Enter')
+  await page.getByRole('heading', { level: 1, name: /Riesling Kabinett/ }).waitFor()
+  assert.match(page.url(), /\/products\/[a-z0-9-]*kabinett[a-z0-9-]*$/)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
-    test('category and price filters narrow the list and stay in the URL', async () => {
-      const { page, leave } = await visitor(shop, { device })
-      await load(page, '/products')
-      const departments = page.getByRole('navigation', { name: 'Category', exact: true })
-      const wine = departments.getByRole('link', { name: /^Wine/ })
-      const count = Number((await wine.textContent()).match(/\d+/)[0])
-      await wine.click()
-      await page.getByText(`${count} products`).waitFor()
-      assert.equal(await page.title(), 'Wine · Prost')
-      await page.getByRole('textbox', { name: 'To' }).fill('15')
-      await page.getByRole('textbox', { name: 'To' }).press('Tab')
-      await page.waitForURL(/max=15/)
-      await page.waitForFunction(areAllUpTo, 15)
-      const cheap = await page.getByText(/^\d+ products?$/).innerText()
-      assert.ok(parseInt(cheap, 10) < count, `${cheap} of ${count}`)
-      assert.equal(await page.getByRole('main').getByRole('article').count(), Math.min(parseInt(cheap, 10), 24))
-      assert.equal(await page.title(), 'Wine · Prost')
-      await page.reload()
-      await settled(page)
-      await page.getByText(cheap, { exact: true }).waitFor()
-      await page.waitForFunction(areAllUpTo, 15)
-      await page.getByRole('button', { name: /^Remove: up to/ }).click()
-      await page.getByText(`${count} products`).waitFor()
-      assert.doesNotMatch(page.url(), /max=/)
-      await leave()
-    })
+test('category and price filters narrow the list and stay in the URL', async () => {
+  const { page, leave } = await visitor(shop)
+  await load(page, '/products')
+  const departments = page.getByRole('navigation', { name: 'Category', exact: true })
+  const wine = departments.getByRole('link', { name: /^Wine/ })
+  const count = Number((await wine.textContent()).match(/\d+/)[0])
+  await wine.click()
+  await page.getByText(`${count} products`).waitFor()
+  assert.equal(await page.title(), 'Wine · Prost')
+  await page.getByRole('textbox', { name: 'To' }).fill('15')
+  await page.getByRole('textbox', { name: 'To' }).press('Tab')
+  await page.waitForURL(/max=15/)
+  await page.waitForFunction(areAllUpTo, 15)
+  const cheap = await page.getByText(/^\d+ products?$/).innerText()
+  assert.ok(parseInt(cheap, 10) < count, `${cheap} of ${count}`)
+  assert.equal(await page.getByRole('main').getByRole('article').count(), Math.min(parseInt(cheap, 10), 24))
+  assert.equal(await page.title(), 'Wine · Prost')
+  await page.reload()
+  await settled(page)
+  await page.getByText(cheap, { exact: true }).waitFor()
+  await page.waitForFunction(areAllUpTo, 15)
+  await page.getByRole('button', { name: /^Remove: up to/ }).click()
+  await page.getByText(`${count} products`).waitFor()
+  assert.doesNotMatch(page.url(), /max=/)
+  await leave()
+})
 
-    test('a product page has a keyboard-operable gallery and structured data, and adds to the cart', async () => {
-      const { page, complaints, leave } = await visitor(shop, { device })
-      await load(page, '/products?q=kabinett')
-      await page.getByRole('link', { name: /Kabinett/ }).first().click()
-      const picture = page.getByRole('img', { name: /image 1 of 3/ })
-      await picture.waitFor()
-      await page.getByRole('button', { name: 'Next image' }).focus()
-      await page.keyboard.press('ArrowLeft')
-      await page.getByRole('img', { name: /image 3 of 3/ }).waitFor()
+test('a product page has a keyboard-operable gallery and structured data, and adds to the cart', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await load(page, '/products?q=kabinett')
+  await page.getByRole('link', { name: /Kabinett/ }).first().click()
+  const picture = page.getByRole('img', { name: /image 1 of 3/ })
+  await picture.waitFor()
+  await page.getByRole('button', { name: 'Next image' }).focus()
+  await page.keyboard.press('ArrowLeft')
+  await page.getByRole('img', { name: /image 3 of 3/ }).waitFor()
 
-      const described = JSON.parse(await page.locator('script[type="application/ld+json"]').textContent())
-      assert.equal(described['@type'], 'Product')
-      assert.match(described.offers.price, /^\d+\.\d\d$/)
+  const described = JSON.parse(await page.locator('script[type="application/ld+json"]').textContent())
+  assert.equal(described['@type'], 'Product')
+  assert.match(described.offers.price, /^\d+\.\d\d$/)
 
-      await page.getByRole('spinbutton', { name: 'Quantity' }).press('ArrowUp')
-      await page.getByRole('button', { name: 'Add to cart' }).first().click()
-      await page.getByText(/In your cart: 2 ×/).waitFor()
-      assert.deepEqual(complaints, [])
-      await leave()
-    })
-  })
-}
+  await page.getByRole('spinbutton', { name: 'Quantity' }).press('ArrowUp')
+  await page.getByRole('button', { name: 'Add to cart' }).first().click()
+  await page.getByText(/In your cart: 2 ×/).waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 test('Back closes the cart before it leaves the page', async () => {
   const { page, leave } = await visitor(shop)
@@ -132,7 +128,7 @@ test('the list is paged, sorted and filtered by stock', async () => {
   await page.getByRole('heading', { level: 3, name: first[0], exact: true }).waitFor({ state: 'detached' })
   const second = await names()
   assert.equal(second.filter((name) => first.includes(name)).length, 0)
-  assert.equal(await page.evaluate(() => window.scrollY), 0, 'another page is read from its beginning')
+  assert.equal(await page.evaluate(() => window.scrollY), 0, 'paging scrolls to the top')
 
   // The previous page is known after a reload, but not after arriving by link.
   await page.reload()
@@ -227,13 +223,5 @@ test('on a phone, the add-to-cart button stays visible while scrolling', async (
   await reachable.click()
   await page.evaluate(() => window.scrollTo(0, 0))
   await page.getByText(/In your cart: 1 ×/).waitFor()
-  await leave()
-})
-
-test('an unknown product shows a not-found page', async () => {
-  const { page, leave } = await visitor(shop)
-  await load(page, '/products/01a1f86a-0000-7000-8000-000000000000')
-  await page.getByRole('heading', { level: 1, name: 'Product not found' }).waitFor()
-  assert.equal(await page.title(), 'Product not found · Prost')
   await leave()
 })

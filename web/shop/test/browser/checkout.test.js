@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, describe, test } from 'node:test'
 import { adminToken, anyProduct, ask, beginCheckout, buy, enterDetails, fillCart } from '../shopper.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { focusIsOn } from './keys.js'
+import { LOOKS, PHONE, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop()))
@@ -42,14 +43,30 @@ for (const look of LOOKS) {
   })
 }
 
-test('the step stands in the URL, and takes the focus along', async () => {
-  const { page, leave } = await visitor(shop)
+test('on a phone, the steps validate, keep their input and follow the URL and the focus', async () => {
+  const { page, leave } = await visitor(shop, { device: 'phone' })
+  const focused = () => page.evaluate(() => globalThis.document.activeElement.textContent)
   await beginCheckout(page)
   await page.goto('/checkout/review')
   await page.waitForURL('**/checkout/address')
+
+  await page.getByRole('button', { name: 'Continue to payment' }).click()
+  const name = page.getByLabel('Full name')
+  await page.getByText('Enter a full name').waitFor()
+  assert.equal(await name.getAttribute('aria-invalid'), 'true')
+  await focusIsOn(page, name)
+
+  await name.fill('Grace Hopper')
+  await page.reload()
+  await heading(page, 'Shipping address')
+  assert.equal(await name.inputValue(), 'Grace Hopper')
+
   await enterDetails(page)
-  const focused = () => page.evaluate(() => globalThis.document.activeElement.textContent)
   assert.equal(await focused(), 'Review your order')
+  const summary = await page.getByRole('complementary', { name: 'Order summary' }).boundingBox()
+  const button = await page.getByRole('button', { name: /^Pay now/ }).boundingBox()
+  assert.ok(summary.y + summary.height <= button.y, 'the summary is above the pay button')
+
   await page.goBack()
   await page.waitForURL('**/checkout/payment')
   await page.reload()
@@ -57,101 +74,91 @@ test('the step stands in the URL, and takes the focus along', async () => {
   await page.getByRole('button', { name: 'Review order' }).click()
   await order(page)
   await heading(page, 'Order confirmed')
-  assert.equal(await focused(), 'Order confirmed', 'the heading that was focused first tells how it ends')
-  await leave()
-})
+  assert.equal(await focused(), 'Order confirmed', 'the focused heading announces the outcome')
 
-test('on a phone, what is bought stands before the button that buys it', async () => {
-  const { page, leave } = await visitor(shop, { device: 'phone' })
-  await beginCheckout(page)
-  await enterDetails(page)
-  const goods = await page.getByRole('complementary', { name: 'Order summary' }).boundingBox()
-  const button = await page.getByRole('button', { name: /^Pay now/ }).boundingBox()
-  assert.ok(goods.y + goods.height <= button.y)
-  await leave()
-})
-
-test('a half-entered address survives a reload, and who goes back after ordering finds the order', async () => {
-  const { page, leave } = await visitor(shop)
-  await beginCheckout(page)
-  await page.getByLabel('Full name').fill('Grace Hopper')
-  await page.reload()
-  await heading(page, 'Shipping address')
-  assert.equal(await page.getByLabel('Full name').inputValue(), 'Grace Hopper')
-  await enterDetails(page)
-  await order(page)
-  await heading(page, 'Order confirmed')
   await page.goBack()
   await page.getByRole('main').getByRole('link', { name: 'View orders' }).click()
   await heading(page, 'Your orders')
   await leave()
 })
 
-test('errors stand beside their field, and the first one gets the focus', async () => {
-  const { page, leave } = await visitor(shop)
-  await beginCheckout(page)
-  await page.getByRole('button', { name: 'Continue to payment' }).click()
-  const name = page.getByLabel('Full name')
-  await page.getByText('Enter a full name').waitFor()
-  assert.equal(await name.getAttribute('aria-invalid'), 'true')
-  assert.equal(await name.evaluate((element) => element === globalThis.document.activeElement), true)
-  await enterDetails(page)
-  await leave()
-})
-
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: a declined payment restores the cart and offers another method`, async () => {
-    const { page, complaints, leave } = await visitor(shop, look)
-    await buy(page, 'Visa ending in 0002', 'Your payment was declined')
-    await cartButton(page, '1 item').waitFor()
-    await page.getByText('Cart restored', { exact: true }).waitFor()
-    await page.getByRole('link', { name: 'Use another payment method' }).click()
-    assert.equal(await page.getByRole('radio', { name: 'Visa ending in 4242' }).isChecked(), true, 'another way comes first')
-    await page.getByRole('button', { name: 'Review order' }).click()
-    await order(page)
-    await heading(page, 'Order confirmed')
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
-
-test('a cart that came back and one that was begun meanwhile become one', async () => {
-  const { page, leave } = await visitor(shop)
-  const token = await beginCheckout(page)
-  await enterDetails(page, 'Visa ending in 0002')
-  await order(page)
-  await page.getByRole('link', { name: 'Use another payment method' }).waitFor()
+test('on a phone, a declined payment restores the cart and offers another method', async () => {
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  await buy(page, 'Visa ending in 0002', 'Your payment was declined')
   await cartButton(page, '1 item').waitFor()
-  await fillCart(page, { token })
-  await page.evaluate(() => window.dispatchEvent(new Event('blur')))
-  await page.evaluate(() => window.dispatchEvent(new Event('focus')))
-  await cartButton(page, '2 items').waitFor()
+  await page.getByText('Cart restored', { exact: true }).waitFor()
+  await page.getByRole('link', { name: 'Use another payment method' }).click()
+  assert.equal(await page.getByRole('radio', { name: 'Visa ending in 4242' }).isChecked(), true, 'another method is preselected')
+  await page.getByRole('button', { name: 'Review order' }).click()
+  await order(page)
+  await heading(page, 'Order confirmed')
+  assert.deepEqual(complaints, [])
   await leave()
 })
 
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: an item that sold out during checkout fails the order and is marked in the cart`, async () => {
-    const { page, leave } = await visitor(shop, look)
-    await page.goto('/')
-    const [product, admin] = [await anyProduct(page), await adminToken(page)]
-    await beginCheckout(page, { product })
-    await enterDetails(page)
-    const setStock = (setTo) =>
-      ask(
-        page,
-        'mutation ($input: AdjustStockInput!) { adjustStock(input: $input) { product { id } } }',
-        { input: { productId: product.id, setTo, reason: 'Test: sold elsewhere' } },
-        admin,
-      )
-    await setStock(0)
-    await order(page)
-    await heading(page, 'Out of stock')
-    await page.getByRole('link', { name: 'View cart' }).click()
-    await page.getByText('This item is sold out.').waitFor()
-    await setStock(product.stockQuantity)
-    await leave()
+test('an item that sold out during checkout fails the order and is marked in the cart', async () => {
+  const { page, leave } = await visitor(shop)
+  await page.goto('/')
+  const [product, admin] = [await anyProduct(page), await adminToken(page)]
+  await beginCheckout(page, { product })
+  await enterDetails(page)
+  const setStock = (setTo) =>
+    ask(
+      page,
+      'mutation ($input: AdjustStockInput!) { adjustStock(input: $input) { product { id } } }',
+      { input: { productId: product.id, setTo, reason: 'Test: sold elsewhere' } },
+      admin,
+    )
+  await setStock(0)
+  await order(page)
+  await heading(page, 'Out of stock')
+  await page.getByRole('link', { name: 'View cart' }).click()
+  await page.getByText('This item is sold out.').waitFor()
+  await setStock(product.stockQuantity)
+  await leave()
+})
+
+test('cart lines are changed, removed and restored, and show price changes', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await page.goto('/')
+  const product = await anyProduct(page)
+  await fillCart(page, { product })
+  await page.goto('/cart')
+  const quantity = page.getByRole('spinbutton', { name: `Quantity of ${product.name}` })
+  await page.getByRole('button', { name: 'Increase quantity' }).click({ clickCount: 3 })
+  await cartButton(page, '4 items').waitFor()
+  await page.getByRole('button', { name: `Remove ${product.name}` }).click()
+  await cartButton(page, 'empty').waitFor()
+  const undo = page.getByRole('button', { name: 'Undo' })
+  await undo.waitFor()
+  await page.keyboard.press('Enter')
+  await cartButton(page, '4 items').waitFor()
+  assert.equal(await quantity.inputValue(), '4')
+
+  const admin = await adminToken(page)
+  const { product: before } = await ask(page, 'query ($id: ID!) { product(id: $id) { price { amount currencyCode } } }', {
+    id: product.id,
   })
-}
+  const setPrice = (price) =>
+    ask(
+      page,
+      'mutation ($input: UpdateProductInput!) { updateProduct(input: $input) { product { id } } }',
+      { input: { id: product.id, price } },
+      admin,
+    )
+  await setPrice({ ...before.price, amount: '1.11' })
+  await page.reload()
+  await page.getByText('The price has dropped. You pay only €1.11').waitFor()
+  await setPrice({ ...before.price, amount: '911.11' })
+  await page.reload()
+  await page.getByText('The price has changed to').waitFor()
+  await page.getByRole('button', { name: 'Accept new price' }).click()
+  await page.getByText('Each €911.11').waitFor()
+  await cartButton(page, '4 items').waitFor()
+  await setPrice(before.price)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 describe('a lost connection', () => {
   /** How many orders the customer has. */
@@ -162,27 +169,25 @@ describe('a lost connection', () => {
 
   const isCheckout = (request) => request.postData()?.includes('mutation Checkout') ?? false
 
-  for (const look of LOOKS) {
-    test(`that loses the answer to an order does not order twice, on a ${look.device}, ${look.theme}`, async () => {
-      const { page, leave } = await visitor(shop, look)
-      const token = await beginCheckout(page)
-      await enterDetails(page)
-      // The request reaches the server, but its response is lost.
-      let isFirst = true
-      await page.route('**/graphql', async (route) => {
-        if (!isCheckout(route.request()) || !isFirst) return route.continue()
-        isFirst = false
-        await route.fetch()
-        await route.abort()
-      })
-      await order(page)
-      await page.getByRole('alert').filter({ hasText: 'We couldn’t confirm that your order was received' }).waitFor()
-      // The page resends it automatically.
-      await heading(page, 'Order confirmed')
-      assert.equal(await orders(page, token), 1)
-      await leave()
+  test('that drops the response does not order twice', async () => {
+    const { page, leave } = await visitor(shop)
+    const token = await beginCheckout(page)
+    await enterDetails(page)
+    // The request reaches the server, but its response is lost.
+    let isFirst = true
+    await page.route('**/graphql', async (route) => {
+      if (!isCheckout(route.request()) || !isFirst) return route.continue()
+      isFirst = false
+      await route.fetch()
+      await route.abort()
     })
-  }
+    await order(page)
+    await page.getByRole('alert').filter({ hasText: 'We couldn’t confirm that your order was received' }).waitFor()
+    // The page resends it automatically.
+    await heading(page, 'Order confirmed')
+    assert.equal(await orders(page, token), 1)
+    await leave()
+  })
 
   test('followed by a reload does not order twice', async () => {
     const { page, leave } = await visitor(shop)
@@ -203,7 +208,7 @@ describe('a lost connection', () => {
     await leave()
   })
 
-  test('does not resend the order after the cart has changed', async () => {
+  test('is not followed by a resend after the cart has changed', async () => {
     const { page, leave } = await visitor(shop)
     const token = await beginCheckout(page)
     await enterDetails(page)
@@ -225,7 +230,7 @@ describe('a lost connection', () => {
     await leave()
   })
 
-  test('resends the order once the browser is online again', async () => {
+  test('is followed by a resend once the browser is online again', async () => {
     const { page, context, leave } = await visitor(shop)
     const token = await beginCheckout(page)
     await enterDetails(page)

@@ -7,7 +7,7 @@ import { buy } from '../shopper.js'
 import { assertRouteAccessible } from './accessible.js'
 import { createProduct, followOrder, replayDeadLetter } from './consoleJourneys.js'
 import { caller, logInAsOperator, placeOrder, poison, stick, unsend } from './operator.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { PHONE, openShop, visitor } from './shop.js'
 
 let shop, order, poisoned
 before(async () => {
@@ -58,12 +58,10 @@ describe('pages', () => {
   }
 })
 
-for (const look of LOOKS) {
-  describe(`on a ${look.device}, ${look.theme}`, () => {
-    const visit = operatorVisit(look)
-
-    test('a product is created', () => createProduct(visit.page, `${look.device}-${look.theme}`))
-    test('an order is followed', () => followOrder(visit.page, order))
-    test('a dead letter is replayed', () => replayDeadLetter(visit.page, poisoned.eventId))
-  })
-}
+// console.test.js does the same on a desktop.
+describe('on a phone', () => {
+  const visit = operatorVisit(PHONE)
+  test('a product is created', () => createProduct(visit.page, 'PHONE-1'))
+  test('an order is followed', () => followOrder(visit.page, order))
+  test('a dead letter is replayed', () => replayDeadLetter(visit.page, poisoned.eventId))
+})

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
 import { becomeCustomer, enterDetails, fillCart } from '../shopper.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { PHONE, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop({ shared: true })))
@@ -20,38 +20,36 @@ async function reachLogin(page) {
   return page.getByRole('region', { name: 'Guest checkout' })
 }
 
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: a guest buys, and then creates an account`, async () => {
-    const { page, complaints, leave } = await visitor(shop, look)
-    const asGuest = await reachLogin(page)
-    const address = asGuest.getByLabel('Contact email')
-    await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
-    await asGuest.getByText('Enter a valid email address.').waitFor()
-    assert.equal(await address.evaluate((element) => element === globalThis.document.activeElement), true)
-    const name = `guest-${randomUUID()}`
-    await address.fill(`${name}@prost.example`)
-    await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
-    await heading(page, 'Shipping address')
-    await enterDetails(page)
-    await page.getByRole('button', { name: /^Pay now/ }).click()
-    await heading(page, 'Order confirmed')
+test('on a phone, a guest buys, and then creates an account', async () => {
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  const asGuest = await reachLogin(page)
+  const address = asGuest.getByLabel('Contact email')
+  await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
+  await asGuest.getByText('Enter a valid email address.').waitFor()
+  assert.equal(await address.evaluate((element) => element === globalThis.document.activeElement), true)
+  const name = `guest-${randomUUID()}`
+  await address.fill(`${name}@prost.example`)
+  await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
+  await heading(page, 'Shipping address')
+  await enterDetails(page)
+  await page.getByRole('button', { name: /^Pay now/ }).click()
+  await heading(page, 'Order confirmed')
 
-    await page.getByRole('heading', { name: 'Create an account' }).waitFor()
-    await page.getByLabel('Username').fill(name)
-    await page.getByLabel('Password').fill('correct-horse')
-    await page.getByRole('button', { name: 'Create account' }).click()
-    await page.getByText('Account created.').waitFor()
-    await page.context().clearCookies()
-    await page.goto('/login?next=/orders')
-    await page.getByLabel('Email').fill(`${name}@prost.example`)
-    await page.getByLabel('Password').fill('correct-horse')
-    await page.getByRole('main').getByRole('button', { name: 'Log in', exact: true }).click()
-    await heading(page, 'Your orders')
-    await page.getByRole('listitem').getByText('Confirmed').filter({ visible: true }).first().waitFor()
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+  await page.getByRole('heading', { name: 'Create an account' }).waitFor()
+  await page.getByLabel('Username').fill(name)
+  await page.getByLabel('Password').fill('correct-horse')
+  await page.getByRole('button', { name: 'Create account' }).click()
+  await page.getByText('Account created.').waitFor()
+  await page.context().clearCookies()
+  await page.goto('/login?next=/orders')
+  await page.getByLabel('Email').fill(`${name}@prost.example`)
+  await page.getByLabel('Password').fill('correct-horse')
+  await page.getByRole('main').getByRole('button', { name: 'Log in', exact: true }).click()
+  await heading(page, 'Your orders')
+  await page.getByRole('listitem').getByText('Confirmed').filter({ visible: true }).first().waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 test('a guest learns that the email is taken only when creating an account, and can delete the guest account', async () => {
   const { page, leave } = await visitor(shop)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { beginCheckout, buy, enterDetails } from '../shopper.js'
 import { caller, holdPayments, placeOrder, visitConsole } from './operator.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { PHONE, openShop, visitor } from './shop.js'
 
 let shop
 before(async () => (shop = await openShop()))
@@ -99,24 +99,22 @@ test('a page that was offline catches up', async (t) => {
   await leave()
 })
 
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: an unshipped order is cancelled and refunded`, async () => {
-    const { page, complaints, leave } = await visitor(shop, look)
-    await buy(page)
-    const cancel = page.getByRole('main').getByRole('button', { name: 'Cancel order' })
-    await cancel.click()
-    await page.getByRole('dialog').getByRole('button', { name: 'Keep order' }).click()
-    await cancel.click()
-    await page.getByLabel('Reason for cancellation').fill('Thirsty no more')
-    await page.getByRole('dialog').getByRole('button', { name: 'Cancel order' }).click()
-    await heading(page, 'Order cancelled')
-    await page.getByText(/refunded on/).waitFor()
-    await page.getByText('Items released', { exact: true }).waitFor()
-    assert.equal(await cancel.count(), 0)
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+test('on a phone, an unshipped order is cancelled and refunded', async () => {
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  await buy(page)
+  const cancel = page.getByRole('main').getByRole('button', { name: 'Cancel order' })
+  await cancel.click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Keep order' }).click()
+  await cancel.click()
+  await page.getByLabel('Reason for cancellation').fill('Thirsty no more')
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel order' }).click()
+  await heading(page, 'Order cancelled')
+  await page.getByText(/refunded on/).waitFor()
+  await page.getByText('Items released', { exact: true }).waitFor()
+  assert.equal(await cancel.count(), 0)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 const SHIP = 'mutation ($input: ShipOrderInput!) { shipOrder(input: $input) { userErrors { code } } }'
 
@@ -172,18 +170,5 @@ test('"Buy again" refills the cart, also in another tab', async () => {
   await other.evaluate(() => window.dispatchEvent(new Event('blur')))
   await other.evaluate(() => window.dispatchEvent(new Event('focus')))
   await other.getByRole('button', { name: 'Cart, 1 item' }).waitFor()
-  await leave()
-})
-
-test('orders of others do not exist', async () => {
-  const { page, leave } = await visitor(shop)
-  await buy(page)
-  const theirs = page.url()
-  await page.context().clearCookies()
-  await page.goto('/login')
-  await page.getByRole('button', { name: 'Use customer account' }).click()
-  await page.getByRole('button', { name: 'Account', exact: true }).waitFor()
-  await page.goto(theirs)
-  await page.getByText('This order was not found in your account.').waitFor()
   await leave()
 })

@@ -2,8 +2,10 @@
 // violation and no horizontal overflow. Also download size, layout shift, reduced motion, and the Lighthouse audits
 // that do not depend on machine load. `npm run lighthouse` measures speed.
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { get } from 'node:http'
+import { buffer } from 'node:stream/consumers'
 import { after, before, describe, test } from 'node:test'
-import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { launch } from 'chrome-launcher'
 import lighthouse from 'lighthouse'
 import { CHROME, DEVICES, LEAST, firstPages } from '../lighthouse/judge.js'
@@ -17,7 +19,8 @@ import { LOOKS, openShop, visitor } from './shop.js'
 const FIRST_VISIT_BYTES = 150_000
 const CATALOGUE = /\/catalog-[^/]+\.js$/
 
-const JUDGED = ['accessibility', 'best-practices', 'seo']
+/** Lighthouse's accessibility audits are a subset of axe's, which checks every route below. */
+const JUDGED = ['best-practices', 'seo']
 
 /** The budget for all compressed downloads of a first visit. Twice as much costs a phone another second. */
 const MOST_BYTES = 400_000
@@ -47,30 +50,37 @@ test('the browser reaches no host but 127.0.0.1 and localhost', async () => {
   await leave()
 })
 
-/** The scripts that a visit downloads: those of its page, and the prefetched catalogue chunk. */
+/** The URLs of the scripts that a visit downloads: those of its page, and the prefetched catalogue chunk. */
 async function scriptsOf(path, locale) {
   const { page, leave } = await visitor(shop, { locale })
-  const bodies = new Map()
-  page.on('response', (response) => response.url().endsWith('.js') && bodies.set(response.url(), response.body()))
+  const urls = new Set()
+  page.on('request', (request) => request.url().endsWith('.js') && urls.add(request.url()))
   const catalogue = page.waitForResponse((response) => CATALOGUE.test(response.url()))
-  await page.goto(path, { waitUntil: 'networkidle' })
+  await load(page, path)
   // Waits for the chunk's own imports.
   await page.evaluate((url) => import(url), (await catalogue).url())
-  page.removeAllListeners('response')
-  const scripts = await Promise.all([...bodies].map(async ([url, body]) => ({ url, body: await body })))
+  await settled(page)
   await leave()
-  return scripts
+  return [...urls]
 }
 
-const compressed = (scripts, compress) => scripts.reduce((sum, { body }) => sum + compress(body).length, 0)
+/** The bytes that the gateway sends for these files to a browser that accepts one encoding. */
+async function downloadSize(urls, encoding) {
+  const sizeOf = async (url) => {
+    const [response] = await once(get(url, { headers: { 'Accept-Encoding': encoding }, agent: false }), 'response')
+    assert.equal(response.statusCode, 200, url)
+    return (await buffer(response)).length
+  }
+  return (await Promise.all(urls.map(sizeOf))).reduce((sum, size) => sum + size, 0)
+}
 
 for (const locale of ['en-GB', 'de-DE']) {
   for (const name of ['home', 'products', 'product']) {
     test(`a first visit, ${name}, ${locale}, takes less than 150 kB of compressed JavaScript`, async () => {
       const scripts = await scriptsOf((await firstPages(shop.origin))[name], locale)
-      const all = compressed(scripts, brotliCompressSync)
+      const all = await downloadSize(scripts, 'br')
       assert.ok(all > 0 && all < FIRST_VISIT_BYTES, `${all} bytes with all that follows, in Brotli`)
-      const early = compressed(scripts.filter(({ url }) => !CATALOGUE.test(url)), gzipSync)
+      const early = await downloadSize(scripts.filter((url) => !CATALOGUE.test(url)), 'gzip')
       assert.ok(early < FIRST_VISIT_BYTES, `${early} bytes without the catalogue, in gzip`)
     })
   }
@@ -84,7 +94,8 @@ describe('Lighthouse', () => {
   for (const name of ['home', 'products', 'product']) {
     test(`${name} passes the audits on a phone`, async () => {
       const url = shop.origin + (await firstPages(shop.origin))[name]
-      const flags = { port: chrome.port, logLevel: 'error', throttlingMethod: 'provided', maxWaitForLoad: 60_000 }
+      // Keeps the default, simulated throttling: with any other, Lighthouse waits 5 s longer for each page.
+      const flags = { port: chrome.port, logLevel: 'error', disableFullPageScreenshot: true, maxWaitForLoad: 60_000 }
       const audits = { onlyCategories: JUDGED, onlyAudits: ['network-requests'] }
       const { lhr } = await lighthouse(url, { ...flags, ...audits }, DEVICES.phone)
       assert.equal(lhr.runtimeError, undefined)
@@ -190,30 +201,33 @@ function longestMotionMs() {
   return Math.max(...styles.flatMap((style) => [ms(style.transitionDuration), style.animationName === 'none' ? 0 : ms(style.animationDuration)]))
 }
 
-for (const motion of ['reduce', 'no-preference']) {
-  test(`prefers-reduced-motion: ${motion}`, async () => {
-    const { page, complaints, leave } = await visitor(shop, { motion })
-    const seen = []
-    await load(page, '/')
-    seen.push(await page.evaluate(longestMotionMs))
-    await page.getByRole('main').locator('article').first().hover()
-    await fillCart(page)
-    await load(page, '/products')
-    seen.push(await page.evaluate(longestMotionMs))
-    await page.getByRole('button', { name: 'Cart, 1 item' }).click()
-    await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()
-    seen.push(await page.evaluate(longestMotionMs))
-    await page.keyboard.press('Escape')
-    await buy(page)
-    seen.push(await page.evaluate(longestMotionMs))
-    await page.context().clearCookies()
-    await logInAsOperator(page)
-    await page.getByRole('link', { name: /^Orders to ship/ }).waitFor()
-    seen.push(await page.evaluate(longestMotionMs))
-    const isStill = (longest) => longest <= SEEN_MS
-    if (motion === 'reduce') assert.ok(seen.every(isStill), `${seen} ms`)
-    else assert.ok(!seen.some(isStill), `${seen} ms`)
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+test('no page moves if the visitor prefers reduced motion', async () => {
+  const { page, complaints, leave } = await visitor(shop, { motion: 'reduce' })
+  const seen = []
+  await load(page, '/')
+  seen.push(await page.evaluate(longestMotionMs))
+  await page.getByRole('main').locator('article').first().hover()
+  await fillCart(page)
+  await load(page, '/products')
+  seen.push(await page.evaluate(longestMotionMs))
+  await page.getByRole('button', { name: 'Cart, 1 item' }).click()
+  await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()
+  seen.push(await page.evaluate(longestMotionMs))
+  await page.keyboard.press('Escape')
+  await buy(page)
+  seen.push(await page.evaluate(longestMotionMs))
+  await page.context().clearCookies()
+  await logInAsOperator(page)
+  await page.getByRole('link', { name: /^Orders to ship/ }).waitFor()
+  seen.push(await page.evaluate(longestMotionMs))
+  assert.ok(seen.every((longest) => longest <= SEEN_MS), `${seen} ms`)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('the motion check detects the transitions that other visitors get', async () => {
+  const { page, leave } = await visitor(shop, { motion: 'no-preference' })
+  await load(page, '/')
+  assert.ok((await page.evaluate(longestMotionMs)) > SEEN_MS)
+  await leave()
+})

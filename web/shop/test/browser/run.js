@@ -1,8 +1,7 @@
 // Runs the browser tests, two files at a time: all of them, or the files named as arguments.
 //
-// A test that fails now and then is a defect, and is not tried twice. But a machine that checks changes is often shared:
-// where CI=true, as for the tests in Rust, a file with a failure is run once more at the end, with a shop of its own.
-// What failed first is then named FLAKY: a defect to be found. What fails again fails the run.
+// An intermittent failure is a defect. But CI machines are often shared, so with CI=true a file with a failure runs once
+// more at the end, with its own shop, as the Rust tests do. If it passes then, its failures are reported as FLAKY.
 import { readdirSync } from 'node:fs'
 import { basename } from 'node:path'
 import process, { argv, env } from 'node:process'
@@ -18,7 +17,7 @@ const SLOWEST = ['pages.test.js', 'consolePages.test.js', 'console.test.js', 'ch
 const everyFile = () =>
   [...new Set([...SLOWEST, ...readdirSync(here).filter((name) => name.endsWith('.test.js'))])].map((name) => here + name)
 
-/** Runs test files, tells how it goes, and answers what failed: each test, and its file. */
+/** Runs test files, prints their progress, and returns each failed test's name and file. */
 async function failuresOf(files) {
   const failures = []
   const events = run({ files, concurrency: 2 })

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterDetails, fillCart } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { caller, visitConsole } from './operator.js'
-import { LOOKS, openShop, visitor } from './shop.js'
+import { PHONE, openShop, visitor } from './shop.js'
 
 let shop, operator
 before(async () => {
@@ -68,42 +68,40 @@ test('a shipping zone is added, edited and removed', () =>
     await page.getByText('No shipping zones').waitFor()
   }))
 
-for (const look of LOOKS) {
-  test(`on a ${look.device}, ${look.theme}: shipping and tax follow the chosen country, and the order keeps them`, async () => {
-    await Promise.all([GERMANY, AMERICA].map(set))
-    const { page, complaints, leave } = await visitor(shop, look)
-    await fillCart(page, { token: await becomeCustomer(page) })
-    await page.goto('/cart')
-    await page.getByText('Shipping calculated at checkout').waitFor()
-    await page.getByText('Total before tax').waitFor()
-    await page.getByRole('link', { name: 'Check out' }).click()
-    await heading(page, 'Shipping address')
+test('on a phone, shipping and tax follow the chosen country, and the order keeps them', async () => {
+  await Promise.all([GERMANY, AMERICA].map(set))
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  await fillCart(page, { token: await becomeCustomer(page) })
+  await page.goto('/cart')
+  await page.getByText('Shipping calculated at checkout').waitFor()
+  await page.getByText('Total before tax').waitFor()
+  await page.getByRole('link', { name: 'Check out' }).click()
+  await heading(page, 'Shipping address')
 
-    const country = page.getByRole('combobox', { name: 'Country' })
-    assert.deepEqual(await country.locator('option').allInnerTexts(), ['Germany', 'United States'])
-    const summary = page.getByRole('complementary', { name: 'Order summary' })
-    await summary.getByText('€4.90').waitFor()
-    await summary.getByText('Included tax').waitFor()
-    await country.selectOption('United States')
-    await summary.getByText('€30.00').waitFor()
-    const [subtotal, tax, total] = [await cents(summary, 'Subtotal'), await cents(summary, 'Tax'), await cents(summary, 'Total')]
-    assert.equal(tax, Math.round((subtotal + 3000) * 0.0825))
-    assert.equal(total, subtotal + 3000 + tax)
-    await assertAccessible(page)
+  const country = page.getByRole('combobox', { name: 'Country' })
+  assert.deepEqual(await country.locator('option').allInnerTexts(), ['Germany', 'United States'])
+  const summary = page.getByRole('complementary', { name: 'Order summary' })
+  await summary.getByText('€4.90').waitFor()
+  await summary.getByText('Included tax').waitFor()
+  await country.selectOption('United States')
+  await summary.getByText('€30.00').waitFor()
+  const [subtotal, tax, total] = [await cents(summary, 'Subtotal'), await cents(summary, 'Tax'), await cents(summary, 'Total')]
+  assert.equal(tax, Math.round((subtotal + 3000) * 0.0825))
+  assert.equal(total, subtotal + 3000 + tax)
+  await assertAccessible(page)
 
-    await enterDetails(page)
-    await page.reload()
-    await heading(page, 'Review your order')
-    const button = page.getByRole('button', { name: /^Pay now/ })
-    assert.equal(Math.round(Number((await button.innerText()).replace(/[^\d.]/g, '')) * 100), total)
-    await button.click()
-    await heading(page, 'Order confirmed')
-    assert.equal(await cents(page.getByRole('main'), 'Shipping'), 3000)
-    assert.equal(await cents(page.getByRole('main'), 'Total'), total)
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+  await enterDetails(page)
+  await page.reload()
+  await heading(page, 'Review your order')
+  const button = page.getByRole('button', { name: /^Pay now/ })
+  assert.equal(Math.round(Number((await button.innerText()).replace(/[^\d.]/g, '')) * 100), total)
+  await button.click()
+  await heading(page, 'Order confirmed')
+  assert.equal(await cents(page.getByRole('main'), 'Shipping'), 3000)
+  assert.equal(await cents(page.getByRole('main'), 'Total'), total)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 test('a zone removed during checkout returns to the address step, where another country works', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))

@@ -79,27 +79,27 @@ test('a shopper chooses a variant and buys it, and only its stock falls', async 
   await leave()
 })
 
+test('on a phone, facets narrow the list and stay in the URL', async () => {
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+  await page.goto('/products')
+  await page.getByRole('button', { name: 'More filters' }).click()
+  const check = (facet, value) => page.getByRole('group', { name: facet }).getByRole('checkbox', { name: value }).click()
+  await check('Size', /^250 g/)
+  await page.getByText('2 products').waitFor()
+  await check('Brand', /^Kessel & Korn/)
+  await page.getByText('1 product', { exact: true }).waitFor()
+  await assertAccessible(page)
+
+  await page.reload()
+  await cards(page).getByRole('link', { name: 'Sunday Roast' }).waitFor()
+  await page.getByRole('button', { name: 'Remove: Brand: Kessel & Korn' }).click()
+  await page.getByText('2 products').waitFor()
+  assert.equal(new URL(page.url()).search, '?option.Size=250+g')
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
 for (const device of Object.keys(DEVICES)) {
-  test(`on a ${device}, facets narrow the list and stay in the URL`, async () => {
-    const { page, complaints, leave } = await visitor(shop, { device })
-    await page.goto('/products')
-    if (device === 'phone') await page.getByRole('button', { name: 'More filters' }).click()
-    const check = (facet, value) => page.getByRole('group', { name: facet }).getByRole('checkbox', { name: value }).click()
-    await check('Size', /^250 g/)
-    await page.getByText('2 products').waitFor()
-    await check('Brand', /^Kessel & Korn/)
-    await page.getByText('1 product', { exact: true }).waitFor()
-    await assertAccessible(page)
-
-    await page.reload()
-    await cards(page).getByRole('link', { name: 'Sunday Roast' }).waitFor()
-    await page.getByRole('button', { name: 'Remove: Brand: Kessel & Korn' }).click()
-    await page.getByText('2 products').waitFor()
-    assert.equal(new URL(page.url()).search, '?option.Size=250+g')
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-
   test(`on a ${device}, the category tree leads down and the breadcrumbs lead up`, async () => {
     const { page, complaints, leave } = await visitor(shop, { device })
     await page.goto('/')
