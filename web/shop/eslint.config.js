@@ -45,6 +45,8 @@ export default typescript.config(
       'vue/singleline-html-element-content-newline': 'off',
       'vue/html-self-closing': ['error', { html: { void: 'always' } }],
       'vue/require-default-prop': 'off',
+      // The type check reports these: noUnusedLocals and noUnusedParameters.
+      '@typescript-eslint/no-unused-vars': 'off',
       '@typescript-eslint/consistent-type-imports': 'error',
       'max-lines': ['error', 500],
       'max-lines-per-function': ['error', { max: 70, skipComments: true, skipBlankLines: true }],

@@ -1,9 +1,10 @@
+/// <reference types="vitest/config" />
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import vueI18n from '@intlify/unplugin-vue-i18n/vite'
 import ui from '@nuxt/ui/vite'
 import vue from '@vitejs/plugin-vue'
-import { defineConfig } from 'vitest/config'
+import { defineConfig } from 'vite'
 import { compress } from './scripts/compress.js'
 import { consoleIcons } from './scripts/consoleIcons.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
@@ -66,7 +67,7 @@ export default defineConfig({
       fullInstall: false,
     }),
     consoleIcons(here('./src/console')),
-    compress(),
+    compress(GROUPS.map(({ name }) => name)),
   ],
   define: {
     __VUE_OPTIONS_API__: false,
@@ -77,6 +78,7 @@ export default defineConfig({
     target: 'es2022',
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     // A test measures the first visit, compressed.
     chunkSizeWarningLimit: 600,
     rolldownOptions: {

@@ -1,21 +1,26 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
-import { brotliCompress, gzip } from 'node:zlib'
+import { brotliCompress, constants, gzip } from 'node:zlib'
 
-const FORMS = { br: promisify(brotliCompress), gz: promisify(gzip) }
+const toBrotli = promisify(brotliCompress)
+const toGzip = promisify(gzip)
 const TEXT = /\.(js|css|html|svg)$/
 
 /** Smaller responses need the same number of packets with or without compression. */
 const WORTHWHILE_BYTES = 1024
 
+/** Brotli's best quality saves another 8%, and takes 60 times as long. */
+const QUALITY = { best: 11, fast: 6 }
+
 /**
  * Vite plugin that writes Brotli and gzip versions of each text file. The gateway sends the best one that the browser
  * accepts.
  *
+ * @param {string[]} firstVisit The names of the chunks that every visitor downloads, which get the best compression.
  * @returns {import('vite').Plugin}
  */
-export function compress() {
+export function compress(firstVisit) {
   let folder = ''
   return {
     name: 'compress',
@@ -25,13 +30,15 @@ export function compress() {
     },
     async closeBundle() {
       const names = await readdir(folder, { recursive: true })
-      await Promise.all(names.filter((name) => TEXT.test(name)).map((name) => compressFile(join(folder, name))))
+      const qualityOf = (name) => (firstVisit.some((chunk) => basename(name).startsWith(`${chunk}-`)) ? QUALITY.best : QUALITY.fast)
+      await Promise.all(names.filter((name) => TEXT.test(name)).map((name) => compressFile(join(folder, name), qualityOf(name))))
     },
   }
 }
 
-async function compressFile(path) {
+async function compressFile(path, quality) {
   const plain = await readFile(path)
   if (plain.length < WORTHWHILE_BYTES) return
-  for (const [extension, form] of Object.entries(FORMS)) await writeFile(`${path}.${extension}`, await form(plain))
+  await writeFile(`${path}.br`, await toBrotli(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }))
+  await writeFile(`${path}.gz`, await toGzip(plain))
 }

@@ -2,9 +2,10 @@
 //
 //   src/graphql/generated/introspection.d.ts  the schema as types, for typed documents
 //   src/graphql/generated/embedded.ts         object types without an id, which the cache keeps inside their parents
-//   src/ui/nuxt-ui.d.ts                       Nuxt UI's components as global ones, for the templates' types
+//   src/ui/nuxt-ui.d.ts                       the Nuxt UI components in use, as global ones for the templates' types
 //
-// `npm run generate` after gateway/schema.graphql has changed; a unit test fails until then.
+// `npm run generate` after changing gateway/schema.graphql or the set of Nuxt UI components in use. A unit test fails
+// until then.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { argv } from 'node:process'
@@ -30,9 +31,13 @@ function embedded(schema) {
 }
 
 function nuxtUi() {
+  const sources = readdirSync(here('../src'), { recursive: true }).filter((file) => file.endsWith('.vue'))
+  const tags = new Set(sources.flatMap((file) => readFileSync(here(`../src/${file}`), 'utf8').match(/(?<=<U)[A-Z]\w*/g) ?? []))
   const names = readdirSync(componentsDir)
     .filter((file) => file.endsWith('.vue'))
     .map((file) => file.slice(0, -'.vue'.length))
+    // Each one makes the type check load its dependencies' types.
+    .filter((name) => tags.has(name))
     .sort()
   const lines = names.map(
     (name) => `    U${name}: typeof import('@nuxt/ui/components/${name}.vue')['default']\n`,
