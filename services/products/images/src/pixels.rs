@@ -2,13 +2,13 @@
 
 use std::io::Cursor;
 
-use fast_image_resize::images::{TypedImage, TypedImageRef};
-use fast_image_resize::pixels::{U8x3, U8x4};
-use fast_image_resize::{PixelTrait, Resizer};
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageBuffer, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Pixel};
+use pic_scale_safe::{
+    ImageSize, ResamplingFunction, premultiply_rgba8, resize_rgb8, resize_rgba8, unpremultiply_rgba8,
+};
 
 use crate::{Encoded, Error, Format, MAX_MEGAPIXELS, MAX_SOURCE_SIDE};
 
@@ -58,12 +58,18 @@ impl Pixels {
     pub fn encode(self, side: u32) -> Result<Encoded, Error> {
         let size = fit(self.image.width(), self.image.height(), side);
         let mut image = if self.image.color().has_alpha() {
-            let rgba = self.image.into_rgba8();
+            let mut rgba = self.image.into_rgba8();
             let is_opaque = rgba.pixels().all(|pixel| pixel[3] == u8::MAX);
-            let scaled = DynamicImage::from(scale::<U8x4, _>(&rgba, size)?);
+            if rgba.dimensions() != size {
+                // Otherwise the colour of transparent pixels would show at their edges.
+                premultiply_rgba8(&mut rgba);
+                rgba = scale(&rgba, size, resize_rgba8)?;
+                unpremultiply_rgba8(&mut rgba);
+            }
+            let scaled = DynamicImage::from(rgba);
             if is_opaque { scaled.into_rgb8().into() } else { scaled }
         } else {
-            scale::<U8x3, _>(&self.image.into_rgb8(), size)?.into()
+            scale(&self.image.into_rgb8(), size, resize_rgb8)?.into()
         };
         image.apply_orientation(self.orientation);
 
@@ -86,16 +92,18 @@ fn fit(width: u32, height: u32, side: u32) -> (u32, u32) {
     (scaled(width), scaled(height))
 }
 
-/// `Layout` is the resizer's name for the pixel type `P`.
-fn scale<Layout: PixelTrait, P: Pixel<Subpixel = u8>>(
+type Resize = fn(&[u8], ImageSize, ImageSize, ResamplingFunction) -> Result<Vec<u8>, String>;
+
+/// `resize` is the function for the pixel type `P`.
+fn scale<P: Pixel<Subpixel = u8>>(
     source: &ImageBuffer<P, Vec<u8>>,
     (width, height): (u32, u32),
+    resize: Resize,
 ) -> Result<ImageBuffer<P, Vec<u8>>, Error> {
-    let mut scaled = ImageBuffer::<P, _>::new(width, height);
-    let from = TypedImageRef::<Layout>::from_buffer(source.width(), source.height(), source).map_err(unreadable)?;
-    let mut to = TypedImage::<Layout>::from_buffer(width, height, &mut scaled).map_err(unreadable)?;
-    Resizer::new().resize_typed(&from, &mut to, None).map_err(unreadable)?;
-    Ok(scaled)
+    let size = |width: u32, height: u32| ImageSize::new(width as usize, height as usize);
+    let (from, to) = (size(source.width(), source.height()), size(width, height));
+    let scaled = resize(source, from, to, ResamplingFunction::Lanczos3).map_err(Error::Unreadable)?;
+    ImageBuffer::from_raw(width, height, scaled).ok_or_else(|| Error::Unreadable("scaling failed".to_owned()))
 }
 
 fn write(image: &DynamicImage, colour_profile: Option<Vec<u8>>, mut encoder: impl ImageEncoder) -> Result<(), Error> {
