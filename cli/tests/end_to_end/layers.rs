@@ -4,101 +4,61 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cargo_metadata::{DependencyKind, MetadataCommand};
 
-const SERVICES: [&str; 6] = ["users", "products", "cart", "orders", "payments", "analytics"];
+const SERVICES: &str = "users products cart orders payments analytics webhooks";
+const GATEWAY: &str = "gateway gateway-core gateway-shop gateway-admin gateway-site";
 
-/// What each crate of the workspace may depend on, of the workspace.
+/// Returns the workspace crates that each workspace crate may depend on.
 fn allowed() -> BTreeMap<String, BTreeSet<String>> {
-    let clients: Vec<String> = SERVICES.iter().map(|service| format!("{service}-client")).collect();
-    let clients: Vec<&str> = clients.iter().map(String::as_str).collect();
-    let mut rules: Vec<(String, Vec<&str>)> = vec![
-        ("addresses".into(), vec![]),
-        ("events".into(), vec![]),
-        ("pricing".into(), vec!["events"]),
-        ("asyncapi".into(), vec![]),
-        ("traces".into(), vec!["events"]),
-        ("database".into(), vec!["events", "traces"]),
-        ("messaging".into(), vec!["events", "traces", "database"]),
-        ("service".into(), vec!["events", "traces", "database"]),
-        ("operations".into(), vec!["events", "database", "messaging", "service"]),
-        ("mail".into(), vec!["events", "database", "service", "shop-settings", "addresses"]),
-        ("shop-settings".into(), vec!["addresses", "events", "service"]),
-        ("cache".into(), vec![]),
-        ("servers".into(), vec![]),
-        ("testkit".into(), vec!["events", "database", "messaging", "service", "servers"]),
-        ("demo-catalogue".into(), vec!["events"]),
-        ("catalogue-files".into(), vec!["events"]),
-        ("product-images".into(), vec![]),
-        ("invoice".into(), vec!["events"]),
-        (
-            "proof".into(),
-            vec![
-                "events",
-                "orders",
-                "products",
-                "products-client",
-                "cart",
-                "cart-client",
-                "payments",
-                "payments-client",
-            ],
-        ),
-        (
-            "fuzz-checks".into(),
-            [vec!["events", "service", "gateway", "payments", "catalogue-files"], clients.clone()].concat(),
-        ),
-        (
-            "gateway".into(),
-            [vec!["events", "traces", "asyncapi", "messaging", "service", "operations"], clients.clone()].concat(),
-        ),
-        (
-            "cli".into(),
-            [
-                vec![
-                    "events",
-                    "traces",
-                    "asyncapi",
-                    "database",
-                    "messaging",
-                    "service",
-                    "operations",
-                    "mail",
-                    "servers",
-                    "cache",
-                    "gateway",
-                ],
-                SERVICES.to_vec(),
-                clients,
-            ]
-            .concat(),
-        ),
-    ];
-    for service in SERVICES {
-        rules.push((format!("{service}-client"), vec!["events", "service"]));
-        let own = format!("{service}-client");
-        let asks = match service {
-            "orders" => vec!["cart-client", "payments-client", "users-client", "mail", "invoice"],
-            "analytics" => vec!["orders-client", "products-client", "users-client"],
-            "users" => vec!["mail"],
-            "cart" => vec!["products-client"],
-            "products" => vec!["demo-catalogue", "catalogue-files", "product-images", "cache"],
-            _ => vec![],
-        };
-        let mut may: Vec<String> = ["events", "traces", "database", "messaging", "service"].map(str::to_owned).to_vec();
-        may.extend(asks.into_iter().map(str::to_owned));
-        may.push(own);
-        let may: Vec<&'static str> = may.into_iter().map(|name| &*Box::leak(name.into_boxed_str())).collect();
-        rules.push((service.to_owned(), may));
+    let mut rules = BTreeMap::<String, BTreeSet<String>>::new();
+    let mut allow = |crates: &str, dependencies: &str| {
+        for name in crates.split_whitespace() {
+            // The table of countries has no dependencies, so every crate may use it.
+            let dependencies = dependencies.split_whitespace().chain(["addresses"]);
+            rules.entry(name.to_owned()).or_default().extend(dependencies.map(str::to_owned));
+        }
+    };
+    let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
+    allow("addresses events asyncapi cache servers product-images service-macros", "");
+    allow("pricing traces demo-catalogue catalogue-files invoice", "events");
+    allow("database", "events traces");
+    allow("messaging service", "events traces database");
+    allow("service", "service-macros");
+    allow("operations testkit", "events database messaging service");
+    allow("testkit", "servers");
+    allow(&format!("shop-settings {clients}"), "events service");
+    allow("mail", "events database service shop-settings");
+
+    allow(SERVICES, "events traces database messaging service shop-settings");
+    for service in SERVICES.split(' ') {
+        allow(service, &format!("{service}-client"));
     }
-    // The table of countries has no dependencies, so every crate may use it.
-    for (_, may) in &mut rules {
-        may.push("addresses");
-    }
-    let reads_settings =
-        |name: &str| SERVICES.contains(&name) || ["mail", "gateway", "cli", "fuzz-checks"].contains(&name);
-    rules.iter_mut().filter(|(name, _)| reads_settings(name)).for_each(|(_, may)| may.push("shop-settings"));
-    let computes_prices = |name: &str| ["cart", "orders", "proof", "cli", "fuzz-checks"].contains(&name);
-    rules.iter_mut().filter(|(name, _)| computes_prices(name)).for_each(|(_, may)| may.push("pricing"));
-    rules.into_iter().map(|(name, may)| (name, may.into_iter().map(str::to_owned).collect())).collect()
+    allow("users", "mail");
+    allow("products", "demo-catalogue catalogue-files product-images cache");
+    allow("cart", "products-client pricing");
+    allow("orders", "cart-client payments-client users-client mail invoice pricing");
+    allow("webhooks", "orders-client products-client users-client");
+
+    allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
+    allow("gateway-admin", "gateway-shop");
+    allow("gateway", "asyncapi gateway-shop gateway-admin gateway-site");
+
+    allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");
+    allow("commands", &format!("shop-settings gateway {SERVICES} {clients}"));
+    allow("cli", "commands gateway");
+    allow("proof", "events pricing orders products products-client cart cart-client payments payments-client");
+    allow("fuzz-checks", "events service gateway payments catalogue-files pricing");
+    rules
+}
+
+/// A crate with `test = false` would skip its unit tests silently.
+#[test]
+fn crates_without_a_test_build_have_no_unit_tests() {
+    let search = std::process::Command::new("grep")
+        .args(["-rl", "cfg(test)", "gateway/shop", "gateway/admin", "crates/service-macros", "cli/src"])
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .output()
+        .expect("run grep");
+    assert_eq!((search.status.code(), String::from_utf8_lossy(&search.stdout).as_ref()), (Some(1), ""));
 }
 
 #[test]
@@ -174,7 +134,7 @@ mod cli_modules {
     #[test]
     fn imports_have_no_cycle() {
         let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src")).expect("cli/src") {
+        for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/commands/src")).expect("the sources") {
             let path = entry.expect("an entry").path();
             let module = path.file_stem().expect("a name").to_string_lossy().into_owned();
             let mut others = imported_modules(&code(&path));

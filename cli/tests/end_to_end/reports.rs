@@ -203,7 +203,7 @@ async fn replay_into_new_service(archived: &[String]) -> (Arc<Analytics>, TestDa
         publish_to_postgres(&owner, kind.exchange.name(), kind.routing_key, text).await;
     }
     let shutdown = CancellationToken::new();
-    let consumers = analytics::consumers(&analytics).into_iter();
+    let consumers = analytics::consumers(&analytics, Vec::new()).into_iter();
     let tasks: Vec<_> = consumers.map(|one| tokio::spawn(one.run(transport.clone(), shutdown.clone()))).collect();
     eventually(SOON, || async {
         let depths = transport.depths().await.map_err(|error| error.to_string())?;

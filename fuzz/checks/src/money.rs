@@ -1,9 +1,9 @@
 //! Amounts in the APIs, tax rates, and prices in imported files. The first byte selects the currency, and the rest is
 //! the amount.
 
-use cart_client::Percent;
 use catalogue_files::{DecimalSeparator, ReadOptions, limits};
 use chrono::NaiveDate;
+use events::Percent;
 use events::{Currency, Money};
 use serde_json::json;
 

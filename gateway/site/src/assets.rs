@@ -135,12 +135,12 @@ pub fn accepts_html(headers: &HeaderMap) -> bool {
 mod tests {
     use super::*;
 
-    static PART: WebBundle = WebBundle { find, policy: POLICY, not_built: "run the build" };
-    static NOTHING: WebBundle = WebBundle { find: |_| None, policy: POLICY, not_built: "run the build" };
+    static PART: WebBundle = WebBundle { folder: "part", policy: POLICY, not_built: "run the build" };
+    static NOTHING: WebBundle = WebBundle { folder: "missing", policy: POLICY, not_built: "run the build" };
     const POLICY: HeaderValue = HeaderValue::from_static("default-src 'none'");
 
-    fn find(path: &str) -> Option<File> {
-        let text = match path {
+    fn find(path: &str) -> Option<WebFile> {
+        let text = match path.strip_prefix("part/")? {
             "index.html" => "page",
             "assets/app-x1.js" => "script",
             "assets/app-x1.js.br" => "brotli",
@@ -148,7 +148,7 @@ mod tests {
             _ => return None,
         };
         let hash = std::array::from_fn(|index| text.as_bytes()[index % text.len()]);
-        Some(File { bytes: text.as_bytes().into(), hash })
+        Some(WebFile { bytes: text.as_bytes().into(), hash })
     }
 
     fn headers(of: &[(HeaderName, &'static str)]) -> HeaderMap {
@@ -157,45 +157,49 @@ mod tests {
 
     #[test]
     fn the_page_is_asked_for_again_and_the_files_never() {
-        let page = PART.page(&HeaderMap::new());
+        let page = PART.page(WebFiles(find), &HeaderMap::new());
         assert_eq!(
             (page.status(), &page.headers()[CACHE_CONTROL]),
             (StatusCode::OK, &HeaderValue::from_static("no-cache"))
         );
         assert_eq!(page.headers()[CONTENT_SECURITY_POLICY], "default-src 'none'");
-        let asset = PART.asset("assets/app-x1.js", &HeaderMap::new());
+        let asset = PART.asset(WebFiles(find), "assets/app-x1.js", &HeaderMap::new());
         assert_eq!(asset.headers()[CACHE_CONTROL], "public, max-age=31536000, immutable");
         assert_eq!(asset.headers()[CONTENT_TYPE], "text/javascript; charset=utf-8");
-        assert_eq!(PART.asset("assets/other.js", &HeaderMap::new()).status(), StatusCode::NOT_FOUND);
+        assert_eq!(PART.asset(WebFiles(find), "assets/other.js", &HeaderMap::new()).status(), StatusCode::NOT_FOUND);
     }
 
     #[test]
     fn a_client_gets_the_best_form_it_takes() {
         let encoding = |accepted: &'static str| {
-            let answer = PART.asset("assets/app-x1.js", &headers(&[(ACCEPT_ENCODING, accepted)]));
-            assert_eq!(answer.headers()[VARY], "accept-encoding");
-            answer.headers().get(CONTENT_ENCODING).map(|value| value.to_str().unwrap().to_owned())
+            let response = PART.asset(WebFiles(find), "assets/app-x1.js", &headers(&[(ACCEPT_ENCODING, accepted)]));
+            assert_eq!(response.headers()[VARY], "accept-encoding");
+            response.headers().get(CONTENT_ENCODING).map(|value| value.to_str().unwrap().to_owned())
         };
         assert_eq!(encoding("gzip, deflate, BR").as_deref(), Some("br"));
         assert_eq!(encoding("gzip;q=0.5, br;q=0.0").as_deref(), Some("gzip"));
         assert_eq!(encoding("identity, gzip;q=0"), None);
-        let page = PART.page(&headers(&[(ACCEPT_ENCODING, "br")]));
+        let page = PART.page(WebFiles(find), &headers(&[(ACCEPT_ENCODING, "br")]));
         assert_eq!(page.headers().get(CONTENT_ENCODING), None, "there is no compressed form of it");
     }
 
     #[test]
     fn what_a_client_has_already_is_not_sent_again() {
-        let br = PART.asset("assets/app-x1.js", &headers(&[(ACCEPT_ENCODING, "br")]));
+        let br = PART.asset(WebFiles(find), "assets/app-x1.js", &headers(&[(ACCEPT_ENCODING, "br")]));
         let mut again = headers(&[(ACCEPT_ENCODING, "br")]);
         again.insert(IF_NONE_MATCH, br.headers()[ETAG].clone());
-        assert_eq!(PART.asset("assets/app-x1.js", &again).status(), StatusCode::NOT_MODIFIED);
+        assert_eq!(PART.asset(WebFiles(find), "assets/app-x1.js", &again).status(), StatusCode::NOT_MODIFIED);
         again.remove(ACCEPT_ENCODING);
-        assert_eq!(PART.asset("assets/app-x1.js", &again).status(), StatusCode::OK, "another form of it");
+        assert_eq!(
+            PART.asset(WebFiles(find), "assets/app-x1.js", &again).status(),
+            StatusCode::OK,
+            "another form of it"
+        );
     }
 
     #[test]
     fn a_part_that_is_not_built_says_so() {
-        let page = NOTHING.page(&HeaderMap::new());
+        let page = NOTHING.page(WebFiles(find), &HeaderMap::new());
         assert_eq!(
             (page.status(), &page.headers()[CONTENT_TYPE]),
             (StatusCode::NOT_FOUND, &HeaderValue::from_static("text/html; charset=utf-8"))

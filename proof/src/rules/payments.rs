@@ -18,7 +18,7 @@ pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Vec<
     let row = &mut world.payments[usize::from(message.order)];
     if message.kind == Kind::PaymentRequested {
         return match row {
-            Some(row) => payment(row, message.order).repeated_reply().map(told).into_iter().collect(),
+            Some(row) => payment(row, message.order).repeated_reply().map(kind_of).into_iter().collect(),
             None => {
                 let method = setup.orders[usize::from(message.order)].method;
                 *row = Some(PaymentRow { method, ..PaymentRow::new(PaymentStatus::Pending) });

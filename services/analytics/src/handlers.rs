@@ -1,4 +1,4 @@
-//! Implementation of [`AnalyticsApi`]: authorises the caller, then reads or rebuilds reports.
+//! Implementation of [`AnalyticsApi`]: reads or rebuilds reports.
 
 use analytics_client::{AnalyticsApi, AnalyticsClient, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
 use async_trait::async_trait;

@@ -1,4 +1,4 @@
-//! Implementation of [`CartApi`]. Each operation authorises the caller, validates the input and runs one transaction.
+//! Implementation of [`CartApi`]. Each operation validates the input and runs one transaction.
 
 use async_trait::async_trait;
 use cart_client::{

@@ -1,4 +1,4 @@
-//! Implementation of [`OrdersApi`]. Each operation authorises the caller and runs at most one transaction.
+//! Implementation of [`OrdersApi`]. Each operation runs at most one transaction.
 
 use std::slice;
 

@@ -1,5 +1,4 @@
-//! Implementation of [`PaymentsApi`]. Each operation authorises the caller, validates the input and runs at most one
-//! transaction.
+//! Implementation of [`PaymentsApi`]. Each operation validates the input and runs at most one transaction.
 
 use std::slice;
 use std::sync::Arc;

@@ -1,5 +1,4 @@
-//! Implementation of [`ProductsApi`], shared by HTTP and in-process clients. Each write authorises the caller,
-//! validates the input and runs one transaction.
+//! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
 use async_trait::async_trait;
 use database::{Connection, Transaction, outbox};

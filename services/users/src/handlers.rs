@@ -1,4 +1,4 @@
-//! Implementation of [`UsersApi`]. In-process calls and the REST API share these functions and their authorisation.
+//! Implementation of [`UsersApi`].
 
 use std::time::Duration;
 

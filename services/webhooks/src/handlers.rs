@@ -1,4 +1,4 @@
-//! Implementation of [`WebhooksApi`]. Each operation authorises the caller and runs at most one transaction.
+//! Implementation of [`WebhooksApi`]. Each operation runs at most one transaction.
 
 use async_trait::async_trait;
 use chrono::Utc;

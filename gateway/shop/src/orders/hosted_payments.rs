@@ -22,17 +22,17 @@ const MAX_AGE: Duration = Duration::from_secs(3);
 #[derive(Debug, PartialEq, Eq, SimpleObject)]
 pub struct PaymentOptions {
     /// Whether the payment method `hosted` works: the shopper pays on the page at `Order.paymentUrl`.
-    hosted: bool,
+    pub hosted: bool,
     /// Whether the payment method `bank_transfer` is enabled.
     bank_transfer: bool,
     /// Whether the built-in test provider accepts test cards such as pm_card_visa.
-    test_cards: bool,
+    pub test_cards: bool,
     /// Whether card payments are tests, with the built-in test provider or a Stripe test key.
-    test_mode: bool,
+    pub test_mode: bool,
 }
 
 impl PaymentOptions {
-    fn new(provider: ProviderStatus, shop: &Shop) -> PaymentOptions {
+    pub fn new(provider: ProviderStatus, shop: &Shop) -> PaymentOptions {
         let test_cards = provider.stripe.is_none() && !shop.live;
         PaymentOptions {
             hosted: provider.stripe.is_some() || test_cards,

@@ -20,8 +20,7 @@ pub trait AnalyticsApi: Send + Sync {
     async fn report(&self, caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error>;
 
     /// Start rebuilding all reports from the event archive ({access}). Runs in the background; poll for its progress.
-    // The current reports are served, and new events processed, until it completes. Honours the caller's idempotency
-    // key.
+    // The current reports are served, and new events processed, until it completes.
     #[post("/admin/reports/rebuild", staff(SystemWrite), status = 202)]
     async fn rebuild_reports(&self, caller: &Caller) -> Result<Rebuild, Error>;
 

@@ -230,8 +230,7 @@ pub struct TaxComparison {
     pub same: bool,
 }
 
-/// Manages tax rates. Every operation except [`compare_taxes`](TaxesApi::compare_taxes) needs SETTINGS_READ or
-/// SETTINGS_WRITE.
+/// Manages tax rates.
 #[service::api(client = CartClient, tag = "taxes")]
 pub trait TaxesApi: Send + Sync {
     /// Lists tax rates by country, then region, then age ({access}).

@@ -185,7 +185,7 @@ pub struct ShipResult {
     pub error: Option<ErrorBody>,
 }
 
-/// Ships orders in parcels. Changes need ORDERS_WRITE.
+/// Ships orders in parcels.
 #[service::api(client = OrdersClient)]
 pub trait FulfillmentsApi: Send + Sync {
     /// List the fulfilments of several orders. Omits orders that the caller may not see.

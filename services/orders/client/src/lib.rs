@@ -34,8 +34,7 @@ pub const MAX_TIMELINES: usize = 100;
 /// Maximum number of users whose orders one request may list.
 pub const MAX_USERS: usize = 100;
 
-/// Operations of the orders service. The service implements this trait for callers in its own process, and [`Http`] for
-/// all others. Every operation authorises the caller; another user's order is reported as `order_not_found`.
+/// Places and manages orders. Another user's order is reported as `order_not_found`.
 #[service::api(client = OrdersClient)]
 pub trait OrdersApi: Send + Sync {
     /// Place an order and start its saga.

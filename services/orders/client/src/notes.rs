@@ -45,7 +45,7 @@ fn is_text(text: &str, (): &()) -> garde::Result {
     Ok(())
 }
 
-/// Keeps staff notes on orders. Reading needs ORDERS_READ, and changes ORDERS_WRITE.
+/// Keeps staff notes on orders.
 #[service::api(client = OrdersClient)]
 pub trait OrderNotesApi: Send + Sync {
     /// List the staff notes of several orders ({access}).

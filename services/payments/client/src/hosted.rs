@@ -13,7 +13,7 @@ pub const MANUAL_PROVIDER: &str = "manual";
 /// Maximum number of payments that [`HostedPaymentsApi::refunds_due`] returns.
 pub const MAX_REFUNDS_DUE: usize = 100;
 
-/// Operations on payments that wait for the shopper. Implemented by the payments service and by [`Http`].
+/// Operations on payments that wait for the shopper.
 #[service::api(client = PaymentsClient)]
 pub trait HostedPaymentsApi: Send + Sync {
     /// Get the provider of card payments.

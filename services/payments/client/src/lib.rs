@@ -31,7 +31,7 @@ pub const MAX_ORDERS: usize = 100;
 /// Header that carries the signature of a Stripe webhook event.
 pub const STRIPE_SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 
-/// Operations of the payments service. Implemented by the service itself and by [`Http`].
+/// Operations of the payments service.
 #[service::api(client = PaymentsClient)]
 pub trait PaymentsApi: Send + Sync {
     /// Get the payment of one of the caller's orders. With ORDERS_READ, it can be any order's payment.

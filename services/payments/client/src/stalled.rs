@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use crate::{PaymentsClient, Refund};
 
-/// Operations on stalled refunds. Implemented by the payments service and by [`Http`].
+/// Operations on stalled refunds.
 #[service::api(client = PaymentsClient)]
 pub trait StalledRefundsApi: Send + Sync {
     /// Resend or abandon a stalled refund ({access}). Check the provider's records first: it may still complete the

@@ -13,7 +13,7 @@ pub struct DemoData {
     pub variants: i32,
 }
 
-/// The demo catalogue. Counting it needs SETTINGS_READ, and removing it the admin role.
+/// The demo catalogue.
 #[service::api(client = ProductsClient, tag = "products")]
 pub trait DemoDataApi: Send + Sync {
     /// Counts the variants of the demo products that nobody has edited ({access}).

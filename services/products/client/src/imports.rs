@@ -20,7 +20,7 @@ use crate::ProductsClient;
 /// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
 pub const CHUNK_BYTES: usize = 512 * 1024;
 
-/// Product imports and the export. Reads need CATALOGUE_READ, and writes CATALOGUE_WRITE.
+/// Product imports and the export.
 #[service::api(client = ProductsClient, tag = "imports")]
 pub trait ImportsApi: Send + Sync {
     /// Creates an import ({access}). Upload its file next.

@@ -45,7 +45,7 @@ pub const MAX_IDS: usize = 1000;
 /// Maximum number of ids in a batch read that returns a list for each id.
 pub const MAX_LISTS: usize = 100;
 
-/// The catalogue and its stock. Reads are public unless they say otherwise; writes need CATALOGUE_WRITE.
+/// The catalogue and its stock.
 #[service::api(client = ProductsClient, tag = "products")]
 pub trait ProductsApi: Send + Sync {
     /// Returns the version of the whole public catalogue, for response caching. A response requested after reading a
@@ -68,7 +68,6 @@ pub trait ProductsApi: Send + Sync {
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error>;
 
     /// Returns the product facets of each of several categories.
-    // For data loaders.
     #[get("/categories/facets", public, tag = "categories")]
     async fn facets_by_categories(
         &self,
@@ -82,9 +81,10 @@ pub trait ProductsApi: Send + Sync {
     async fn suggestions(&self, caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error>;
 
     /// Returns related products for each given product: others of its category, those in stock first.
-    // Omits products that do not exist. For data loaders. Errors: 422 if the limit is invalid.
+    // Omits products that do not exist. Errors: 422 if the limit is invalid.
     #[get("/products/related", public,
-        params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"), ("limit" = Option<i64>, Query, minimum = 1, maximum = 24, description = "Maximum per product, 1 to 24. Defaults to 4.")))]
+        params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"),
+            ("limit" = Option<i64>, Query, minimum = 1, maximum = 24, description = "Maximum per product, 1 to 24. Defaults to 4.")))]
     async fn related_products(&self, caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error>;
 
     /// Returns a product, or 304 if `If-None-Match` matches its ETag.
@@ -93,7 +93,6 @@ pub trait ProductsApi: Send + Sync {
     async fn product(&self, caller: &Caller, #[param(Uuid)] id: ProductId) -> Result<Product, Error>;
 
     /// Returns several products by id, omitting those that do not exist.
-    // Takes at most `MAX_IDS` ids. For data loaders.
     #[get("/products/batch", public)]
     async fn products_by_ids(
         &self,
@@ -102,7 +101,6 @@ pub trait ProductsApi: Send + Sync {
     ) -> Result<Vec<Product>, Error>;
 
     /// Returns one page of products for each of several categories, sorted by name.
-    // For data loaders.
     #[get("/categories/products", public, tag = "categories")]
     async fn products_by_categories(
         &self,
@@ -120,8 +118,7 @@ pub trait ProductsApi: Send + Sync {
     ///
     /// An ETag has the form `"VERSION.STOCK"`. The stock part is checked only if the update replaces the stock, so a sale
     /// does not block other edits.
-    // The caller's idempotency key is honoured. Errors: 404 `product_not_found`, 412 `product_changed`, and those of
-    // `ProductsApi::create_product`.
+    // Errors: 404 `product_not_found`, 412 `product_changed`, and those of `ProductsApi::create_product`.
     #[patch("/products/{id}", staff(CatalogueWrite), respond = rest::update_product, send = rest::send_update,
         params(("id" = Uuid, Path), ("If-Match" = String, Header)), request_body(content = UpdateProduct),
         responses((status = 200, body = Product, headers(("ETag" = String)))), errors(409, 412, 428))]
@@ -156,7 +153,6 @@ pub trait ProductsApi: Send + Sync {
     async fn category(&self, caller: &Caller, #[param(Uuid)] id: CategoryId) -> Result<Category, Error>;
 
     /// Returns several categories by id, omitting those that do not exist.
-    // Takes at most `MAX_IDS` ids. For data loaders.
     #[get("/categories/batch", public, tag = "categories")]
     async fn categories_by_ids(
         &self,
@@ -170,8 +166,7 @@ pub trait ProductsApi: Send + Sync {
     async fn create_category(&self, caller: &Caller, category: CreateCategory) -> Result<Category, Error>;
 
     /// Updates a category's name, description or parent ({access}).
-    // Search finds the category's products by its new name as soon as this returns. The caller's idempotency key is
-    // honoured.
+    // Search finds the category's products by its new name as soon as this returns.
     #[patch("/categories/{id}", staff(CatalogueWrite), tag = "categories",
         errors(409 = "`category_name_already_exists`"))]
     async fn update_category(
@@ -182,7 +177,7 @@ pub trait ProductsApi: Send + Sync {
     ) -> Result<Category, Error>;
 
     /// Deletes an empty category ({access}). With `Prefer: return=representation`, returns the deleted category.
-    // Its name becomes available again. The caller's idempotency key is honoured.
+    // Its name becomes available again.
     #[delete("/categories/{id}", staff(CatalogueWrite), tag = "categories", status = 204,
         respond = rest::delete_category, send = rest::send_delete,
         params(("id" = Uuid, Path), ("Prefer" = Option<String>, Header)),
@@ -224,7 +219,7 @@ pub trait ProductsApi: Send + Sync {
     ) -> Result<Page<StockEntry>, Error>;
 
     /// Returns one page of stock history for each of several products ({access}).
-    // The page is empty for an unknown product. For data loaders.
+    // The page is empty for an unknown product.
     #[get("/products/stock", staff(CatalogueRead), tag = "stock")]
     async fn stock_histories(
         &self,

@@ -1,4 +1,4 @@
-//! Products of release 47371e2 open after the migrations, and its processes can still write them.
+//! Products of release 0.1.0 open after the migrations, and its processes can still write them.
 
 use database::migrate::{self, Migrations};
 use events::{CorrelationId, ProductId};

@@ -28,7 +28,6 @@ pub trait UsersApi: Send + Sync {
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error>;
 
     /// Converts a guest to an account with the same orders and email address.
-    // The caller's idempotency key is honoured.
     #[post("/keep-account", signed_in, errors(409, 404 = "The account was just closed"))]
     async fn keep_account(&self, caller: &Caller, input: KeepAccount) -> Result<LoginAnswer, Error>;
 
@@ -65,27 +64,23 @@ pub trait UsersApi: Send + Sync {
     async fn users(&self, caller: &Caller, filter: UserFilter, page: PageQuery) -> Result<Page<User>, Error>;
 
     /// Changes an account's role (ADMIN role).
-    // The caller's idempotency key is honoured.
     #[post("/profile/{id}/role", admin, errors(409))]
     async fn set_role(&self, caller: &Caller, id: UserId, input: SetRole) -> Result<User, Error>;
 
     /// Changes the email address or username.
-    // The caller's idempotency key is honoured.
     #[patch("/profile/{id}", signed_in, errors(409, 429))]
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error>;
 
     /// Closes an account and permanently anonymises its personal data.
-    // The caller's idempotency key is honoured.
     #[delete("/profile/{id}", signed_in, errors(409))]
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
     /// Closes the caller's own account. Requires the password unless the caller is a guest.
-    // Requires the password unless the caller is a guest. 409 `last_admin`. The caller's idempotency key is honoured.
+    // Requires the password unless the caller is a guest. 409 `last_admin`.
     #[post("/close-account", signed_in, errors(409, 429, 404 = "The account was just closed"))]
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error>;
 
     /// Changes the password and ends all sessions.
-    // The caller's idempotency key is honoured.
     #[post("/password", signed_in, errors(429, 404 = "The account was just closed"))]
     async fn change_password(&self, caller: &Caller, input: ChangePassword) -> Result<(), Error>;
 

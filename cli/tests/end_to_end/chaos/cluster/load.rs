@@ -1,6 +1,6 @@
 //! Steady checkout load that records acknowledged orders, failures and confirmation times.
 //!
-//! It uses only operations that release 47371e2 has. A failed request is recorded, and repeated with the same
+//! It uses only operations that release 0.1.0 has. A failed request is recorded, and repeated with the same
 //! idempotency key, so every order in the database must have been acknowledged to a shopper.
 
 use std::sync::Arc;
