@@ -44,7 +44,7 @@ fn main() {
 fn build(name: &str) -> Result<(), String> {
     let folder = Path::new("../web").join(name);
     run(&folder, "node", &["-e", NODE_CHECK]).map_err(|_| "Node.js is missing or too old".to_owned())?;
-    let built = run(&folder, "npm", &["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"])
+    let built = run(&folder, "npm", &["ci", "--omit=dev", "--no-audit", "--no-fund", "--loglevel=error"])
         .and_then(|()| run(&folder, "npm", &["run", "--silent", "build"]));
     // Cargo keeps its checkout, and would search these packages for manifests at the next install.
     drop(std::fs::remove_dir_all(folder.join("node_modules")));

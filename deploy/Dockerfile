@@ -8,7 +8,7 @@ WORKDIR /src/web
 COPY web ./
 RUN --mount=type=cache,target=/root/.npm \
     for part in */package.json; do \
-        (cd "$(dirname "$part")" && npm ci --no-audit --no-fund && npm run build) || exit 1; \
+        (cd "$(dirname "$part")" && npm ci --omit=dev --no-audit --no-fund && npm run build) || exit 1; \
     done
 
 FROM rust:1.95-slim-bookworm AS build

@@ -287,7 +287,7 @@ quick_steps() {
     pgbouncer_steps
     server_steps
     chart_steps
-    step "web parts" build_web
+    step "web parts" build_web --include=dev
     passed_so_far || return 0
     for name in $(web_with test); do step "web/$name: tests" web_script "$name" test; done
     step "examples: types and lint" example_checks
@@ -361,7 +361,7 @@ Options:
   --copies N     Number of events to deliver again with duplicates [default: 600]
   --events N     Number of events in a soak [default: 1000000]
   --seed N       Random seed that selects the faults and their order [default: 1]
-  --release      Use the optimised build, as `up` does
+  --release      Use the fully optimised build
 
 Progress goes to stderr and the result to stdout. The exit code is 1 if an invariant is violated.
 TEXT
@@ -463,14 +463,15 @@ Usage: ./prost chaos cluster [rabbitmq|failover|upgrade|split] [OPTIONS]
 Without a name, all four run.
 
 Options:
-  --release          Use the optimised build, as `up` does
+  --release          Use the fully optimised build
   --old-binary FILE  Binary to upgrade from [default: the last release, built once from the Git history]
 
 Progress goes to stderr and the result to stdout. SHOP_LOG=warn shows the services' logs. The exit code is 1 if a test fails.
 TEXT
 }
 
-last_release=47371e2
+# Release 0.2.0.
+last_release=697e922
 
 # Builds the last release, without its web pages, unless an earlier run did. Keeps only the binary.
 build_last_release() {
