@@ -1,4 +1,4 @@
-//! In-process implementation of [`OperationsApi`]: authorisation, input validation and idempotency.
+//! Implementation of [`OperationsApi`]: input validation and idempotency.
 
 use async_trait::async_trait;
 use database::audit::Operator;
@@ -140,7 +140,7 @@ struct Keyed<'a> {
     reason: Option<&'a str>,
 }
 
-/// Checks that the caller has SYSTEM_WRITE, and returns them as the audit log's actor with the validated reason.
+/// Returns the caller as the audit log's actor with the validated reason.
 pub(crate) fn operator(caller: &Caller, reason: Option<&str>) -> Result<Operator, Error> {
     let actor = caller.actor()?;
     let reason = reason.map(check_reason).transpose()?;

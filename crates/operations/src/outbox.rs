@@ -8,7 +8,10 @@ use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 
 use crate::handlers::operator;
-use crate::{Act, ActFilter, Operations, Outbox, OutboxFilter, OutboxStatus, UnsentDetail, UnsentEvent, UnsentStatus};
+use crate::{
+    Act, ActFilter, Operations, OperationsClient, Outbox, OutboxFilter, OutboxStatus, UnsentDetail, UnsentEvent,
+    UnsentStatus,
+};
 
 database::statements! {
     /// Unsent events, oldest first, optionally filtered by status and by event, correlation or aggregate id.
@@ -56,6 +59,7 @@ impl Operations {
 
     /// Retries publishing those of `events` that have failed, and returns their ids.
     pub async fn retry_unsent(&self, caller: &Caller, events: Vec<EventId>) -> Result<Vec<EventId>, Error> {
+        OperationsClient::RETRY_EVENT.authorise(caller)?;
         let operator = operator(caller, None)?;
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::retry(tx, &operator, &events).await?) })).await
     }
@@ -67,6 +71,7 @@ impl Operations {
         events: Vec<EventId>,
         reason: &str,
     ) -> Result<Vec<EventId>, Error> {
+        OperationsClient::DISCARD_EVENT.authorise(caller)?;
         let operator = operator(caller, Some(reason))?;
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::discard(tx, &operator, &events).await?) })).await
     }

@@ -38,7 +38,9 @@ const COMPRESSED: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];
 impl WebBundle {
     /// Finds a file by its path in the bundle.
     pub fn find(&self, web: WebFiles, path: &str) -> Option<WebFile> {
-        web.0(&format!("{}/{path}", self.folder))
+        // A debug build reads from disk, where `..` would lead to the other bundle.
+        let stays_inside = !path.split(['/', '\\']).any(|segment| segment == "..");
+        stays_inside.then(|| web.0(&format!("{}/{path}", self.folder)))?
     }
 
     /// Serves `index.html`, or build instructions if the bundle has not been built.

@@ -25,7 +25,7 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Errors: 401 or 403 unless the caller has CATALOGUE_WRITE.
+    /// Errors: 401 for an anonymous caller.
     pub fn new(service: &Products, caller: &Caller) -> Result<Editor, Error> {
         Ok(Editor {
             actor: writing_actor(caller)?,
@@ -209,8 +209,8 @@ impl Editor {
     }
 }
 
-/// Checks CATALOGUE_WRITE, and returns the caller's name in stock histories: an account's bare id, or else the actor of
-/// the audit log, such as `key:<id>`.
+/// Returns the caller's name in stock histories: an account's bare id, or else the actor of the audit log,
+/// such as `key:<id>`.
 pub fn writing_actor(caller: &Caller) -> Result<String, Error> {
     Ok(caller.actor()?.trim_start_matches("user:").to_owned())
 }

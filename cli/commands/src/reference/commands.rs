@@ -8,7 +8,7 @@ use crate::arguments::Arguments;
 const INTRODUCTION: &str = "\
 # Command line
 
-<!-- Generated from the clap definitions in cli/src by ./prost generate. Do not edit. -->
+<!-- Generated from the clap definitions in cli/commands/src by ./prost generate. Do not edit. -->
 
 In the repository, run each command as `./prost COMMAND`. Every command accepts `--help`. Data goes to stdout and
 progress to stderr. The exit code is 0 for success, 1 for failure and 2 for wrong usage.

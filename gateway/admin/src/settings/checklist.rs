@@ -82,13 +82,13 @@ pub struct Setup {
 /// The services' part of the checklist. A field is `None` if its service did not respond.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Facts {
-    accounts: Option<SetupStatus>,
-    active_variants: Option<i32>,
-    demo_variants: Option<i32>,
-    has_zones: Option<bool>,
-    provider: Option<ProviderStatus>,
-    has_legal_pages: Option<bool>,
-    is_demo_process: bool,
+    pub accounts: Option<SetupStatus>,
+    pub active_variants: Option<i32>,
+    pub demo_variants: Option<i32>,
+    pub has_zones: Option<bool>,
+    pub provider: Option<ProviderStatus>,
+    pub has_legal_pages: Option<bool>,
+    pub is_demo_process: bool,
 }
 
 impl Facts {

@@ -32,6 +32,7 @@ pub struct PaymentOptions {
 }
 
 impl PaymentOptions {
+    /// Derives the options from the provider and the shop settings.
     pub fn new(provider: ProviderStatus, shop: &Shop) -> PaymentOptions {
         let test_cards = provider.stripe.is_none() && !shop.live;
         PaymentOptions {

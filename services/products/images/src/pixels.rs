@@ -5,7 +5,7 @@ use std::io::Cursor;
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageBuffer, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Pixel};
+use image::{DynamicImage, ImageBuffer, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Pixel, Rgba};
 use pic_scale_safe::{
     ImageSize, ResamplingFunction, premultiply_rgba8, resize_rgb8, resize_rgba8, unpremultiply_rgba8,
 };
@@ -64,6 +64,10 @@ impl Pixels {
                 // Otherwise the colour of transparent pixels would show at their edges.
                 premultiply_rgba8(&mut rgba);
                 rgba = scale(&rgba, size, resize_rgba8)?;
+                // The filter overshoots at hard edges, and a colour above its alpha is not converted back correctly.
+                for Rgba([red, green, blue, alpha]) in rgba.pixels_mut() {
+                    [red, green, blue].into_iter().for_each(|colour| *colour = (*colour).min(*alpha));
+                }
                 unpremultiply_rgba8(&mut rgba);
             }
             let scaled = DynamicImage::from(rgba);

@@ -65,6 +65,18 @@ fn transparency_is_kept_without_dark_edges() {
 }
 
 #[test]
+fn hard_edges_in_a_translucent_image_get_no_dark_specks() {
+    let is_white = |x: u32| x % 64 < 33;
+    let stripes =
+        RgbaImage::from_fn(4096, 1, |x, _| Rgba(if is_white(x) { [255, 255, 255, 250] } else { [0, 0, 0, 250] }));
+    let stored = normalize(&file(stripes, ImageFormat::Png), Format::Png).unwrap().unwrap();
+    let image = image::load_from_memory(&stored.bytes).unwrap().into_rgba8();
+    for (x, _, pixel) in image.enumerate_pixels().filter(|(x, ..)| is_white(2 * x) && is_white(2 * x + 1)) {
+        assert!(pixel[0] > 200, "{x}: {pixel:?}");
+    }
+}
+
+#[test]
 fn small_files_stay_unchanged_and_gif_is_converted() {
     let image = RgbaImage::from_pixel(8, 8, Rgba([255; 4]));
     for format in [ImageFormat::Png, ImageFormat::WebP] {
