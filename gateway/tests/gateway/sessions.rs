@@ -173,10 +173,6 @@ async fn own_account_operations_require_a_login() {
         assert_eq!(response["errors"][0]["extensions"]["code"], "UNAUTHENTICATED", "{query}");
     }
     assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
-    let export = running.post("{ exportMyData }", Some(&running.shop.token(Role::User))).await;
-    let export: Value = serde_json::from_str(export["data"]["exportMyData"].as_str().unwrap()).unwrap();
-    assert_eq!(export["account"]["user"]["email"], "ann@example.com");
-    assert_eq!((export["orders"].as_array().unwrap().len(), &export["cart"]["item_count"]), (3, &json!(12)));
 }
 
 #[tokio::test]

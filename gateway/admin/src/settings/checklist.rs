@@ -82,12 +82,19 @@ pub struct Setup {
 /// The services' part of the checklist. A field is `None` if its service did not respond.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Facts {
+    /// Admins, demo logins and email.
     pub accounts: Option<SetupStatus>,
+    /// Number of published variants.
     pub active_variants: Option<i32>,
+    /// Number of unedited demo variants.
     pub demo_variants: Option<i32>,
+    /// Whether a shipping zone exists.
     pub has_zones: Option<bool>,
+    /// The provider of card payments.
     pub provider: Option<ProviderStatus>,
+    /// Whether the legal pages are published.
     pub has_legal_pages: Option<bool>,
+    /// Whether this process runs with demo data.
     pub is_demo_process: bool,
 }
 

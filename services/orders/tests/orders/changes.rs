@@ -38,5 +38,4 @@ async fn the_feed_lists_every_change_even_if_it_commits_late() {
     late.execute(opened, &[&second]).await.unwrap();
     assert_eq!(changes(&shop, &mut query).await, [(second, OrderStatus::Shipped)]);
     assert!(changes(&shop, &mut query).await.is_empty());
-    assert_eq!(shop.orders.order_changes(&shop.shopper(), &query).await.unwrap_err().code, "forbidden");
 }

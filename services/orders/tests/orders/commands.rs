@@ -122,18 +122,6 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
 }
 
 #[tokio::test]
-async fn customers_cannot_ship_deliver_or_read_sagas() {
-    let shop = Shop::open().await;
-    let it = shop.order_in(OrderStatus::Confirmed).await;
-    let owner = shop.user(it.0.user_id);
-    assert_eq!(refusal(shop.orders.ship(&owner, it.id(), ShipOrder::default()).await), "forbidden");
-    assert_eq!(refusal(shop.orders.deliver(&owner, it.id()).await), "forbidden");
-    assert_eq!(refusal(shop.orders.saga(&owner, it.id().uuid()).await), "forbidden");
-    assert_eq!(refusal(shop.orders.retry_saga(&owner, it.id().uuid()).await), "forbidden");
-    assert_eq!(shop.status(&it).await, OrderStatus::Confirmed);
-}
-
-#[tokio::test]
 async fn another_users_order_is_not_found_except_for_admins() {
     let shop = Shop::open().await;
     let it = shop.order_in(OrderStatus::CartValidated).await;

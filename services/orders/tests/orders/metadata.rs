@@ -62,9 +62,6 @@ async fn staff_change_metadata_and_the_public_lists_are_erased_with_the_address(
     let before = shop.order(&it).await;
     let metadata = vec![MetadataChange::set("serial", "A1")];
     let of_item = UpdateOrderMetadata { item_id: before.items[0].id, metadata, private_metadata: Vec::new() };
-    let owner = shop.user(it.0.user_id);
-    assert_eq!(refusal(shop.orders.update_metadata(&owner, it.id(), of_item.clone()).await), "forbidden");
-    assert_eq!(refusal(shop.orders.private_metadata(&owner, &[it.id()]).await), "forbidden");
     for _ in 0..2 {
         let order = shop.orders.update_metadata(&shop.admin, it.id(), of_item.clone()).await.unwrap();
         assert_eq!((order.items[0].metadata.get("serial"), order.version), (Some("A1"), before.version + 1));

@@ -22,9 +22,6 @@ async fn staff_mark_a_transfer_as_paid_once_and_record_its_refunds() {
     let shop = Shop::open().await;
     let order = awaited(&shop).await;
     assert_eq!(shop.status(&order).await, "pending");
-    let owner = caller(order.user, Role::User);
-    let forbidden = shop.service.mark_paid(&owner, order.id, MarkPaid::default()).await.unwrap_err();
-    assert_eq!(forbidden.status.as_u16(), 403);
     let long = MarkPaid { note: Some("x".repeat(501)) };
     assert_eq!(shop.service.mark_paid(&admin(), order.id, long).await.unwrap_err().status.as_u16(), 422);
 

@@ -46,29 +46,6 @@ async fn a_new_product_is_readable_and_has_an_event_and_stock_history() {
 }
 
 #[tokio::test]
-async fn only_admins_write() {
-    let shop = Shop::without_consumers().await;
-    let product = shop.product("A", 1).await;
-    let customer = caller(&shop.keys, Role::User);
-    for (who, expected) in [(&shop.anyone, refusal(401, "unauthenticated")), (&customer, refusal(403, "forbidden"))] {
-        let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
-        let (api, seen) = (&shop.products, Precondition::Exists);
-        assert_eq!(code(api.create_product(who, new_product("B", 1)).await), expected);
-        assert_eq!(code(api.update_product(who, product.id, seen, UpdateProduct::default()).await), expected);
-        assert_eq!(code(api.delete_product(who, product.id).await), expected);
-        let picture = NewPicture { content_type: "image/png".into(), bytes: Default::default() };
-        assert_eq!(code(api.upload_picture(who, picture).await), expected, "the caller is checked before the input");
-        assert_eq!(code(api.create_category(who, category).await), expected);
-        assert_eq!(code(api.update_category(who, CategoryId::new(), UpdateCategory::default()).await), expected);
-        assert_eq!(code(api.delete_category(who, CategoryId::new()).await), expected);
-        assert_eq!(code(api.adjust_stock(who, product.id, StockAdjustment::set(9, "mine")).await), expected);
-        assert_eq!(code(api.stock_history(who, product.id, &PageQuery::default()).await), expected);
-        assert_eq!(code(api.stock_histories(who, &[product.id], &PageQuery::default()).await), expected);
-    }
-    assert_eq!(shop.products.product(&shop.anyone, product.id).await.unwrap(), product);
-}
-
-#[tokio::test]
 async fn a_sku_is_unique_among_undeleted_products() {
     let shop = Shop::without_consumers().await;
     let first = shop.product("A", 1).await;

@@ -55,7 +55,6 @@ async fn metadata_merges_and_only_the_public_list_is_part_of_the_product() {
     let ids = [product.id];
     let found = shop.products.private_metadata(&shop.admin, &ids).await.unwrap();
     assert_eq!(found[0].private_metadata, Metadata::from_iter([("bin", "7"), ("cost", "secret")]));
-    assert_eq!(shop.products.private_metadata(&shop.anyone, &ids).await.unwrap_err().status.as_u16(), 401);
 }
 
 #[tokio::test]

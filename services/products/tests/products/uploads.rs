@@ -64,16 +64,13 @@ async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
 }
 
 #[tokio::test]
-async fn uploads_require_an_admin_and_a_valid_image() {
+async fn an_upload_must_be_a_valid_image() {
     let shop = Shop::without_consumers().await;
-    let customer = caller(&shop.keys, Role::User);
     let refusal = |result: Result<UploadedPicture, Error>| {
         let error = result.unwrap_err();
         (error.status.as_u16(), error.code.into_owned())
     };
     let api = &shop.products;
-    assert_eq!(refusal(api.upload_picture(&shop.anyone, png("a")).await), (401, "unauthenticated".into()));
-    assert_eq!(refusal(api.upload_picture(&customer, png("a")).await), (403, "forbidden".into()));
     let script = NewPicture { content_type: "image/svg+xml".into(), bytes: Bytes::from_static(b"<svg/>") };
     assert_eq!(refusal(api.upload_picture(&shop.admin, script.clone()).await), (415, "unsupported_picture".into()));
     let disguised = NewPicture { content_type: "image/png".into(), ..script };

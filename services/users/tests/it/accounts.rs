@@ -155,7 +155,9 @@ async fn a_closed_account_keeps_nothing_personal_and_frees_its_names() {
     assert_eq!(code(world.users.refresh(&anonymous(), refresh).await), is(401, "invalid_refresh_token"));
     let owner = world.db.owner().await;
     let row = owner.query_one("SELECT users::text AS row, deleted_at FROM users.users", &[]).await.unwrap();
-    assert!(!row.get::<_, String>("row").contains("ada"), "{row:?}");
+    // Whole words only: the hexadecimal id can contain these letters.
+    let text: String = row.get("row");
+    assert!(text.split(|c: char| !c.is_alphanumeric()).all(|word| word != "ada"), "{text}");
     let masked = format!("deleted-{}@deleted.invalid", ada.user.id);
     let login = users_client::Login { email: masked, password: Secret::new(""), totp_code: None };
     assert_eq!(code(world.users.login(&anonymous(), login).await), is(401, "invalid_credentials"));

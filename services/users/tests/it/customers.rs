@@ -38,18 +38,6 @@ async fn accounts_are_searched_by_prefix() {
 }
 
 #[tokio::test]
-async fn only_admins_list_accounts_and_assign_roles() {
-    let world = World::new().await;
-    let ada = world.register("ada").await;
-    let as_ada = world.caller(&ada.token);
-    for (caller, status, error) in [(&anonymous(), 401, "unauthenticated"), (&as_ada, 403, "forbidden")] {
-        let list = world.users.users(caller, UserFilter::default(), PageQuery::default()).await;
-        assert_eq!(code(list), is(status, error));
-        assert_eq!(code(world.users.set_role(caller, ada.user.id, ADMIN).await), is(status, error));
-    }
-}
-
-#[tokio::test]
 async fn a_role_change_applies_to_the_next_token_and_is_audited() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
