@@ -2,9 +2,8 @@
 
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{CreateRefund, Payment, PaymentStatus, PaymentsApi};
-use service::Role;
 
-use crate::support::{Order, Shop, admin, caller, euro};
+use crate::support::{Order, Shop, admin, euro};
 
 async fn awaited(shop: &Shop) -> Order {
     let order = Order::new("bank_transfer", "20.00");

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use events::{CategoryId, ProductCreated, ProductId, ProductUpdated, StockChanged};
 use products_client::{
-    CreateCategory, CreateProduct, NewPicture, Precondition, ProductFilter, ProductsApi, StockAdjustment,
+    CreateCategory, CreateProduct, Precondition, ProductFilter, ProductsApi, StockAdjustment,
     UpdateCategory, UpdateProduct,
 };
-use service::{Error, IdempotencyKey, PageQuery, Role};
+use service::{Error, IdempotencyKey, PageQuery};
 
-use crate::support::{Shop, caller, euros, new_product};
+use crate::support::{Shop, euros, new_product};
 
 fn code(result: Result<impl std::fmt::Debug, Error>) -> (u16, String) {
     let error = result.unwrap_err();

@@ -8,10 +8,10 @@ use products_client::{
     CreateProduct, MAX_PICTURE_BYTES, NewPicture, PictureQuery, Precondition, ProductsApi, UPLOADS, UpdateProduct,
     UploadedPicture,
 };
-use service::{Error, IdempotencyKey, Role};
+use service::{Error, IdempotencyKey};
 use testkit::eventually;
 
-use crate::support::{SOON, Shop, caller, jpeg, new_product};
+use crate::support::{SOON, Shop, jpeg, new_product};
 
 fn png(content: &str) -> NewPicture {
     let bytes = [b"\x89PNG\r\n\x1a\n", content.as_bytes()].concat();
