@@ -12,6 +12,8 @@ const WORTHWHILE_BYTES = 1024
 
 /** Brotli's best quality saves another 8%, and takes 60 times as long. */
 const QUALITY = { best: 11, fast: 6 }
+/** Shorter blocks than by default fit minified code better. */
+const SMALLEST_GZIP = { level: 9, memLevel: 6 }
 
 /**
  * Vite plugin that writes Brotli and gzip versions of each text file. The gateway sends the best one that the browser
@@ -40,5 +42,5 @@ async function compressFile(path, quality) {
   const plain = await readFile(path)
   if (plain.length < WORTHWHILE_BYTES) return
   await writeFile(`${path}.br`, await toBrotli(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }))
-  await writeFile(`${path}.gz`, await toGzip(plain))
+  await writeFile(`${path}.gz`, await toGzip(plain, SMALLEST_GZIP))
 }
