@@ -160,6 +160,8 @@ async fn withdraw(admin: &client::Client, shopper: &client::Client) {
     let export = shopper.graphql("{ exportMyData }", json!({})).await;
     let export: Value = serde_json::from_str(export["exportMyData"].as_str().expect("an export")).expect("JSON");
     assert_eq!(export["withdrawals"][0]["email"], EMAIL);
+    assert_eq!(export["account"]["user"]["email"], EMAIL);
+    assert_eq!(export["orders"].as_array().map(Vec::len), Some(3));
 }
 
 /// Turns invoices on, requests one for an order, and returns the path of its PDF.

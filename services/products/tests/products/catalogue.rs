@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use events::{CategoryId, ProductCreated, ProductId, ProductUpdated, StockChanged};
 use products_client::{
-    CreateCategory, CreateProduct, Precondition, ProductFilter, ProductsApi, StockAdjustment,
-    UpdateCategory, UpdateProduct,
+    CreateCategory, CreateProduct, Precondition, ProductFilter, ProductsApi, StockAdjustment, UpdateCategory,
+    UpdateProduct,
 };
 use service::{Error, IdempotencyKey, PageQuery};
 
