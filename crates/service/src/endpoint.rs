@@ -17,7 +17,7 @@ pub struct Endpoint {
     pub path: &'static str,
     /// Method and path, e.g. `POST /orders`. Stored idempotency records depend on it.
     pub action: &'static str,
-    /// Who may call the operation.
+    /// The access that a caller needs.
     pub access: Access,
     /// Status of a successful response.
     pub success: StatusCode,
@@ -25,7 +25,7 @@ pub struct Endpoint {
     pub ignores_key: bool,
 }
 
-/// Who may call an operation. The service itself checks whether the caller owns an object.
+/// The access that an operation requires. The service itself checks whether the caller owns an object.
 #[derive(Clone, Copy, Debug)]
 pub enum Access {
     /// Anybody. A bearer token is ignored, because it may have expired.

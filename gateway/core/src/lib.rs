@@ -1,4 +1,4 @@
-//! What all parts of the gateway share: clients, errors, scalars, pagination, sessions, the meter and live orders.
+//! Shared parts of the gateway: clients, errors, scalars, pagination, sessions, the meter and live orders.
 
 pub mod clients;
 pub mod connections;
