@@ -18,7 +18,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
         }
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
-    allow("addresses events asyncapi cache servers product-images service-macros", "");
+    allow("addresses events asyncapi cache servers product-images service-macros tables", "");
+    allow("catalogue-files cart fuzz-checks", "tables");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
@@ -54,7 +55,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
 #[test]
 fn crates_without_a_test_build_have_no_unit_tests() {
     let search = std::process::Command::new("grep")
-        .args(["-rl", "cfg(test)", "gateway/shop", "gateway/admin", "crates/service-macros", "cli/src"])
+        .args(["-rl", "cfg(test)", "gateway/shop", "gateway/admin", "crates/service-macros", "crates/tables", "cli/src"])
         .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
         .output()
         .expect("run grep");

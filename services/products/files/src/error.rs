@@ -1,8 +1,7 @@
 //! Errors that make a whole file unreadable.
 
 use serde::{Deserialize, Serialize};
-
-use crate::limits;
+use tables::ErrorKind;
 
 /// Why nothing in a file can be imported.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
@@ -29,21 +28,25 @@ impl ReadError {
         ReadError { line: Some(line), ..ReadError::new(code, format!("Line {line}: {}", message.as_ref())) }
     }
 
-    /// `subject` starts the sentence, such as "The file is".
-    pub(crate) fn too_large(subject: &str) -> Self {
-        let megabytes = limits::FILE_BYTES / (1024 * 1024);
-        let message = format!("{subject} larger than the limit of {megabytes} MB. Split it into several files.");
-        ReadError::new(ErrorCode::FileTooLarge, message)
-    }
-
-    pub(crate) fn too_many_rows() -> Self {
-        let message = "The file has more rows than the limit of 1,000,000. Split it into several files.";
-        ReadError::new(ErrorCode::TooManyRows, message)
-    }
-
     pub(crate) fn empty() -> Self {
         let message = "The file has no product rows. It needs a row of headings and at least one row below it.";
         ReadError::new(ErrorCode::EmptyFile, message)
+    }
+}
+
+impl From<tables::Error> for ReadError {
+    fn from(error: tables::Error) -> Self {
+        let code = match error.kind {
+            ErrorKind::FileTooLarge => ErrorCode::FileTooLarge,
+            ErrorKind::TooManyRows => ErrorCode::TooManyRows,
+            ErrorKind::UnsupportedFile => ErrorCode::UnsupportedFile,
+            ErrorKind::InvalidEncoding => ErrorCode::InvalidEncoding,
+            ErrorKind::InvalidQuotes => ErrorCode::InvalidQuotes,
+        };
+        match error.line {
+            Some(line) => ReadError::at(line, code, error.message),
+            None => ReadError::new(code, error.message),
+        }
     }
 }
 

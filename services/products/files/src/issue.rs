@@ -4,6 +4,8 @@ use std::cell::RefCell;
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
+use tables::NoticeKind;
+pub(crate) use tables::quoted;
 
 /// A notice about a line, or the reason why its row is left out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,6 +121,16 @@ impl IssueCode {
     }
 }
 
+impl From<NoticeKind> for IssueCode {
+    fn from(kind: NoticeKind) -> Self {
+        match kind {
+            NoticeKind::EncodingGuessed => IssueCode::EncodingGuessed,
+            NoticeKind::EncodingMixed => IssueCode::EncodingMixed,
+            NoticeKind::SheetsIgnored => IssueCode::RowsIgnored,
+        }
+    }
+}
+
 /// Why a row is left out.
 #[derive(Debug, Clone)]
 pub(crate) struct Rejection {
@@ -161,11 +173,4 @@ impl Report {
         issues.sort_by_key(|issue| issue.line);
         issues
     }
-}
-
-/// A value for a message: in quotes, on one line and at most 80 characters long.
-pub(crate) fn quoted(value: &str) -> String {
-    let mut chars = value.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let start: String = chars.by_ref().take(80).collect();
-    format!("\"{start}{}\"", if chars.next().is_some() { "…" } else { "" })
 }

@@ -1,7 +1,7 @@
 //! Product files: reads the exports of Shopify, WooCommerce, Vendure, Medusa and Prost into one model, and writes
 //! Prost's own export. No database, network or async code. `docs/import-formats.md` describes the formats.
 //!
-//! Reading has four stages: `table` turns bytes into cells, `columns` gives the cells their meaning, a module in
+//! Reading has four stages: the `tables` crate turns bytes into cells, `columns` gives the cells their meaning, a module in
 //! `formats` turns rows into products with the parsers in `values`, and `assemble` enforces the rules that span rows.
 
 mod assemble;
@@ -15,7 +15,6 @@ mod model;
 mod options;
 mod sheet;
 pub mod slug;
-mod table;
 mod values;
 mod write;
 
@@ -30,9 +29,6 @@ pub use write::Writer;
 
 /// Reads a CSV or xlsx file. This can take seconds, so call it from a blocking thread.
 pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError> {
-    if bytes.len() > limits::FILE_BYTES {
-        return Err(ReadError::too_large("The file is"));
-    }
     let report = issue::Report::default();
     let mut catalogue = read_rows(bytes, options, &report)?;
     assemble::make_unique(&mut catalogue.products, &report);
@@ -42,7 +38,10 @@ pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError>
 /// The stages that need the table, which is freed afterwards.
 fn read_rows(bytes: &[u8], options: &ReadOptions, report: &issue::Report) -> Result<Catalogue, ReadError> {
     let vocabulary = columns::Vocabulary::new(options);
-    let table = table::Table::read(bytes, options, &vocabulary, report)?;
+    let table = tables::Table::read(bytes, options.encoding.as_deref(), &|text| vocabulary.knows(text))?;
+    for notice in &table.notices {
+        report.notice(notice.line, notice.kind.into(), notice.message.as_str());
+    }
     let sheet = sheet::Sheet::new(&table, &vocabulary, options, report)?;
     let products = formats::read(&sheet)?;
     Ok(Catalogue {

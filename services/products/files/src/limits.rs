@@ -1,11 +1,7 @@
 //! Limits of a file and of the values in it. Lengths count characters.
 
-/// Size of a file, and of an xlsx file's unpacked contents (200 MB).
-pub const FILE_BYTES: usize = 200 * 1024 * 1024;
-/// Rows below the headings.
-pub const ROWS: u32 = 1_000_000;
-/// Columns in a row. The same as Excel's limit.
-pub const COLUMNS: usize = 16_384;
+pub use tables::{COLUMNS, FILE_BYTES, ROWS};
+
 /// Length of a name, slug, SKU, brand, tag, barcode, supplier id, option name or option value.
 pub const TEXT_CHARS: usize = 255;
 /// Length of a plain description.

@@ -3,9 +3,10 @@
 use std::cell::Cell as Flag;
 use std::collections::{BTreeSet, HashMap};
 
+use tables::{Cell, CellKind, Record, Table};
+
 use crate::columns::{Column, Layout, Vocabulary};
 use crate::issue::{Rejection, Report};
-use crate::table::{Cell, CellKind, Record, Table};
 use crate::values::number;
 use crate::{DecimalSeparator, Field, Format, IssueCode, ReadError, ReadOptions, limits};
 
@@ -34,12 +35,12 @@ impl<'a> Sheet<'a> {
         options: &'a ReadOptions,
         report: &'a Report,
     ) -> Result<Self, ReadError> {
-        let (heading_index, _) = table.heading_row(vocabulary).ok_or_else(ReadError::empty)?;
+        let (heading_index, _) = table.heading_row(&|text| vocabulary.knows(text)).ok_or_else(ReadError::empty)?;
         let mut below = table.records().skip(heading_index);
         let heading_row = below.next().ok_or_else(ReadError::empty)?;
         let mut records: Vec<Record<'a>> = below.collect();
         if records.len() > limits::ROWS as usize {
-            return Err(ReadError::too_many_rows());
+            return Err(tables::Error::too_many_rows().into());
         }
         let first_row = *records.first().ok_or_else(ReadError::empty)?;
         let layout = Layout::new(heading_row, first_row, vocabulary, options)?;

@@ -4,8 +4,8 @@ use std::io;
 
 use events::Money;
 use rust_decimal::Decimal;
+use tables::needs_apostrophe;
 
-use crate::table::needs_apostrophe;
 use crate::values::{images, list};
 use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
 

@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
+use tables::Record;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{Column, Key, Vocabulary};
 use crate::formats::{medusa, woocommerce};
 use crate::issue::quoted;
-use crate::table::Record;
 use crate::{ErrorCode, Format, ReadError, ReadOptions};
 
 /// The rank of a mapped heading, which beats all others.

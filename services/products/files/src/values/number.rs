@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use rust_decimal::Decimal;
+use tables::CellKind;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{describe, invalid};
@@ -11,7 +12,6 @@ use crate::IssueCode;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::table::CellKind;
 
 /// Further digits are noise from binary floating point, as in 19.990000000000002.
 const DECIMAL_PLACES: u32 = 9;

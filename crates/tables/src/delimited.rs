@@ -6,9 +6,7 @@
 use std::borrow::Cow;
 use std::cmp::Reverse;
 
-use super::{CellKind, HEADING_SEARCH_ROWS, Table};
-use crate::columns::Vocabulary;
-use crate::{ErrorCode, ReadError};
+use crate::{CellKind, Error, ErrorKind, HEADING_SEARCH_ROWS, IsHeading, Table};
 
 /// In order of preference.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -16,8 +14,8 @@ const SEPARATORS: [u8; 4] = *b",;\t|";
 /// How much of a file is used to detect the separator.
 const SAMPLE_BYTES: usize = 1024 * 1024;
 
-pub(super) fn read(text: &str, vocabulary: &Vocabulary) -> Result<Table, ReadError> {
-    let (separator, position) = declared_separator(text).unwrap_or_else(|| (detect_separator(text, vocabulary), 0));
+pub(super) fn read(text: &str, is_heading: IsHeading<'_>) -> Result<Table, Error> {
+    let (separator, position) = declared_separator(text).unwrap_or_else(|| (detect_separator(text, is_heading), 0));
     let mut table =
         Table { separator: Some(separator), ends_mid_line: !text.ends_with(['\n', '\r']), ..Table::default() };
     Parser { text, position, line: 1, separator }.fill(&mut table, usize::MAX)?;
@@ -36,13 +34,13 @@ fn declared_separator(text: &str) -> Option<(u8, usize)> {
 }
 
 /// The separator that gives the most known headings, or else the most rows of equal width.
-fn detect_separator(text: &str, vocabulary: &Vocabulary) -> u8 {
+fn detect_separator(text: &str, is_heading: IsHeading<'_>) -> u8 {
     let text = &text[..text.floor_char_boundary(SAMPLE_BYTES)];
     let score = |&(preference, separator): &(usize, u8)| {
         let mut sample = Table::default();
         // A wrong separator or the end of the sample causes quote errors. The rows before them still count.
         Parser { text, position: 0, line: 1, separator }.fill(&mut sample, HEADING_SEARCH_ROWS).ok();
-        let (index, known) = sample.heading_row(vocabulary).unwrap_or_default();
+        let (index, known) = sample.heading_row(is_heading).unwrap_or_default();
         let width = sample.records().nth(index).map_or(0, |headings| headings.width());
         let regular_rows = sample.records().filter(|record| width > 1 && record.width() == width).count();
         (known, regular_rows, width, Reverse(preference))
@@ -58,7 +56,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn fill(&mut self, table: &mut Table, max_rows: usize) -> Result<(), ReadError> {
+    fn fill(&mut self, table: &mut Table, max_rows: usize) -> Result<(), Error> {
         while self.peek().is_some() && table.rows.len() < max_rows {
             let line = self.line;
             let mut width = 0;
@@ -78,7 +76,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Reads up to the next separator or line break outside quotes.
-    fn cell(&mut self) -> Result<Cow<'a, str>, ReadError> {
+    fn cell(&mut self) -> Result<Cow<'a, str>, Error> {
         self.skip_padding();
         if self.accept(b'"') {
             return self.quoted_cell();
@@ -90,7 +88,7 @@ impl<'a> Parser<'a> {
         Ok(Cow::Borrowed(&self.text[start..self.position]))
     }
 
-    fn quoted_cell(&mut self) -> Result<Cow<'a, str>, ReadError> {
+    fn quoted_cell(&mut self) -> Result<Cow<'a, str>, Error> {
         let start = self.position;
         loop {
             self.position += self.text[self.position..].find('"').ok_or_else(|| self.quote_error())? + 1;
@@ -107,10 +105,10 @@ impl<'a> Parser<'a> {
         Ok(if content.contains('"') { Cow::Owned(content.replace("\"\"", "\"")) } else { Cow::Borrowed(content) })
     }
 
-    fn quote_error(&self) -> ReadError {
+    fn quote_error(&self) -> Error {
         let message = "A cell starts with a quote but does not end with one. Add the closing quote, and write a quote \
                        inside a cell as two quotes (\"\").";
-        ReadError::at(self.line, ErrorCode::InvalidQuotes, message)
+        Error::at(self.line, ErrorKind::InvalidQuotes, message)
     }
 
     fn skip_padding(&mut self) {

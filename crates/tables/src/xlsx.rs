@@ -7,18 +7,17 @@ use std::io::{self, Cursor, Read};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use zip::ZipArchive;
 
-use super::{CellKind, HEADING_SEARCH_ROWS, Table};
-use crate::columns::Vocabulary;
-use crate::issue::{Report, quoted};
-use crate::{ErrorCode, IssueCode, ReadError, limits};
+use crate::{
+    CellKind, Error, ErrorKind, FILE_BYTES, HEADING_SEARCH_ROWS, IsHeading, Notice, NoticeKind, Table, quoted,
+};
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
-/// How many sheets are searched for the products.
+/// How many sheets are searched for the headings.
 const SHEETS: usize = 50;
 
 /// Reads the visible sheet with the most known headings.
-pub(super) fn read(bytes: &[u8], vocabulary: &Vocabulary, report: &Report) -> Result<Table, ReadError> {
+pub(super) fn read(bytes: &[u8], is_heading: IsHeading<'_>) -> Result<Table, Error> {
     check_unpacked_size(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(unreadable)?;
     let sheets = workbook.sheets_metadata().iter();
@@ -27,22 +26,23 @@ pub(super) fn read(bytes: &[u8], vocabulary: &Vocabulary, report: &Report) -> Re
 
     let mut filled = Vec::new();
     for name in &names {
-        if let Some((_, known)) = read_sheet(&mut workbook, name, HEADING_SEARCH_ROWS)?.heading_row(vocabulary) {
+        if let Some((_, known)) = read_sheet(&mut workbook, name, HEADING_SEARCH_ROWS)?.heading_row(is_heading) {
             filled.push((name, known));
         }
     }
-    let (name, _) = filled.iter().rev().max_by_key(|(_, known)| known).ok_or_else(ReadError::empty)?;
+    let Some((name, _)) = filled.iter().rev().max_by_key(|(_, known)| known) else { return Ok(Table::default()) };
+    let mut table = read_sheet(&mut workbook, name, usize::MAX)?;
     if filled.len() > 1 {
         let message = format!("Only the sheet {} is read. Save other sheets as files of their own.", quoted(name));
-        report.notice(1, IssueCode::RowsIgnored, message);
+        table.notices.push(Notice { kind: NoticeKind::SheetsIgnored, line: 1, message });
     }
-    read_sheet(&mut workbook, name, usize::MAX)
+    Ok(table)
 }
 
 /// Unpacks every entry and counts the bytes, because an archive's own figures can be false.
-fn check_unpacked_size(bytes: &[u8]) -> Result<(), ReadError> {
+fn check_unpacked_size(bytes: &[u8]) -> Result<(), Error> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(unreadable)?;
-    let mut remaining = limits::FILE_BYTES as u64;
+    let mut remaining = FILE_BYTES as u64;
     for index in 0..archive.len() {
         let entry = archive.by_index(index).map_err(unreadable)?;
         if entry.size() > remaining {
@@ -54,7 +54,7 @@ fn check_unpacked_size(bytes: &[u8]) -> Result<(), ReadError> {
     Ok(())
 }
 
-fn read_sheet(workbook: &mut Workbook<'_>, name: &str, max_rows: usize) -> Result<Table, ReadError> {
+fn read_sheet(workbook: &mut Workbook<'_>, name: &str, max_rows: usize) -> Result<Table, Error> {
     let mut cells = workbook.worksheet_cells_reader(name).map_err(unreadable)?;
     let mut table = Table::default();
     let (mut line, mut width) = (0, 0);
@@ -74,7 +74,7 @@ fn read_sheet(workbook: &mut Workbook<'_>, name: &str, max_rows: usize) -> Resul
         let (text, kind) = text_of(cell.get_value());
         table.push_cell(line, position.1, &text, kind)?;
         // Many cells can refer to one long shared string.
-        if table.text.len() > limits::FILE_BYTES {
+        if table.text.len() > FILE_BYTES {
             return Err(too_large());
         }
     }
@@ -99,14 +99,14 @@ fn text_of<'a>(value: &'a DataRef<'_>) -> (Cow<'a, str>, CellKind) {
     (text, CellKind::Text)
 }
 
-fn too_large() -> ReadError {
-    ReadError::too_large("The workbook's unpacked contents are")
+fn too_large() -> Error {
+    Error::too_large("The workbook's unpacked contents are")
 }
 
-fn unreadable(cause: impl Display) -> ReadError {
+fn unreadable(cause: impl Display) -> Error {
     let message = format!(
         "The file is a zip archive, but not a readable xlsx workbook ({cause}). Unpack it if it holds a CSV file, or \
          save it again as CSV or xlsx."
     );
-    ReadError::new(ErrorCode::UnsupportedFile, message)
+    Error::new(ErrorKind::UnsupportedFile, message)
 }

@@ -5,9 +5,8 @@ use std::borrow::Cow;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
-use super::delimited::line_breaks;
-use crate::issue::{Report, quoted};
-use crate::{ErrorCode, IssueCode, ReadError};
+use crate::delimited::line_breaks;
+use crate::{Error, ErrorKind, Notice, NoticeKind, quoted};
 
 /// How much text the guess is based on, from the first line that is not ASCII.
 const GUESS_BYTES: usize = 1024 * 1024;
@@ -24,35 +23,35 @@ const OTHER_FILES: [(&[u8], &str); 5] = [
 pub(super) fn decode<'a>(
     bytes: &'a [u8],
     label: Option<&str>,
-    report: &Report,
-) -> Result<(Cow<'a, str>, &'static Encoding), ReadError> {
+    notices: &mut Vec<Notice>,
+) -> Result<(Cow<'a, str>, &'static Encoding), Error> {
     if let Some((_, kind)) = OTHER_FILES.iter().find(|(signature, _)| bytes.starts_with(signature)) {
-        let message = format!("The file is {kind}. Save the product list as CSV or xlsx, without a password.");
-        return Err(ReadError::new(ErrorCode::UnsupportedFile, message));
+        let message = format!("The file is {kind}. Save the table as CSV or xlsx, without a password.");
+        return Err(Error::new(ErrorKind::UnsupportedFile, message));
     }
     let chosen = label.map(by_label).transpose()?;
     let (known, bytes) = match Encoding::for_bom(bytes) {
         Some((encoding, length)) => (Some(encoding), &bytes[length..]),
         None => (chosen.or_else(|| utf_16_without_bom(bytes)), bytes),
     };
-    let encoding = known.unwrap_or_else(|| if is_mostly_utf_8(bytes) { UTF_8 } else { guess(bytes, report) });
+    let encoding = known.unwrap_or_else(|| if is_mostly_utf_8(bytes) { UTF_8 } else { guess(bytes, notices) });
     if encoding == UTF_8 {
-        return Ok((decode_utf_8(bytes, report), UTF_8));
+        return Ok((decode_utf_8(bytes, notices), UTF_8));
     }
     let (text, has_errors) = encoding.decode_without_bom_handling(bytes);
     if has_errors {
         let before = text.split('\u{fffd}').next().unwrap_or_default();
         let message =
             format!("The text is not valid {}. Choose another encoding, or save the file as UTF-8.", encoding.name());
-        return Err(ReadError::at(line_breaks(before.as_bytes()) + 1, ErrorCode::InvalidEncoding, message));
+        return Err(Error::at(line_breaks(before.as_bytes()) + 1, ErrorKind::InvalidEncoding, message));
     }
     Ok((text, encoding))
 }
 
-fn by_label(label: &str) -> Result<&'static Encoding, ReadError> {
+fn by_label(label: &str) -> Result<&'static Encoding, Error> {
     Encoding::for_label_no_replacement(label.as_bytes()).ok_or_else(|| {
         let message = format!("{} is not an encoding. Use a name such as utf-8 or windows-1252.", quoted(label));
-        ReadError::new(ErrorCode::InvalidEncoding, message)
+        Error::new(ErrorKind::InvalidEncoding, message)
     })
 }
 
@@ -76,14 +75,15 @@ fn is_mostly_utf_8(bytes: &[u8]) -> bool {
 }
 
 /// Reads stray bytes as windows-1252, which is what most editors add to a UTF-8 file.
-fn decode_utf_8<'a>(bytes: &'a [u8], report: &Report) -> Cow<'a, str> {
+fn decode_utf_8<'a>(bytes: &'a [u8], notices: &mut Vec<Notice>) -> Cow<'a, str> {
     let first_stray = match str::from_utf8(bytes) {
         Ok(text) => return Cow::Borrowed(text),
         Err(error) => error.valid_up_to(),
     };
     let message = "The file is UTF-8, but this line and possibly later ones are not. Their special characters were \
                    read as windows-1252: check them.";
-    report.notice(line_breaks(&bytes[..first_stray]) + 1, IssueCode::EncodingMixed, message);
+    let line = line_breaks(&bytes[..first_stray]) + 1;
+    notices.push(Notice { kind: NoticeKind::EncodingMixed, line, message: message.to_owned() });
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
         text.push_str(chunk.valid());
@@ -92,7 +92,7 @@ fn decode_utf_8<'a>(bytes: &'a [u8], report: &Report) -> Cow<'a, str> {
     Cow::Owned(text)
 }
 
-fn guess(bytes: &[u8], report: &Report) -> &'static Encoding {
+fn guess(bytes: &[u8], notices: &mut Vec<Notice>) -> &'static Encoding {
     let ascii = &bytes[..Encoding::ascii_valid_up_to(bytes)];
     let rest = &bytes[ascii.iter().rposition(|byte| b"\r\n".contains(byte)).unwrap_or(0)..];
     let sample = &rest[..rest.len().min(GUESS_BYTES)];
@@ -114,6 +114,6 @@ fn guess(bytes: &[u8], report: &Report) -> &'static Encoding {
          encoding or save the file as UTF-8.",
         encoding.name()
     );
-    report.notice(line_breaks(ascii) + 1, IssueCode::EncodingGuessed, message);
+    notices.push(Notice { kind: NoticeKind::EncodingGuessed, line: line_breaks(ascii) + 1, message });
     encoding
 }
