@@ -26,6 +26,7 @@ mod backend;
 mod local;
 mod redis;
 mod region;
+mod store;
 mod tag;
 
 pub use backend::{Backend, BadUrl, Change};

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::fmt::Display;
 use std::hash::Hash;
+use std::marker::PhantomData;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -10,6 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::backend::Backend;
+use crate::store::{Store, Stored};
 use crate::{Tag, Version};
 
 /// Size and age limits of a cache.
@@ -21,12 +23,13 @@ pub struct Limits {
     pub age: Duration,
 }
 
-/// Read-through cache for values of one type.
+/// Read-through cache for values of one type. Keys that differ must display differently.
 pub struct Cache<K, V> {
     name: &'static str,
     backend: Backend,
     age: Duration,
-    values: moka::future::Cache<(K, Version), Arc<V>>,
+    values: Store,
+    types: PhantomData<fn(K) -> V>,
 }
 
 impl<K, V> Cache<K, V>
@@ -37,8 +40,7 @@ where
     /// Creates an empty cache. `name` identifies it in Redis keys and in metrics.
     pub fn new(name: &'static str, backend: &Backend, limits: Limits) -> Cache<K, V> {
         let age = backend.age(limits.age);
-        let values = moka::future::Cache::builder().max_capacity(limits.values).time_to_live(age).build();
-        Cache { name, backend: backend.clone(), age, values }
+        Cache { name, backend: backend.clone(), age, values: Store::new(limits.values, age), types: PhantomData }
     }
 
     /// Returns the value for `key`, which depends on `tags`, and calls `load` on a miss. Concurrent callers for the
@@ -54,31 +56,30 @@ where
             self.count("passed");
             return Box::pin(load()).await.map(Arc::new);
         };
-        let place = (key, version);
-        if let Some(value) = self.values.get(&place).await {
+        let name = self.entry_name(&key, version);
+        if let Some(value) = self.values.get(&name).await.map(typed) {
             self.count("hit");
             return Ok(value);
         }
         // Boxed, so that the future stays small on a hit.
-        Box::pin(self.load(place, load)).await
+        Box::pin(self.load(&name, load)).await
     }
 
-    async fn load<E, F>(&self, place: (K, Version), load: impl FnOnce() -> F + Send) -> Result<Arc<V>, E>
+    async fn load<E, F>(&self, name: &str, load: impl FnOnce() -> F + Send) -> Result<Arc<V>, E>
     where
         E: Clone + Send + Sync + 'static,
         F: Future<Output = Result<V, E>> + Send,
     {
-        let name = self.shared_name(&place);
         let miss = async {
-            if let Some(value) = self.fetch(&name).await {
-                return Ok(Arc::new(value));
+            if let Some(value) = self.fetch(name).await {
+                return Ok(erased(value));
             }
             self.count("miss");
-            let value = load().await?;
-            self.offer(&[(name, &value)]).await;
-            Ok(Arc::new(value))
+            let value = load().await.map_err(erased)?;
+            self.offer(&[(name.to_owned(), &value)]).await;
+            Ok(erased(value))
         };
-        self.values.try_get_with(place, miss).await.map_err(|error: Arc<E>| E::clone(&error))
+        self.values.get_or_load(name, Box::pin(miss)).await.map(typed).map_err(|error| E::clone(&typed(error)))
     }
 
     /// Returns the values for `keys`, each of which depends on the tag that `tag` returns for it. Calls `load` once for
@@ -99,7 +100,7 @@ where
         let mut missing = HashMap::new();
         for (key, version) in places {
             let value = match version {
-                Some(version) => self.values.get(&(key.clone(), version)).await,
+                Some(version) => self.values.get(&self.entry_name(&key, version)).await.map(typed),
                 None => None,
             };
             match value {
@@ -134,9 +135,9 @@ where
         for (key, value) in loaded {
             let value = Arc::new(value);
             if let Some(Some(version)) = missing.get(&key) {
-                let place = (key.clone(), *version);
-                offers.push((self.shared_name(&place), value.clone()));
-                self.values.insert(place, value.clone()).await;
+                let name = self.entry_name(&key, *version);
+                offers.push((name.clone(), value.clone()));
+                self.values.insert(name, value.clone()).await;
             }
             found.insert(key, value);
         }
@@ -148,15 +149,15 @@ where
     /// Moves what Redis has from `missing` to `found`.
     async fn fetch_many(&self, missing: &mut HashMap<K, Option<Version>>, found: &mut HashMap<K, Arc<V>>) {
         let Some(shared) = self.backend.shared() else { return };
-        let places: Vec<(K, Version)> =
-            missing.iter().filter_map(|(key, version)| Some((key.clone(), (*version)?))).collect();
-        let names: Vec<String> = places.iter().map(|place| self.shared_name(place)).collect();
-        for (place, json) in places.into_iter().zip(shared.get(&names).await) {
+        let (keys, names): (Vec<K>, Vec<String>) =
+            missing.iter().filter_map(|(key, version)| Some((key.clone(), self.entry_name(key, (*version)?)))).unzip();
+        let jsons = shared.get(&names).await;
+        for ((key, name), json) in keys.into_iter().zip(names).zip(jsons) {
             if let Some(value) = json.and_then(|json| self.parse(&json)) {
                 let value = Arc::new(value);
-                self.values.insert(place.clone(), value.clone()).await;
-                missing.remove(&place.0);
-                found.insert(place.0, value);
+                self.values.insert(name, value.clone()).await;
+                missing.remove(&key);
+                found.insert(key, value);
             }
         }
     }
@@ -180,15 +181,20 @@ where
         shared.set(&json.collect::<Vec<_>>(), self.age).await;
     }
 
-    /// Returns the value's key in Redis, or an empty string on an in-process backend.
-    fn shared_name(&self, place: &(K, Version)) -> String {
-        match self.backend.shared() {
-            Some(_) => format!("{}:{}:{:x}", self.name, place.0, place.1.0),
-            None => String::new(),
-        }
+    /// Returns the value's key in this process and in Redis.
+    fn entry_name(&self, key: &K, version: Version) -> String {
+        format!("{}:{key}:{:x}", self.name, version.0)
     }
 
     fn count(&self, outcome: &'static str) {
         metrics::counter!("cache_reads_total", "cache" => self.name, "outcome" => outcome).increment(1);
     }
+}
+
+fn erased<T: Send + Sync + 'static>(value: T) -> Stored {
+    Arc::new(value)
+}
+
+fn typed<T: Send + Sync + 'static>(value: Stored) -> Arc<T> {
+    value.downcast().expect("the callers of a cache use one value type and one error type")
 }
