@@ -22,7 +22,7 @@ use gateway_core::errors::coded;
 use gateway_core::meter::Reservation;
 use gateway_core::session::{SESSION_FIELDS, Session};
 use gateway_shop::loaders::Loaders;
-use gateway_shop::scope::Scope;
+use gateway_shop::scope::{Scope, ScopeFields};
 use gateway_site::assets::accepts_html;
 use products_client::ProductsApi;
 use serde::{Deserialize, Serialize};
@@ -283,7 +283,7 @@ impl Gateway {
         }
         let meter = self.executor.meter(&document, operation, &variables);
         let span = operation.map_or_else(Span::none, spans::begin);
-        let scope = Scope {
+        let scope = Scope::from(ScopeFields {
             caller,
             session,
             clients: self.clients.clone(),
@@ -292,7 +292,7 @@ impl Gateway {
             current_shop: self.config.shop.clone(),
             live: self.live.clone(),
             loaders: Loaders::new(self.clients.clone(), meter.clone()),
-        };
+        });
         let (name, has_directives) = (parameters.operation_name, text.contains('@'));
         let executable = Executable { document, name, variables, has_directives, scope: Arc::new(scope), meter };
         Ok(Prepared { executable, kind, is_catalogue_query, is_session_mutation, span })

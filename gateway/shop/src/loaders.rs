@@ -3,9 +3,11 @@
 //! A batch runs inside its request and not in a separate task, so it ends with the request and shares its span. It is
 //! dispatched as soon as every field of the level has added its key, without a timer.
 
+use std::any::Any;
 use std::collections::HashMap;
 use std::future::Future;
 use std::hash::Hash;
+use std::marker::PhantomData;
 use std::pin::{Pin, pin};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -45,22 +47,26 @@ use crate::orders::order::Order;
 /// Maximum number of keys in one call.
 const MAX_BATCH: usize = 100;
 
-type BatchResult<K, V> = Shared<BoxFuture<'static, Result<Arc<HashMap<K, V>>, Error>>>;
+/// Resolves to the loader's `HashMap<K, V>`. With the type erased, `Shared` is compiled once for all loaders.
+type BatchResult = Shared<BoxFuture<'static, Result<Values, Error>>>;
+type Values = Arc<dyn Any + Send + Sync>;
 
 /// A data loader: batches the keys that are requested together, and caches the results.
-pub struct Batch<K, V>(Mutex<State<K, V>>);
+pub struct Batch<K, V>(Mutex<State<K>>, PhantomData<fn() -> V>);
 
-struct State<K, V> {
-    asked: HashMap<K, BatchResult<K, V>>,
-    open: Option<(Keys<K>, BatchResult<K, V>)>,
+struct State<K> {
+    asked: HashMap<K, BatchResult>,
+    open: Option<(Keys<K>, BatchResult)>,
 }
+
+type Fetch<K> = Box<dyn FnOnce(Vec<K>) -> BoxFuture<'static, Result<Values, Error>> + Send>;
 
 /// The keys of a batch; `None` once it has been dispatched.
 type Keys<K> = Arc<Mutex<Option<Vec<K>>>>;
 
 impl<K, V> Default for Batch<K, V> {
     fn default() -> Self {
-        Self(Mutex::new(State { asked: HashMap::new(), open: None }))
+        Self(Mutex::new(State { asked: HashMap::new(), open: None }), PhantomData)
     }
 }
 
@@ -72,16 +78,14 @@ where
     /// Loads the value of a key; `None` if there is none. `fetch` is called with all keys of the batch.
     pub async fn load<F>(&self, key: K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> Result<Option<V>, Error>
     where
-        F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
+        F: Future<Output = Result<HashMap<K, V>, Error>> + Send + 'static,
     {
-        let result = self.enqueue(&key, fetch);
-        Ok(result.await?.get(&key).cloned())
+        let fetch = |keys| async { Ok(Arc::new(fetch(keys).await?) as Values) }.boxed();
+        let values = self.enqueue(&key, Box::new(fetch)).await?;
+        Ok(values.downcast_ref::<HashMap<K, V>>().expect("a loader has one value type").get(&key).cloned())
     }
 
-    fn enqueue<F>(&self, key: &K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> BatchResult<K, V>
-    where
-        F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
-    {
+    fn enqueue(&self, key: &K, fetch: Fetch<K>) -> BatchResult {
         let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(result) = state.asked.get(key) {
             return result.clone();
@@ -107,18 +111,13 @@ fn join<K: Clone>(keys: &Keys<K>, key: &K) -> bool {
     true
 }
 
-fn open<K, V, F>(key: K, fetch: impl FnOnce(Vec<K>) -> F + Send + 'static) -> (Keys<K>, BatchResult<K, V>)
-where
-    K: Send + Sync + 'static,
-    V: Send + Sync + 'static,
-    F: Future<Output = Result<HashMap<K, V>, Error>> + Send,
-{
+fn open<K: Send + 'static>(key: K, fetch: Fetch<K>) -> (Keys<K>, BatchResult) {
     let keys: Keys<K> = Arc::new(Mutex::new(Some(vec![key])));
     let gathered = keys.clone();
     let result = async move {
         Turn::default().await; // let the other fields of this level add their keys
         let keys = gathered.lock().unwrap_or_else(PoisonError::into_inner).take();
-        fetch(keys.unwrap_or_default()).await.map(Arc::new)
+        fetch(keys.unwrap_or_default()).await
     };
     (keys, result.boxed().shared())
 }

@@ -1,5 +1,6 @@
 //! The per-request context of resolvers: caller, session, service clients and loaders.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use async_graphql::Context;
@@ -13,8 +14,26 @@ use shop_settings::{CurrentShop, Shop};
 use crate::loaders::Loaders;
 use crate::settings::demo::Demo;
 
-/// The context of one request.
-pub struct Scope {
+/// The context of one request. A trait object hides its fields from the compiler, which would otherwise prove all their
+/// types `Send` and `Sync` again for each resolver.
+pub struct Scope(Box<dyn Deref<Target = ScopeFields> + Send + Sync>);
+
+impl Deref for Scope {
+    type Target = ScopeFields;
+
+    fn deref(&self) -> &ScopeFields {
+        &self.0
+    }
+}
+
+impl From<ScopeFields> for Scope {
+    fn from(fields: ScopeFields) -> Scope {
+        Scope(Box::new(Box::new(fields)))
+    }
+}
+
+/// The contents of a [`Scope`].
+pub struct ScopeFields {
     /// The caller.
     pub caller: Caller,
     /// The calling browser's session.

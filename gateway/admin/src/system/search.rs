@@ -139,7 +139,7 @@ impl Search<'_, '_> {
     }
 
     async fn load_user(&mut self, id: UserId) -> Result<(), Error> {
-        let Scope { clients, caller, .. } = self.scope;
+        let (clients, caller) = (&self.scope.clients, &self.scope.caller);
         if caller.can(Permission::CustomersRead) {
             let user = self.available("users", clients.users.profile(caller, id).await.found())?.flatten();
             self.found.users.extend(user.map(|user| User::new(user, caller.clone())));
@@ -178,7 +178,7 @@ impl Search<'_, '_> {
 
     /// Finds accounts by a prefix of their email address or username, and returns their latest orders.
     async fn by_account(&mut self, text: &str) -> Result<Vec<orders_client::Order>, Error> {
-        let Scope { clients, caller, .. } = self.scope;
+        let (clients, caller) = (&self.scope.clients, &self.scope.caller);
         if !caller.can(Permission::CustomersRead) {
             return Ok(Vec::new());
         }
@@ -210,7 +210,7 @@ impl Search<'_, '_> {
     }
 
     async fn load_sagas(&mut self, orders: &[orders_client::Order]) -> Result<(), Error> {
-        let Scope { clients, caller, .. } = self.scope;
+        let (clients, caller) = (&self.scope.clients, &self.scope.caller);
         for some in orders.chunks(SAGAS_AT_ONCE) {
             let calls: Vec<_> = some.iter().map(|order| clients.orders.saga(caller, order.id.uuid())).collect();
             let Some(details) = self.available("orders", try_join_all(calls).await)? else { break };
