@@ -56,7 +56,7 @@ def stored(kind):
 
 # Payment intents
 
-MINIMUM_AMOUNTS = {"eur": 50, "usd": 50, "chf": 50, "gbp": 30, "jpy": 50}
+MINIMUM_AMOUNTS = {"eur": 50, "usd": 50, "chf": 50, "gbp": 30, "jpy": 50, "idr": 800_000}
 MAXIMUM_AMOUNT = 99_999_999
 create_any_intent = PaymentIntent._api_create
 
@@ -177,6 +177,19 @@ def move_refunds(statuses, to, event):
 # Checkout Sessions
 
 origin = None  # this server's URL
+account = {"managed_payments": "default", "events": "snapshot"}
+
+
+def is_managed(data):
+    """Returns whether Stripe is the seller of a new session, or refuses the session as the account would."""
+    mode, asked = account["managed_payments"], data.get("managed_payments")
+    if mode == "unknown" and asked is not None:
+        unknown = {"code": "parameter_unknown", "param": "managed_payments"}
+        raise UserError(400, "Received unknown parameter: managed_payments", unknown)
+    if mode == "default" and asked != {"enabled": "false"}:
+        message = "payment_method_types cannot be used with Managed Payments, which is enabled by default."
+        raise UserError(400, message, {"param": "payment_method_types"})
+    return mode == "enforced"
 
 
 class Session(StripeObject):
@@ -186,7 +199,11 @@ class Session(StripeObject):
     def __init__(self, mode, line_items, success_url, cancel_url=None, expires_at=None, customer_email=None, **data):
         prices = [(line["price_data"], int(line["quantity"])) for line in line_items]
         amount, currency = sum(int(price["unit_amount"]) * count for price, count in prices), prices[0][0]["currency"]
+        managed = is_managed(data)
         check_amount(amount, currency)
+        for name, url in (("success_url", success_url), ("cancel_url", cancel_url or "")):
+            if not url.isascii():
+                raise UserError(400, "Invalid URL: it is not ASCII.", {"code": "url_invalid", "param": name})
         expires_at = int(expires_at or time.time() + 86400)
         if not 1800 <= expires_at - time.time() <= 86400:
             raise UserError(400, "expires_at must be 30 minutes to 24 hours ahead.", {"param": "expires_at"})
@@ -197,6 +214,7 @@ class Session(StripeObject):
         self.success_url, self.cancel_url, self.customer_email = success_url, cancel_url, customer_email
         self.metadata, self.locale = data.get("metadata", {}), data.get("locale")
         self.status, self.payment_status, self.payment_intent = "open", "unpaid", None
+        self.managed_payments = {"enabled": managed}
         # localstripe asks for no API key below /_config.
         self.url = f"{origin}/_config/pay/{self.id}"
         self._name = prices[0][0]["product_data"]["name"]
@@ -319,7 +337,8 @@ async def misbehave(request, handler):
 
 # The type of each route's parameters. A route that is missing here fails the check.
 PARAMETERS = {
-    "POST /v1/checkout/sessions": "Checkout.SessionCreateParams",
+    # Managed Payments is newer than the types of the pinned API version.
+    "POST /v1/checkout/sessions": "Checkout.SessionCreateParams & { managed_payments?: { enabled: false } }",
     "GET /v1/checkout/sessions": "Checkout.SessionListParams",
     "GET /v1/checkout/sessions/ID": "Checkout.SessionRetrieveParams",
     "POST /v1/checkout/sessions/ID/expire": "Checkout.SessionExpireParams",
@@ -332,9 +351,9 @@ PARAMETERS = {
     "GET /v1/refunds": "RefundListParams",
     "GET /v1/disputes": "DisputeListParams",
 }
-# The type of each object, and its fields that localstripe has from older API versions and Prost does not read.
+# The type of each object, and its fields that come from other API versions.
 OBJECTS = {
-    "checkout.session": ("Checkout.Session", ()),
+    "checkout.session": ("Checkout.Session", ("managed_payments",)),
     "payment_intent": ("PaymentIntent", ("charges", "invoice", "latest_charge")),
     "refund": ("Refund", ("date", "livemode")),
     "dispute": ("Dispute", ()),
@@ -405,6 +424,11 @@ def control(act):
 @control
 async def control_faults(form):
     faults.extend([form] * int(form.get("times", 1)))
+
+
+@control
+async def control_account(form):
+    account.update(form)
 
 
 @control

@@ -166,8 +166,8 @@ pub trait PaymentProvider: Send + Sync {
         false
     }
 
-    /// Checks with a harmless read that the provider is reachable and accepts the shop's credentials.
-    async fn check_connection(&self) -> Result<(), UnknownOutcome> {
+    /// Checks that the provider would open a payment page in `currency` that returns to `shop_url`. Moves no money.
+    async fn check_connection(&self, _shop_url: String, _currency: Currency) -> Result<(), UnknownOutcome> {
         Ok(())
     }
 }

@@ -21,11 +21,11 @@ pub trait HostedPaymentsApi: Send + Sync {
     #[get("/payment-provider", public)]
     async fn provider_status(&self, caller: &Caller) -> Result<ProviderStatus, Error>;
 
-    /// Test the connection to Stripe with one harmless read ({access}).
+    /// Test the connection to Stripe: create a Checkout Session and expire it ({access}). Moves no money.
     // Errors: 401; 403 without SETTINGS_WRITE; 404 `stripe_not_configured`; 409 `stripe_connection_failed`.
     #[get("/payment-provider/connection", staff(SettingsWrite),
-        responses((status = 204, description = "Stripe accepts the key")), errors(404 = "STRIPE_SECRET_KEY is not set",
-        409 = "Stripe is unreachable or rejects the key"))]
+        responses((status = 204, description = "Stripe created and expired the session")), errors(404 = "STRIPE_SECRET_KEY is not set",
+        409 = "Stripe is unreachable, or rejects the key or the session"))]
     async fn test_provider_connection(&self, caller: &Caller) -> Result<(), Error>;
 
     /// Trigger a read of an order's hosted payment, after the shopper has returned from its page. Returns the payment as it

@@ -12,7 +12,7 @@ use payments_client::hosted::{
 use payments_client::{Payment, PaymentsClient};
 use service::{Caller, Error, Permission, idempotency};
 
-use super::{read_soon, repository};
+use super::{read_soon, repository, shop_url};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
 use crate::model::Verdict;
 use crate::repository::{lock_payments_of_orders, save_payments, shown};
@@ -39,7 +39,8 @@ impl HostedPaymentsApi for Payments {
         let Some(stripe) = self.worker.providers.named(stripe::NAME) else {
             return Err(Error::not_found("stripe_not_configured", "STRIPE_SECRET_KEY is not set"));
         };
-        let checked = self.worker.in_time(stripe.check_connection()).await;
+        let currency = self.worker.config.shop.get().currency;
+        let checked = self.worker.in_time(stripe.check_connection(shop_url(&self.worker), currency)).await;
         checked.map_err(|cause| Error::conflict("stripe_connection_failed", format!("the Stripe test failed: {cause}")))
     }
 

@@ -61,6 +61,13 @@ impl Fault {
     pub fn is_missing(&self) -> bool {
         self.code.as_deref() == Some("resource_missing")
     }
+
+    /// Returns whether Stripe does not know the parameter `name`, or one of its children.
+    pub fn is_unknown_parameter(&self, name: &str) -> bool {
+        let message = self.message.as_deref().unwrap_or_default();
+        let is_unknown = self.code.as_deref() == Some("parameter_unknown") || message.contains("unknown parameter");
+        is_unknown && self.param.as_deref().unwrap_or(message).contains(name)
+    }
 }
 
 #[derive(Deserialize)]

@@ -226,12 +226,8 @@ impl PaymentProvider for Stripe {
         self.mode == StripeMode::Live
     }
 
-    async fn check_connection(&self) -> Result<(), UnknownOutcome> {
-        let listed = self.api.get("/v1/checkout/sessions", &[("limit", "1")]).await?;
-        match listed.read_if_permitted::<serde::de::IgnoredAny>()? {
-            Reply::Object(_) => Ok(()),
-            Reply::Refused(fault) => Err(responses::rejection(&fault)),
-        }
+    async fn check_connection(&self, shop_url: String, currency: Currency) -> Result<(), UnknownOutcome> {
+        self.try_session(shop_url, currency).await
     }
 }
 

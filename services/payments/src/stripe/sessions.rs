@@ -3,20 +3,27 @@
 //! Creating a session moves no money, so duplicates are harmless: only the URL of the one in `stripe_sessions` is ever
 //! shown. A paid session's payment intent goes to `stripe_intents`, where refunds and disputes find it. See ADR 41.
 
-use events::Money;
+use chrono::{TimeDelta, Utc};
+use events::payment_method::HOSTED;
+use events::{Currency, Money, OrderId, PaymentId};
 use payments_client::hosted::{back_path, return_path};
+use reqwest::Url;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::api::Reply;
+use super::api::{Fault, Reply};
 use super::repository::{self, Entry};
 use super::{Stripe, StripeMode, amount, log_if_unavailable, log_misconfiguration, responses, storage_error};
 use crate::gauges::misconfigurations;
 use crate::provider::{Charge, ChargeOutcome, PageRequest, UnknownOutcome};
 
-const SESSIONS: &str = "/v1/checkout/sessions";
+pub(super) const SESSIONS: &str = "/v1/checkout/sessions";
 /// Prefix of the ids of sessions that were created with a test key.
 const TEST_SESSION: &str = "cs_test_";
+/// Managed Payments makes Stripe the seller, and some accounts can turn it off only session by session.
+const NOT_MANAGED: (&str, &str) = ("managed_payments[enabled]", "false");
+/// Amounts of the connection test, in Stripe's units. The second is for currencies in which the first is too small.
+const TEST_AMOUNTS: [i64; 2] = [5_000, 5_000_000];
 
 /// A Checkout Session.
 #[derive(Debug, Deserialize)]
@@ -28,6 +35,8 @@ struct Session {
     amount_total: Option<i64>,
     currency: Option<String>,
     payment_intent: Option<String>,
+    #[serde(default)]
+    managed_payments: serde_json::Value,
 }
 
 /// The meaning of a session's fields.
@@ -74,7 +83,9 @@ impl Stripe {
             return self.read_session(charge, &id).await;
         }
         let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(responses::not_payable()) };
-        let created = match self.create_session(charge, page, amount).await? {
+        let expires_at = repository::session_expiry(&self.database, charge.key, page.due_at).await;
+        let expires_at = expires_at.map_err(storage_error)?.timestamp();
+        let created = match self.create_session(charge, page, amount, expires_at).await? {
             Reply::Object(session) => session,
             Reply::Refused(fault) => {
                 // The shopper is waiting for the page, so fail instead of retrying until the deadline.
@@ -108,27 +119,68 @@ impl Stripe {
         }
     }
 
+    /// Creates a session with the form of a checkout, and expires it. Nothing is stored.
+    pub(super) async fn try_session(&self, shop_url: String, currency: Currency) -> Result<(), UnknownOutcome> {
+        let (order_number, due_at) = (Some("(connection test)".to_owned()), Utc::now() + TimeDelta::hours(1));
+        let page = PageRequest { order_number, email: None, language: None, due_at, shop_url };
+        let mut refusal = Fault::default();
+        for amount in TEST_AMOUNTS {
+            let (key, order_id) = (PaymentId::new(), OrderId::new());
+            let charge = Charge { key, order_id, amount: Money::zero(currency), method: HOSTED.to_owned() };
+            refusal = match self.create_session(&charge, &page, amount, due_at.timestamp()).await? {
+                Reply::Object(session) => return self.discard(&session).await,
+                Reply::Refused(fault) => fault,
+            };
+            if refusal.code.as_deref() != Some("amount_too_small") {
+                break;
+            }
+        }
+        Err(responses::rejection(&refusal))
+    }
+
+    /// Creates a session. If Stripe refuses an optional parameter, it repeats the request without it, under the
+    /// idempotency key of that form. Only a refusal, which creates nothing, leads to another form.
     async fn create_session(
         &self,
         charge: &Charge,
         page: &PageRequest,
         amount: i64,
+        expires_at: i64,
     ) -> Result<Reply<Session>, UnknownOutcome> {
-        let expires_at = repository::session_expiry(&self.database, charge.key, page.due_at).await;
-        let expires_at = expires_at.map_err(storage_error)?.timestamp();
         let fields = fields(charge, page, amount, expires_at);
-        let form: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        let key = format!("{}:session:{expires_at}", charge.key);
-        if let Some(email) = &page.email {
-            let mut prefilled = form.clone();
-            prefilled.push(("customer_email", email.as_str()));
-            let response = self.post_with_retries(SESSIONS, &format!("{key}:email"), &prefilled).await?;
-            // Stripe rejects some addresses that the shop accepts. Its page then asks for one.
-            if let Reply::Object(session) = response.read_if_permitted::<Session>()? {
-                return Ok(Reply::Object(session));
+        let mut email = page.email.as_deref().map(|email| ("customer_email", email));
+        let mut not_managed = Some(NOT_MANAGED);
+        loop {
+            let required = fields.iter().map(|(name, value)| (*name, value.as_str()));
+            let mut form: Vec<(&str, &str)> = required.collect();
+            form.extend(email);
+            form.extend(not_managed);
+            let variant = [email.map_or("", |_| ":email"), not_managed.map_or("", |_| ":not-managed")].concat();
+            let key = format!("{}:session:{expires_at}{variant}", charge.key);
+            let response = self.post_with_retries(SESSIONS, &key, &form).await?;
+            match response.read_if_permitted::<Session>()? {
+                Reply::Refused(fault) if not_managed.is_some() && fault.is_unknown_parameter("managed_payments") => {
+                    not_managed = None;
+                }
+                // Stripe rejects some addresses that the shop accepts. Its page then asks for one.
+                Reply::Refused(_) if email.is_some() => email = None,
+                Reply::Object(session) if session.managed_payments["enabled"] == true => {
+                    self.discard(&session).await?;
+                    let message = "the account enforces Managed Payments, which would make Stripe the seller";
+                    return Ok(Reply::Refused(Fault { message: Some(message.to_owned()), ..Fault::default() }));
+                }
+                reply => return Ok(reply),
             }
         }
-        self.post_with_retries(SESSIONS, &key, &form).await?.read_if_permitted()
+    }
+
+    /// Expires a session whose URL was never shown.
+    async fn discard(&self, session: &Session) -> Result<(), UnknownOutcome> {
+        let path = format!("{SESSIONS}/{}/expire", session.id);
+        match self.post_with_retries(&path, &format!("{}:discard", session.id), &[]).await?.read_if_permitted()? {
+            Reply::Object(IgnoredAny) => Ok(()),
+            Reply::Refused(fault) => Err(responses::rejection(&fault)),
+        }
     }
 
     /// Returns whether a session dates from before the switch to a live key. That key cannot read it, and it takes no
@@ -179,7 +231,7 @@ impl Stripe {
 
 /// Returns the form that creates a session: one line with the order's total, payable by card or wallet.
 fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> Vec<(&'static str, String)> {
-    let (order_id, shop_url) = (charge.order_id, &page.shop_url);
+    let order_id = charge.order_id;
     let number = page.order_number.clone().unwrap_or_else(|| order_id.to_string());
     let name = match page.language.as_deref() {
         Some("de") => format!("Bestellung {number}"),
@@ -196,8 +248,8 @@ fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> 
         ("line_items[0][price_data][product_data][name]", name.clone()),
         ("expires_at", expires_at.to_string()),
         ("locale", page.language.clone().unwrap_or_else(|| "auto".to_owned())),
-        ("success_url", format!("{shop_url}{}", return_path(order_id))),
-        ("cancel_url", format!("{shop_url}{}", back_path(order_id))),
+        ("success_url", ascii_url(&page.shop_url, &return_path(order_id))),
+        ("cancel_url", ascii_url(&page.shop_url, &back_path(order_id))),
         ("metadata[payment_id]", charge.key.to_string()),
         ("metadata[order_id]", order_id.to_string()),
         ("payment_intent_data[description]", name),
@@ -206,12 +258,33 @@ fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> 
     ]
 }
 
+/// Returns a storefront URL with its host in Punycode and its path percent-encoded, because Stripe accepts only ASCII.
+/// An invalid URL is sent as it is, so that Stripe's error names it.
+fn ascii_url(shop_url: &str, path: &str) -> String {
+    let url = format!("{shop_url}{path}");
+    Url::parse(&url).map_or(url, String::from)
+}
+
 #[cfg(test)]
 mod tests {
-    use events::Currency;
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn a_return_url_is_converted_to_ascii() {
+        for (shop_url, expected) in [
+            ("https://grüntee.example.com", "https://xn--grntee-4ya.example.com/orders?a=b"),
+            (
+                "https://GRÜNTEE.example.com:8443/tee/grün",
+                "https://xn--grntee-4ya.example.com:8443/tee/gr%C3%BCn/orders?a=b",
+            ),
+            ("https://xn--grntee-4ya.example.com/gr%C3%BCn", "https://xn--grntee-4ya.example.com/gr%C3%BCn/orders?a=b"),
+            ("http://127.0.0.1:8080", "http://127.0.0.1:8080/orders?a=b"),
+        ] {
+            assert_eq!(ascii_url(shop_url, "/orders?a=b"), expected);
+        }
+    }
 
     #[test]
     fn a_session_counts_as_paid_only_with_the_amount_and_currency_due() {

@@ -3,27 +3,27 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use payments::{Providers, Stripe, StripeConfig, StripeMode};
+use payments::{PaymentsConfig, Providers, Stripe, StripeConfig, StripeMode};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{CreateRefund, PaymentStatus, PaymentsApi};
 use serde_json::json;
 use service::Role;
-use testkit::StripePeer;
+use testkit::{StripePeer, TestDatabase};
 use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, config, list, post, with_webhooks};
-use crate::support::{Order, Shop, admin, caller, euro, test_provider};
+use crate::support::{Order, Shop, admin, caller, euro, migrations, test_provider};
 
 impl StripeShop {
     /// Requests a hosted payment of 12.50. Returns its order, and the id of the session whose URL is shown.
-    async fn session(&self) -> (Order, String) {
+    pub(super) async fn session(&self) -> (Order, String) {
         let order = Order::new("hosted", "12.50");
         let url = self.shop.open_page(&order).await;
         (order, url.rsplit('/').next().unwrap().to_owned())
     }
 
-    async fn pay(&self, session: &str) {
+    pub(super) async fn pay(&self, session: &str) {
         post(&self.peer, "/_config/pay_session", &[("id", session)]).await;
     }
 
@@ -85,6 +85,55 @@ async fn a_session_survives_lost_responses_and_a_rejected_email_address() {
     stripe.shop.request(&small).await;
     assert_eq!(stripe.shop.wait_for_event(&small, "PaymentFailed", 1).await["code"], "AMOUNT_TOO_SMALL");
     stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn every_kind_of_account_gets_one_session_and_stripe_is_never_the_seller() {
+    let stripe = StripeShop::open().await;
+    let sessions_of = async |order: &Order| {
+        let mut sessions = list(&stripe.peer, "/v1/checkout/sessions?limit=100").await;
+        sessions.retain(|session| session["metadata"]["order_id"] == order.id.to_string());
+        sessions
+    };
+    for (account, email) in [("default", "ada@reader"), ("unknown", "ada@reader.test"), ("unknown", "ada@reader")] {
+        post(&stripe.peer, "/_config/account", &[("managed_payments", account)]).await;
+        // The first two responses are lost, whether they are refusals or sessions.
+        stripe.inject_fault("POST /v1/checkout/sessions", "lose", 2).await;
+        let order = Order { email: Some(email.to_owned()), ..Order::new("hosted", "12.50") };
+        let url = stripe.shop.open_page(&order).await;
+        let sessions = sessions_of(&order).await;
+        assert!(matches!(&sessions[..], [only] if only["url"] == url), "{account}, {email}: {sessions:?}");
+        assert_eq!(sessions[0]["customer_email"].is_string(), email == "ada@reader.test");
+    }
+
+    post(&stripe.peer, "/_config/account", &[("managed_payments", "enforced")]).await;
+    let order = Order::new("hosted", "12.50");
+    stripe.shop.request(&order).await;
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
+    assert_eq!(sessions_of(&order).await[0]["status"], "expired");
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn the_connection_test_creates_and_expires_a_session_as_a_checkout_would() {
+    let peer = StripePeer::start().await;
+    let settings = PaymentsConfig { shop_url: Some("https://grüntee.example.com".to_owned()), ..with_webhooks(&peer) };
+    settings.shop.set(shop_settings::Shop { currency: "IDR".parse().unwrap(), ..Default::default() });
+    let shop = Shop::open_on(TestDatabase::new(&migrations()).await, settings, |database| {
+        Providers::new(Arc::new(Stripe::new(&config(&peer), database.clone()).unwrap()))
+    })
+    .await;
+    shop.service.test_provider_connection(&admin()).await.unwrap();
+    let sessions = list(&peer, "/v1/checkout/sessions").await;
+    let [session] = &sessions[..] else { panic!("{sessions:?}") };
+    assert_eq!((&session["status"], &session["currency"]), (&json!("expired"), &json!("idr")));
+    assert!(session["cancel_url"].as_str().unwrap().starts_with("https://xn--grntee-4ya.example.com/orders/"));
+
+    let fault = [("path", "POST /v1/checkout/sessions"), ("how", "reject"), ("code", "testmode_charges_only")];
+    post(&peer, "/_config/faults", &fault).await;
+    let refused = shop.service.test_provider_connection(&admin()).await.unwrap_err();
+    assert!(refused.message.contains("testmode_charges_only"), "{refused:?}");
+    shop.close().await;
 }
 
 #[tokio::test]
