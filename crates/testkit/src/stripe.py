@@ -265,6 +265,22 @@ async def pay_page(request):
     return web.Response(text=page, content_type="text/html")
 
 
+# Thin events
+
+export_snapshot = Event._export
+
+
+def export_event(event, expand=None):
+    if account["events"] != "thin":
+        return export_snapshot(event, expand)
+    thing = event.data["object"]
+    url = "/v1/%ss/%s" % (thing["object"].replace(".", "/"), thing["id"])
+    related = {"id": thing["id"], "type": thing["object"], "url": url}
+    return {"id": event.id, "object": "v2.core.event", "type": "v1." + event.type, "related_object": related}
+
+
+Event._export = export_event
+
 # Routes
 
 PaymentIntent._api_create, Refund._api_create = staticmethod(create_intent), staticmethod(create_refund)
@@ -272,6 +288,7 @@ OURS = {"/v1/payment_intents/{id}/confirm": confirm, "/v1/payment_intents/{id}/c
 resources.extra_apis[:] = [(method, url, OURS.get(url, act)) for method, url, act in resources.extra_apis]
 resources.extra_apis += [
     ("GET", "/v1/disputes", list_disputes),
+    ("GET", "/v1/disputes/{id}", Dispute._api_retrieve),
     ("POST", "/v1/checkout/sessions", Session),
     ("GET", "/v1/checkout/sessions", lambda **query: Session._api_list_all("/v1/checkout/sessions", **query)),
     ("GET", "/v1/checkout/sessions/{id}", find_session),
@@ -321,6 +338,8 @@ async def misbehave(request, handler):
     faults.remove(fault)
     if fault["how"] == "reject":
         return UserError(400, "Rejected by the test.", {"code": fault["code"]}).to_response()
+    if fault["how"] == "forbid":
+        return UserError(403, "The key lacks a permission.").to_response()
     if fault["how"] == "late":
         await request.read()
         await request.post()
@@ -349,7 +368,10 @@ PARAMETERS = {
     "POST /v1/payment_intents/ID/cancel": "PaymentIntentCancelParams",
     "POST /v1/refunds": "RefundCreateParams",
     "GET /v1/refunds": "RefundListParams",
+    "GET /v1/refunds/ID": "RefundRetrieveParams",
+    "GET /v1/charges/ID": "ChargeRetrieveParams",
     "GET /v1/disputes": "DisputeListParams",
+    "GET /v1/disputes/ID": "DisputeRetrieveParams",
 }
 # The type of each object, and its fields that come from other API versions.
 OBJECTS = {
@@ -386,7 +408,7 @@ async def record(request, handler):
         return await handler(request)
     await request.read()
     fields = await request.post() if request.method == "POST" else request.query
-    route = request.method + " " + re.sub(r"/(cs|pi)_\w+", "/ID", request.path)
+    route = request.method + " " + re.sub(r"/(ch|cs|dp|pi|re)_\w+", "/ID", request.path)
     traffic.append(("Stripe.LatestApiVersion", request.headers["Stripe-Version"]))
     traffic.append(("Stripe." + PARAMETERS.get(route, "UnknownRoute"), typed(unflatten_data(fields))))
     response = await handler(request)

@@ -20,10 +20,12 @@ const TYPES: [&str; 3] = ["stripe@20.1.0", "typescript@5.9.3", "@types/node@20.1
 /// - `POST /_config/webhooks/NAME` (`url`, `secret`) registers a webhook.
 /// - `POST /_config/faults` (`path`, `how`, `times`) injects a fault into the next requests whose method and path (e.g.
 ///   `POST /v1/refunds`) end with `path`. `lose` executes them without responding, `fail` executes them and returns
-///   500, `refuse` only returns 500, `late` returns 500 and executes them on `POST /_config/complete`, and `reject`
-///   returns 400 with the error `code`. Like any response, a 500 is stored under its idempotency key.
+///   500, `refuse` only returns 500, `late` returns 500 and executes them on `POST /_config/complete`, `forbid`
+///   returns 403, and `reject` returns 400 with the error `code`. Like any response, a 500 is stored under its
+///   idempotency key.
 /// - `POST /_config/account` (`managed_payments`) sets the account's Managed Payments. With `default`, as at the start,
 ///   a session that does not turn it off is refused. `unknown` refuses the parameter, and `enforced` ignores it.
+///   `events=thin` switches webhooks and `GET /v1/events` to thin events.
 /// - `POST /_config/forget` expires all idempotency keys, as Stripe does after a day.
 /// - `POST /_config/hold_refunds` leaves new refunds pending, until `POST /_config/pay_refunds`.
 /// - `POST /_config/return_refunds` fails all refunds so far, as when the shopper's bank returns the money.

@@ -3,6 +3,7 @@
 //! A webhook or a finished refund schedules a check, which then repeats at growing intervals for a month. Recording is
 //! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 36.
 //!
+//! A hosted payment is checked once when it is paid, because a refund or dispute can overtake that result.
 //! The check of an expired hosted payment instead reads its session, for a day, in case the money came late.
 
 mod model;
@@ -14,7 +15,7 @@ use database::{Transaction, outbox};
 use events::{Currency, PaymentId};
 use tokio_util::sync::CancellationToken;
 
-pub(crate) use repository::{ALL, disputes_of, save_disputes, schedule, watch_expired};
+pub(crate) use repository::{ALL, catch_up, disputes_of, save_disputes, schedule, watch_expired};
 
 use crate::gauges::refunds_failed;
 use crate::provider::{Activity, PaymentProvider, UnknownOutcome};

@@ -102,9 +102,11 @@ impl PaymentsApi for Payments {
             let message = "Stripe webhooks are disabled because STRIPE_WEBHOOK_SECRET is not set";
             Error::not_found("webhooks_not_configured", message)
         })?;
-        let about = stripe::about(secret, signature, &event)
+        stripe::verify_now(secret, signature, &event)
             .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))?;
-        if let Some(payment_id) = stripe::payment_to_check(&self.database, &about).await? {
+        let provider = self.worker.providers.named(stripe::NAME).ok_or_else(|| provider_missing(stripe::NAME))?;
+        let about = self.worker.in_time(provider.webhook_subject(&event)).await.map_err(Error::unavailable)?;
+        if let Some(payment_id) = about.reversed {
             let dispute = about.dispute.clone();
             let scheduled = self.database.write(move |tx| {
                 Box::pin(async move {

@@ -33,7 +33,7 @@ use payments_client::hosted::HostedPaymentsApi;
 use payments_client::{PaymentsApi, StalledRefundsApi};
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
-    ReversalOutcome, UnknownOutcome,
+    ReversalOutcome, UnknownOutcome, WebhookSubject,
 };
 use service::Api;
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};

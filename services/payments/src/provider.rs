@@ -77,6 +77,19 @@ pub struct ProviderRefund {
     pub created_at: DateTime<Utc>,
 }
 
+/// The payment and refund that a webhook event refers to. Events of other applications on the account have no ids.
+#[derive(Debug, Default, PartialEq)]
+pub struct WebhookSubject {
+    /// The payment to read again.
+    pub payment: Option<PaymentId>,
+    /// The refund to read again.
+    pub refund: Option<RefundId>,
+    /// The payment whose refunds or disputes have changed.
+    pub reversed: Option<PaymentId>,
+    /// The dispute of `reversed`, if the event is about one.
+    pub dispute: Option<Dispute>,
+}
+
 /// Result of a charge. All but `Open` are final: repeated calls return the same result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChargeOutcome {
@@ -159,6 +172,11 @@ pub trait PaymentProvider: Send + Sync {
     /// Lists a charge's refunds and disputes. Returns `None` if the provider has no such records.
     async fn activity(&self, _charge: PaymentId, _currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
         Ok(None)
+    }
+
+    /// Returns what a verified webhook event refers to.
+    async fn webhook_subject(&self, _event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {
+        Ok(WebhookSubject::default())
     }
 
     /// Returns whether this provider's charges are real.

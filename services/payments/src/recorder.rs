@@ -141,12 +141,11 @@ async fn record_charges(
     repository::save_payments(tx, &changed).await?;
     repository::insert_refunds(tx, &refunds).await?;
     hosted::wait(tx, &waiting).await?;
-    let expired: Vec<PaymentId> = payments
-        .iter()
-        .filter(|payment| payment.is_hosted() && payment.status == PaymentStatus::Failed)
-        .map(|payment| payment.id)
-        .collect();
-    checks::watch_expired(tx, &expired).await?;
+    let hosted_in = |status: PaymentStatus| -> Vec<PaymentId> {
+        payments.iter().filter(|it| it.is_hosted() && it.status == status).map(|it| it.id).collect()
+    };
+    checks::watch_expired(tx, &hosted_in(PaymentStatus::Failed)).await?;
+    checks::catch_up(tx, &hosted_in(PaymentStatus::Captured)).await?;
     let is_cancelled = |payment: &Payment| waiting.contains_key(&payment.id) && payment.refund_request.is_some();
     if !refunds.is_empty() || payments.iter().any(is_cancelled) {
         tx.after_commit(move || worker.nudge());

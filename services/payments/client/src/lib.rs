@@ -86,10 +86,9 @@ pub trait PaymentsApi: Send + Sync {
         request: TakeBackRefund,
     ) -> Result<Refund, Error>;
 
-    /// Receive a signed Stripe webhook. Triggers an immediate check of the payment that the event names, including its
-    /// refunds and disputes. Other events are accepted and ignored.
-    // Triggers an immediate status check of the payment that the event names, including its refunds and disputes.
-    // Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`.
+    /// Receive a signed Stripe webhook, as a snapshot or a thin event. Triggers an immediate check of the payment that
+    /// the event names, including its refunds and disputes. Other events are accepted and ignored.
+    // Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`; 503 if the event's object cannot be read.
     #[post("/webhooks/stripe", public, id = "stripe_webhook", ignores_key, status = 200, respond = receive_event,
         send = forward_event, params(("stripe-signature" = String, Header, description = "`t=SECONDS,v1=HEX`")),
         request_body(content = Object, description = "The Stripe event, exactly as it was signed"),

@@ -11,6 +11,10 @@ database::statements! {
     SCHEDULE = "INSERT INTO payment_checks (payment_id)
          SELECT payment_id FROM stripe_intents WHERE payment_id = ANY($1) AND intent_id IS NOT NULL
          ON CONFLICT (payment_id) DO UPDATE SET rounds = 0, due_at = now()";
+    /// The high round makes this a single check, unless it finds something.
+    SCHEDULE_ONCE = "INSERT INTO payment_checks (payment_id, rounds)
+         SELECT payment_id, 100 FROM stripe_intents WHERE payment_id = ANY($1) AND intent_id IS NOT NULL
+         ON CONFLICT (payment_id) DO UPDATE SET due_at = now()";
     /// Schedules the next round before this one reads, so a webhook that arrives meanwhile is not lost. The interval
     /// is 4 s, 16 s, 64 s and so on, up to a day.
     CLAIM = "UPDATE payment_checks
@@ -41,6 +45,15 @@ database::statements! {
 pub(crate) async fn schedule(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
     if !payments.is_empty() {
         tx.execute(SCHEDULE, &[&payments]).await?;
+    }
+    Ok(())
+}
+
+/// Schedules one check of locked payments whose page was just read as paid. Until then their intents were unknown, so
+/// the webhook of an earlier refund or dispute could not schedule it.
+pub(crate) async fn catch_up(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
+    if !payments.is_empty() {
+        tx.execute(SCHEDULE_ONCE, &[&payments]).await?;
     }
     Ok(())
 }

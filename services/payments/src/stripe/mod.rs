@@ -14,6 +14,7 @@ mod repository;
 mod responses;
 mod sessions;
 mod settings;
+mod subject;
 mod webhook;
 
 use std::time::{Duration, SystemTime};
@@ -25,17 +26,18 @@ use events::payment_method::HOSTED;
 use events::{Currency, PaymentId};
 pub use movements::{Movement, MovementKind};
 use repository::Entry;
-pub(crate) use repository::{ALL, make_due, payment_to_check};
+pub(crate) use repository::{ALL, make_due};
 pub(crate) use responses::unavailable;
 use responses::{Intent, Next};
 use service::ConfigError;
 pub use settings::{StripeConfig, StripeMode};
-pub(crate) use webhook::about;
+pub(crate) use webhook::verify_now;
 pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
+    WebhookSubject,
 };
 
 /// Name stored in the `provider` column.
@@ -220,6 +222,10 @@ impl PaymentProvider for Stripe {
 
     async fn activity(&self, charge: PaymentId, currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
         self.list_activity(charge, currency).await
+    }
+
+    async fn webhook_subject(&self, event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {
+        self.subject_of(event).await
     }
 
     fn moves_real_money(&self) -> bool {

@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use database::{Database, Error};
 use events::PaymentId;
 
-use super::webhook::Subject;
+use crate::provider::WebhookSubject;
 
 database::statements! {
     INTENT = "SELECT intent_id FROM stripe_intents WHERE payment_id = $1";
@@ -102,15 +102,14 @@ pub(super) async fn last_paid(database: &Database) -> Result<Option<String>, Err
     Ok(database.read().await?.query_opt(LAST_PAID, &[]).await?.map(|row| row.get("intent_id")))
 }
 
-/// Returns the payment whose refunds or disputes the event is about, if it is one of this shop.
-pub(crate) async fn payment_to_check(database: &Database, about: &Subject) -> Result<Option<PaymentId>, Error> {
-    let Some(intent) = &about.reversed_intent else { return Ok(about.refund.and(about.payment)) };
-    Ok(database.read().await?.query_opt(PAYMENT_OF_INTENT, &[intent]).await?.map(|row| row.get("payment_id")))
+/// Returns the payment of an intent, if it is recorded.
+pub(super) async fn payment_of_intent(database: &Database, intent: &str) -> Result<Option<PaymentId>, Error> {
+    Ok(database.read().await?.query_opt(PAYMENT_OF_INTENT, &[&intent]).await?.map(|row| row.get("payment_id")))
 }
 
 /// Schedules an immediate check of the event's payment or refund, if it is open. Returns `false` if the event names
 /// neither.
-pub(crate) async fn make_due(database: &Database, about: &Subject) -> Result<bool, Error> {
+pub(crate) async fn make_due(database: &Database, about: &WebhookSubject) -> Result<bool, Error> {
     let db = database.write_autocommit().await?;
     if let Some(refund) = about.refund {
         db.execute(REFUND_IS_DUE, &[&refund, &super::NAME]).await?;

@@ -1,16 +1,10 @@
-//! Stripe webhook verification and parsing. An event triggers an immediate check, whose result is authoritative. Only a
-//! dispute is also stored as sent, so that its order is flagged even if the API key may not read disputes.
+//! Verification of Stripe's webhook signatures.
 
 use std::time::UNIX_EPOCH;
 
-use events::{PaymentId, RefundId};
 use hmac::{Hmac, KeyInit, Mac};
-use serde::Deserialize;
-use serde_json::Value;
 use service::Token;
 use sha2::Sha256;
-
-use super::disputes::Dispute;
 
 /// Maximum age of a signature in seconds, to prevent replay attacks.
 const TOLERANCE_S: u64 = 300;
@@ -29,20 +23,9 @@ pub enum Untrusted {
     Stale,
 }
 
-/// The payment and refund that an event refers to. Events of other applications on the account have no ids.
-#[derive(Debug, Default, PartialEq)]
-pub(crate) struct Subject {
-    pub payment: Option<PaymentId>,
-    pub refund: Option<RefundId>,
-    /// The payment intent, if the event is about its refunds or disputes.
-    pub reversed_intent: Option<String>,
-    pub dispute: Option<payments_client::Dispute>,
-}
-
-/// Verifies an event's signature and age, and returns its subject.
-pub(crate) fn about(secret: &Token, signature: &str, event: &[u8]) -> Result<Subject, Untrusted> {
-    verify(secret, signature, event, UNIX_EPOCH.elapsed().unwrap_or_default().as_secs())?;
-    Ok(subject(event))
+/// Verifies an event's signature, and its age by the system clock.
+pub(crate) fn verify_now(secret: &Token, signature: &str, event: &[u8]) -> Result<(), Untrusted> {
+    verify(secret, signature, event, UNIX_EPOCH.elapsed().unwrap_or_default().as_secs())
 }
 
 /// Verifies `header`: `t=SECONDS,v1=HEX`, with one signature per secret during a rotation. The signed data is the
@@ -59,21 +42,6 @@ pub fn verify(secret: &Token, header: &str, body: &[u8], now_s: u64) -> Result<(
         return Err(Untrusted::Forged);
     }
     if now_s.abs_diff(signed_at_s) > TOLERANCE_S { Err(Untrusted::Stale) } else { Ok(()) }
-}
-
-fn subject(body: &[u8]) -> Subject {
-    let Ok(event) = serde_json::from_slice::<Value>(body) else { return Subject::default() };
-    let object = &event["data"]["object"];
-    let ours = |name: &str| object["metadata"][name].as_str();
-    let kind = event["type"].as_str().unwrap_or_default();
-    let is_dispute = kind.starts_with("charge.dispute.");
-    let is_reversal = is_dispute || kind.starts_with("refund.") || kind.starts_with("charge.refund");
-    Subject {
-        payment: ours("payment_id").and_then(|id| id.parse().ok()),
-        refund: ours("refund_id").and_then(|id| id.parse().ok()),
-        reversed_intent: object["payment_intent"].as_str().filter(|_| is_reversal).map(str::to_owned),
-        dispute: Dispute::deserialize(object).ok().filter(|_| is_dispute).and_then(Dispute::read),
-    }
 }
 
 #[cfg(test)]
@@ -135,30 +103,5 @@ mod tests {
             assert_eq!(verify(&secret("whsec_1"), header, BODY, NOW), Err(Untrusted::Unsigned), "{header}");
         }
         assert_eq!(verify(&secret("whsec_1"), &format!("t={NOW}"), BODY, NOW), Err(Untrusted::Forged));
-    }
-
-    #[test]
-    fn only_events_about_the_shops_payments_have_a_subject() {
-        let (payment, refund) = (PaymentId::new(), RefundId::new());
-        let of_payment = format!(r#"{{"data": {{"object": {{"metadata": {{"payment_id": "{payment}"}}}}}}}}"#);
-        assert_eq!(subject(of_payment.as_bytes()), Subject { payment: Some(payment), ..Subject::default() });
-        let of_refund = format!(
-            r#"{{"data": {{"object": {{"status": "failed", "metadata": {{"payment_id": "{payment}", "refund_id": "{refund}"}}}}}}}}"#
-        );
-        let failed = Subject { payment: Some(payment), refund: Some(refund), ..Subject::default() };
-        assert_eq!(subject(of_refund.as_bytes()), failed);
-        for (kind, expected) in [("refund.updated", true), ("charge.refunded", true), ("charge.succeeded", false)] {
-            let event = format!(r#"{{"type": "{kind}", "data": {{"object": {{"payment_intent": "pi_1"}}}}}}"#);
-            assert_eq!(subject(event.as_bytes()).reversed_intent.is_some(), expected, "{kind}");
-        }
-        for foreign in [
-            r#"{"data": {"object": {"metadata": {"payment_id": "42"}}}}"#,
-            r#"{"data": {"object": {"metadata": []}}}"#,
-            r#"{"type": "v2.core.event", "related_object": {"id": "x"}}"#,
-            "[1]",
-            "no JSON",
-        ] {
-            assert_eq!(subject(foreign.as_bytes()), Subject::default(), "{foreign}");
-        }
     }
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
-use super::{StripeShop, WEBHOOK_SECRET, post};
+use super::{StripeShop, WEBHOOK_SECRET, list, post};
 use crate::support::{Order, euro};
 
 impl StripeShop {
@@ -117,6 +117,79 @@ async fn a_dispute_flags_the_payment_and_follows_the_money_in_any_order_of_webho
     let payment = stripe.shop.shown(&order).await;
     assert_eq!((payment.status, payment.flags()), (PaymentStatus::Captured, vec![]));
     assert_eq!(payment.disputes.iter().map(|dispute| dispute.status).collect::<Vec<_>>(), [DisputeStatus::Won]);
+    shutdown.cancel();
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn refunds_and_disputes_are_recorded_from_snapshot_and_thin_events_in_any_order() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    stripe.shop.stop_polling().await;
+    let url = address(&stripe.shop, &shutdown).await;
+    let mut seen = 0;
+    for format in ["snapshot", "thin"] {
+        post(&stripe.peer, "/_config/account", &[("events", format)]).await;
+        for (statuses, disputed, refunded) in [
+            (&[][..], None, "2.50"),
+            (&["needs_response"], Some(DisputeStatus::Open), "12.50"),
+            (&["needs_response", "lost"], Some(DisputeStatus::Lost), "12.50"),
+            (&["needs_response", "won"], Some(DisputeStatus::Won), "2.50"),
+        ] {
+            let (order, session) = stripe.session().await;
+            stripe.pay(&session).await;
+            stripe.refund_in_dashboard(&order, "250").await;
+            for status in statuses {
+                stripe.dispute(&order, status).await;
+            }
+            let events = list(&stripe.peer, "/v1/events?limit=1000").await.split_off(seen);
+            seen += events.len();
+            // Newest first, so that the payment's own events come last.
+            for event in events.iter().rev() {
+                assert_eq!(send(&url, event, WEBHOOK_SECRET, Duration::ZERO).await.0.as_u16(), 200, "{event}");
+            }
+            let payment = stripe.until(&order, |payment| payment.refunded == euro(refunded)).await;
+            let found: Vec<_> = payment.disputes.iter().map(|dispute| dispute.status).collect();
+            assert_eq!(found, Vec::from_iter(disputed), "{format}");
+        }
+    }
+    shutdown.cancel();
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn a_dispute_before_its_payment_flags_the_order_even_if_disputes_cannot_be_listed() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    stripe.shop.stop_polling().await;
+    stripe.inject_fault("GET /v1/disputes", "forbid", 100).await;
+    let url = address(&stripe.shop, &shutdown).await;
+    let (order, session) = stripe.session().await;
+    stripe.pay(&session).await;
+    deliver(&url, "charge.dispute.created", &stripe.dispute(&order, "needs_response").await).await;
+    assert_eq!(stripe.shop.shown(&order).await.flags(), [PaymentFlag::Disputed]);
+    assert_eq!(stripe.shop.wait_for_event(&order, "PaymentRefunded", 1).await["amount"]["amount"], "12.50");
+    shutdown.cancel();
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn a_thin_event_is_refused_until_its_object_can_be_read() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    let url = address(&stripe.shop, &shutdown).await;
+    let order = stripe.paid("50.00").await;
+    let dispute = stripe.dispute(&order, "needs_response").await;
+    let status_of = async |id: &str| {
+        let event = json!({"type": "v1.charge.dispute.created", "related_object": {"id": id, "type": "dispute"}});
+        send(&url, &event, WEBHOOK_SECRET, Duration::ZERO).await.0.as_u16()
+    };
+    let id = dispute["id"].as_str().unwrap();
+    for how in ["refuse", "forbid"] {
+        stripe.inject_fault(id, how, 1).await;
+        assert_eq!(status_of(id).await, 503, "{how}");
+    }
+    assert_eq!(status_of("dp_of_another_account").await, 200);
+    assert!(stripe.shop.shown(&order).await.flags().is_empty());
+    assert_eq!(status_of(id).await, 200);
+    assert_eq!(stripe.shop.shown(&order).await.flags(), [PaymentFlag::Disputed]);
     shutdown.cancel();
     stripe.shop.close().await;
 }

@@ -251,6 +251,7 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     stripe.shop.wait_for_event(&cancelled, "PaymentRefunded", 1).await;
 
     // Refunds and disputes find a hosted payment by its session's payment intent.
+    post(&stripe.peer, "/_config/account", &[("events", "thin")]).await;
     let (order, session) = stripe.session().await;
     stripe.pay(&session).await;
     stripe.shop.wait_for_event(&order, "PaymentProcessed", 1).await;
