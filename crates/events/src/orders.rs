@@ -255,6 +255,15 @@ pub struct RestockRequested {
 }
 event!(RestockRequested, Orders, "order.restock_requested", "order", order_id);
 
+/// An order's addresses, units, tracking or public metadata changed, and no other event says so. Read the order for
+/// its new state.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OrderUpdated {
+    /// Id of the order.
+    pub order_id: OrderId,
+}
+event!(OrderUpdated, Orders, "order.updated", "order", order_id);
+
 /// Tracking details of a shipment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
 pub struct Tracking {

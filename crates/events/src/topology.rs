@@ -135,6 +135,7 @@ events! {
     ItemRefundRequested,
     OrderItemsRefunded,
     RestockRequested,
+    OrderUpdated,
     OrderShipped,
     OrderDelivered,
     OrderDeleted,

@@ -120,6 +120,7 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
         StockReservationFailed::TYPE => envelope.decode::<StockReservationFailed>().map(drop),
         StockReleased::TYPE => envelope.decode::<StockReleased>().map(drop),
         OrderPlaced::TYPE => envelope.decode::<OrderPlaced>().map(drop),
+        OrderUpdated::TYPE => envelope.decode::<OrderUpdated>().map(drop),
         OrderDeleted::TYPE => envelope.decode::<OrderDeleted>().map(drop),
         PaymentRequested::TYPE => envelope.decode::<PaymentRequested>().map(drop),
         RefundRequested::TYPE => envelope.decode::<RefundRequested>().map(drop),

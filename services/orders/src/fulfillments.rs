@@ -22,7 +22,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, validate};
 
 use crate::after_sale::Sale;
-use crate::handlers::{not_found, record_audit_entry};
+use crate::handlers::{not_found, publish_update, record_audit_entry};
 use crate::model::check_label;
 use crate::{Orders, OrdersConfig};
 
@@ -125,7 +125,9 @@ pub(crate) async fn ship_order(
         repository::set_tracking(tx, newest.id, new).await?;
     }
     repository::set_order_tracking(tx, id, Some(new)).await?;
-    finish(tx, caller, SHIP_ORDER, id).await
+    let order = publish_update(tx, id).await?;
+    record_audit_entry(tx, caller, SHIP_ORDER, &order, None).await?;
+    Ok(order)
 }
 
 /// Ships one parcel. Every client error arises before the first write, which [`ship_each`] relies on.
@@ -209,7 +211,9 @@ async fn update(tx: &Transaction, caller: &Caller, id: FulfillmentId, tracking: 
     repository::set_tracking(tx, id, tracking).await?;
     let newest = model::newest(&parcels).and_then(|newest| newest.tracking.as_ref());
     repository::set_order_tracking(tx, sale.order.id, newest).await?;
-    finish(tx, caller, UPDATE_FULFILLMENT, sale.order.id).await
+    let order = publish_update(tx, sale.order.id).await?;
+    record_audit_entry(tx, caller, UPDATE_FULFILLMENT, &order, None).await?;
+    Ok(order)
 }
 
 /// Locks a fulfilment's order. Returns it with all its fulfilments, and the position of this one among them.

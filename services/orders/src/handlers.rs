@@ -5,8 +5,8 @@ use std::slice;
 use async_trait::async_trait;
 use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
-use database::{Connection, Transaction};
-use events::{Address, OrderDeleted, OrderId, UserId};
+use database::{Connection, Transaction, outbox};
+use events::{Address, Draft, OrderDeleted, OrderId, OrderUpdated, UserId};
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
     OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
@@ -282,6 +282,14 @@ pub(crate) async fn record_audit_entry(
     Ok(())
 }
 
+/// Publishes `OrderUpdated` for a change that does not go through the saga or a `Sale`. Returns the changed order.
+pub(crate) async fn publish_update(tx: &Transaction, id: OrderId) -> Result<Order, Error> {
+    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
+    let draft = Draft::new(&OrderUpdated { order_id: id }, order.version, order.correlation_id, SERVICE);
+    Box::pin(outbox::record(tx, &[draft])).await?;
+    Ok(order)
+}
+
 fn is_owner(caller: &Caller, owner: UserId) -> bool {
     caller.user_id() == Some(owner)
 }
@@ -345,7 +353,7 @@ async fn correct_address(
     if !is_owner(caller, order.user_id) {
         record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
     }
-    repository::order(tx, id).await?.ok_or_else(not_found)
+    publish_update(tx, id).await
 }
 
 async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {

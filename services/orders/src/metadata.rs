@@ -15,7 +15,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error};
 
 use crate::fulfillments::model::{check_address_kept, check_batch};
-use crate::handlers::{not_found, record_audit_entry};
+use crate::handlers::{not_found, publish_update, record_audit_entry};
 use crate::{Orders, model};
 
 const UPDATE_METADATA: Action = Action::named("order.update_metadata");
@@ -64,6 +64,9 @@ async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrd
     }
     repository::save(tx, id, product_id, &after.0, &after.1).await?;
     record_audit_entry(tx, caller, UPDATE_METADATA, &order, None).await?;
+    if after.0 != before.0 {
+        return publish_update(tx, id).await;
+    }
     crate::repository::order(tx, id).await?.ok_or_else(not_found)
 }
 

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
 use events::{
-    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderShipped, PaymentRefunded,
-    ProductCreated, ProductUpdated, StockChanged, StockReleased, StockReserved, StockRestocked,
+    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderShipped, OrderStatus,
+    OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested, StockChanged, StockReleased,
+    StockReserved, StockRestocked,
 };
 use uuid::Uuid;
 
@@ -65,9 +66,10 @@ impl Message {
 fn candidates(envelope: &Envelope) -> &'static [EventType] {
     match envelope.event_type.as_str() {
         OrderConfirmed::TYPE => &[EventType::OrderConfirmed],
-        OrderShipped::TYPE => &[EventType::OrderShipped],
-        OrderDelivered::TYPE => &[EventType::OrderDelivered],
-        OrderCancelled::TYPE => &[EventType::OrderCancelled],
+        OrderUpdated::TYPE | RefundRequested::TYPE => &[EventType::OrderUpdated],
+        OrderShipped::TYPE => &[EventType::OrderShipped, EventType::OrderUpdated],
+        OrderDelivered::TYPE => &[EventType::OrderDelivered, EventType::OrderUpdated],
+        OrderCancelled::TYPE => &[EventType::OrderCancelled, EventType::OrderUpdated],
         PaymentRefunded::TYPE => &[EventType::OrderRefunded],
         ProductCreated::TYPE => &[EventType::ProductCreated],
         ProductUpdated::TYPE => &[EventType::ProductUpdated, EventType::ProductDeleted, EventType::InventoryChanged],
@@ -107,6 +109,13 @@ fn messages_of(kind: EventType, envelope: &Envelope) -> Result<Vec<Message>, Dec
             let refunded =
                 |amount| Message { refund: Some(Refund { amount, complete }), ..Message::of_order(kind, envelope) };
             return Ok(amount.map(refunded).into_iter().collect());
+        }
+        // A warehouse must stop now, but `OrderCancelled` waits for the refund, which can take days.
+        RefundRequested::TYPE => {
+            let is_cancelling = envelope.decode::<RefundRequested>()?.statuses.contains(&OrderStatus::Cancelling);
+            // The saga repeats its request with new versions, and an order is cancelled only once.
+            let id = Uuid::new_v5(&envelope.aggregate_id, b"cancelling");
+            return Ok(Vec::from_iter(is_cancelling.then(|| Message { id, ..Message::of_order(kind, envelope) })));
         }
         _ => return Ok(vec![Message::of_order(kind, envelope)]),
     };
@@ -149,7 +158,7 @@ pub fn fan_out(
 
 #[cfg(test)]
 mod tests {
-    use events::{CorrelationId, Draft, OrderId, ProductId, StockLine};
+    use events::{CorrelationId, Draft, OrderId, ProductId, StockLine, UserId};
     use serde_json::{Value, json};
 
     use super::*;
@@ -187,6 +196,23 @@ mod tests {
         let batch = [restocked(), restocked()];
         assert_eq!(sent(&batch, DateTime::UNIX_EPOCH), ["inventory.changed"]);
         assert!(sent(&batch, DateTime::<Utc>::MAX_UTC).is_empty());
+    }
+
+    #[test]
+    fn order_updated_follows_changes_and_the_start_of_a_cancellation() {
+        let (order_id, user_id) = (OrderId::new(), UserId::new());
+        let sent = |batch: &[Envelope]| sent(batch, DateTime::UNIX_EPOCH);
+        assert_eq!(sent(&[envelope(&OrderUpdated { order_id })]), ["order.updated"]);
+        let shipped = OrderShipped { order_id, user_id, statuses: Vec::new(), tracking: None };
+        assert_eq!(sent(&[envelope(&shipped)]), ["order.shipped", "order.updated"]);
+
+        let request = |status, version| {
+            let request = RefundRequested { order_id, user_id, statuses: vec![status], reason: String::new() };
+            Draft::new(&request, version, CorrelationId::new(), "test").envelope
+        };
+        let repeated = [request(OrderStatus::Cancelling, 5), request(OrderStatus::Cancelling, 6)];
+        assert_eq!(sent(&repeated), ["order.updated"]);
+        assert!(sent(&[request(OrderStatus::Failed, 4)]).is_empty());
     }
 
     #[test]

@@ -42,6 +42,7 @@ impl Source {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EventType {
     OrderConfirmed,
+    OrderUpdated,
     OrderShipped,
     OrderDelivered,
     OrderCancelled,
@@ -55,8 +56,9 @@ pub enum EventType {
 
 impl EventType {
     /// The types that a webhook can subscribe to.
-    pub const OFFERED: [EventType; 9] = [
+    pub const OFFERED: [EventType; 10] = [
         Self::OrderConfirmed,
+        Self::OrderUpdated,
         Self::OrderShipped,
         Self::OrderDelivered,
         Self::OrderCancelled,
@@ -74,6 +76,7 @@ impl EventType {
     pub fn as_str(self) -> &'static str {
         match self {
             Self::OrderConfirmed => "order.confirmed",
+            Self::OrderUpdated => "order.updated",
             Self::OrderShipped => "order.shipped",
             Self::OrderDelivered => "order.delivered",
             Self::OrderCancelled => "order.cancelled",
@@ -89,6 +92,9 @@ impl EventType {
     pub fn description(self) -> &'static str {
         match self {
             Self::OrderConfirmed => "An order was paid and is ready to ship.",
+            Self::OrderUpdated => {
+                "An order's addresses, units, tracking or metadata changed, or it is being cancelled."
+            }
             Self::OrderShipped => "The last unit of an order was shipped.",
             Self::OrderDelivered => "An order was marked as delivered.",
             Self::OrderCancelled => "An order was cancelled.",
@@ -105,6 +111,7 @@ impl EventType {
     pub fn permission(self) -> Permission {
         match self {
             Self::OrderConfirmed
+            | Self::OrderUpdated
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled
@@ -120,6 +127,7 @@ impl EventType {
     pub fn source(self) -> Option<Source> {
         match self {
             Self::OrderConfirmed
+            | Self::OrderUpdated
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled

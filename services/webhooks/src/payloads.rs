@@ -5,6 +5,7 @@ use chrono::{DateTime, Utc};
 use events::{
     CategoryId, Metadata, Money, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId, ShippingMethodId, UserId,
 };
+use orders_client::fulfillments::FulfillmentStatus;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -47,8 +48,10 @@ pub struct Order<'a> {
     id: OrderId,
     number: Option<&'a str>,
     status: OrderStatus,
+    fulfillment_status: Option<FulfillmentStatus>,
     customer: Customer<'a>,
     shipping_address: Option<Address<'a>>,
+    address_stamp: Option<&'a str>,
     billing_address: Option<Address<'a>>,
     shipping_method: Option<ShippingMethod<'a>>,
     items: Vec<Item<'a>>,
@@ -102,6 +105,10 @@ struct Item<'a> {
     sku: Option<&'a str>,
     name: &'a str,
     quantity: u32,
+    shipped_quantity: u32,
+    unshipped_quantity: u32,
+    cancelled_quantity: u32,
+    returned_quantity: u32,
     unit_price: Money,
     discount: Option<Money>,
     tax: Option<Money>,
@@ -123,15 +130,17 @@ impl<'a> Order<'a> {
             id: order.id,
             number: order.number.as_deref(),
             status: order.status,
+            fulfillment_status: order.fulfillment_status,
             customer: Customer { id: order.user_id, email },
             shipping_address: order.shipping_address.as_ref().map(address),
+            address_stamp: order.address_stamp.as_deref(),
             billing_address: order.billing_address.as_ref().map(address),
             shipping_method: order.shipping_method.as_ref().map(|method| ShippingMethod {
                 id: method.id,
                 name: method.name.as_deref(),
                 pickup: method.pickup,
             }),
-            items: order.items.iter().map(item).collect(),
+            items: order.items.iter().map(|it| item(it, order.status)).collect(),
             discount_total: order.discount_total,
             subtotal: order.subtotal,
             shipping_total: order.shipping_total,
@@ -166,13 +175,23 @@ fn address(address: &events::Address) -> Address<'_> {
     }
 }
 
-fn item(item: &orders_client::OrderItem) -> Item<'_> {
+fn item(item: &orders_client::OrderItem, status: OrderStatus) -> Item<'_> {
+    let units = item.units.unwrap_or_default();
+    // The orders service counts only the units that were cancelled by line.
+    let is_cancelled = matches!(
+        status,
+        OrderStatus::Cancelling | OrderStatus::Cancelled | OrderStatus::Failed | OrderStatus::Compensated
+    );
     Item {
         id: item.id,
         product_id: item.product_id,
         sku: item.sku.as_deref(),
         name: &item.name,
         quantity: item.quantity,
+        shipped_quantity: units.shipped,
+        unshipped_quantity: units.unshipped,
+        cancelled_quantity: if is_cancelled { item.quantity } else { units.cancelled },
+        returned_quantity: units.returned,
         unit_price: item.unit_price,
         discount: item.discount,
         tax: item.tax,
@@ -254,5 +273,22 @@ pub struct Inventory<'a> {
 impl<'a> Inventory<'a> {
     pub fn new(product: &'a products_client::Product) -> Inventory<'a> {
         Inventory { id: product.id, sku: &product.sku, stock_quantity: product.stock_quantity }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn every_unit_of_a_cancelled_order_counts_as_cancelled() {
+        let price = json!({"amount": "1.00", "currency": "EUR"});
+        let line = json!({"product_id": ProductId::new(), "name": "Mug", "quantity": 9, "unit_price": price,
+            "line_total": price, "units": orders_client::fulfillments::ItemUnits { cancelled: 2, ..Default::default() }});
+        let line: orders_client::OrderItem = serde_json::from_value(line).unwrap();
+        assert_eq!(item(&line, OrderStatus::Confirmed).cancelled_quantity, 2);
+        assert_eq!(item(&line, OrderStatus::Cancelling).cancelled_quantity, 9);
     }
 }

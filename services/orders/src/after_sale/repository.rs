@@ -138,6 +138,7 @@ impl Sale {
     pub async fn save(mut self, tx: &Transaction, config: &OrdersConfig) -> Result<(), Error> {
         let order_id = self.order.id;
         self.request_restock();
+        self.publish_update();
         let entry = |(cause, detail)| NewTimelineEntry { order_id, cause, detail };
         let timeline: Vec<NewTimelineEntry> = self.changes.timeline.drain(..).map(entry).collect();
         let changes = &self.changes;

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
-use events::{Draft, Event, EventId, Language, RefundId, RestockRequested, ShippingPart, StockLine, Tracking};
+use events::{
+    Draft, Event, EventId, Language, OrderUpdated, RefundId, RestockRequested, ShippingPart, StockLine, Tracking,
+};
 use orders_client::{ItemQuantity, Order};
 use service::Error;
 use uuid::Uuid;
@@ -223,6 +225,14 @@ impl Sale {
     pub(super) fn request_restock(&mut self) {
         if self.changes.has_restock {
             self.publish_and_note(&RestockRequested { order_id: self.order.id, lines: self.unconfirmed_restocks() });
+        }
+    }
+
+    /// Publishes `OrderUpdated` if units changed, unless the saga's step publishes an event for the change.
+    pub(super) fn publish_update(&mut self) {
+        let has_event = self.saga_step().is_some_and(|step| matches!(step.input, Input::Ship | Input::Cancel));
+        if self.changes.has_new_units && !has_event {
+            self.publish(&OrderUpdated { order_id: self.order.id });
         }
     }
 

@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
-use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
+use events::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders::fulfillments::Fulfillments;
 use orders::notes::Notes;
 use orders_client::fulfillments::{
     CreateFulfillment, Fulfillment, FulfillmentStatus, FulfillmentsApi, OrderToShip, ShipOrders, UpdateFulfillment,
 };
+use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
 use orders_client::notes::{AddOrderNote, OrderNotesApi};
-use orders_client::{ItemQuantity, Order, OrdersApi, ShipOrder};
+use orders_client::{CorrectAddress, ItemQuantity, Order, OrdersApi, ShipOrder};
 use service::Error;
 
 use crate::support::{Checkout, Shop, refusal, with_key};
@@ -71,6 +72,38 @@ async fn an_order_ships_in_parcels_with_one_email_each() {
     assert_eq!(parcels[0], Fulfillment { tracking: Some(tracking("1b")), ..first });
     assert_eq!((parcels.len(), parcels[1].number, parcels[1].items.len()), (2, 2, 2));
     assert!(api.fulfillments(&shop.shopper(), &[it.id()]).await.unwrap().is_empty());
+}
+
+#[tokio::test]
+async fn each_change_that_concerns_a_warehouse_publishes_an_event_with_its_own_version() {
+    let (shop, api) = open(OrdersConfig::default()).await;
+    let it = shop.order_in(OrderStatus::Confirmed).await;
+    let (admin, id) = (&shop.admin, it.id());
+    let shipping_address = Address { line1: "Ockham Park 1".to_owned(), ..it.0.shipping_address.clone() };
+    let correction = CorrectAddress { shipping_address, billing_address: None };
+    // Neither the repeated correction nor private metadata is announced.
+    for _ in 0..2 {
+        shop.orders.correct_address(&shop.user(it.0.user_id), id, correction.clone()).await.unwrap();
+    }
+    let change = || vec![MetadataChange::set("engraving", "For Ada")];
+    let private = UpdateOrderMetadata { private_metadata: change(), ..Default::default() };
+    for input in [private, UpdateOrderMetadata { metadata: change(), ..Default::default() }] {
+        shop.orders.update_metadata(admin, id, input).await.unwrap();
+    }
+    let parcel = ship_coffee(&shop, &it, 1, "1").await.unwrap();
+    api.update_fulfillment(admin, parcel.id, UpdateFulfillment { tracking: tracking("1b") }).await.unwrap();
+    api.cancel_fulfillment(admin, parcel.id).await.unwrap();
+    for number in ["2", "2b"] {
+        let input = ShipOrder { tracking: Some(tracking(number)), ..ShipOrder::default() };
+        shop.orders.ship(admin, id, input).await.unwrap();
+    }
+
+    let events = shop.events_of(&it).await;
+    let types: Vec<&str> = events[3..].iter().map(|(event_type, _)| event_type.as_str()).collect();
+    assert_eq!(types[..5], ["OrderUpdated"; 5]);
+    assert_eq!(types[5..], ["OrderShipped", "OrderUpdated"]);
+    let versions = events.iter().map(|(_, envelope)| envelope["aggregate_version"].as_i64());
+    assert!(versions.is_sorted_by(|earlier, later| earlier < later), "{events:?}");
 }
 
 #[tokio::test]

@@ -162,6 +162,7 @@ async fn cancelling_two_of_three_units_and_then_the_rest_returns_money_and_stock
     let two = CancelOrderItems { items: Some(sale.units(&[2])), ..CancelOrderItems::default() };
     let part = sale.refunds.cancel_items(&shop.admin, id, two).await.unwrap();
     assert_eq!((part.order.status, part.refund.unwrap().amount), (OrderStatus::Confirmed, eur("17.98")));
+    assert_eq!(sale.published("OrderUpdated").await.len(), 1, "before the refund succeeds");
 
     let preview = PreviewRefund { cancel: true, ..PreviewRefund::default() };
     let preview = sale.refunds.preview_refund(&shop.admin, id, preview).await.unwrap();

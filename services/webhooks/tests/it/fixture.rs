@@ -32,18 +32,21 @@ fn eur(amount: &str) -> Value {
 }
 
 fn order() -> Value {
+    let units = json!({"shipped": 1, "unshipped": 6, "cancelled": 2, "returned": 0, "refunded": 2, "refundable": 7,
+        "returnable": 1, "refund_failed": 0});
     let item = json!({"id": "5f0c1d7e-83a2-5b64-9e17-c4d9a06b2f38", "product_id": PRODUCT, "name": "Mug", "sku": "MUG-1",
-        "quantity": 2, "unit_price": eur("10.00"), "line_total": eur("20.00"), "discount": eur("0.00"),
-        "tax": eur("3.80"), "total": eur("23.80"), "requires_shipping": true,
+        "quantity": 9, "unit_price": eur("10.00"), "line_total": eur("90.00"), "discount": eur("0.00"),
+        "tax": eur("17.10"), "total": eur("107.10"), "requires_shipping": true, "units": units,
         "metadata": [{"key": "engraving", "value": "For Ada"}]});
     let address = json!({"full_name": "Ines Probst", "line1": "Am Wall 1", "city": "Bremen", "postal_code": "28195",
         "country_code": "DE"});
     let method = json!({"id": "01994a01-7e19-7a53-b0c6-94d2e5f8a31b", "name": "Express"});
     let tracking = json!({"carrier": "DHL", "number": "0034043416"});
     json!({"id": ORDER, "number": "P-100001", "user_id": USER, "cart_id": ORDER, "correlation_id": ORDER,
-        "status": "SHIPPED", "cancellable": false, "version": 5, "items": [item], "shipping_address": address,
-        "shipping_method": method, "tracking": tracking, "discount_total": eur("0.00"), "subtotal": eur("20.00"),
-        "shipping_total": eur("0.00"), "tax_total": eur("3.80"), "included_tax": eur("0.00"), "total": eur("23.80"),
+        "fulfillment_status": "PARTIALLY_FULFILLED", "address_stamp": "5D41402A",
+        "status": "CONFIRMED", "cancellable": false, "version": 5, "items": [item], "shipping_address": address,
+        "shipping_method": method, "tracking": tracking, "discount_total": eur("0.00"), "subtotal": eur("90.00"),
+        "shipping_total": eur("0.00"), "tax_total": eur("17.10"), "included_tax": eur("0.00"), "total": eur("107.10"),
         "created_at": CREATED, "updated_at": UPDATED})
 }
 
